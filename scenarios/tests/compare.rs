@@ -33,7 +33,9 @@ fn a_trace_parts_where_the_safeguard_acts_and_only_one_side_loses() {
         assert!(on.violation.is_none(), "{}", bug.name);
         // A liveness violation may appear only after the last step, and no step shows the state of a controller.
         let property = find(&bug.card.property).expect("a card names a property");
-        let untold = property.end.is_some() || property.hosted.end.is_some() || property.needs.contains(&Need::Quorum);
+        let of_controllers = [Need::Quorum, Need::Upgrade, Need::AutoJoin, Need::Migration];
+        let is_of_controller = property.needs.iter().any(|need| of_controllers.contains(need));
+        let untold = property.end.is_some() || property.hosted.end.is_some() || is_of_controller;
         assert!(untold || !steps_apart(&[off, on]).is_empty(), "{}", bug.name);
     }
 }

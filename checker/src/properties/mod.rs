@@ -169,6 +169,8 @@ pub const PROPERTIES: &[Entry] = &[
 pub const ALL: &[About] = &table::descriptions::<{ PROPERTIES.len() }>(PROPERTIES);
 
 /// State properties that are checked by default.
+///
+/// These three lists leave out tiered storage, upgrades and the migration. A scenario adds their properties from [`PROPERTIES`].
 pub const REGISTERED: &[Registered<Kafka>] = checks!(ByDefault, states: Registered<Kafka>);
 
 /// Step properties that are checked by default. `end-offset-monotone` is a state property too.

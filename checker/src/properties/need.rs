@@ -54,7 +54,7 @@ pub enum Need {
 
 impl Need {
     /// Whether this is a mechanism that few clusters use. The others do not list its properties as not applicable.
-    pub fn is_optional(self) -> bool {
+    pub const fn is_optional(self) -> bool {
         matches!(self, Self::Tiers | Self::Migration | Self::Upgrade | Self::AutoJoin)
     }
 

@@ -191,7 +191,8 @@ macro_rules! checks {
             let mut column = [None; PROPERTIES.len()];
             let mut at = 0;
             while at < PROPERTIES.len() {
-                if matches!(PROPERTIES[at].checked, Checked::$checked) {
+                let is_general = $crate::properties::table::is_general(PROPERTIES[at].needs);
+                if is_general && matches!(PROPERTIES[at].checked, Checked::$checked) {
                     column[at] = PROPERTIES[at].$kind;
                 }
                 at += 1;
@@ -202,6 +203,14 @@ macro_rules! checks {
     }};
 }
 pub(super) use checks;
+
+/// Whether a property is about any cluster. With those of all mechanisms, a list would exceed the 32 properties of a search.
+pub(super) const fn is_general(needs: &[Need]) -> bool {
+    match needs {
+        [] => true,
+        [first, rest @ ..] => !first.is_optional() && is_general(rest),
+    }
+}
 
 /// Returns the number of values in a column.
 pub(super) const fn count<T: Copy>(column: &[Option<T>]) -> usize {

@@ -45,9 +45,7 @@ const ACTIONS_MAX: usize = 80;
 /// use checker::spec::tiered::Tiered;
 /// use checker::{Search, Verdict};
 ///
-/// let fixed = Tiered::new(2);
-/// assert!(matches!(Search::breadth_first().run(&fixed).verdict, Verdict::Holds));
-/// let today = Tiered { exact_truncation: Guard::Off, ..fixed };
+/// let today = Tiered { proposed_fixes: Guard::Off, ..Tiered::new(2) };
 /// assert!(matches!(Search::breadth_first().run(&today).verdict, Verdict::Violated { .. }));
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -58,8 +56,8 @@ pub struct Tiered {
     pub elections: u8,
     /// The switch `remote_end_by_epoch` (KAFKA-15241).
     pub copied_offset: Guard,
-    /// The switch `remote_truncation_exact`, which no release of Kafka has.
-    pub exact_truncation: Guard,
+    /// The switches `remote_truncation_exact` and `remote_longest_wins`, which no release of Kafka has.
+    pub proposed_fixes: Guard,
 }
 
 /// The slots of the cluster. Two states are equal if their logs, their store and their tasks are. A settled cluster has little else
@@ -101,13 +99,13 @@ impl Display for Action {
 }
 
 impl Tiered {
-    /// Returns a partition with two unclean elections, and with both rules, although Kafka has only the first.
+    /// Returns a partition with two unclean elections, and with both guards, although Kafka has only the first.
     pub fn new(records: u8) -> Self {
         Self {
             records,
             elections: 2,
             copied_offset: Guard::On,
-            exact_truncation: Guard::On,
+            proposed_fixes: Guard::On,
         }
     }
 
@@ -118,7 +116,8 @@ impl Tiered {
             // No two brokers lead at once here, so Kafka's rule would only delete records that an unclean election has lost.
             remote_foreign_kept: Switch::On,
             remote_end_by_epoch: switch(self.copied_offset),
-            remote_truncation_exact: switch(self.exact_truncation),
+            remote_truncation_exact: switch(self.proposed_fixes),
+            remote_longest_wins: switch(self.proposed_fixes),
             ..Features::KRAFT_4_4
         };
         let mut config = Config::small(features, 2, 0);

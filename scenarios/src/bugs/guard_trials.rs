@@ -40,7 +40,7 @@ pub const ALL: &[GuardTest] = &[
     GuardTest::new(62, "KAFKA-4529", &COMPACTION, "tombstone_delay", READS_NEWEST).with_bounds(&[("records", 3)]),
     GuardTest::new(65, "KIP-62", &GROUPS, "fencing", COMMITS_ADVANCE).with_bounds(&[("partitions", 1), ("expiry", 1)]),
     GuardTest::new(65, "KIP-848", &HANDOVER, "revocation", OWNS_ONCE).with_bounds(&[("partitions", 3)]),
-    GuardTest::new(69, "KAFKA-15241", &TIERED, "copied_offset", READABLE).with_bounds(&[("records", 2)]),
+    GuardTest::new(69, "KAFKA-15241", &TIERED, "copied_offset", READABLE),
 ];
 
 /// A safeguard of a small model, and the property that fails without it.

@@ -14,6 +14,7 @@ use sim_formats::scenario::schema::{Faults, NodeId, Scenario, Topic};
 use sim_formats::trace::{TraceFile, what_is_spent};
 
 use super::Bug;
+use super::card::Layer;
 use super::validate::fault;
 
 // Names of earlier releases.
@@ -67,6 +68,10 @@ impl SmallWorld {
             faults
                 .admin
                 .retain(|command| times_given(command, &decisions, &built) > 0);
+            // A property of upgrades applies only if there is such a command, even if the trace never gives it.
+            if faults.admin.is_empty() && bug.card.layer == Layer::Upgrade {
+                faults.admin.clone_from(&bug.scenario.faults.admin);
+            }
             if !faults.admin.iter().any(names_brokers) {
                 without = unneeded_brokers(bug, &faults, trace);
             }

@@ -57,6 +57,7 @@ labs! {
     "labs/28-offset-surgery",
     "labs/29-members-come-and-go",
     "labs/30-one-copy-of-the-offsets",
+    "labs/31-tiered-storage",
     "labs/32-finish-the-upgrade",
     "labs/33-from-zookeeper-to-kraft",
 }

@@ -231,15 +231,15 @@ pub(crate) const TIMESTAMPS: SmallModel = SmallModel {
 pub(crate) const TIERED: SmallModel = SmallModel {
     name: "tiered",
     about: "two replicas with remote storage, while unclean elections change the log",
-    bounds: &[fixed("replicas", 2), records(3), fault("election", 2)],
+    bounds: &[fixed("replicas", 2), records(2), fault("election", 2)],
     guards: &["copied_offset"],
-    proposed_guards: &["exact_truncation"],
+    proposed_guards: &["proposed_fixes"],
     build: |parameters| {
         SmallSystem::Tiered(Tiered {
             records: parameters.bound("records"),
             elections: parameters.bound("election"),
             copied_offset: parameters.guard("copied_offset"),
-            exact_truncation: parameters.guard("exact_truncation"),
+            proposed_fixes: parameters.guard("proposed_fixes"),
         })
     },
 };

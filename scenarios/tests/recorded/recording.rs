@@ -43,7 +43,10 @@ pub struct Recording {
     pub changes: Vec<Change>,
 }
 
-/// Returns all recordings, ordered by name.
+/// In these recordings, the output of a tool also depends on tiers, levels or modes. Only `sim conform` has that state, and compares them.
+const WITH_MORE_STATE: [&str; 4] = ["tiered-", "feature-levels-", "rolling-upgrade-kraft-4.3", "migration-"];
+
+/// Returns all other recordings, ordered by name.
 pub fn recordings() -> Vec<Recording> {
     let folder = Path::new(RECORDINGS);
     let mut files: Vec<_> = fs::read_dir(folder)
@@ -51,6 +54,10 @@ pub fn recordings() -> Vec<Recording> {
         .map(|entry| entry.expect("entry").path())
         .collect();
     files.retain(|file| file.extension().is_some_and(|extension| extension == "txt"));
+    files.retain(|file| {
+        let name = file.file_name().expect("a name").to_string_lossy();
+        !WITH_MORE_STATE.iter().any(|prefix| name.starts_with(prefix))
+    });
     files.sort();
     files.iter().map(|file| read(file)).collect()
 }

@@ -35,7 +35,7 @@ pub struct Plan<'p> {
 }
 
 impl<'p> Plan<'p> {
-    /// Plans 1,000 runs of up to 1,000 steps on one thread, with the default sampler and all safety properties. Stops at
+    /// Plans 1,000 runs of up to 1,000 steps on one thread, with the default sampler and the general safety properties. Stops at
     /// the first violation.
     pub fn new(config: &'p Config) -> Self {
         Self {

@@ -23,7 +23,7 @@ use models::config::TimeModel;
 use serde::Serialize;
 use sim_cluster::compare::{Side, follow};
 use sim_formats::build::build;
-use sim_formats::scenario::changes::changed;
+use sim_formats::scenario::changes::{changed, is_switch};
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::schema::Scenario;
 use sim_formats::trace::TraceFile;
@@ -195,10 +195,14 @@ impl Experiment<'_> {
         let mut found: Vec<Cause> = rules.iter().filter_map(|rule| self.newer(rule)).collect();
         // Kafka means to run such a risk, so a rule that it does not have is no cause.
         let is_accepted = known.is_some_and(|known| known.kind == KnownKind::Accepted);
+        let fix = known.map(Known::fix).unwrap_or_default();
         if found.is_empty() && !is_accepted {
             found = rules.iter().filter_map(|rule| self.untried(rule)).collect();
+        } else if !found.iter().any(|cause| is_switch(cause.rule)) {
+            // A defect that needs a setting has its fix as a cause, too.
+            let fixes = rules.iter().filter(|rule| fix.contains_key(rule.name));
+            found.extend(fixes.filter_map(|rule| self.untried(rule)));
         }
-        let fix = known.map(Known::fix).unwrap_or_default();
         found.sort_by_key(|cause| {
             let is_own = self.scenario.switches.contains_key(cause.rule);
             let step = cause.parts.as_ref().map(|parts| parts.step);

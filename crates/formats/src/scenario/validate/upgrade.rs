@@ -152,7 +152,7 @@ pub(super) fn command(judge: &Judge<'_>, command: &AdminCommand, path: &Path, fi
                     path.child("release"),
                     format!("there is no release `{release}` with KRaft"),
                 );
-                findings.push(finding.help(format!("the releases are {}", listed(&Release::ALL, usize::MAX))));
+                findings.push(finding.help(format!("the releases are {}", listed(Release::ALL, usize::MAX))));
             }
         }
         AdminCommand::UpgradeFeatures { to } | AdminCommand::DowngradeFeatures { to } => {
