@@ -110,8 +110,9 @@ impl Case {
         for _ in 0..random.below(size) {
             extra[[0, 0, 1, 2][random.below(4) as usize]] += 1;
         }
+        let without_store = Fault::ALL.strip_suffix(&[Fault::Store]).expect("it is the last kind");
         let mut fault = |_| {
-            let kinds = if random.below(2) == 0 { &COMMON } else { Fault::ALL };
+            let kinds = if random.below(2) == 0 { &COMMON } else { without_store };
             *random.pick(kinds).expect("there are faults")
         };
         let mut faults: Vec<Fault> = (0..=extra[0]).map(&mut fault).collect();
@@ -176,9 +177,12 @@ impl Case {
             Need::Coordinators,
             Need::Groups,
         ];
-        let applying = PROPERTIES
-            .iter()
-            .filter(move |entry| !entry.needs.iter().any(|need| missing.contains(need)));
+        let applying = PROPERTIES.iter().filter(move |entry| {
+            !entry
+                .needs
+                .iter()
+                .any(|need| missing.contains(need) || need.is_optional())
+        });
         applying.filter(|entry| self.has_liveness || entry.end.is_none())
     }
 

@@ -62,15 +62,15 @@ fn a_card_that_cannot_be_read() {
         "Replication",
         "Replicas",
         expect![[r#"
-        error[scenario]: `Replicas` is not a valid word here
-         --> bugs/kip-497/bug.ron:5:12
-          |
-        5 |     layer: Replicas,
-          |            ^^^^^^^^
-          = help: one of Replication, Disk, Controller, Consumer, History, Quorum,
-                  ZooKeeper, Reassign, Coordinator
-        exit 4
-    "#]],
+            error[scenario]: `Replicas` is not a valid word here
+             --> bugs/kip-497/bug.ron:5:12
+              |
+            5 |     layer: Replicas,
+              |            ^^^^^^^^
+              = help: one of Replication, Disk, Controller, Consumer, History, Quorum,
+                      ZooKeeper, Reassign, Coordinator, Tiered, Upgrade, Migration
+            exit 4
+        "#]],
     );
     of(
         CARD,
@@ -365,11 +365,11 @@ fn a_catalogue_that_is_not_there() {
         &folder,
         "mutants --layer Disks",
         expect![[r#"
-        error[usage]: there is no layer `Disks`
-          = help: layers: Replication, Disk, Controller, Consumer, History, Quorum,
-                  ZooKeeper, Reassign, Coordinator
-        exit 2
-    "#]],
+            error[usage]: there is no layer `Disks`
+              = help: layers: Replication, Disk, Controller, Consumer, History, Quorum,
+                      ZooKeeper, Reassign, Coordinator, Tiered, Upgrade, Migration
+            exit 2
+        "#]],
     );
     check(
         &folder,
