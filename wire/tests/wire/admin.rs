@@ -153,13 +153,16 @@ fn wrong_topics_get_the_errors_of_kafka() {
         (assigned(&[1, 1]), InvalidReplicaAssignment),
         (configured("retention.ms", "soon"), InvalidConfig),
         (configured("no.such.setting", "1"), InvalidConfig),
-        (configured("remote.storage.enable", "true"), PolicyViolation),
+        (configured("message.timestamp.type", "LogAppendTime"), PolicyViolation),
         (topic("t", i32::MAX, 1), PolicyViolation),
     ];
     for (topic, error) in wrong {
         assert_eq!(create(&mut client, topic.clone()), error.code(), "{topic:?}");
     }
-    assert!(has_logged(&cluster, "remote.storage.enable=true is not modelled"));
+    assert!(has_logged(
+        &cluster,
+        "message.timestamp.type=LogAppendTime is not modelled"
+    ));
     let as_streams_does = configured("message.timestamp.type", "CreateTime").with_name(text("changelog"));
     assert_eq!(create(&mut client, as_streams_does), 0);
     let only_checked = CreateTopicsRequest::default()
