@@ -20,7 +20,7 @@ use kafka_protocol::messages::{
 };
 use wire::Cluster;
 
-use crate::client::{Client, ORDERS, has_logged, quick, text, with_orders};
+use crate::client::{Client, ORDERS, quick, text, with_orders};
 
 pub fn topic(name: &str, partitions: i32, replicas: i16) -> CreatableTopic {
     CreatableTopic::default()
@@ -153,23 +153,20 @@ fn wrong_topics_get_the_errors_of_kafka() {
         (assigned(&[1, 1]), InvalidReplicaAssignment),
         (configured("retention.ms", "soon"), InvalidConfig),
         (configured("no.such.setting", "1"), InvalidConfig),
-        (configured("message.timestamp.type", "LogAppendTime"), PolicyViolation),
         (topic("t", i32::MAX, 1), PolicyViolation),
     ];
     for (topic, error) in wrong {
         assert_eq!(create(&mut client, topic.clone()), error.code(), "{topic:?}");
     }
-    assert!(has_logged(
-        &cluster,
-        "message.timestamp.type=LogAppendTime is not modelled"
-    ));
+    let tiered = configured("remote.storage.enable", "true").with_name(text("tiered"));
+    assert_eq!(create(&mut client, tiered), 0);
     let as_streams_does = configured("message.timestamp.type", "CreateTime").with_name(text("changelog"));
     assert_eq!(create(&mut client, as_streams_does), 0);
     let only_checked = CreateTopicsRequest::default()
         .with_topics(vec![topic("t", 1, 1)])
         .with_validate_only(true);
     assert_eq!(client.ask(7, &only_checked).topics[0].error_code, 0);
-    assert_eq!(cluster.status().unwrap().partitions.len(), 2);
+    assert_eq!(cluster.status().unwrap().partitions.len(), 3);
 }
 
 #[test]
