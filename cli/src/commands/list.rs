@@ -294,6 +294,7 @@ fn rows(
                 .map_or_else(|| all.join("|"), |words| words[at].1.to_owned());
             let about = match follows(name) {
                 Follows::Program => about.trim().to_owned(),
+                Follows::Start => format!("{} An upgrade does not change it.", about.trim()),
                 Follows::Level(feature, level) => {
                     let (feature, level) = (feature.name(), feature.level_name(level));
                     format!("{} Under KRaft, it needs {feature}={level}.", about.trim())

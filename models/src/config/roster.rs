@@ -1,10 +1,12 @@
 //! Members of a cluster's quorum: their ids, and processes that are both broker and controller.
 
+use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 
 use crate::consensus::net::{Faults, Layer};
 use crate::consensus::raft::rules::VoterIdentity;
 use crate::consensus::raft::{self, Log, Rules};
+use crate::levels::Release;
 use crate::message::raft::VoterKey;
 use crate::rules::Switch;
 use crate::terms::members::{NodeId, NodeSet};
@@ -31,6 +33,8 @@ pub struct Roster {
     pub voters: Voters,
     /// Whether the active controller writes idle records.
     pub idle_records: Switch,
+    /// The rules of a member that has restarted with another release.
+    upgraded: BTreeMap<Release, Rules>,
     controllers: Vec<ControllerId>,
     /// Brokers that are not controllers.
     observers: Brokers,
@@ -61,9 +65,28 @@ impl Roster {
             raft,
             voters: Voters::Listed,
             idle_records: Switch::Off,
+            upgraded: BTreeMap::new(),
             controllers: controllers.to_vec(),
             observers,
             combined,
+        }
+    }
+
+    /// Sets the rules that a member gets when it restarts with one of these releases.
+    pub fn with_releases(self, upgraded: BTreeMap<Release, Rules>) -> Self {
+        Self { upgraded, ..self }
+    }
+
+    /// Returns the rules of a member that runs this release, or else the one with which the run began.
+    #[inline]
+    pub fn rules(&self, running: Option<Release>) -> Rules {
+        match running.and_then(|release| self.upgraded.get(&release)) {
+            // The identity of voters follows `kraft.version`, and not the program.
+            Some(rules) => Rules {
+                voter_identity: self.raft.rules.voter_identity,
+                ..*rules
+            },
+            None => self.raft.rules,
         }
     }
 

@@ -10,7 +10,7 @@ use crate::Context;
 use crate::config::Flush;
 use crate::decisions::producers;
 use crate::message::{Fetch, FetchResult, Fetched, Msg};
-use crate::rules::{LongerFollower, TruncateOn, Truncation};
+use crate::rules::{LongerFollower, Rules, TruncateOn, Truncation};
 use crate::state::continuation::NextStep;
 use crate::state::replica::{FetchState, Role};
 use crate::terms::{Batch, BrokerId, LeaderEpoch, Node, Offset, Thread, Timer, UncleanElection, supplied};
@@ -22,11 +22,12 @@ use crate::terms::{Batch, BrokerId, LeaderEpoch, Node, Offset, Thread, Timer, Un
 pub fn on_fetch_response(mut at: PartitionSide<'_>, cx: &mut Context<'_>, from: BrokerId, fetched: &Fetched) {
     let epoch = at.replica.leader_epoch;
     let position = at.fetch_position().offset;
+    let rules = at.rules(cx);
     let Role::Follower(following) = &mut at.replica.role else {
         return;
     };
     let of_another_epoch = fetched.epoch.is_some_and(|asked| asked != epoch);
-    if of_another_epoch && at.image.0.rules(cx.config(), at.me).fetched_epoch().is_on() {
+    if of_another_epoch && rules.fetched_epoch().is_on() {
         return;
     }
     if following.leader != Some(from)
@@ -39,7 +40,7 @@ pub fn on_fetch_response(mut at: PartitionSide<'_>, cx: &mut Context<'_>, from: 
     //
     // Differs from Kafka: there the fetcher thread first truncates a log without an epoch, and then drops the response.
     let other_topic = fetched.topic != at.log.topic();
-    if other_topic && at.image.0.rules(cx.config(), at.me).fetched_topic_id().is_on() {
+    if other_topic && rules.fetched_topic_id().is_on() {
         return;
     }
     if let FetchResult::OutOfRange { start, end } = fetched.result {
@@ -56,7 +57,7 @@ pub fn on_fetch_response(mut at: PartitionSide<'_>, cx: &mut Context<'_>, from: 
         FetchResult::Fenced(epoch) if *epoch == at.replica.leader_epoch => following.fetch = FetchState::Failed,
         // Response to a fetch from an older epoch. A fetch in the new epoch is in flight. Kafka:
         // `AbstractFetcherThread.onPartitionFenced`.
-        FetchResult::Fenced(_) if cx.config().rules(at.me).truncate_on() == TruncateOn::EveryEpoch => {}
+        FetchResult::Fenced(_) if rules.truncate_on() == TruncateOn::EveryEpoch => {}
         FetchResult::Fenced(_) => at.back_off(cx),
         FetchResult::Error(_) | FetchResult::OutOfRange { .. } => at.back_off(cx),
     }
@@ -64,12 +65,11 @@ pub fn on_fetch_response(mut at: PartitionSide<'_>, cx: &mut Context<'_>, from: 
 
 /// Returns true if the append of a response fails, because it is larger than a segment. The partition then counts as failed
 /// until the next leader epoch. Kafka: `UnifiedLog.append`.
-fn exceeds_segment(cx: &mut Context<'_>, me: BrokerId) -> bool {
-    cx.supplied(supplied::LARGER_THAN_SEGMENT).is_some() && !cx.config().rules(me).large_follower_append().is_on()
+fn exceeds_segment(cx: &mut Context<'_>, rules: Rules<'_>) -> bool {
+    cx.supplied(supplied::LARGER_THAN_SEGMENT).is_some() && !rules.large_follower_append().is_on()
 }
 
-fn skips_later_epochs(cx: &Context<'_>, me: BrokerId) -> bool {
-    let rules = cx.config().rules(me);
+fn skips_later_epochs(rules: Rules<'_>) -> bool {
     rules.send_race().is_open() && rules.fetched_batch_epoch().is_on()
 }
 
@@ -100,7 +100,7 @@ impl PartitionSide<'_> {
     #[inline]
     fn append_fetched(&mut self, cx: &mut Context<'_>, batches: &[Batch], high_watermark: Offset, start: Offset) {
         if let Some(first) = batches.first() {
-            if exceeds_segment(cx, self.me) || self.fetch_position().offset != self.log.end() {
+            if exceeds_segment(cx, self.rules(cx)) || self.fetch_position().offset != self.log.end() {
                 return self.stop_fetching();
             }
             self.make_room(cx, first.base);
@@ -112,7 +112,7 @@ impl PartitionSide<'_> {
                 return self.stop_fetching();
             }
             // Only a former leader that has truncated its log can have sent it, so the records before it may differ (KAFKA-18723).
-            if batch.epoch > self.replica.leader_epoch && skips_later_epochs(cx, self.me) {
+            if batch.epoch > self.replica.leader_epoch && skips_later_epochs(self.rules(cx)) {
                 break;
             }
             append(self.log, cx, self.partition, batch.clone());
@@ -132,7 +132,7 @@ impl PartitionSide<'_> {
             return self.truncate_and_fetch(cx, epoch, end);
         };
         // Until the truncation, this exposes the diverged records to consumers (KAFKA-14704).
-        if !cx.config().rules(self.me).truncate_before_hw().is_on() {
+        if !self.rules(cx).truncate_before_hw().is_on() {
             self.log.set_high_watermark(high_watermark);
         }
         self.interrupt_fetcher(cx, NextStep::Truncate(epoch, end));
@@ -188,7 +188,7 @@ impl PartitionSide<'_> {
         // Up to 2.0.0, a follower ahead of its leader halts the whole broker: without unclean elections it suggests a
         // loss of committed records.
         if end < self.log.end()
-            && cx.config().rules(self.me).longer_follower() == LongerFollower::Halt
+            && self.rules(cx).longer_follower() == LongerFollower::Halt
             && self.cluster().unclean(cx.config(), self.partition) == UncleanElection::Refused
         {
             self.stop_fetching();
@@ -206,7 +206,7 @@ impl PartitionSide<'_> {
 
     /// Fetches from the log end offset.
     pub(super) fn fetch(&mut self, cx: &mut Context<'_>) {
-        let features = self.image.0.rules(cx.config(), self.me);
+        let features = self.rules(cx);
         let own = self.cluster().last_broker_epoch(self.me);
         let position = self.fetch_position();
         let from = position.offset;

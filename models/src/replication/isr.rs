@@ -34,7 +34,7 @@ impl PartitionSide<'_> {
     /// Proposes to add a follower that has caught up. Kafka: `Partition.maybeExpandIsr`, `Partition.needsExpandIsr`;
     /// KAFKA-7128.
     pub(super) fn try_expand(&mut self, cx: &mut Context<'_>, follower: BrokerId) {
-        let rules = self.image.0.rules(cx.config(), self.me);
+        let rules = self.rules(cx);
         let Role::Leader(leading) = &self.replica.role else {
             return;
         };
@@ -72,10 +72,10 @@ impl PartitionSide<'_> {
     /// Proposes to remove those of `followers` that are still behind. Kafka: `Partition.maybeShrinkIsr`.
     pub(super) fn try_shrink(&mut self, cx: &mut Context<'_>, followers: &[BrokerId]) {
         // Kafka before KAFKA-9672: an ISR member without a replica makes every run of this task fail with an exception.
-        if !self.unassigned().is_empty() && !cx.config().rules(self.me).isr_unassigned().is_on() {
+        if !self.unassigned().is_empty() && !self.rules(cx).isr_unassigned().is_on() {
             return;
         }
-        let order = self.image.0.rules(cx.config(), self.me).isr_order();
+        let order = self.rules(cx).isr_order();
         let end = self.log.end();
         let Role::Leader(leading) = &self.replica.role else {
             return;
@@ -126,7 +126,7 @@ impl PartitionSide<'_> {
     }
 
     fn propose(&mut self, cx: &mut Context<'_>, isr: Brokers) {
-        let with_epochs = self.image.0.rules(cx.config(), self.me).isr_broker_epoch().is_on();
+        let with_epochs = self.rules(cx).isr_broker_epoch().is_on();
         let own = self.own_epoch();
         let me = self.me;
         if let Role::Leader(leading) = &mut self.replica.role {
@@ -141,7 +141,7 @@ impl PartitionSide<'_> {
             partition: self.partition,
             isr,
         });
-        match self.image.0.rules(cx.config(), self.me).follower_state() {
+        match self.rules(cx).follower_state() {
             FollowerState::Atomic => self.send_proposal(cx),
             FollowerState::Split => {
                 let written = Timer::Propose(self.partition);
@@ -219,7 +219,7 @@ impl PartitionSide<'_> {
     fn isr_authority(&self, cx: &Context<'_>) -> Option<Node> {
         let authority = match cx.config().control {
             Control::Kraft | Control::Quorum => return Some(Node::Controller),
-            Control::ZooKeeper { .. } => cx.config().rules(self.me).isr_authority(),
+            Control::ZooKeeper { .. } => self.rules(cx).isr_authority(),
         };
         match authority {
             IsrAuthority::ZkCas => Some(Node::ZooKeeper),

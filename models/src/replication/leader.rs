@@ -151,11 +151,11 @@ fn stored_before(
 pub fn on_fetch(mut at: PartitionSide<'_>, cx: &mut Context<'_>, follower: BrokerId, fetch: &Fetch) {
     if let Err(result) = at.admit(cx, follower, fetch) {
         let diverges = matches!(result, FetchResult::Diverging { .. });
-        if diverges && !cx.config().rules(at.me).diverging_fetch().is_on() {
+        if diverges && !at.rules(cx).diverging_fetch().is_on() {
             at.count_fetch(cx, follower, fetch);
         }
         let mut response = fetched(fetch, result);
-        if diverges && cx.config().rules(at.me).truncation_race().is_open() {
+        if diverges && at.rules(cx).truncation_race().is_open() {
             response.diverging_high_watermark = Some(at.log.high_watermark());
         }
         return cx.reply(Node::Broker(follower), Msg::Fetched(Arc::new(response)));
@@ -282,6 +282,7 @@ pub fn on_isr_check(mut at: PartitionSide<'_>, cx: &mut Context<'_>) {
 
 /// Handles the response to an `AlterPartition` request (KIP-497). Kafka: `Partition.submitAlterPartition`.
 pub fn on_alter_partition_response(mut at: PartitionSide<'_>, cx: &mut Context<'_>, altered: &Altered) {
+    let rules = at.rules(cx);
     let Role::Leader(leading) = &mut at.replica.role else {
         return;
     };
@@ -290,7 +291,7 @@ pub fn on_alter_partition_response(mut at: PartitionSide<'_>, cx: &mut Context<'
     }
     let skips = cx.config().has_zookeeper()
         && cx.config().pace == TimeModel::Clock
-        && cx.config().rules(at.me).isr_authority() == IsrAuthority::ZkCas;
+        && rules.isr_authority() == IsrAuthority::ZkCas;
     leading.asked = false;
     if leading.pending.is_none() {
         return at.retry_expansions(cx);
@@ -302,7 +303,7 @@ pub fn on_alter_partition_response(mut at: PartitionSide<'_>, cx: &mut Context<'
             leading.recovery = Recovery::Recovered;
             at.replica.partition_epoch = *epoch;
             at.watch_lag(cx);
-            if cx.config().rules(at.me).hw_recheck() != HwRecheck::Off {
+            if rules.hw_recheck() != HwRecheck::Off {
                 at.advance_high_watermark(cx);
             }
             at.retry_expansions(cx);
@@ -313,7 +314,7 @@ pub fn on_alter_partition_response(mut at: PartitionSide<'_>, cx: &mut Context<'
         Err(Code::IneligibleReplica) => {
             leading.pending = None;
             at.watch_lag(cx);
-            if cx.config().rules(at.me).hw_recheck() == HwRecheck::Answered {
+            if rules.hw_recheck() == HwRecheck::Answered {
                 at.advance_high_watermark(cx);
             }
             at.look_again(cx);
@@ -398,7 +399,7 @@ impl PartitionSide<'_> {
             Role::Leader(leading) => Some(leading.peers.len() + 1),
             Role::Follower(_) | Role::Offline => None,
         };
-        let rules = self.image.0.rules(cx.config(), self.me);
+        let rules = self.rules(cx);
         self.cluster().min_isr(cx.config(), rules, self.partition, copies)
     }
 
@@ -419,7 +420,7 @@ impl PartitionSide<'_> {
         cx: &Context<'_>,
         state: Option<&PartitionState>,
     ) -> Option<(BrokerId, LeaderEpoch)> {
-        if !reader::names_leaders(cx.config(), self.me) {
+        if !reader::names_leaders(cx.config(), self.cluster(), self.me) {
             return None;
         }
         Some((state?.leader?, state?.leader_epoch))
@@ -432,7 +433,7 @@ impl PartitionSide<'_> {
     /// Validates a fetch: topic id, leader epoch, leadership, broker epoch, divergence and offset range.
     fn admit(&self, cx: &Context<'_>, follower: BrokerId, fetch: &Fetch) -> Result<(), FetchResult> {
         // Kafka: `ReplicaManager.hasConsistentTopicId`.
-        if fetch.topic != self.log.topic() && cx.config().rules(self.me).topic_identity() == TopicIdentity::Id {
+        if fetch.topic != self.log.topic() && self.rules(cx).topic_identity() == TopicIdentity::Id {
             return Err(FetchResult::Error(Code::InconsistentTopicId));
         }
         match (reader::check_epoch(self.replica, fetch.epoch), fetch.epoch) {
@@ -448,9 +449,7 @@ impl PartitionSide<'_> {
             return Err(FetchResult::Error(Code::UnknownLeaderEpoch));
         }
         let registered = self.cluster().broker(follower).map(|registration| registration.epoch);
-        if self.image.0.rules(cx.config(), self.me).isr_broker_epoch().is_on()
-            && fetch.broker_epoch.is_some_and(|e| Some(e) < registered)
-        {
+        if self.rules(cx).isr_broker_epoch().is_on() && fetch.broker_epoch.is_some_and(|e| Some(e) < registered) {
             return Err(not_leader);
         }
         let out_of_range = FetchResult::OutOfRange {
@@ -460,7 +459,7 @@ impl PartitionSide<'_> {
         if fetch.from < self.log.start() {
             return Err(out_of_range);
         }
-        if let (Truncation::DivergingFetch, Some(last)) = (cx.config().rules(self.me).truncation(), fetch.last_epoch) {
+        if let (Truncation::DivergingFetch, Some(last)) = (self.rules(cx).truncation(), fetch.last_epoch) {
             divergence(self.log, last, fetch.from)?;
         }
         if fetch.from > self.log.end() {
@@ -567,7 +566,7 @@ impl PartitionSide<'_> {
         if self.awaits_stopped_follower(cx) {
             return;
         }
-        let features = self.image.0.rules(cx.config(), self.me);
+        let features = self.rules(cx);
         let min_isr = self.min_isr(cx);
         let Role::Leader(leading) = &self.replica.role else {
             return;
@@ -735,7 +734,7 @@ impl PartitionSide<'_> {
     fn answer(&mut self, cx: &mut Context<'_>, follower: BrokerId) {
         let high_watermark = self.log.high_watermark();
         // Delayed fetches of older epochs are dropped when the epoch changes, so this one is of the current epoch.
-        let epoch = cx.config().rules(self.me).fetch_epoch().is_on();
+        let epoch = self.rules(cx).fetch_epoch().is_on();
         let epoch = epoch.then_some(self.replica.leader_epoch);
         let Role::Leader(leading) = &mut self.replica.role else {
             return;

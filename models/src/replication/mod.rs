@@ -21,6 +21,7 @@ mod truncation;
 use crate::Context;
 use crate::config::MessageFormat;
 use crate::metadata::Cluster;
+use crate::rules::Rules;
 use crate::state::broker::Image;
 use crate::state::log::Log;
 use crate::state::{Slot, Value};
@@ -87,6 +88,12 @@ sim_core::footprint! { crate::Kafka, Slot, Value;
 impl PartitionSide<'_> {
     fn cluster(&self) -> &Cluster {
         &self.image.0
+    }
+
+    /// Returns the rules of this broker's release, under the feature levels that it has applied.
+    #[inline]
+    fn rules<'c>(&self, cx: &Context<'c>) -> Rules<'c> {
+        self.image.0.rules(cx.config(), self.me)
     }
 }
 

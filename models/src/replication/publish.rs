@@ -162,7 +162,7 @@ impl PartitionSide<'_> {
             self.replica.unmade = None;
             return true;
         }
-        let rules = self.image.0.rules(cx.config(), self.me);
+        let rules = self.rules(cx);
         let starts = self.replica.role == Role::Offline && self.replica.unmade.is_none();
         let found = starts && !self.log.is_blank();
         // A running broker learns of the deletion from metadata, even if the next topic comes with it.
@@ -183,9 +183,7 @@ impl PartitionSide<'_> {
         let Some(own) = self.cluster().broker(self.me) else {
             return;
         };
-        if !self.cluster().is_placed(partition, self.me)
-            && self.image.0.rules(cx.config(), self.me).directories().is_on()
-        {
+        if !self.cluster().is_placed(partition, self.me) && self.rules(cx).directories().is_on() {
             let (epoch, directory) = (own.epoch, own.directory);
             cx.send(
                 Node::Controller,
@@ -276,10 +274,7 @@ impl PartitionSide<'_> {
 
     fn begin_epoch(&mut self, cx: &mut Context<'_>) {
         let epoch = self.replica.leader_epoch;
-        let (rules, format) = (
-            self.image.0.rules(cx.config(), self.me),
-            cx.config().topic_of(self.partition).format,
-        );
+        let (rules, format) = (self.rules(cx), cx.config().topic_of(self.partition).format);
         if rules.epoch_on_election().is_on()
             && (format == MessageFormat::WithEpochs || !rules.epoch_by_format().is_on())
         {
@@ -310,7 +305,7 @@ impl PartitionSide<'_> {
         let newer = state.leader_epoch > self.replica.leader_epoch;
         self.replica.leader_epoch = state.leader_epoch;
         self.replica.partition_epoch = state.partition_epoch;
-        let notices = cx.config().rules(self.me).truncate_on() == TruncateOn::EveryEpoch;
+        let notices = self.rules(cx).truncate_on() == TruncateOn::EveryEpoch;
         let leftover = self.leftover(cx, state);
         let successor = self.new_leader(cx, Some(state));
         match &mut self.replica.role {
@@ -354,7 +349,7 @@ impl PartitionSide<'_> {
     /// timers of the former role. Only the end of the process resets a replica without these steps.
     pub(super) fn turn(&mut self, cx: &mut Context<'_>, next: Role, successor: Option<(BrokerId, LeaderEpoch)>) {
         if let Role::Leader(leading) = &self.replica.role {
-            let (rules, partition) = (self.image.0.rules(cx.config(), self.me), self.partition);
+            let (rules, partition) = (self.rules(cx), self.partition);
             dismiss_waiting(cx, partition, successor, leading);
             dismiss_parked(cx, rules, (partition, self.log.topic()), leading);
         }

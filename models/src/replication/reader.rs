@@ -116,7 +116,7 @@ impl<'a> Reader<'a> {
     /// If the replica is not the leader in this epoch, or its high watermark is still below the start of the epoch (KIP-207).
     pub fn end_offset(&self, current: Option<LeaderEpoch>) -> Result<Offset, Code> {
         self.start_offset(current)?;
-        let (rules, end) = (self.config.rules(self.me), self.log.high_watermark());
+        let (rules, end) = (self.cluster.rules(self.config, self.me), self.log.high_watermark());
         match &self.replica.role {
             Role::Leader(leading) if rules.end_offset_gate().is_on() && end < leading.epoch_start => {
                 Err(Code::OffsetNotAvailable)
@@ -132,7 +132,11 @@ impl<'a> Reader<'a> {
     pub fn epoch_end(&self, current: Option<LeaderEpoch>, asked: LeaderEpoch) -> Result<EpochEnd, Code> {
         check_epoch(self.replica, current)?;
         match self.replica.role {
-            Role::Leader(_) => Ok(end_of(self.log, self.config.rules(self.me).truncation(), asked)),
+            Role::Leader(_) => Ok(end_of(
+                self.log,
+                self.cluster.rules(self.config, self.me).truncation(),
+                asked,
+            )),
             Role::Follower(_) | Role::Offline => Err(Code::NotLeaderOrFollower),
         }
     }
@@ -140,7 +144,7 @@ impl<'a> Reader<'a> {
     /// Returns the leader that the response to a fetch with this error names (KIP-951).
     pub fn successor(&self, error: Code) -> Option<(BrokerId, LeaderEpoch)> {
         let has_moved = matches!(error, Code::NotLeaderOrFollower | Code::FencedLeaderEpoch);
-        if !has_moved || !names_leaders(self.config, self.me) {
+        if !has_moved || !names_leaders(self.config, self.cluster, self.me) {
             return None;
         }
         let state = self.cluster.partition(self.partition)?;
@@ -155,13 +159,13 @@ impl<'a> Reader<'a> {
         }
         match self.replica.role {
             Role::Leader(_) => Ok(()),
-            Role::Follower(_) if self.config.rules(self.me).redirect_by() != RedirectBy::Nobody => Ok(()),
+            Role::Follower(_) if self.cluster.rules(self.config, self.me).redirect_by() != RedirectBy::Nobody => Ok(()),
             Role::Follower(_) | Role::Offline => Err(why_not_leader(self.cluster, self.partition)),
         }
     }
 
     fn check_named(&self, current: Option<LeaderEpoch>) -> Result<(), Code> {
-        let checks = self.config.rules(self.me).fetch_epoch().is_on();
+        let checks = self.cluster.rules(self.config, self.me).fetch_epoch().is_on();
         check_epoch(self.replica, current.filter(|_| checks))
     }
 
@@ -209,8 +213,8 @@ pub(super) fn why_not_leader(cluster: &Cluster, partition: Partition) -> Code {
 }
 
 /// Returns true if the errors of a broker name the new leader.
-pub(super) fn names_leaders(config: &Config, me: BrokerId) -> bool {
-    config.pace != TimeModel::Free && config.rules(me).leader_in_errors().is_on()
+pub(super) fn names_leaders(config: &Config, cluster: &Cluster, me: BrokerId) -> bool {
+    config.pace != TimeModel::Free && cluster.rules(config, me).leader_in_errors().is_on()
 }
 
 impl PartitionSide<'_> {

@@ -164,7 +164,7 @@ impl PartitionSide<'_> {
 
     /// Whether the records are read later than the bounds of the read, and the delay can change the result.
     fn looks_again(&self, cx: &Context<'_>, visible: &Visible) -> bool {
-        let rereads = cx.config().rules(self.me).read_bounds() == ReadBounds::Reread;
+        let rereads = self.rules(cx).read_bounds() == ReadBounds::Reread;
         let to_the_end = !visible.records.is_empty() && visible.end == self.log.end();
         rereads && to_the_end && cx.arrival() == Arrival::InOrder
     }
@@ -217,7 +217,7 @@ impl PartitionSide<'_> {
         if nearby.is_empty() {
             return None;
         }
-        let rules = cx.config().rules(self.me);
+        let rules = self.rules(cx);
         let (leader, known, isr): (_, Ends, &[BrokerId]) = match &self.replica.role {
             _ if rules.redirect_by() == RedirectBy::Nobody => return None,
             Role::Leader(leading) => {
@@ -248,7 +248,7 @@ impl PartitionSide<'_> {
     /// The follower state that a former leader keeps. It matters where followers redirect consumers, too (before
     /// KAFKA-13778).
     pub(super) fn leftover(&self, cx: &Context<'_>, state: &PartitionState) -> SmallVec<[(BrokerId, Offset); 1]> {
-        let rules = cx.config().rules(self.me);
+        let rules = self.rules(cx);
         if !cx.config().has_redirects() || rules.redirect_by() != RedirectBy::AnyReplica {
             return SmallVec::new();
         }

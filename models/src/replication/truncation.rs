@@ -72,6 +72,7 @@ pub fn on_offsets_for_leader_epoch_response(
     asked: LeaderEpoch,
     result: Result<EpochEnd, Code>,
 ) {
+    let rules = at.rules(cx);
     let Role::Follower(following) = &mut at.replica.role else {
         return;
     };
@@ -79,7 +80,7 @@ pub fn on_offsets_for_leader_epoch_response(
         return;
     }
     let outdated = current.is_some_and(|current| current != at.replica.leader_epoch);
-    if outdated && cx.config().rules(at.me).truncate_on() == TruncateOn::EveryEpoch {
+    if outdated && rules.truncate_on() == TruncateOn::EveryEpoch {
         return;
     }
     match result {
@@ -120,7 +121,7 @@ pub(super) fn truncation_point(log: &Log, epoch: LeaderEpoch, end: Offset) -> (O
 impl PartitionSide<'_> {
     /// Starts to fetch from a new leader, or in a new leader epoch.
     pub(super) fn start_fetching(&mut self, cx: &mut Context<'_>) {
-        match cx.config().rules(self.me).truncation() {
+        match self.rules(cx).truncation() {
             // Kafka before KIP-101: `ReplicaManager.makeFollowers` truncates to the high watermark.
             Truncation::HighWatermark => self.truncate(cx, self.log.high_watermark()),
             _ if self.log.epochs().is_empty() => self.truncate(cx, self.log.high_watermark()),
@@ -133,7 +134,7 @@ impl PartitionSide<'_> {
     /// Requests the end offset of the last local epoch from the leader. Fetches at once if the log has no epoch.
     pub(super) fn ask_epoch_end(&mut self, cx: &mut Context<'_>) {
         let current = self.replica.leader_epoch;
-        let named = cx.config().rules(self.me).truncation_epoch().is_on();
+        let named = self.rules(cx).truncation_epoch().is_on();
         let Some(epoch) = self.log.last_epoch() else {
             return self.fetch(cx);
         };
@@ -198,7 +199,7 @@ impl PartitionSide<'_> {
         if to >= self.log.end() {
             // Kafka: `UnifiedLog.truncateTo` truncates the epoch cache in any case, because its last epoch may have no
             // records.
-            if cx.config().rules(self.me).epoch_trim_at_end().is_on() {
+            if self.rules(cx).epoch_trim_at_end().is_on() {
                 self.log.truncate(to);
             }
             return;
@@ -207,8 +208,9 @@ impl PartitionSide<'_> {
         let gone = gone
             .map(|(offset, record, epoch)| Stored { offset, record, epoch })
             .collect();
+        let rules = self.rules(cx);
         if let Some(manager) = &mut self.replica.remote
-            && cx.config().rules(self.me).remote_truncation_exact().is_on()
+            && rules.remote_truncation_exact().is_on()
         {
             manager.remote_end = manager.remote_end.min(to);
             if to < self.log.local_base() {

@@ -1,6 +1,6 @@
-//! The switches that a feature level turns on. All others follow the program of a node alone. Kafka: `MetadataVersion`.
+//! The switches that a feature level turns on. Most others follow the program of a node alone. Kafka: `MetadataVersion`.
 
-use super::{Features, Switch};
+use super::{Features, Switch, coordination};
 use crate::levels::{Feature, Levels, metadata_version};
 
 /// The source of the value of a switch during an upgrade.
@@ -10,7 +10,15 @@ pub enum Follows {
     Program,
     /// It is on if the release has it, and the node has applied at least this level.
     Level(Feature, u16),
+    /// It keeps the value that the preset and the levels give it at the start of the run.
+    Start,
 }
+
+/// The switches of [`Features`] that an upgrade does not change. `growing_backoff` belongs to the clients.
+///
+/// Differs from Kafka: during an upgrade, the controllers keep the timing of their periodic tasks and of the sessions of fenced
+/// brokers, and group and transaction coordinators keep all their rules. These come from the preset and the first feature levels.
+const FROM_THE_START: [&str; 3] = ["periodic_tasks", "activation_skips_fenced", "growing_backoff"];
 
 /// A switch of [`Features`] that needs a level.
 struct Gate {
@@ -42,11 +50,12 @@ const GATES: [Gate; 4] = [
 /// The rules of one program, by the number of open gates.
 pub(crate) type ByGates = [Features; GATES.len() + 1];
 
-/// Returns what decides the value of a switch of brokers, controllers or the quorum.
+/// Returns what decides the value of a switch.
 pub fn follows(switch: &str) -> Follows {
     match GATES.iter().find(|gate| gate.name == switch) {
         Some(gate) => Follows::Level(gate.feature, gate.level),
         None if switch == "voter_identity" => Follows::Level(Feature::Kraft, 1),
+        None if FROM_THE_START.contains(&switch) || coordination::Rules::has(switch) => Follows::Start,
         None => Follows::Program,
     }
 }

@@ -68,9 +68,12 @@ impl RaftManager {
         config.roster().voters == Voters::Logged || self.host.format == Format::Observer || self.log.voters().is_some()
     }
 
-    /// Returns the configuration of the quorum under the `kraft.version` of this member.
+    /// Returns the configuration of the quorum under the release and the `kraft.version` of this member.
     pub fn raft_config<'c>(&self, config: &'c Config) -> Cow<'c, raft::Config> {
         let mut raft = Cow::Borrowed(&config.roster().raft);
+        if self.host.running.is_some() {
+            raft.to_mut().rules = config.roster().rules(self.host.running);
+        }
         if config.roster().voters == Voters::Listed && self.host != Host::default() && self.has_logged_voters(config) {
             raft.to_mut().rules.voter_identity = VoterIdentity::IdAndDir;
         }

@@ -8,7 +8,9 @@ use models::config::{ClientConfig, ClientKind, ConsumerConfig, Coordination, Pro
 use models::coordinator::TxnResult;
 use models::coordinator::group::assignor::Assignor;
 use models::coordinator::group::member::Strategy;
+use models::levels::Feature;
 use models::message::Acks;
+use models::rules::Switch;
 use models::rules::coordination::Rules;
 use models::terms::ids::{Brokers, ClientId, GroupIndex, Partition, TransactionIndex};
 use sim_tools::command::steps::Isolation;
@@ -83,11 +85,14 @@ pub(super) fn rules(scenario: &Scenario) -> Result<Rules, Refusal> {
     with_switches(Rules::of_preset(&scenario.preset), scenario)
 }
 
-/// Returns these rules with the switches of a scenario.
+/// Returns these rules with the first feature levels and the switches of a scenario.
 ///
 /// # Errors
 /// If a switch cannot have its value.
 pub fn with_switches(mut rules: Rules, scenario: &Scenario) -> Result<Rules, Refusal> {
+    if scenario.has_own_levels() && scenario.levels().get(Feature::Transaction) < 2 {
+        rules.txn_epoch_bump = Switch::Off;
+    }
     for (switch, value) in scenario.switches.iter().filter(|(switch, _)| Rules::has(switch)) {
         let value = switch_value(value);
         let wrong = |_| refuse("switches", format!("the switch `{switch}` cannot be `{value}`"));

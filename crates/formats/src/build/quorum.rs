@@ -4,6 +4,7 @@ use models::config::{Config, TimeModel};
 use models::consensus::raft::Rules;
 use models::control::kraft::quorum::Roster;
 use models::control::kraft::quorum::roster::MEMBERS_MAX;
+use models::levels::Release;
 use models::rules::{Features, ShutdownTarget, UnfenceAt};
 use models::terms::ids::{BrokerId, ControllerId};
 
@@ -30,7 +31,12 @@ pub(super) fn of(scenario: &Scenario, brokers: &[(BrokerId, Features)]) -> Resul
         let help = format!("use at most {MEMBERS_MAX} processes, or one controller: `Kraft(controllers: [101])`");
         return Err(Box::new(refuse(path, sentence).help(help)));
     }
-    let roster = Roster::new(&controllers, &brokers, rules(scenario)?);
+    let of_release = |release: Release| Ok((release, rules(scenario, &release.preset())?));
+    let upgraded = Release::ALL
+        .into_iter()
+        .map(of_release)
+        .collect::<Result<_, Refusal>>()?;
+    let roster = Roster::new(&controllers, &brokers, rules(scenario, &scenario.preset)?).with_releases(upgraded);
     Ok(Some(match initial.len() {
         0 => roster,
         initial => roster.with_initial(initial),
@@ -58,9 +64,9 @@ pub(super) fn is_of_quorum(switch: &str) -> bool {
     Rules::values().iter().any(|(name, _)| *name == switch)
 }
 
-/// Returns the rules of the release with the changes of the scenario.
-fn rules(scenario: &Scenario) -> Result<Rules, Refusal> {
-    let mut rules = Rules::of_preset(&scenario.preset);
+/// Returns the rules of a preset with the changes of the scenario.
+fn rules(scenario: &Scenario, preset: &str) -> Result<Rules, Refusal> {
+    let mut rules = Rules::of_preset(preset);
     for (switch, value) in scenario.switches.iter().filter(|(switch, _)| is_of_quorum(switch)) {
         let value = switch_value(value);
         let set = rules.set(switch, &value);

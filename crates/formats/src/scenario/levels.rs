@@ -3,13 +3,18 @@
 use std::collections::BTreeMap;
 
 use models::levels::{Feature, Levels, Release};
+use sim_tools::coverage::Gap;
 
 use crate::scenario::config_value::ConfigValue;
+use crate::scenario::event::AdminCommand;
 use crate::scenario::names::switch_value;
-use crate::scenario::schema::{Control, Scenario};
+use crate::scenario::schema::{Client, Control, Scenario};
 
 /// The setting with which a controller adds itself to the voters.
 pub const AUTO_JOIN: &str = "controller.quorum.auto.join.enable";
+
+/// The setting with which an empty follower begins at the first offset that is not in the remote store (KIP-1023).
+const LAST_TIERED_OFFSET: &str = "follower.fetch.last.tiered.offset.enable";
 
 /// Returns the release of a preset. One that is no release with KRaft has the control plane of 3.9.
 pub fn release_of(preset: &str) -> Release {
@@ -61,10 +66,39 @@ impl Scenario {
         !matches!(self.control, Control::ZooKeeper { .. }) && (is_mixed || !self.features.is_empty())
     }
 
+    /// Returns a gap if a search changes releases or levels that the coordinators of its clients would follow in Kafka.
+    pub(crate) fn upgraded_coordinators(&self) -> Option<Gap> {
+        let concerns_coordinators = |command: &AdminCommand| match command {
+            AdminCommand::RestartAs { .. } => true,
+            AdminCommand::UpgradeFeatures { to } | AdminCommand::DowngradeFeatures { to } => parsed(to)
+                .iter()
+                .any(|(feature, _)| matches!(feature, Feature::Group | Feature::Transaction)),
+            _ => false,
+        };
+        let has_coordinator = |client: &Client| {
+            matches!(
+                client,
+                Client::Group { .. } | Client::Member { .. } | Client::Transactional { .. }
+            )
+        };
+        (self.clients.iter().any(has_coordinator) && self.faults.admin.iter().any(concerns_coordinators)).then(|| Gap {
+            name: "the upgrade of group and transaction coordinators".to_owned(),
+            reason: "they keep the rules with which the run begins".to_owned(),
+        })
+    }
+
+    /// Returns true if an empty follower skips all offsets that are in the remote store.
+    pub fn fetches_last_tiered_offset(&self) -> bool {
+        self.is_enabled(LAST_TIERED_OFFSET)
+    }
+
     /// Returns true if controllers add themselves to the voters.
     pub fn has_auto_join(&self) -> bool {
-        self.settings
-            .get(AUTO_JOIN)
-            .is_some_and(|value| value.to_string() == "true")
+        self.is_enabled(AUTO_JOIN)
+    }
+
+    fn is_enabled(&self, setting: &str) -> bool {
+        let value = self.settings.get(setting);
+        value.is_some_and(|value| value.to_string().eq_ignore_ascii_case("true"))
     }
 }

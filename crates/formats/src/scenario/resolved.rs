@@ -52,6 +52,7 @@ impl Scenario {
             .chain(of_topics.filter_map(|(name, value)| of(Owner::Topic, name, value)))
             .chain(of_events)
             .chain(imported)
+            .chain(self.upgraded_coordinators())
             .collect()
     }
 

@@ -327,6 +327,11 @@ pub fn on_vote(mut at: Side<'_>, cx: &mut Context<'_>, from: NodeId, vote: &Vote
 /// Kafka: `EpochState.canGrantVote`.
 fn grants(at: &Side<'_>, cx: &Context<'_>, vote: &Vote) -> bool {
     let rules = &cx.config().rules;
+    // Differs from Kafka: during an upgrade, a voter before 4.0 grants each pre-vote. In Kafka the request fails with
+    // `UNSUPPORTED_VERSION`, and its sender becomes a candidate at once. With three voters, the result is the same.
+    if vote.ballot == Ballot::Pre && rules.pre_vote == PreVote::Off {
+        return true;
+    }
     let up_to_date = vote.tip >= at.log.tip() || rules.vote_up_to_date == Switch::Off;
     let state = at.member.state();
     let free = match (vote.ballot, &at.member.role) {

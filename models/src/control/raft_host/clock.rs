@@ -80,10 +80,10 @@ pub fn on_timer(mut at: Part<'_>, cx: &mut Context<'_>, timer: Timer) {
 
 /// Returns true if a member keeps the rest of its election timeout when it moves to a newer epoch. It starts a new one if it followed,
 /// led, or gives its vote. Since 4.0, a resigned leader also keeps the rest. Kafka: `QuorumState.transitionToUnattached`.
-fn keeps_rest(cx: &Context<'_>, before: Standing, after: Standing) -> bool {
+fn keeps_rest(pre_vote: PreVote, before: Standing, after: Standing) -> bool {
     let waited = match before.kind {
         Kind::Waiting | Kind::Asking | Kind::Standing => true,
-        Kind::Resigned => cx.config().roster().raft.rules.pre_vote != PreVote::Off,
+        Kind::Resigned => pre_vote != PreVote::Off,
         Kind::Down | Kind::Leading | Kind::Following | Kind::Successor => false,
     };
     waited && after.kind == Kind::Waiting && after.epoch > before.epoch && !after.voted
@@ -106,7 +106,8 @@ impl Part<'_> {
         if before == after && !asks_anew {
             return;
         }
-        if is_timed && keeps_rest(cx, before, after) {
+        let rules = cx.config().roster().rules(self.manager.host.running);
+        if is_timed && keeps_rest(rules.pre_vote, before, after) {
             let goes_on = |timer| matches!(timer, Timer::Channel | Timer::Election(_));
             return self.manager.timers.cancel_where(|timer| !goes_on(timer));
         }
@@ -143,7 +144,8 @@ impl Part<'_> {
 
     pub(super) fn watch_majority(&mut self, cx: &mut Context<'_>) {
         self.manager.heard = NodeSet::EMPTY.with(self.me);
-        if cx.config().roster().raft.rules.check_quorum.is_on() && self.has_peers(cx) {
+        let rules = cx.config().roster().rules(self.manager.host.running);
+        if rules.check_quorum.is_on() && self.has_peers(cx) {
             cx.arm(&mut self.manager.timers, Timer::CheckQuorum, Since::Now);
         } else {
             self.manager.timers.cancel(Timer::CheckQuorum);

@@ -44,7 +44,7 @@ pub(super) fn of_life(config: &Config, id: BrokerId, life: &Life, out: &mut Offe
     fault(Event::FillDisk(id), Fault::FullDisk, &|offer| {
         end(config, offer, id, End::Kill)
     });
-    if matches!(life.stage, Stage::Registering(_)) && stops_while_loading(config, id) {
+    if matches!(life.stage, Stage::Registering(_)) && stops_while_loading(config, id, life) {
         fault(Event::Stop(id), Fault::Stop, &|offer| {
             end(config, offer, id, End::Clean)
         });
@@ -118,8 +118,12 @@ fn of_a_broker_that_is_down(config: &Config, id: BrokerId, life: &Life, out: &mu
 
 /// Whether an operator may stop a broker that has not loaded its logs. With ZooKeeper the broker refuses. Otherwise its
 /// process ends at once, which equals a kill if it writes no clean shutdown marker.
-fn stops_while_loading(config: &Config, id: BrokerId) -> bool {
-    !config.has_zookeeper() && !config.rules(id).marker_after_loading().is_on()
+fn stops_while_loading(config: &Config, id: BrokerId, life: &Life) -> bool {
+    let releases = &config.releases;
+    let has_fix = |release| releases.rules(release, &releases.levels).marker_after_loading.is_on();
+    !config.has_zookeeper()
+        && !config.rules(id).marker_after_loading().is_on()
+        && !life.host.running.is_some_and(has_fix)
 }
 
 fn start(config: &Config, id: BrokerId, life: &Life) -> Offer<Kafka> {

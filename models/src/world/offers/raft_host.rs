@@ -50,7 +50,7 @@ fn of_elections(config: &Config, id: NodeId, manager: &RaftManager, out: &mut Of
     let fired = |timer| Offer::new(Action::Fire(roster.node(id), timer)).step(roster.node(id), Input::Fired(timer));
     match &manager.member.role {
         Role::Down => {}
-        Role::Leader(_) if voters.iter().any(|voter| voter.id != id) && roster.raft.rules.check_quorum.is_on() => {
+        Role::Leader(_) if voters.iter().any(|voter| voter.id != id) && raft.rules.check_quorum.is_on() => {
             out.push(fired(Timer::CheckQuorum).spending(Fault::Expiry));
         }
         Role::Leader(_) => {}
