@@ -336,6 +336,10 @@ features! {
     elr_cleared_by_election: Switch = Off, Kraft, "no release";
     /// Setting min.insync.replicas raises the partition epoch, so that a leader with the old value cannot change the ISR.
     min_isr_epoch: Switch = Off, Kraft, "no release";
+    /// Turning ELR on makes the last in-sync replica of a partition without a leader its last known leader.
+    elr_adopts_offline: Switch = Off, Kraft, "no release";
+    /// Turning ELR off empties each ELR. If the ISR is empty, the members of the ELR become the ISR.
+    elr_dissolved: Switch = Off, Kraft, "no release";
     /// The report of a replica's directory can elect this replica.
     report_elects: Switch = Off, Kraft, "no release";
     /// A new ZooKeeper-mode controller removes brokers without a replica from the ISR.

@@ -44,7 +44,7 @@ impl ControllerSide<'_> {
             .map_err(|_| Code::InvalidUpdateVersion)
     }
 
-    /// Writes new levels in one batch. No partition changes, not even if ELR is turned off.
+    /// Writes new levels in one batch. In all releases, no partition changes, not even if ELR is turned on or off.
     fn update_features(&mut self, cx: &mut Context<'_>, request: &UpdateFeatures) -> Result<(), Code> {
         let before = self.controller.cluster.levels(cx.config());
         let after = self.check(cx, request)?;
@@ -56,6 +56,11 @@ impl ControllerSide<'_> {
             if after.get(feature) != before.get(feature) {
                 self.write(cx, &mut batch, UpgradeRecord::Level(feature, after.get(feature)));
             }
+        }
+        match (before.get(Feature::Elr), after.get(Feature::Elr)) {
+            (0, 1..) if self.rules(cx).elr_adopts_offline().is_on() => self.adopt_offline_partitions(cx, &mut batch),
+            (1.., 0) if self.rules(cx).elr_dissolved().is_on() => self.dissolve_elrs(cx, &mut batch),
+            _ => {}
         }
         for id in cx.config().broker_ids() {
             if self.controller.cluster.lacks_directories(cx.config(), id) {

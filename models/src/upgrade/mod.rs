@@ -6,12 +6,14 @@
 //! | `leader` | a leader of 3.5 under a newer controller |
 //! | `registration` | the active controller registers and unregisters nodes |
 //! | `features` | the active controller changes levels |
+//! | `elr_level` | our fix for the partitions that a change of the ELR level leaves behind |
 //! | `member` | a controller of a quorum: its release, its disk, and its requests to the leader |
 //! | `quorum_leader` | the leader of the quorum handles these requests, and raises `kraft.version` |
 //!
 //! They extend the footprints of the other handlers, which call them. [`crate::levels`] has the pure decisions.
 
 mod broker;
+mod elr_level;
 mod features;
 mod leader;
 mod member;

@@ -406,22 +406,27 @@ impl ControllerSide<'_> {
         let mut batch = Batch::new();
         for record in log {
             match record {
-                LogRecord::PartitionChange(partition, change) => {
-                    let next = self
-                        .controller
-                        .cluster
-                        .partition(partition)
-                        .map(|state| change.merged(state));
-                    let next = next.expect("a partition that changes exists");
-                    announce_decision(cx, partition, &next, Decision::default());
-                    batch.log.push(LogRecord::PartitionChange(partition, change));
-                    self.put(&mut batch, Record::Partition(partition, next));
-                }
+                LogRecord::PartitionChange(partition, change) => self.write_change(cx, &mut batch, partition, change),
                 LogRecord::BrokerChange(broker, _, state) => self.set_state(&mut batch, broker, state),
                 other => panic!("fencing a broker writes no such record: {other:?}"),
             }
         }
         self.commit(cx, batch, None);
+    }
+
+    /// Writes and announces a change that is complete, so that no election follows.
+    pub(crate) fn write_change(
+        &mut self,
+        cx: &mut Context<'_>,
+        batch: &mut Batch,
+        partition: Partition,
+        change: PartitionChange,
+    ) {
+        let state = self.controller.cluster.partition(partition);
+        let next = change.merged(state.expect("a partition that changes exists"));
+        announce_decision(cx, partition, &next, Decision::default());
+        batch.log.push(LogRecord::PartitionChange(partition, change));
+        self.put(batch, Record::Partition(partition, next));
     }
 
     pub(super) fn partitions_where(&self, fits: impl Fn(&PartitionState) -> bool) -> Vec<Partition> {
