@@ -320,7 +320,7 @@ fn fetch_result(result: &FetchResult) -> Content {
         }
         FetchResult::Diverging { epoch, end } => content.epoch(Some(*epoch)).offset("end_offset", *end),
         FetchResult::OutOfRange { .. } => content.text("error", "OFFSET_OUT_OF_RANGE"),
-        FetchResult::MovedToTier(_) => content.text("error", "OFFSET_MOVED_TO_TIERED_STORAGE"),
+        FetchResult::MovedToTier(moved) => content.text("error", moved.error()),
         FetchResult::Fenced(_) => content.text("error", Code::FencedLeaderEpoch),
         FetchResult::Error(code) => content.text("error", code),
     }

@@ -21,6 +21,8 @@ pub struct Releases {
     pub single_controller: ControllerId,
     /// `controller.quorum.auto.join.enable`
     pub auto_join: Switch,
+    /// `follower.fetch.last.tiered.offset.enable`
+    pub last_tiered_offset: Switch,
     /// `min.insync.replicas` in the files of the controllers.
     pub controller_min_isr: u8,
     /// The topics that have another value from the files of the brokers, each with that value.
@@ -46,6 +48,7 @@ impl Releases {
             levels: release.default_levels(),
             single_controller: ControllerId::default(),
             auto_join: Switch::Off,
+            last_tiered_offset: Switch::Off,
             controller_min_isr: 1,
             inherited_min_isr: Vec::new(),
             rules: rules.collect(),

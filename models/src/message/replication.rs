@@ -77,7 +77,9 @@ impl fmt::Display for Fetched {
             FetchResult::OutOfRange { start, end } => write!(f, " out of range {start}..{end}"),
             FetchResult::Fenced(epoch) => write!(f, " {} for {epoch}", Code::FencedLeaderEpoch),
             FetchResult::Error(code) => write!(f, " {code}"),
-            FetchResult::MovedToTier(moved) => write!(f, " in tiered storage {}..{}", moved.start, moved.local_start),
+            FetchResult::MovedToTier(moved) => {
+                write!(f, " in tiered storage {}..{}", moved.start, moved.local_start.offset)
+            }
         }
     }
 }
@@ -117,17 +119,38 @@ pub enum FetchResult {
     MovedToTier(MovedToTier),
 }
 
-/// The offsets of a leader that has the fetch offset only in the remote store.
+/// The offsets of a leader that has the fetch offset only in the remote store, or no longer at all.
 ///
-/// Differs from Kafka: there the follower asks for the last two values with `ListOffsets` and `OffsetsForLeaderEpoch`.
+/// Differs from Kafka: a follower gets the offset at which it continues, and the epoch before it, with
+/// `OFFSET_MOVED_TO_TIERED_STORAGE`. In Kafka it asks for them with `ListOffsets` and `OffsetsForLeaderEpoch`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub struct MovedToTier {
     /// The leader's log start offset.
     pub start: Offset,
+    /// The leader's log end offset, if the fetch was below the log start.
+    pub out_of_range: Option<Offset>,
     /// The leader's local log start offset.
-    pub local_start: Offset,
+    pub local_start: RemoteEnd,
+    /// For a follower with `follower.fetch.last.tiered.offset.enable`: the first offset that is not copied yet.
+    pub first_pending: Option<RemoteEnd>,
+}
+
+impl MovedToTier {
+    /// Returns Kafka's name of the error.
+    pub fn error(&self) -> &'static str {
+        match self.out_of_range {
+            Some(_) => "OFFSET_OUT_OF_RANGE",
+            None => "OFFSET_MOVED_TO_TIERED_STORAGE",
+        }
+    }
+}
+
+/// An offset before which a follower takes its state from the remote store.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
+pub struct RemoteEnd {
+    pub offset: Offset,
     /// The epoch of the offset before it, by the leader's epoch cache.
-    pub epoch: Option<LeaderEpoch>,
+    pub last_epoch: Option<LeaderEpoch>,
 }
 
 /// The end offset of an epoch on the leader (`OffsetsForLeaderEpochResponse`).

@@ -172,7 +172,7 @@ impl PartitionSide<'_> {
 
     /// Handles an out-of-range response: the log ends before the leader's log starts, or beyond its end. Kafka:
     /// `AbstractFetcherThread.fetchOffsetAndTruncate`.
-    fn be_out_of_range(&mut self, cx: &mut Context<'_>, start: Offset, end: Offset) {
+    pub(super) fn be_out_of_range(&mut self, cx: &mut Context<'_>, start: Offset, end: Offset) {
         self.reset_fetch_position();
         if self.log.end() < start {
             self.log.begin_at(start);

@@ -10,7 +10,6 @@ use super::{PartitionSide, append, reader};
 use crate::Context;
 use crate::config::{Config, Flush, TimeModel};
 use crate::fact::{Fact, Stored};
-use crate::message::replication::MovedToTier;
 use crate::message::{Altered, Fetch, FetchResult, Fetched, Msg, ProposalId};
 use crate::metadata::{PartitionState, Recovery};
 use crate::rules::{HwRecheck, IsrAuthority, Rules, TopicIdentity, Truncation};
@@ -457,7 +456,7 @@ impl PartitionSide<'_> {
             end: self.log.end(),
         };
         if fetch.from < self.log.start() {
-            return Err(out_of_range);
+            return Err(self.below_local_log(cx, follower, fetch.from).unwrap_or(out_of_range));
         }
         if let (Truncation::DivergingFetch, Some(last)) = (self.rules(cx).truncation(), fetch.last_epoch) {
             divergence(self.log, last, fetch.from)?;
@@ -466,21 +465,9 @@ impl PartitionSide<'_> {
             return Err(out_of_range);
         }
         if fetch.from < self.log.local_base() {
-            return Err(self
-                .moved_to_tier(fetch.from)
-                .map_or(out_of_range, FetchResult::MovedToTier));
+            return Err(self.below_local_log(cx, follower, fetch.from).unwrap_or(out_of_range));
         }
         Ok(())
-    }
-
-    /// Kafka: `ReplicaManager.handleOffsetOutOfRangeError`.
-    fn moved_to_tier(&self, from: Offset) -> Option<MovedToTier> {
-        let local_start = self.log.local_start();
-        (from < local_start).then(|| MovedToTier {
-            start: self.log.start(),
-            local_start,
-            epoch: self.log.epoch_at(Offset(local_start.0 - 1)),
-        })
     }
 
     /// Updates the follower's state. Advances the high watermark only if the follower's log end offset has changed.

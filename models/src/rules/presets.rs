@@ -10,8 +10,11 @@ impl Features {
     /// Rules of 4.4, the newest release: the values in the table of switches.
     pub const KRAFT_4_4: Self = Self::LATEST;
 
-    /// Rules of 4.3. They equal those of 4.4.
-    pub const KRAFT_4_3: Self = Self::KRAFT_4_4;
+    /// Rules of 4.3: a new leader of a tiered partition can count its copied segments twice.
+    pub const KRAFT_4_3: Self = Self {
+        remote_end_before_expiry: Switch::Off,
+        ..Self::KRAFT_4_4
+    };
 
     /// Rules of 4.2, as far as they are modelled.
     pub const KRAFT_4_2: Self = Self {

@@ -273,6 +273,13 @@ impl StepFormatter<'_, '_> {
         });
         match answer {
             Some(FetchResult::Error(code)) => format!("{fetches}; {} answers {code}", self.node(to)),
+            Some(FetchResult::MovedToTier(moved)) if moved.out_of_range.is_some() => {
+                format!(
+                    "{fetches}; the log of {} starts at offset {}",
+                    self.node(to),
+                    moved.start
+                )
+            }
             Some(FetchResult::MovedToTier(_)) => {
                 format!("{fetches}; {} has it only in the remote store", self.node(to))
             }
@@ -336,7 +343,7 @@ impl StepFormatter<'_, '_> {
                     self.node(from)
                 )
             }
-            FetchResult::MovedToTier(_) => self.moved_to_tier(&me) + &within + late,
+            FetchResult::MovedToTier(moved) => self.moved_to_tier(&me, moved) + &within + late,
             FetchResult::Error(code) => format!("{me} receives {code} for its fetch{within}{late}"),
             FetchResult::Fenced(epoch) => {
                 format!(

@@ -3,6 +3,7 @@
 use std::fmt::Display;
 
 use models::fact::Fact;
+use models::message::replication::MovedToTier;
 use models::state::slots::{Slot, Value};
 use models::terms::tiered::TierCommand;
 use models::terms::{BrokerId, Node, Partition, Thread};
@@ -39,12 +40,9 @@ impl StepFormatter<'_, '_> {
         }
     }
 
-    pub(super) fn moved_to_tier(&self, me: &str) -> String {
+    pub(super) fn moved_to_tier(&self, me: &str, moved: &MovedToTier) -> String {
         let lookup = self.tier_facts().map(|failure| format!(", but {failure}"));
-        format!(
-            "{me} receives OFFSET_MOVED_TO_TIERED_STORAGE{}",
-            lookup.unwrap_or_default()
-        )
+        format!("{me} receives {}{}", moved.error(), lookup.unwrap_or_default())
     }
 
     fn tier_facts(&self) -> Option<String> {

@@ -38,6 +38,9 @@ pub(super) fn releases(scenario: &Scenario) -> Result<Releases, Refusal> {
     if scenario.has_auto_join() {
         releases.auto_join = Switch::On;
     }
+    if scenario.fetches_last_tiered_offset() {
+        releases.last_tiered_offset = Switch::On;
+    }
     let of_controllers = scenario
         .controller_settings
         .get(MIN_ISR)

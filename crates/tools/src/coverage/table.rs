@@ -64,7 +64,7 @@ pub const TABLE: &[Row] = &[
         "transaction.remove.expired.transaction.cleanup.interval.ms", "transaction.state.log.min.isr",
         "transaction.state.log.num.partitions", "transaction.state.log.replication.factor",
         "transactional.id.expiration.ms", "unclean.leader.election.interval.ms", "zookeeper.session.timeout.ms",
-        "remote.log.manager.task.interval.ms", "remote.log.storage.system.enable",
+        "follower.fetch.last.tiered.offset.enable", "remote.log.manager.task.interval.ms", "remote.log.storage.system.enable",
     ]),
     row(Broker, Structure, "", &[
         "broker.id", "broker.rack", "controller.quorum.bootstrap.servers", "controller.quorum.voters",

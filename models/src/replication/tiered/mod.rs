@@ -9,6 +9,7 @@
 //! | `copy` | uploads segments | `RLMCopyTask`, `RLMFollowerTask` |
 //! | `retention`, `expiration` | selects remote segments, and deletes them | `RLMExpirationTask` |
 //! | `local` | rolls and deletes local segments | `UnifiedLog.deletableSegments` |
+//! | `moved` | a leader sends a follower to the store | `ReplicaManager.handleOffsetOutOfRangeError` |
 //! | `rebuild` | a follower that needs remote offsets | `TierStateMachine` |
 //!
 //! Consumers read through [`read_remote`](super::read_remote).
@@ -18,6 +19,7 @@ mod dispatch;
 mod expiration;
 mod lineage;
 mod local;
+mod moved;
 mod rebuild;
 mod retention;
 mod schedule;

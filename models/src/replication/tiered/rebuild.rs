@@ -13,12 +13,18 @@ use crate::terms::tiered::TierFact;
 use crate::terms::{Offset, Thread};
 
 impl PartitionSide<'_> {
-    /// Looks up the remote segment before the leader's local log.
+    /// Looks up the remote segment before the leader's local log, or before the first offset that is not copied (KIP-1023).
     pub(in crate::replication) fn start_rebuild(&mut self, cx: &mut Context<'_>, moved: MovedToTier) {
-        let last_remote = Offset(moved.local_start.0 - 1);
-        let known = self.replica.remote.as_ref().zip(moved.epoch);
+        // After a failed rebuild, the fetch is still from offset 0, but the log no longer counts as empty.
+        let first_pending = moved.first_pending.filter(|_| self.log.end() == Offset::ZERO);
+        if let (None, Some(leader_end)) = (first_pending, moved.out_of_range) {
+            return self.be_out_of_range(cx, moved.start, leader_end);
+        }
+        let end = first_pending.unwrap_or(moved.local_start);
+        let last_remote = Offset(end.offset.0 - 1);
+        let known = self.replica.remote.as_ref().zip(end.last_epoch);
         let Some(segment) = known.and_then(|(manager, epoch)| manager.metadata.lookup(epoch, last_remote)) else {
-            cx.announce(Fact::Tier(self.partition, TierFact::LookupFailed(moved.local_start)));
+            cx.announce(Fact::Tier(self.partition, TierFact::LookupFailed(end.offset)));
             return self.back_off(cx);
         };
         let step = RemoteStep::EmptyLog(segment.clone(), moved.start);

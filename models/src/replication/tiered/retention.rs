@@ -1,11 +1,12 @@
 //! Selects the remote segments that a leader deletes. Kafka: `RLMExpirationTask.cleanupExpiredRemoteLogSegments`.
 
-use super::lineage::is_in_lineage;
+use super::lineage::{is_in_lineage, remote_end};
 use crate::rules::Rules;
 use crate::state::continuation::{Deletions, NextStep, RemoteStep};
 use crate::state::log::Log;
 use crate::state::replica::Replica;
 use crate::state::tiered::{RemoteLogManager, RemoteSegment, SegmentId, SegmentState};
+use crate::terms::Offset;
 use crate::terms::tiered::{Deletion, RemoteStorage};
 
 /// Returns what a run of the expiration task would delete now. `None` if it would change nothing.
@@ -111,8 +112,13 @@ fn counted_bytes(rules: Rules<'_>, log: &Log, manager: &RemoteLogManager) -> u64
         .local_segments()
         .into_iter()
         .flat_map(|segments| segments.all(log.end()));
+    // The expiration task can run before the copy task has found out what is copied. Kafka: `maybeSeedHighestOffsetInRemoteStorage`.
+    let copied_end = match manager.remote_end {
+        Offset::ZERO if rules.remote_end_before_expiry().is_on() => remote_end(rules, log, &manager.metadata),
+        known => known,
+    };
     // Kafka compares with the last copied offset, so a copied segment of one record counts here too.
-    let local = local.filter(|segment| segment.extent.base.plus(1) >= manager.remote_end);
+    let local = local.filter(|segment| segment.extent.base.plus(1) >= copied_end);
     let mut all: alloc::vec::Vec<_> = remote.map(|segment| (segment.extent, segment.bytes)).collect();
     all.extend(local.map(|segment| (segment.extent, segment.bytes)));
     all.sort_unstable();
