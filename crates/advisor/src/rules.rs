@@ -22,7 +22,14 @@ pub fn copy_rules(base: &Scenario, trial: &mut Scenario) {
 
 /// Returns the parts of a cluster that the trials of audits and plans do not have.
 pub fn untried(base: &Scenario, topics: &[TopicView]) -> Vec<Gap> {
-    let mut gaps: Vec<Gap> = coverage::of_topics(topics).collect();
+    coverage::of_topics(topics)
+        .chain(untried_mechanisms(base, topics))
+        .collect()
+}
+
+/// Returns those parts that can lose records in ways of their own, so that the trials are no evidence of safety.
+pub fn untried_mechanisms(base: &Scenario, topics: &[TopicView]) -> Vec<Gap> {
+    let mut gaps = Vec::new();
     let tiered: Vec<&String> = topics
         .iter()
         .filter(|topic| is_tiered(topic))

@@ -50,6 +50,7 @@ pub fn run(call: &mut Call<'_>, args: &Audit) -> CommandResult {
     let release = Release::of(&layout.base)?;
     let groups = groups(&layout.topics, args.min_isr());
     let answered = answer_questions(call, args, &layout, groups, single.brokers.len())?;
+    let is_partial = !sim_advisor::rules::untried_mechanisms(&layout.base, &layout.topics).is_empty();
     let audited = AuditReport {
         args,
         folder: call.settings.out().to_owned(),
@@ -63,7 +64,7 @@ pub fn run(call: &mut Call<'_>, args: &Audit) -> CommandResult {
         &audited,
         if interrupt::is_requested() {
             Exit::Interrupted
-        } else if audited.single.names.is_empty() {
+        } else if audited.single.names.is_empty() || is_partial {
             Exit::Inconclusive
         } else {
             Exit::Expected
