@@ -3,11 +3,12 @@
 //! | module | job |
 //! |---|---|
 //! | [`plan`] | the acts that force a run, and the conditions between them |
-//! | `of_trace`, `messages` | make the plan for a trace |
+//! | `of_trace`, `messages`, `levels` | make the plan for a trace |
 //! | this module | the driver, which executes any plan on a [`TestCluster`] |
 //! | `live` | a real cluster that runs a plan |
 
 mod exchanges;
+mod levels;
 mod live;
 mod messages;
 mod of_trace;

@@ -18,9 +18,9 @@ use sim_formats::trace::TraceFile;
 use sim_tools::command::process::{ProcessChange, ProcessCommand};
 use sim_tools::command::{Command, Words};
 
-use super::Obstacle;
 use super::exchanges::Exchanges;
 use super::plan::{Act, AdminRequest, Plan, Step, Subject, Symptom, state};
+use super::{Obstacle, levels};
 use crate::cluster::Placement;
 use crate::cluster::relay::{Admission, Reply};
 
@@ -76,16 +76,13 @@ impl Plan {
         let violated = violated.ok_or_else(|| Obstacle::before("the trace has no violation"))?;
         let (symptom, needs_all) = supported(replayed.config(), &violated.property).map_err(Obstacle::before)?;
         let scenario = &trace.scenario;
-        if !scenario.features.is_empty()
-            || !scenario.broker_presets.is_empty()
-            || !scenario.controller_settings.is_empty()
-        {
+        if !scenario.broker_presets.is_empty() || !scenario.controller_settings.is_empty() {
             return Err(Obstacle::before(
-                "a plan begins with one release, its default feature levels, and the same settings on all nodes",
+                "a plan begins with one release, and the same settings on all nodes",
             ));
         }
         let mut planner = Planner {
-            acts: Vec::new(),
+            acts: levels::at_start(scenario).map_err(Obstacle::before)?,
             exchanges: Exchanges::default(),
             generations: BTreeMap::new(),
             starts: replayed.config().broker_ids().map(|id| (id, 1)).collect(),
@@ -310,7 +307,11 @@ impl Planner {
         }
         match &step.action {
             Action::Command(Node::Client(_), _) | Action::Deliver(_) | Action::DeliverOverdue(_) => {}
-            Action::Command(_, Given::Upgrade(_)) => return Err("the steps of an upgrade cannot be forced".to_owned()),
+            Action::Command(_, Given::Upgrade(command)) => {
+                let act = levels::command(command)?;
+                // A command that the model refuses changes nothing, and its tool would fail.
+                self.acts.extend(metadata_change(model.replayed, step).map(|_| act));
+            }
             Action::Command(_, order) => self.order(model, step, order)?,
             Action::Environment(event) => self.event(model, step, *event)?,
             Action::Fire(_, timer) => self.timer(model, step, *timer),

@@ -1,0 +1,56 @@
+//! The acts that give a real cluster the feature levels of a trace.
+
+use models::levels::{Feature, UpdateKind};
+use models::message::upgrade::UpgradeCommand;
+use sim_formats::scenario::levels::{parsed, release_of};
+use sim_formats::scenario::schema::Scenario;
+use sim_tools::command::Words;
+
+use super::plan::Act;
+
+/// Returns the acts that lead from the levels of a new cluster to those that the scenario names.
+pub(super) fn at_start(scenario: &Scenario) -> Result<Vec<Act>, String> {
+    let defaults = release_of(&scenario.preset).default_levels();
+    let mut acts = Vec::new();
+    for (feature, level) in parsed(&scenario.features) {
+        let default = defaults.get(feature);
+        if level == default {
+            continue;
+        }
+        if feature == Feature::Metadata {
+            return Err("a plan begins with the `metadata.version` of a new cluster".to_owned());
+        }
+        let kind = match level > default {
+            true => UpdateKind::Upgrade,
+            false => UpdateKind::Downgrade,
+        };
+        acts.push(update(&[(feature, level)], kind));
+    }
+    Ok(acts)
+}
+
+/// Returns the act for a command of an upgrade.
+pub(super) fn command(command: &UpgradeCommand) -> Result<Act, String> {
+    match command {
+        UpgradeCommand::UpdateFeatures(request) => Ok(update(&request.updates, request.kind)),
+        UpgradeCommand::RestartAs(..)
+        | UpgradeCommand::UnregisterBroker(_)
+        | UpgradeCommand::UnregisterController(_)
+        | UpgradeCommand::FormatStandalone(_) => Err(format!(
+            "of the steps of an upgrade, only a change of feature levels can be forced, and not `{command}`"
+        )),
+    }
+}
+
+/// The tool asks the controller, because the relay holds the metadata of the brokers back.
+fn update(levels: &[(Feature, u16)], kind: UpdateKind) -> Act {
+    let verb = match kind {
+        UpdateKind::Upgrade => "upgrade",
+        UpdateKind::Downgrade | UpdateKind::UnsafeDowngrade => "downgrade",
+    };
+    let mut words = Words::new("kafka-features", ["--bootstrap-controller", "localhost:9093", verb]);
+    for (feature, level) in levels {
+        words = words.with("--feature", format!("{feature}={level}"));
+    }
+    Act::Run(words.try_into().expect("these are flags of the tool"))
+}
