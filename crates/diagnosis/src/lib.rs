@@ -13,6 +13,7 @@ pub mod case;
 pub mod cause;
 pub mod known;
 pub mod mark;
+pub mod migration_marks;
 pub mod search;
 pub mod small;
 pub mod sweep;

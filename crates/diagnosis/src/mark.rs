@@ -6,6 +6,8 @@ use models::client::{Client, Work};
 use models::coordinator::CoordinatorError;
 use models::coordinator::group::member::Stage;
 use models::fact::Fact;
+use models::levels::Feature;
+use models::message::upgrade::UpgradeCommand;
 use models::message::{Command, Msg};
 use models::settle::settled;
 use models::state::ledger::Ledger;
@@ -18,6 +20,7 @@ use sim_core::trace::perform;
 use sim_core::{Action, Op, Scratch};
 
 use crate::case::Case;
+use crate::migration_marks::{MigrationMark, MigrationMarks};
 
 /// A kind of event in a trace.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
@@ -59,6 +62,12 @@ pub enum Mark {
     RemoteSegment,
     /// A follower empties its log for a rebuild, but does not complete it.
     UnfinishedRebuild,
+    /// An operator raises `eligible.leader.replicas.version`.
+    ElrTurnedOn,
+    /// An operator lowers it.
+    ElrTurnedOff,
+    /// An event of the migration from ZooKeeper to KRaft.
+    Migration(MigrationMark),
 }
 
 /// Returns the marks of a trace.
@@ -67,6 +76,7 @@ pub(crate) fn marks(case: &Case) -> BTreeSet<Mark> {
     let (mut world, mut scratch) = (settled(&built.config), Scratch::default());
     let mut marks = BTreeSet::new();
     let mut rebuilding = BTreeSet::new();
+    let mut migration = MigrationMarks::of(&world);
     for decision in &case.found.decisions {
         marks.extend(of_action(&world, &decision.action));
         let (outsiders, lossy) = (replicas_outside_isrs(&world), lossy_members_of_isrs(&world));
@@ -78,7 +88,12 @@ pub(crate) fn marks(case: &Case) -> BTreeSet<Mark> {
         marks.extend(is_any_leader(&world, &outsiders).then_some(Mark::ElectionOutsideIsr));
         marks.extend(scratch.ops.iter().filter_map(|(_, op)| of_effect(op)));
         note_rebuilds(&scratch, &mut rebuilding);
+        if let Some(migration) = &mut migration {
+            migration.follow(&decision.action, &scratch, &world);
+        }
     }
+    let of_migration = migration.into_iter().flat_map(|migration| migration.finish(&world));
+    marks.extend(of_migration.map(Mark::Migration));
     marks.extend((!rebuilding.is_empty()).then_some(Mark::UnfinishedRebuild));
     marks.extend(has_lost_copies(&world).then_some(Mark::CopiesLost));
     marks.extend(has_fenced_instance(&world).then_some(Mark::InstanceFenced));
@@ -99,6 +114,14 @@ fn of_action(world: &World<'_>, action: &Action<Kafka>) -> Vec<Mark> {
         Action::Command(_, Command::AlterTopic(topic, settings)) => setting(&[(*topic, settings.min_isr)]),
         Action::Command(_, Command::CreateTopic(_)) => vec![Mark::TopicCreated],
         Action::Command(_, Command::AddPartitions(..)) => vec![Mark::PartitionsAdded],
+        Action::Command(_, Command::Upgrade(UpgradeCommand::UpdateFeatures(request))) => {
+            let elr = request.updates.iter().filter(|(feature, _)| *feature == Feature::Elr);
+            elr.map(|(_, level)| match level {
+                0 => Mark::ElrTurnedOff,
+                _ => Mark::ElrTurnedOn,
+            })
+            .collect()
+        }
         Action::DeliverOverdue(Slot::Queue(_, _, Lane::Channel)) => vec![Mark::LateControllerRequest],
         Action::DeliverOverdue(Slot::Queue(_, _, Lane::Alter(_))) => vec![Mark::LateProposal],
         Action::DeliverOverdue(Slot::Queue(Node::Client(_), ..)) => vec![Mark::LateClientRequest],
