@@ -18,7 +18,7 @@ use super::{Options, Played, Until, play_and};
 use crate::journal::{AfterViolation, Ended};
 use crate::losses::gone;
 
-/// A scenario with a script and a fault budget. Each seed plays it with other faults in `concurrent`.
+/// A scenario with a script and a fault budget. Each seed plays it with other faults in `meanwhile`.
 pub struct Script<'s> {
     scenario: &'s Scenario,
     sampler: SamplerKind,
@@ -113,7 +113,7 @@ fn play_to_violation(scenario: &Scenario, seed: u64) -> Result<Played, Refusal> 
 /// The events that shrinking may remove.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Removable {
-    /// Those in `concurrent`.
+    /// Those in `meanwhile`.
     Faults,
     /// Also those of the script.
     All,

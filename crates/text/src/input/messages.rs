@@ -161,9 +161,9 @@ messages! {
     TRANSACTION_EMPTY "transaction-empty" "a transactional producer needs at least one transaction, with at least one record";
     GROUP_ID_EMPTY "group-id-empty" "the id of a group or of a transaction is empty";
     FAULT_WITHOUT_TIME "fault-without-time" "`{kind}` needs virtual time, and this scenario has no script";
-    MEANWHILE_ALONE "meanwhile-alone" "`concurrent` needs a script, and this scenario has none";
+    MEANWHILE_ALONE "meanwhile-alone" "`meanwhile` needs a script, and this scenario has none";
     MEANWHILE_EVENT "meanwhile-event" "{event} cannot happen while the script goes on";
-    HELP_MEANWHILE "help-meanwhile" "`concurrent` has faults of processes, links, disks and consumers; write others into `script`";
+    HELP_MEANWHILE "help-meanwhile" "`meanwhile` has faults of processes, links, disks and consumers; write others into `script`";
     MEANWHILE_TIME "meanwhile-time" "{event} needs a time";
     HELP_MEANWHILE_TIME "help-meanwhile-time" "write `at: \"20s\"`, counted from the beginning";
     HELP_CLIENT_WITH_TIME "help-client-with-time" "a script has the clients `Producer`, `Idempotent` and `Group`, and the events `Consume` and `Transaction`";
