@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::repository::{contains_word, files, read};
 
-const CRATES: [&str; 12] = [
+const CRATES: [&str; 13] = [
     "crates",
     "autopsy",
     "sim-core",
@@ -17,6 +17,7 @@ const CRATES: [&str; 12] = [
     "page",
     "cli",
     "benches",
+    "book",
 ];
 
 /// Words with which no sentence starts.

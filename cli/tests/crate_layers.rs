@@ -25,7 +25,7 @@ const LAYERS: &[&[&str]] = &[
     &["wire", "autopsy", "crates/verify"],
     &["scenarios", "kafka-sim-test"],
     &["page", "real", "crates/trial", "crates/live", "crates/console"],
-    &["cli", "benches"],
+    &["cli", "benches", "book/reference"],
 ];
 
 /// Maximum lines of a crate without its tests. `models` has no limit: it has one job, and a step must be inlined.
