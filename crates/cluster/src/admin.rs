@@ -167,7 +167,8 @@ pub(crate) fn administer(context: &mut dyn OperatorContext<'_>, request: &Admin)
     result.map_err(|failure| admin_error(context.settings(), failure))
 }
 
-/// Differs from Kafka: the controller places the new partitions, and they move to the given replicas afterwards.
+/// Differs from Kafka: if an admin client adds partitions with explicit replicas, the controller first places them
+/// itself, and then moves them. Kafka creates them on the requested brokers.
 fn add_partitions_at(
     context: &mut dyn OperatorContext<'_>,
     name: &str,

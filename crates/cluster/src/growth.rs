@@ -94,7 +94,8 @@ fn with_chosen_replicas(context: &mut dyn Context<'_>, mut topic: Topic) -> Topi
 
 /// Makes room for a topic that a command creates. A topic that the controller refuses in any case needs none.
 ///
-/// Differs from Kafka: a topic with other partitions than a deleted one of its name shares no directories with it.
+/// Differs from Kafka: a topic that is created again with other partitions than its deleted namesake shares no log
+/// directories with it. In Kafka, partitions of the same name have the same directory name.
 pub(crate) fn reserve_topic(context: &mut dyn Driver<'_>, topic: &Topic) -> Result<(), NotModelled> {
     let placed = with_chosen_replicas(context, topic.clone());
     let config = context.world().config();

@@ -3,7 +3,8 @@
 //! The model fetches each partition separately. The fetches of a follower that reach a leader at the same time stand for one request
 //! of Kafka. They share its limit of bytes, and one check of each quota.
 //!
-//! Differs from Kafka: a throttled fetch waits in its queue, where Kafka leaves the partition out or responds without records.
+//! Differs from Kafka: a throttled fetch waits in its queue. In Kafka, the follower leaves the partition out of its
+//! request, or the leader responds without records.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -187,7 +188,9 @@ impl Fetchers {
             let one_way = Span::from_us(config.times.latency.base_us.into()) + link_delay;
             return Admission::After(one_way * 2);
         }
-        // Differs from Kafka: where a round trip costs next to nothing, a response has at most `fetch_batches` batches.
+        // Differs from Kafka: the response to an unthrottled fetch of a follower has at most 8 batches, because a round
+        // trip costs almost no time. The limit is lifted for a follower that lacks more than 16 KiB on a slow link.
+        // Kafka limits only the bytes.
         let usual = backlog.len().min(config.fetch_batches.into());
         let is_slow = link_delay > Span::ZERO && portion(sizes, backlog, SMALL_BACKLOG).batches < backlog.len();
         let offered = if is_throttled || is_slow {

@@ -9,6 +9,10 @@
 //! | `limits` | reads the settings |
 //! | `rate` | measures a rate in Kafka's windows |
 //! | `slots` | reads the world |
+//!
+//! Differs from Kafka: only timed runs count bytes, and they use the uncompressed size of a batch before compaction.
+//! Disks and links have unlimited bandwidth, so only the size limits of a fetch and the replication throttles slow a
+//! copy down.
 
 mod fetchers;
 mod limits;

@@ -55,7 +55,8 @@ impl Sizes<'_> {
 
     /// Returns the quota of a broker in bytes per second. A default for all brokers counts from 3.7 on (KAFKA-10190).
     ///
-    /// Differs from Kafka: a rate is only dynamic there. Here the `settings` of a scenario can give all brokers one from the start.
+    /// Differs from Kafka: the `settings` of a scenario can give all brokers a throttled rate from the start. In Kafka,
+    /// a rate can only be set dynamically.
     pub(super) fn throttled_rate(&self, side: Side, broker: BrokerId) -> Option<u64> {
         let name = match side {
             Side::Leader => "leader.replication.throttled.rate",

@@ -1,4 +1,7 @@
 //! Measures a rate of bytes as the quotas of a broker do. Kafka: `SampledStat`, `SimpleRate`.
+//!
+//! By default a broker measures its throttled traffic over 11 seconds (KIP-73). At least one fetch of 1 MiB passes in
+//! each such period, so a throttle below about 95 kB/s for one partition is exceeded.
 
 use sim_core::{Instant, Span};
 

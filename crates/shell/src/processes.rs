@@ -112,7 +112,8 @@ pub fn change(cluster: &mut dyn Processes, command: &ProcessCommand, manager: Ma
 
 /// Ends the brokers that run while their only log directory is removed. Kafka: `LogManager.handleLogDirFailure`.
 ///
-/// Differs from Kafka: they end at once, and not at their next checkpoint of high watermarks, within 5 s.
+/// Differs from Kafka: a broker halts as soon as its only log directory is removed. Kafka halts at its next checkpoint
+/// of high watermarks, within 5 seconds.
 fn halt(cluster: &mut dyn Processes, processes: &[Process]) -> Result<(), String> {
     let running = nodes_in(cluster, processes, &[ProcessState::Starting, ProcessState::Running])?;
     for id in &running {

@@ -79,7 +79,7 @@ impl DirectoryId {
 
     /// Returns the id of a node's directory. `before` is the number of its earlier directories.
     ///
-    /// Differs from Kafka: the ids are the same in every run, not random.
+    /// Differs from Kafka: tools print the same directory ids in every run. Kafka's are random.
     pub const fn of_node(node: u32, before: u8) -> DirectoryId {
         DirectoryId(((node as u128) << 64) | (before as u128 + 1))
     }
@@ -161,7 +161,7 @@ impl TopicId {
 
     /// Returns the id of the topic that was created as number `index`, from 0. The first id is `AAAAAAAAAAAAAAAAAAAAAQ`.
     ///
-    /// Differs from Kafka: the ids are the same in every run, not random.
+    /// Differs from Kafka: tools print the same topic ids in every run. Kafka's are random.
     pub const fn from_index(index: u32) -> TopicId {
         TopicId(index as u128 + 1)
     }

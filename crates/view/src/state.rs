@@ -160,7 +160,8 @@ pub fn is_cut(world: &World<'_>, from: BrokerId, to: BrokerId) -> bool {
 
 /// Returns the broker that gets a client's request for metadata with this number.
 ///
-/// Differs from Kafka: a client asks the brokers that serve in turn. Kafka draws one of those with the fewest requests in flight.
+/// Differs from Kafka: to find its coordinator and its leaders, a client of a timed run asks the running brokers in
+/// turn. A real client draws one of the least loaded brokers.
 pub fn broker_in_turn(world: &World<'_>, count: usize) -> Option<BrokerId> {
     let brokers = || world.config().broker_ids().filter(|id| serves(world, *id));
     brokers().nth(count % brokers().count().max(1))

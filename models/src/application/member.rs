@@ -1,4 +1,7 @@
 //! A member of a group with one request in flight. It commits after each poll with records. Kafka: `ConsumerCoordinator`, `Fetcher`.
+//!
+//! Differs from Kafka: in a search, a member of a group has one request in flight, and gets its id without a round
+//! trip. It sends only the heartbeats that change something, and the coordinator computes a new assignment immediately.
 
 use alloc::vec;
 use alloc::vec::Vec;

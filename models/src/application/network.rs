@@ -12,7 +12,9 @@ use crate::terms::{BrokerId, ClientId, LeaderEpoch, Mark, Node, Partition};
 
 /// Gives a client the leader in this broker's metadata (`Metadata`, `FindCoordinator`).
 ///
-/// Differs from Kafka: request and response are one action. A late response equals a slow request to the outdated leader.
+/// Differs from Kafka: a member of a group, or an `Idempotent` or `Transactional` client, looks up a leader or a
+/// coordinator in one step. Kafka needs a request and a response, but a late response has the same effect as a slow
+/// request to the outdated leader.
 pub fn on_leader_lookup(at: ImageSide<'_>, cx: &mut Context<'_>, client: ClientId, partition: Partition) {
     if let Some(state) = at.image.0.partition(partition)
         && let Some(leader) = state.leader

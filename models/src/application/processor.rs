@@ -1,6 +1,7 @@
 //! A member that writes its results and its offsets in one transaction after each poll with records (KIP-447).
 //!
-//! It has one thread, so it takes part in a rebalance only between two transactions.
+//! Differs from Kafka: in a search, a transactional member of a group has one thread. It therefore takes part in a
+//! rebalance only between two transactions.
 
 use alloc::vec;
 

@@ -1,6 +1,7 @@
 //! A producer that numbers its batches, with several in flight or in transactions. Kafka: `Sender`, `TransactionManager`.
 //!
-//! Differs from Kafka: a batch has one record, and only the batches of a transaction reach `delivery.timeout.ms`.
+//! Differs from Kafka: each batch of an `Idempotent` or `Transactional` client has one record, and only the batches of
+//! a transaction can reach `delivery.timeout.ms`. In Kafka, any batch can.
 
 use alloc::boxed::Box;
 use alloc::vec::Vec;
@@ -247,7 +248,8 @@ fn on_refused(
 
 /// Raises the epoch of an idempotent producer, and numbers its batches again (KIP-360).
 ///
-/// Differs from Kafka: the batches of all partitions get new numbers. Kafka waits for those of other partitions.
+/// Differs from Kafka: when an `Idempotent` client raises its epoch (KIP-360), it renumbers the batches of all
+/// partitions immediately. The Java client first waits for the batches of the other partitions.
 fn renumber(own: &mut Numbering) {
     own.producer = own
         .producer

@@ -46,6 +46,9 @@ pub fn on_retry(at: LifeSide<'_>, cx: &mut Context<'_>) {
 }
 
 /// Sends the periodic heartbeat. A suspended process sends none, even when a link is restored.
+///
+/// Differs from Kafka: a search has no periodic heartbeats, so a fenced broker asks immediately to be unfenced. Kafka
+/// asks with its next heartbeat.
 pub fn on_heartbeat_due(at: LifeSide<'_>, cx: &mut Context<'_>) {
     if at.life.timers.is_frozen() {
         return;
@@ -92,6 +95,9 @@ pub fn on_snapshot(mut at: BrokerSide<'_>, cx: &mut Context<'_>, cluster: &Clust
 }
 
 /// Applies a batch of committed metadata, if the snapshot has arrived.
+///
+/// Differs from Kafka: a broker applies the settings in new metadata before the partitions. Kafka applies the
+/// partitions first, which can lose a record when `min.insync.replicas` is raised (the finding `raised-min-isr`).
 pub fn on_metadata(mut at: BrokerSide<'_>, cx: &mut Context<'_>, records: &[Record]) {
     if !matches!(at.life.stage, Stage::Loaded | Stage::Serving | Stage::Stopping) {
         return;
@@ -156,9 +162,9 @@ pub fn on_control_lost(at: LifeSide<'_>, cx: &mut Context<'_>) {
 
 /// Starts a controlled shutdown. Kafka: `BrokerServer.shutdown`.
 ///
-/// Differs from Kafka: the second heartbeat follows after a full interval, not after 50 ms. Brokers that started
-/// together have synchronous heartbeats here. All others would often have responded by then, unlike in every recorded
-/// shutdown.
+/// Differs from Kafka: a broker in controlled shutdown sends its second heartbeat after a full interval, and not after
+/// 50 ms. Simulated brokers that start together send their heartbeats together. With 50 ms, they would often confirm a
+/// shutdown sooner than in any recording.
 pub fn on_stop(at: LifeSide<'_>, cx: &mut Context<'_>) {
     match at.life.stage {
         Stage::Serving | Stage::Loaded => {
@@ -193,8 +199,8 @@ pub fn on_end(at: BrokerSide<'_>, cx: &mut Context<'_>, end: End) {
     at.life.stage = Stage::Down;
     at.life.gave_up = end == End::Exit;
     if at.life.disk == Disk::Stalled {
-        // Differs from Kafka: a stall ends with the process. Otherwise the next process would make no progress until
-        // the end of the stall.
+        // Differs from Kafka: a stall of a disk ends with the broker's process. On a real machine, the next process
+        // would wait for the end of the stall.
         at.life.disk = Disk::Healthy;
     }
     at.life.timers = Timers::default();
@@ -237,7 +243,8 @@ pub fn on_topic_metadata(at: ImageSide<'_>, cx: &mut Context<'_>, client: Client
     cx.reply(Node::Client(client), Msg::Response(Box::new(response)));
 }
 
-/// Differs from Kafka: the result may be a leader that this broker considers dead. Kafka omits such a leader.
+/// Differs from Kafka: a metadata response can name a leader that the responding broker considers dead. Kafka omits
+/// such a leader.
 fn leader_for_clients(at: &ImageSide<'_>, cx: &Context<'_>, partition: Partition) -> Option<(BrokerId, LeaderEpoch)> {
     let state = at.image.0.partition(partition)?;
     let is_known = |leader: &BrokerId| !cx.config().has_zookeeper() || at.image.0.is_active(*leader);

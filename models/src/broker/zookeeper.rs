@@ -53,6 +53,9 @@ pub fn on_zk_response(at: ZkBrokerSide<'_>, cx: &mut Context<'_>, answer: &ZkRes
 }
 
 /// Applies an `UpdateMetadata` request of the controller. Kafka: `ZkMetadataCache.updateMetadata`.
+///
+/// Differs from Kafka: a late `UpdateMetadata` request leaves a broker with stale metadata, as it does in Kafka.
+/// A search does not report that, and does not judge the liveness of such a run.
 pub fn on_update_metadata(at: ZkBrokerSide<'_>, cx: &mut Context<'_>, request: &UpdateMetadata) {
     if !at.life.is_up() || !at.allegiance.accepts(cx.config().rules(at.me), &request.sender) {
         return;
@@ -126,6 +129,9 @@ pub fn on_controller_lost(at: ZkBrokerSide<'_>, cx: &mut Context<'_>) {
 }
 
 /// Handles the response to a controlled shutdown request. Without a clock the broker sends only one.
+///
+/// Differs from Kafka: in a search, a broker with ZooKeeper asks only once for a controlled shutdown. Kafka makes three
+/// attempts.
 pub fn on_controlled_shutdown_response(at: LifeSide<'_>, cx: &mut Context<'_>, answer: Result<u8, Code>) {
     let Stage::Leaving(attempts) = at.life.stage else {
         return;

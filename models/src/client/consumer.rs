@@ -28,6 +28,9 @@ pub fn on_poll(mut at: ClientSide<'_>, cx: &mut Context<'_>) {
 }
 
 /// Handles a fetch response.
+///
+/// Differs from Kafka: in every release, a plain `Consumer` returns from a follower to the leader after an error such
+/// as `NOT_LEADER_OR_FOLLOWER`. Before 3.3.2, the Java client stayed for up to five minutes (KAFKA-14379).
 pub fn on_fetch_response(
     mut at: ClientSide<'_>,
     cx: &mut Context<'_>,
@@ -116,8 +119,8 @@ impl ClientSide<'_> {
     /// Handles a position that is out of range. A follower may only lag behind, so the consumer first returns to the
     /// leader. Kafka: `FetchCollector.handleInitializeErrors`.
     ///
-    /// Differs from Kafka: the consumer reads from the start of the log to find its end, without a `ListOffsets`
-    /// request.
+    /// Differs from Kafka: after an offset out of range, a plain `Consumer` reads from the start of the log to find its
+    /// end. A real consumer sends a `ListOffsets` request.
     fn out_of_range(&mut self, cx: &mut Context<'_>, from: BrokerId) {
         let partition = cx.config().target(self.me);
         let ClientKind::Consumer(consumer) = &cx.config().clients[usize::from(self.me.0)].kind else {
@@ -155,7 +158,8 @@ impl ClientSide<'_> {
 /// Handles the response to a position validation. Kafka: `OffsetFetcher.validateOffsetsAsync`,
 /// `SubscriptionState.maybeCompleteValidation`.
 ///
-/// Differs from Kafka: without a reset policy the consumer also stops, but does not report the error.
+/// Differs from Kafka: a plain `Consumer` without a reset policy stops at a truncation without an error. The Java
+/// client throws `LogTruncationException`.
 pub fn on_validation_response(
     at: ClientSide<'_>,
     cx: &mut Context<'_>,

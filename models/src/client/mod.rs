@@ -42,8 +42,9 @@ sim_core::footprint! { crate::Kafka, Slot, Value;
 /// Refreshes metadata older than `metadata.max.age.ms`: at once if the client is idle, else before its next request.
 /// Kafka: `Metadata.timeToNextUpdate`.
 ///
-/// Differs from Kafka: any broker but the known leader gets the request. Kafka selects the least loaded node, at random
-/// if there are several. The outdated metadata is unused until the response arrives.
+/// Differs from Kafka: a plain `Producer` or `Consumer` with outdated metadata asks any broker except the known leader,
+/// and waits for the response. A real client asks the least loaded broker, and meanwhile continues with its old
+/// metadata.
 pub fn on_metadata_age(mut at: ClientSide<'_>, cx: &mut Context<'_>) {
     at.client.timers.cancel(Timer::MetadataAge);
     at.client.outdated = true;
@@ -168,8 +169,8 @@ impl ClientSide<'_> {
 
     /// Whether the client keeps the largest leader epoch when it resets the leader.
     ///
-    /// Differs from Kafka: without a clock, producers do not keep it, so that a search has fewer states. They may then
-    /// send to a replaced leader once more, which acknowledges nothing.
+    /// Differs from Kafka: in a search, a plain `Producer` keeps no leader epoch, which saves states. Unlike the Java
+    /// client, it can therefore send once more to a replaced leader, which acknowledges nothing.
     fn remembers(&self, cx: &Context<'_>) -> bool {
         let reads = matches!(self.client.work, Work::Consumer(_));
         (reads || cx.config().pace == TimeModel::Clock) && cx.config().client_rules().consumer_epoch().is_on()
@@ -182,6 +183,9 @@ impl ClientSide<'_> {
     }
 
     /// Sends the pending request to the leader. Retries later if the leader is unknown.
+    ///
+    /// Differs from Kafka: in a search, each attempt of a plain `Producer` or `Consumer` to find a leader counts as a
+    /// retry. This keeps the search finite.
     fn go_on(&mut self, cx: &mut Context<'_>, partition: Partition) {
         match self.client.leader {
             Some((leader, epoch)) => self.request(cx, partition, leader, epoch),

@@ -87,7 +87,8 @@ impl Roster {
     /// With a clock: makes the active controller write a no-op record every 500 ms (KIP-835). Followers then learn of a commit only with
     /// the next record, as before KIP-1166, and are always one record behind.
     ///
-    /// Differs from Kafka: idle records are modeled only if a rule depends on the log end. They have no other effect.
+    /// Differs from Kafka: the active controller writes no-op records (KIP-835) only where a rule depends on the end of
+    /// the metadata log. Kafka writes one every 500 ms, but they have no other effect.
     pub fn with_idle_records(mut self) -> Self {
         self.raft.commit_news = Layer::Absent;
         self.idle_records = Switch::On;

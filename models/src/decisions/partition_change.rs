@@ -173,7 +173,10 @@ impl PartitionChangeBuilder<'_> {
         (nobody_else && acceptable).then_some(last)
     }
 
-    /// Kafka: `maybeUpdateLastKnownLeader`. Differs from Kafka: without an old leader, Kafka stores -1.
+    /// Kafka: `maybeUpdateLastKnownLeader`.
+    ///
+    /// Differs from Kafka: if a partition has no previous leader, the controller stores no last known leader for it.
+    /// Kafka stores -1.
     fn last_known(&self, change: &PartitionChange) -> Option<Brokers> {
         if !self.features.elr().is_on() {
             return None;

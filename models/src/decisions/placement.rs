@@ -211,7 +211,8 @@ impl<'r> Placer<'r> {
 
     /// Returns the replicas of the partitions with these numbers.
     ///
-    /// Differs from Kafka: `AdminUtils` gets the brokers in ascending order. For a new topic, Kafka passes them as they are [`cached`].
+    /// Differs from Kafka: with ZooKeeper, the placement of replicas takes the brokers in ascending order. For a new
+    /// topic, Kafka takes them in the order of its metadata cache.
     pub fn place(
         self,
         origin: Origin,
@@ -240,7 +241,8 @@ impl<'r> Placer<'r> {
 
     /// Returns `None` if racks do not matter, because these brokers have only one. Returns no rows if there are too few brokers.
     ///
-    /// Differs from Kafka: `AdminUtils` refuses a placement if only some brokers have a rack. Here it ignores the racks.
+    /// Differs from Kafka: with ZooKeeper, the placement of replicas ignores racks if only some brokers have one. Kafka
+    /// refuses to create the topic.
     pub fn across_racks(
         self,
         unfenced: &[BrokerId],

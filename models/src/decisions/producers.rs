@@ -1,6 +1,7 @@
 //! The state of producers in a partition, as pure functions of its batches. Kafka: `ProducerStateManager`.
 //!
-//! Differs from Kafka: a leader reads the state from its whole log. Kafka keeps it in memory and in snapshots, and lets it expire.
+//! Differs from Kafka: in a search, a leader derives the state of producers from its whole log, so producer ids never
+//! expire. Kafka keeps that state in memory and in snapshots, and lets it expire.
 
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
@@ -102,7 +103,8 @@ pub fn follower_refuses(batches: &[Batch], next: &Batch, rules: &Rules) -> bool 
 
 /// Returns true if a leader asks the coordinator before it appends a transactional batch with this epoch (KIP-890).
 ///
-/// Differs from Kafka: the leader itself refuses a batch before the marker. Kafka leaves that to the coordinator (KAFKA-18654).
+/// Differs from Kafka: in a search, a leader refuses a batch of the next transaction until the marker of the previous
+/// one arrives. Kafka asks the coordinator, which refuses it (KAFKA-18654).
 ///
 /// # Errors
 /// If the marker of the previous transaction is still missing.

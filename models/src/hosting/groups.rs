@@ -90,6 +90,9 @@ fn member_id(request: &mut Request, contact: &mut Contact, epoch: u16) -> Option
 }
 
 /// Adds the timers of a group. The session of an id that its client has replaced, or of a process that has ended, ends without a fault.
+///
+/// Differs from Kafka: in a search, the rebalance timeout removes only members that have stopped. Kafka also removes
+/// slow ones, for which the expiry of a session stands in.
 pub(super) fn add_timers(
     config: &Config,
     (index, hosted): (GroupIndex, &HostedGroup),

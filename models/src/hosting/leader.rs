@@ -1,6 +1,9 @@
 //! The leader of a partition with transactions: it asks the coordinator before a transaction's first batch, and appends markers.
 //!
 //! Kafka: `ReplicaManager.handleProduceAppend`, `AddPartitionsToTxnManager`, `KafkaApis.handleWriteTxnMarkersRequest`.
+//!
+//! Differs from Kafka: in a search, a leader handles the next batch of an `Idempotent` or `Transactional` client before
+//! it has responded to the last. Kafka handles one request of a connection at a time.
 
 use alloc::boxed::Box;
 use alloc::vec::Vec;

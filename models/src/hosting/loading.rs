@@ -7,7 +7,8 @@ use crate::state::coordinator::{HostedGroup, Leftover, Owner};
 
 /// Lets the coordinator follow the role of its replica. `has_read` is true in the action that ends a load.
 ///
-/// Differs from Kafka: requests get `NOT_COORDINATOR` during a load, not `COORDINATOR_LOAD_IN_PROGRESS`. Clients repeat them after both.
+/// Differs from Kafka: in a search, a coordinator that is still loading responds with `NOT_COORDINATOR`. Kafka responds
+/// with `COORDINATOR_LOAD_IN_PROGRESS`, but clients retry after both.
 pub(super) fn follow(own: &mut InSlots<'_, '_>, has_read: bool) {
     let rules = &own.host.cx.config().coordination().rules;
     let leadership = own.host.leadership();

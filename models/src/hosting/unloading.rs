@@ -2,7 +2,9 @@
 //!
 //! Kafka: `TransactionStateManager.removeTransactionsForTxnTopicPartition` up to 2.4.0.
 //!
-//! Differs from Kafka: a follower with a leftover cache refuses all requests, and the same read never fails before a load.
+//! Differs from Kafka: up to 2.4.0, a transaction coordinator keeps its cache if a read from ZooKeeper fails while it
+//! unloads (KAFKA-9307). In the model, such a follower refuses all requests, and the same read never fails before a
+//! load.
 
 use super::coordinator;
 use super::side::CoordinatorSide;

@@ -45,7 +45,8 @@ pub fn validate(position: Offset, end: EpochEnd) -> Validation {
 
 /// Classifies the error of a leader. Kafka: `FetchCollector.handleInitializeErrors`.
 ///
-/// Differs from Kafka: it repeats a request after `UNKNOWN_LEADER_EPOCH` without new metadata.
+/// Differs from Kafka: a member of a group refreshes its metadata after every retriable error of a leader. After
+/// `UNKNOWN_LEADER_EPOCH`, the Java client only repeats the fetch.
 pub fn remedy(error: Code) -> FetchErrorAction {
     match error == Code::OffsetOutOfRange {
         true => FetchErrorAction::Reset,

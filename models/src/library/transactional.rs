@@ -162,6 +162,8 @@ impl Transactional {
     ) -> Result<(), CallResult> {
         self.enter()?;
         self.is_started |= self.version == Version::Two;
+        // Differs from Kafka: in a timed run, a producer adds the offsets partition to its transaction itself, even in
+        // version 2 of the protocol. In Kafka, the broker adds it (KIP-890).
         self.ask(host, TxnRequest::Add(home))?;
         self.is_started = true;
         let commit = Commit {

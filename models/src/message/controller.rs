@@ -79,7 +79,8 @@ impl fmt::Display for AlterPartition {
 /// The id of an ISR proposal. A leader has at most one in flight, but a former controller may still respond to an
 /// earlier one.
 ///
-/// Differs from Kafka: there the response of a former controller is lost with its closed connection.
+/// Differs from Kafka: a former controller can still respond to an ISR proposal, and the leader ignores that response.
+/// In Kafka it is lost with its connection.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub struct ProposalId {
     pub leader_epoch: LeaderEpoch,

@@ -75,7 +75,8 @@ pub struct Fetch {
     pub from: Tip,
     /// High watermark of the follower.
     ///
-    /// Differs from Kafka: before 4.1, Kafka does not send it (KIP-1166). Followers there learn of a new high watermark within 500 ms.
+    /// Differs from Kafka: in every release, a fetch of the metadata log carries the follower's high watermark
+    /// (KIP-1166). Before 4.1, a real follower learns of a new high watermark within 500 ms instead.
     pub high_watermark: Offset,
 }
 
@@ -141,7 +142,7 @@ pub enum Msg {
     FetchSnapshot(Epoch, Tip),
     /// Response to `FetchSnapshot`.
     ///
-    /// Differs from Kafka: the snapshot arrives in one piece, not in chunks.
+    /// Differs from Kafka: a snapshot of the metadata log arrives in one piece. Kafka sends it in chunks.
     Snapshot(Epoch, Vec<Entry>),
     Notice(Notice),
 }

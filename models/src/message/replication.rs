@@ -23,8 +23,8 @@ pub struct Fetch {
     pub last_epoch: Option<LeaderEpoch>,
     /// The follower's high watermark, if consumers may read from it.
     ///
-    /// Differs from Kafka: there an empty response every 500 ms updates a restarted follower's high watermark. Here the
-    /// leader responds when the follower's high watermark is outdated.
+    /// Differs from Kafka: if consumers may read from a follower, its fetch carries its high watermark, and the leader
+    /// responds when that is outdated. In Kafka, an empty response updates it every 500 ms.
     pub known: Option<Offset>,
     /// The follower's log start offset (`logStartOffset`).
     pub start: Offset,
@@ -102,7 +102,8 @@ pub enum FetchResult {
     },
     /// The fetch offset is outside the leader's log.
     ///
-    /// Differs from Kafka: there the follower gets this range with two more requests (`ListOffsets`).
+    /// Differs from Kafka: the response to a follower's fetch out of range contains the leader's range of offsets. In
+    /// Kafka, the follower gets it with two `ListOffsets` requests.
     OutOfRange {
         /// The leader's log start offset.
         start: Offset,
@@ -119,7 +120,8 @@ pub enum FetchResult {
 
 /// The offsets of a leader that has the fetch offset only in the remote store.
 ///
-/// Differs from Kafka: there the follower asks for the last two values with `ListOffsets` and `OffsetsForLeaderEpoch`.
+/// Differs from Kafka: if a follower fetches an offset that is only in the remote store, the response says where the
+/// leader's local log begins. In Kafka, the follower asks with `ListOffsets` and `OffsetsForLeaderEpoch`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub struct MovedToTier {
     /// The leader's log start offset.

@@ -23,8 +23,8 @@ pub enum Msg {
     AckEpoch(Epoch, Option<Tip>),
     /// The leader's history, followed by NEWLEADER.
     ///
-    /// Differs from ZooKeeper: ZooKeeper sends only the missing transactions (DIFF), a truncation (TRUNC), or a snapshot (SNAP). Here the
-    /// leader sends the whole history, and the follower finds the difference.
+    /// Differs from Kafka: a ZooKeeper leader sends its whole history to a new follower. A real leader sends the
+    /// missing transactions (`DIFF`), a truncation (`TRUNC`) or a snapshot (`SNAP`).
     Sync(Epoch, Vec<Txn>),
     /// A follower has the history up to this position (the acknowledgement of NEWLEADER).
     Synced(Epoch, u16),
@@ -49,7 +49,8 @@ pub enum Msg {
     Validated(NodeId),
     /// Response to `Connect` and `Read`, with the tree.
     ///
-    /// Differs from ZooKeeper: the response to a connection request already includes the tree.
+    /// Differs from Kafka: ZooKeeper's response to a connection request already includes the tree. A real client reads
+    /// it afterwards.
     Tree(Vec<Txn>),
     /// Response to `Write`, with the resulting tree.
     Written(Content, Vec<Txn>),

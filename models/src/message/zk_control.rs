@@ -25,7 +25,8 @@ pub struct Sender {
 
 /// Sets the role of a replica (`LeaderAndIsrRequest`).
 ///
-/// Differs from Kafka: one request covers one partition. A broker in Kafka handles the partitions of a request separately anyway.
+/// Differs from Kafka: a `LeaderAndIsr` request covers one partition. In Kafka it covers many, but a broker handles
+/// them separately.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub struct LeaderAndIsr {
     pub sender: Sender,
@@ -35,7 +36,8 @@ pub struct LeaderAndIsr {
     pub state: PartitionState,
     /// Settings of the topic.
     ///
-    /// Differs from Kafka: in Kafka, a broker that creates a log reads them from ZooKeeper.
+    /// Differs from Kafka: a `LeaderAndIsr` request contains the settings of the topic. In Kafka, a broker reads them
+    /// from ZooKeeper when it creates a log.
     pub settings: TopicSettings,
 }
 

@@ -14,8 +14,8 @@ use crate::terms::{
 
 /// A request by a broker's session.
 ///
-/// Differs from Kafka: one request can cover several calls of Kafka if no relevant event can happen between them. Examples are the
-/// session with the broker's node, and the election with the first read of the tree.
+/// Differs from Kafka: one request to ZooKeeper can stand for several calls if nothing relevant can happen between
+/// them. For example, the election of a controller includes its first read.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub enum Request {
     /// Starts a session and creates the broker's node in it (`/brokers/ids/B`).
@@ -113,7 +113,8 @@ pub enum ZkResponse {
     ControllerMoved,
     /// New settings of a topic.
     ///
-    /// Differs from Kafka: this replaces both the watch on `/config/changes` and the read that follows it.
+    /// Differs from Kafka: the notification of a changed topic setting contains that setting. In Kafka, a watch on
+    /// `/config/changes` fires, and the broker then reads the setting.
     Config(TopicIndex, TopicSettings),
 }
 

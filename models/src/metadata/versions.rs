@@ -39,7 +39,8 @@ pub enum UpgradeRecord {
     Controller(ControllerId, Option<Release>),
     /// A controller of another release than the last one is active.
     ///
-    /// Differs from Kafka: it has no such record. With it, the metadata says by which rules the controller decides.
+    /// Differs from Kafka: the metadata log has an extra record when a controller of another release becomes active. It
+    /// says by which release's rules the controller decides.
     Activation(Release),
 }
 

@@ -37,7 +37,8 @@ pub fn on_fetch_response(mut at: PartitionSide<'_>, cx: &mut Context<'_>, from: 
     }
     // Kafka compares no topic id here, even if the partition was removed and added again while the fetch was in flight.
     //
-    // Differs from Kafka: there the fetcher thread first truncates a log without an epoch, and then drops the response.
+    // Differs from Kafka: a new replica without a leader epoch can append records fetched for an earlier topic of the
+    // same name. Kafka truncates its log first, and drops the response.
     let other_topic = fetched.topic != at.log.topic();
     if other_topic && at.image.0.rules(cx.config(), at.me).fetched_topic_id().is_on() {
         return;
@@ -157,8 +158,9 @@ impl PartitionSide<'_> {
     /// start offset is inside it. The follower stores the whole batch, too. Kafka:
     /// `Partition.appendRecordsToFollowerOrFutureReplica` (KAFKA-6975).
     ///
-    /// Differs from Kafka: a log with records beyond the start of that batch is truncated to it. Kafka marks such a
-    /// replica as failed until the next leader epoch.
+    /// Differs from Kafka: if the leader's first batch begins before the end of a follower's log, the follower
+    /// truncates and stores the whole batch. Kafka does so only if the log is empty (KAFKA-6975), and otherwise fails
+    /// the replica until the next leader epoch.
     fn make_room(&mut self, cx: &mut Context<'_>, base: Offset) {
         if base >= self.log.end() {
             return;
@@ -181,7 +183,8 @@ impl PartitionSide<'_> {
         }
         // A moved leader lacks the follower's last epoch. The follower truncates nothing, so its next fetch fails too (KAFKA-20961).
         //
-        // Differs from Kafka: there the follower repeats the fetch without a backoff.
+        // Differs from Kafka: a follower backs off if its leader has moved to another log directory and lacks the
+        // follower's last epoch (KAFKA-20961). Kafka repeats the fetch without a backoff.
         if end == self.log.end() && cx.supplied(supplied::LEADER_MOVED).is_some() {
             return self.back_off(cx);
         }

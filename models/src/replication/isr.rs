@@ -94,8 +94,8 @@ impl PartitionSide<'_> {
 
     /// Retries the ISR expansion for followers whose fetch is delayed here.
     ///
-    /// Differs from Kafka: without a clock, an idle follower does not fetch every 500 ms, so its next fetch cannot
-    /// trigger the check.
+    /// Differs from Kafka: in a search, a leader checks whether waiting followers can join the ISR whenever its own
+    /// state changes. In Kafka, the next fetch triggers that check, within 500 ms.
     pub(super) fn retry_expansions(&mut self, cx: &mut Context<'_>) {
         let Role::Leader(leading) = &self.replica.role else {
             return;

@@ -128,7 +128,8 @@ fn respond(
 /// Returns the offset of a batch that an idempotent producer sends again (KIP-98). Refuses a batch that the producer has given up, if
 /// the log has a later one. Kafka: `ProducerStateManager`.
 ///
-/// Differs from Kafka: the first record identifies the batch, and the whole log is searched. Kafka compares with the last five batches.
+/// Differs from Kafka: a leader recognises the retry of an idempotent plain `Producer` by its first record, anywhere in
+/// the log. Kafka compares sequence numbers with the last five batches.
 fn stored_before(
     log: &Log,
     config: &Config,
@@ -412,7 +413,7 @@ impl PartitionSide<'_> {
     /// The current leader for an error response, so that the client retries there at once (KIP-951). Kafka:
     /// `KafkaApis.getCurrentLeader`.
     ///
-    /// Differs from Kafka: without a clock, errors name no leader, because a client may refresh its metadata from any
+    /// Differs from Kafka: in a search, an error does not name the new leader (KIP-951), because a client may ask any
     /// broker at any time.
     pub(super) fn new_leader(
         &self,
@@ -562,7 +563,8 @@ impl PartitionSide<'_> {
     /// Advances the high watermark as far as all counted replicas have fetched. Kafka:
     /// `Partition.maybeIncrementLeaderHW`.
     ///
-    /// Differs from Kafka: a replica that is caught up but not yet in the ISR does not hold the high watermark back.
+    /// Differs from Kafka: only members of the ISR, including proposed ones, hold the high watermark back. In Kafka, so
+    /// does a replica that has recently caught up.
     pub(super) fn advance_high_watermark(&mut self, cx: &mut Context<'_>) {
         if self.awaits_stopped_follower(cx) {
             return;
@@ -776,8 +778,8 @@ pub(super) fn dismiss_waiting(
 
 /// Fails the delayed fetches at a former leader. Kafka: `DelayedFetch`.
 ///
-/// Differs from Kafka: a fetch that carries its leader epoch gets no response. Its follower fetches again in the next
-/// epoch. A fetch without an epoch may already belong to the next one.
+/// Differs from Kafka: a leader that steps down responds to a follower's waiting fetch only if that fetch has no leader
+/// epoch. Kafka responds to all, but the follower fetches again in the next epoch anyway.
 pub(super) fn dismiss_parked(
     cx: &mut Context<'_>,
     features: Rules<'_>,

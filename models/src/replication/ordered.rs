@@ -50,7 +50,8 @@ pub fn on_leader_and_isr(mut at: OrderedSide<'_>, cx: &mut Context<'_>, request:
     }
     at.image.0.identify(topic, request.topic);
     if at.log.topic() != request.topic {
-        // Differs from Kafka: there a topic can be created again only after all replicas have confirmed its deletion.
+        // Differs from Kafka: with ZooKeeper, the name of a deleted topic is free before its replicas have confirmed
+        // the deletion. In Kafka it is free only afterwards.
         at.side().drop_replica(cx);
         at.log.belong_to(request.topic);
     }

@@ -42,8 +42,8 @@ pub fn on_publish(mut at: PartitionSide<'_>, cx: &mut Context<'_>) {
         at.log.load();
     }
     at.report_directory(cx);
-    // Differs from Kafka: metadata with the same partition epoch leaves a pending ISR change in place. Kafka's
-    // `Partition.makeLeader` drops it.
+    // Differs from Kafka: metadata that a leader already has leaves its pending ISR change in place. Kafka 3.3 to 4.3
+    // drops that change (`Partition.makeLeader`).
     if !unloaded && state.partition_epoch <= at.replica.partition_epoch {
         return at.retry_expansions(cx);
     }
@@ -94,6 +94,10 @@ pub(super) fn wait_for_leader(replica: &mut Replica, cx: &mut Context<'_>, parti
 }
 
 /// Ends the replica with its process, and decides how much of its log survives.
+///
+/// Differs from Kafka: a power loss keeps the flushed batches and possibly some later ones, and the first lost batch
+/// may be torn. Small files, such as the epoch cache and the clean-shutdown marker, are durable as soon as they are
+/// written. On a real disk, any unflushed page can be lost.
 pub fn on_end(at: ReplicaSide<'_>, cx: &mut Context<'_>, end: End) {
     let down = at.replica.role == Role::Offline;
     let waits = down && at.replica.timers.is_armed(Timer::Checkpoint(at.partition));
@@ -146,6 +150,9 @@ fn lost_since(partition: Partition, before: &Log, log: &Log) -> Fact {
 }
 
 /// Chooses, without a clock, whether the high watermark file is up to date when the process ends.
+///
+/// Differs from Kafka: after a crash in a search, the high watermark on disk is either current or as old as its last
+/// write. Kafka writes it every 5 seconds, so it can also be a value in between.
 fn save_or_not(log: &mut Log, cx: &mut Context<'_>, down: bool) {
     let due = !down && cx.config().pace == TimeModel::Free && log.checkpoint_is_due();
     if due && cx.choose("high watermark on disk is old", 2) == 0 {

@@ -71,7 +71,8 @@ impl<'a> Reader<'a> {
             .remote
             .as_ref()
             .filter(|manager| manager.position.is_some());
-        // Differs from Kafka: the error is `REPLICA_NOT_AVAILABLE`. Consumers retry after both.
+        // Differs from Kafka: a consumer's fetch of remote records gets `OFFSET_NOT_AVAILABLE` until the broker has
+        // loaded their metadata. Kafka responds with `REPLICA_NOT_AVAILABLE`, but consumers retry after both.
         let (manager, store) = ready.zip(self.store).ok_or(Code::OffsetNotAvailable)?;
         let batches = read_remote(self.log, &manager.metadata, store, wanted.start).map_err(RemoteReadError::code)?;
         if store.health == StoreHealth::Down {

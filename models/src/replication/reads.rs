@@ -17,8 +17,9 @@ use crate::terms::{BrokerId, ClientId, Code, LeaderEpoch, Node, Offset, Timer};
 
 /// Serves a consumer's fetch up to the high watermark. Kafka: `ReplicaManager.readFromLog`, `Partition.fetchRecords`.
 ///
-/// Differs from Kafka: the response never waits for new records. With a clock, the consumer fetches again as soon as the high
-/// watermark moves, which is when Kafka completes a `DelayedFetch`.
+/// Differs from Kafka: a consumer's fetch never waits at the broker for new records. In a timed run, the consumer
+/// fetches again as soon as the high watermark moves. Defects that need a waiting fetch, such as KAFKA-9952 and
+/// KAFKA-14334, cannot occur.
 pub fn on_consumer_fetch(
     at: PartitionSide<'_>,
     cx: &mut Context<'_>,
@@ -38,7 +39,8 @@ pub(super) fn serve(
     epoch: Option<LeaderEpoch>,
     from: Offset,
 ) {
-    // Differs from Kafka: offset 0 stands for the log start offset, which a Kafka consumer gets with `ListOffsets`.
+    // Differs from Kafka: a consumer's fetch from offset 0 reads from the log start offset. A real consumer first gets
+    // that offset with `ListOffsets`.
     let start = if from == Offset::ZERO { at.log.start() } else { from };
     if reads_committed(cx, client) {
         return read_committed(at, store, cx, client, (epoch, from), start);
@@ -195,7 +197,8 @@ impl PartitionSide<'_> {
         cx.send(Node::Client(read.client), answer);
     }
 
-    /// Differs from Kafka: the leader drops aborted records. Kafka sends a list of aborted transactions, and the consumer drops them.
+    /// Differs from Kafka: in a search, the leader drops aborted records from a fetch with `read_committed`. In Kafka,
+    /// the consumer drops them, with a list of aborted transactions from the leader.
     fn without_aborted(&self, mut visible: Visible) -> Visible {
         let aborted = producers::aborted(self.log.batches());
         visible.records.retain(|(offset, _)| !aborted.contains(offset));

@@ -222,7 +222,8 @@ impl Consuming {
 
     /// Resets the position.
     ///
-    /// Differs from Kafka: `latest` also resets to the start of the log.
+    /// Differs from Kafka: a plain `Consumer` with `reset: Latest` starts again at the beginning of the log. A real
+    /// consumer starts at the end.
     pub(crate) fn start_over(&mut self) {
         self.position = Offset::ZERO;
         self.last = None;

@@ -14,7 +14,8 @@ pub use self::ControlledShutdowns as Departures;
 /// Kafka compares offsets of the metadata log: the offset of the shutdown (`BrokerHeartbeatState.controlledShutdownOffset`), and the last
 /// one that each active broker has reported. The model keeps only the outcome, so that equivalent states compare equal.
 ///
-/// Differs from Kafka: heartbeats contain no offsets. One that is in flight while its broker applies the records also counts.
+/// Differs from Kafka: heartbeats contain no metadata offsets. A heartbeat that is in flight while its broker reads the
+/// records of a controlled shutdown therefore confirms them.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
 pub struct ControlledShutdowns(SmallVec<[Debt; 2]>);
 

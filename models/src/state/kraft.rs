@@ -15,7 +15,8 @@ use crate::terms::{BrokerId, Timer};
 
 /// State of the controller.
 ///
-/// Differs from Kafka: decisions are committed at once, as with a single voter that never fails.
+/// Differs from Kafka: a single KRaft controller commits instantly and never fails, so use three to study the failure
+/// of a controller.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub struct Controller {
     /// Metadata, including the latest decisions.

@@ -15,7 +15,8 @@ pub use crate::terms::Batch;
 
 /// A partition's log on one broker. Kafka: `UnifiedLog`, `LeaderEpochFileCache`.
 ///
-/// Differs from Kafka: the recovery point is the flushed end, and offsets have no gaps. Only a tiered log has several segments.
+/// Differs from Kafka: replication and recovery treat a log as one segment without gaps, unless it is tiered. Recovery
+/// begins at the flushed end, whereas Kafka begins at the start of a segment.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
 pub struct Log {
     journal: Journal<Batch>,
@@ -35,7 +36,8 @@ pub struct Log {
     start: Offset,
     /// The partition's entry in `log-start-offset-checkpoint`, or the base offset of the first segment.
     ///
-    /// Differs from Kafka: it is written together with the high watermark. Kafka writes it once per minute.
+    /// Differs from Kafka: the log start offset is written to disk together with the high watermark. Kafka writes it
+    /// once a minute.
     saved_start: Offset,
     segments: Option<Box<LocalSegments>>,
     #[serde(skip)]
@@ -235,7 +237,8 @@ impl Log {
 
     /// Returns at most `most` readable batches, starting with the one that contains `from`.
     ///
-    /// Differs from Kafka: a read of unreadable batches returns nothing, instead of an error that triggers a retry.
+    /// Differs from Kafka: a fetch from the offset of a torn batch returns no records. Kafka returns an error, and the
+    /// follower retries for ever.
     pub fn read(&self, from: Offset, most: u8) -> SmallVec<[Batch; 1]> {
         self.read_from(from).iter().take(usize::from(most)).cloned().collect()
     }
@@ -322,7 +325,8 @@ impl Log {
     /// Truncates the log to an offset. Removes a batch that extends beyond it completely. Kafka:
     /// `UnifiedLog.truncateTo`.
     ///
-    /// Differs from Kafka: the log then ends with its last batch. In Kafka it ends at `to`, with a gap.
+    /// Differs from Kafka: after a truncation inside a batch, the log ends with the previous batch. In Kafka it ends at
+    /// the offset of the truncation, after a gap.
     pub fn truncate(&mut self, to: Offset) {
         if to < self.local_base() {
             // The remote records below the target are forgotten with the epoch cache.

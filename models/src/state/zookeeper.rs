@@ -11,7 +11,8 @@ use crate::terms::{BrokerEpoch, BrokerId, ControllerEpoch, Partition, Silence, T
 
 /// The ensemble as a single tree. Every request is one transaction, and reads always return the latest state.
 ///
-/// Differs from Kafka: in ZooKeeper any server can respond to reads, and its state may be behind.
+/// Differs from Kafka: ZooKeeper is one consistent store unless you choose `protocol: Zab`. In a real ensemble, any
+/// server responds to reads, and its state may be stale.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
 pub struct ZooKeeper {
     /// `/brokers/ids`, `/brokers/topics`, the partition states and `/config/topics`. A partition epoch is the data version of the state

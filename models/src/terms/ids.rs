@@ -43,7 +43,8 @@ numbers! {
     TopicIndex(u16) "topic ";
     /// The id of a topic (KIP-516).
     ///
-    /// Differs from Kafka: the id counts the topics that were deleted under the same name. Kafka uses a random UUID.
+    /// Differs from Kafka: in a trace, the id of a topic counts the topics that were deleted under the same name. Kafka
+    /// uses a random UUID.
     TopicId(u8) "id ";
     /// An offset in a log. As an end offset, it is the one after the last record.
     Offset(u32) "";
@@ -53,8 +54,8 @@ numbers! {
     PartitionEpoch(u16) "v";
     /// The broker epoch.
     ///
-    /// Differs from Kafka: it counts the starts of the broker, so that equivalent states compare equal. Kafka uses the
-    /// metadata offset of the registration (KIP-631).
+    /// Differs from Kafka: a broker epoch counts the broker's starts, or its sessions with ZooKeeper, so that
+    /// equivalent states compare equal. KRaft uses the metadata offset of the registration (KIP-631).
     BrokerEpoch(u16) "life ";
     /// The directory id of a broker's disk. Formatting the disk creates a new one (KIP-858).
     Directory(u8) "dir ";

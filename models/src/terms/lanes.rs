@@ -8,8 +8,8 @@ use super::{Partition, members};
 
 /// The connections between two nodes. Each is FIFO; there is no order between them.
 ///
-/// Differs from Kafka: fetches and ISR changes have a lane per partition. Kafka puts all partitions of a pair of
-/// brokers into one request. The behaviours here include Kafka's.
+/// Differs from Kafka: each partition has its own connections for fetches and ISR changes, and they can fail alone.
+/// Kafka puts all partitions of two brokers into one request, so the model allows more orders of events than Kafka.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub enum Lane {
     /// Registration, heartbeats, and their responses.

@@ -6,9 +6,11 @@ pub const HEADINGS: &[(&str, &[&str])] = &[
     (
         "Replication and logs",
         &[
+            "models/src/world/step/",
             "models/src/replication/",
             "models/src/message/replication.rs",
             "models/src/broker/",
+            "models/src/world/offers/broker.rs",
             "models/src/state/log.rs",
             "models/src/state/slots.rs",
             "models/src/decisions/producers.rs",
@@ -23,17 +25,20 @@ pub const HEADINGS: &[(&str, &[&str])] = &[
         &[
             "models/src/replication/tiered",
             "models/src/state/tiered",
+            "models/src/replication/reader.rs",
+            "models/src/replication/segments/retention.rs",
             "crates/cluster/src/files/tiers.rs",
         ],
     ),
     (
-        "KRaft controller",
+        "Controller and placement",
         &[
             "models/src/control/kraft/",
             "models/src/decisions/",
             "models/src/message/controller.rs",
             "models/src/state/kraft.rs",
             "models/src/state/controlled_shutdowns.rs",
+            "crates/formats/src/build/topics.rs",
         ],
     ),
     (
@@ -42,6 +47,7 @@ pub const HEADINGS: &[(&str, &[&str])] = &[
             "models/src/consensus/",
             "models/src/message/raft.rs",
             "models/src/control/raft_host/",
+            "models/src/config/roster.rs",
         ],
     ),
     (
@@ -61,6 +67,8 @@ pub const HEADINGS: &[(&str, &[&str])] = &[
             "models/src/broker/zookeeper.rs",
             "models/src/message/zk_control.rs",
             "models/src/message/zookeeper.rs",
+            "models/src/message/zab.rs",
+            "models/src/replication/ordered.rs",
             "models/src/state/zookeeper.rs",
             "crates/cluster/src/processes/pings.rs",
         ],
@@ -75,7 +83,7 @@ pub const HEADINGS: &[(&str, &[&str])] = &[
             "models/src/library/",
             "models/src/client/",
             "models/src/state/client.rs",
-            "models/src/config/roster.rs",
+            "models/src/replication/reads.rs",
             "crates/cluster/src/clients/",
             "crates/cluster/src/play/",
             "crates/formats/src/build/",

@@ -148,6 +148,8 @@ impl Host for ConsumerHost<'_, '_> {
         self.applications.purposes.insert(number, purpose);
     }
 
+    /// Differs from Kafka: in a timed run, a member of a group gets a broker's metadata instantly. A real consumer
+    /// needs a request.
     fn look_up(&mut self, topics: &BTreeSet<String>) -> Vec<(Requested, Leader)> {
         let asked = broker_in_turn(self.context.world(), self.process.lookups);
         self.process.lookups += 1;

@@ -73,7 +73,8 @@ fn create_internal(context: &mut dyn ApplicationContext<'_>, name: &str, setting
 
 /// Returns true, and notes it, if a topic of a coordinator needs more replicas than the cluster has brokers. Its clients then wait.
 ///
-/// Differs from Kafka: in the script of a scenario file, the topic gets one replica on each broker.
+/// Differs from Kafka: in the script of a scenario, an internal topic that needs more replicas than there are brokers
+/// gets one on each broker. Kafka cannot create such a topic, and neither can the shell.
 fn lacks_brokers(context: &mut dyn Context<'_>, topic: &str, setting: &str) -> bool {
     let session = context
         .choices()

@@ -82,6 +82,8 @@ impl Host for ProducerHost<'_, '_> {
         Some(response)
     }
 
+    /// Differs from Kafka: in a timed run, a transactional producer retries a record until its transaction ends. The
+    /// Java client gives up after `delivery.timeout.ms`.
     fn write(&mut self, partition: Partition, producer: Producer, sequence: i32, version: Version, value: &str) {
         let sender = self.sender();
         let name = self.name(partition);

@@ -73,7 +73,8 @@ fn create_for_consumer(
 
 /// `kafka-console-consumer`. Without `--group`, it has a group of its own, and commits nothing.
 ///
-/// Differs from Kafka: without a group and without `&`, it ends when it has printed the old records, as with Ctrl-C.
+/// Differs from Kafka: a console consumer without a group and without `&` ends when it has printed the existing
+/// records. Kafka's runs until Ctrl-C, which a script cannot press.
 pub(crate) fn run_console_consumer(
     context: &mut dyn JobContext<'_>,
     flags: &ConsoleConsumer,

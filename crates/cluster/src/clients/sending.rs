@@ -216,7 +216,8 @@ pub(super) fn open_producer<'t>(
         .filter(|(name, _)| !ignored.contains(name))
         .cloned()
         .collect();
-    // Differs from Kafka: batches have the size that the topic accepts. There a producer splits them after an error.
+    // Differs from Kafka: the producer of a tool keeps its batches within `max.message.bytes` of the topic. The Java
+    // client splits a batch only after the broker has refused it.
     let accepted = context.settings().message_bytes(topic);
     if accepted < u64::from(settings.batch_bytes) {
         settings.batch_bytes = accepted as u32;
@@ -281,6 +282,9 @@ fn producer_id(context: &mut dyn ProducerContext<'_>, named: Option<(String, Pro
 }
 
 /// Gives records to a producer. Without a partition, their keys or the partitioner select one. No time passes.
+///
+/// Differs from Kafka: a tool hands all its records to its producer together. A real tool starts sending with the
+/// first, so its early batches are smaller.
 pub(super) fn send_with(
     context: &mut dyn ProducerContext<'_>,
     producer: &Producer<'_>,
@@ -316,7 +320,9 @@ pub(super) fn send_with(
 
 /// Returns the errors of the records whose batch the topic refuses for its content, by their places.
 ///
-/// Differs from Kafka: they are not sent. The records without a key count as those of one partition.
+/// Differs from Kafka: if a topic would refuse a batch for its size or keys, a tool reports the error without sending
+/// it. For this check, all records without a key count as records of one partition. In Kafka, the broker refuses the
+/// batch.
 fn refusals(
     core: &Core<'_>,
     producer: &Producer<'_>,

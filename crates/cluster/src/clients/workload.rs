@@ -126,7 +126,8 @@ pub(crate) fn ends_stale_reads(world: &World<'_>, action: &Action<Kafka>) -> boo
 
 /// Returns the action with which a client continues its workload. The request to a broker that is down fails.
 ///
-/// Differs from Kafka: the request times out early, where Kafka's client detects a refused connection at once.
+/// Differs from Kafka: a plain `Producer` or `Consumer` of a scenario sees a refused connection as an early request
+/// timeout. A real client detects it immediately.
 pub(crate) fn next_workload_action(world: &World<'_>, client: ClientId) -> Option<Action<Kafka>> {
     let node = Node::Client(client);
     let state = client_state(world, client);

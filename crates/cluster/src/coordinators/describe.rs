@@ -1,4 +1,7 @@
 //! The groups and the transactions at their current coordinators, as tools show them.
+//!
+//! Differs from Kafka: tools, and console consumers without a group, read the current coordinator or leader directly.
+//! Real ones can reach a deposed one.
 
 use std::collections::BTreeSet;
 

@@ -94,7 +94,8 @@ impl Coordinators {
             .all_current(context.world())
             .filter(|((id, _), _)| serves(context.world(), *id));
         let due = serving.flat_map(|(place, shard)| {
-            // Differs from Kafka: it also deletes an empty group whose first member has got its id and is about to join.
+            // Differs from Kafka: the retention check spares an empty group whose first member has got its id and is
+            // about to join. Kafka deletes such a group.
             let is_joined = move |name: &String, group: &Group| {
                 let mut alarms = shard.deadlines.keys();
                 group.membership.members().is_empty()

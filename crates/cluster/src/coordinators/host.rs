@@ -101,6 +101,9 @@ impl Host for CoordinatorHost<'_, '_> {
     }
 
     /// Kafka: `TransactionStateManager`.
+    ///
+    /// Differs from Kafka: the periodic checks for expired transactions count from the first request to a coordinator.
+    /// In Kafka they count from the start of the broker.
     fn checked_at(&self, timer: txn::Timer, due: Instant) -> Instant {
         let configured = match timer {
             txn::Timer::Timeout => self.context.settings().timeout_check_interval(),

@@ -18,7 +18,8 @@
 //! | `external`, `snapshots` | the requests and the clock of real clients; bounded logs for their long runs |
 //! | `batches` | writes records into the log of a leader |
 //!
-//! Differs from Kafka: these requests have a constant latency. A trace has them between its steps.
+//! Differs from Kafka: in a timed run, the requests of groups and transactions have a constant latency, and a script
+//! cannot cut their connections. A trace shows them between its steps. In Kafka they share the faults of the network.
 
 mod advance;
 mod batches;

@@ -148,6 +148,8 @@ impl Coordinators {
         self.serve_group(context, place, id, last, request)
     }
 
+    /// Differs from Kafka: in a timed run, a leader does not require a marker to raise the producer epoch. Kafka does
+    /// with KIP-1228, and so does a search.
     fn serve_marker(
         &mut self,
         context: &mut dyn CoordinatorContext<'_>,

@@ -1,6 +1,7 @@
 //! Bounds the logs of the coordinators of real clients: a leader appends the last entry of each key, and deletes the records before.
 //!
-//! Differs from Kafka: its log cleaner rewrites the segments of each replica.
+//! Differs from Kafka: with real clients, a coordinator shortens its log by appending the last entry of each key and
+//! deleting the earlier records. Kafka's log cleaner rewrites the segments of each replica.
 
 use models::Kafka;
 use models::coordinator::group::{self, Entry, Membership};

@@ -1,6 +1,7 @@
 //! Brokers with several log directories (`log.dirs`), and `kafka-log-dirs`.
 //!
-//! Differs from Kafka: a replica moves to another directory at once, and a failed disk takes all directories of its broker along.
+//! Differs from Kafka: a replica moves between log directories instantly, and all directories of a broker fail
+//! together. In Kafka, a move takes time and can be throttled, and one directory can fail alone.
 
 use std::collections::BTreeMap;
 

@@ -39,7 +39,8 @@ impl LogManager<'_, '_> {
 
     /// `cat` of a text file in a log directory.
     ///
-    /// Differs from Kafka: partitions are in the order of their creation, and `meta.properties` has no comments.
+    /// Differs from Kafka: checkpoint files list partitions in the order of their creation, and `meta.properties` lacks
+    /// Kafka's comment lines.
     pub(crate) fn data_file(
         &mut self,
         at: &Directory,
@@ -98,7 +99,8 @@ impl LogManager<'_, '_> {
 
     /// Returns the row of a replica in a checkpoint file, if it has one.
     ///
-    /// Differs from Kafka: only the high watermarks are as old as their last checkpoint.
+    /// Differs from Kafka: `cat` shows current values in all checkpoint files except that of the high watermarks. In
+    /// Kafka, each file is as old as its last checkpoint.
     fn checkpoint_row(&mut self, id: BrokerId, place: Partition, file: DataFile) -> Option<String> {
         let first = self.segments(id, place)?.first()?.base();
         let log = replica_log(self.core.world(), id, place)?;

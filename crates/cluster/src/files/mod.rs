@@ -14,7 +14,8 @@
 //! | `tiers` | the sizes and ages that the handlers of tiered storage need |
 //! | `listing` | prints files for `ls` and `kafka-dump-log` |
 //!
-//! Differs from Kafka: records have the time at which the leader appended them.
+//! Differs from Kafka: the timestamp of a record, and thus its age for retention, is the time at which the leader
+//! appended it. By default, Kafka uses the timestamp that the producer has set.
 
 mod directories;
 mod listing;

@@ -123,6 +123,9 @@ impl LogManager<'_, '_> {
     }
 
     /// Fires the timers that are due, and returns their tasks. A suspended process leaves them out.
+    ///
+    /// Differs from Kafka: a paused broker skips the checks of retention that fall into its pause. Kafka runs the check
+    /// when it resumes.
     pub(crate) fn take_due_tasks(&mut self) -> Vec<LogTask> {
         let now = self.core.now();
         let world = self.core.world();
@@ -156,7 +159,8 @@ impl LogManager<'_, '_> {
 
     /// Returns false for the tasks that a cluster with external clients leaves out, because segments take as much memory as the records.
     ///
-    /// Differs from Kafka: in such a cluster only leaders apply retention, and their followers adopt the log start offset. Coordinators shorten their own logs.
+    /// Differs from Kafka: with real clients, followers run no retention check, to save memory, and only adopt the
+    /// leader's log start offset. Tiered topics are an exception. In Kafka, each replica runs the check.
     fn is_worth_running(&self, task: Task, (broker, partition): Place, settings: &LogSettings) -> bool {
         if !self.core.settings.has_external_clients() || self.core.world().config().tier_settings(partition).is_some() {
             return true;

@@ -119,6 +119,9 @@ fn describe_transaction(core: &Core<'_>, coordinators: &Coordinators, id: &str, 
 }
 
 /// Returns the state of each producer id in a partition, with the time of its last record or marker.
+///
+/// Differs from Kafka: `kafka-transactions describe-producers` always shows the state of the leader, even if you name
+/// another broker. Tools show no producer id for a plain `Producer` of a scenario.
 fn producer_entries(core: &Core<'_>, partition: &TopicPartition) -> BTreeMap<i64, (ProducerEntry, Instant)> {
     let mut entries = BTreeMap::new();
     let leader = leader_of(core.world(), partition);

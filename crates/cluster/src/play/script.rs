@@ -183,7 +183,8 @@ impl<'c, 'w> Player<'c, 'w> {
     /// Returns true if the leader has deleted all records of an idempotent producer, and its release then drops the producer's state
     /// (KAFKA-7190). The Java client sees the start of the log in the error, and repeats its batch with new numbers.
     ///
-    /// Differs from Kafka: the refused attempt is no step.
+    /// Differs from Kafka: up to 2.4, a script notes `UNKNOWN_PRODUCER_ID` for an idempotent producer whose records
+    /// have all been deleted. Its trace lacks the refused attempt, whereas the Java client sends the batch twice.
     fn is_unknown(&self, writer: ClientId, partition: Partition) -> bool {
         let (config, cluster) = (&self.built.config, &self.cluster);
         let drops = Rules::of_preset(&self.built.preset).unknown_producer == UnknownProducer::Refused;

@@ -2,7 +2,8 @@
 //!
 //! The servers of the model send no pings, so a broker would stay with a server that it cannot reach, and so would a follower.
 //!
-//! Differs from Kafka: the timeouts come sooner, and only for the length of one session after a fault.
+//! Differs from Kafka: ZooKeeper servers send no pings. After a site is cut off, their silent connections break early,
+//! and only for the length of one session. Real pings detect a silent connection at any time.
 
 use std::collections::BTreeSet;
 

@@ -299,7 +299,8 @@ fn kind(
                 acks: model_acks(*acks),
                 batches: own / batch,
                 batch_records: byte(path, "a batch of", u64::from(batch))?,
-                // Differs from Kafka: 255 retries or more are as good as no limit, where there is a clock.
+                // Differs from Kafka: in a timed run, 255 retries or more count as unlimited. In Kafka,
+                // `delivery.timeout.ms` usually ends them earlier anyway.
                 retries: retries.map_or_else(|| retries_default(pace), |given| given.min(255) as u8),
             }))
         }

@@ -162,7 +162,8 @@ fn of_client(scenario: &Scenario, name: &str, default: Span) -> Span {
         .map_or(default, Span::from_ms)
 }
 
-/// Differs from Kafka: all producers have one delivery timeout here, the longest that a scenario names.
+/// Differs from Kafka: each plain `Producer` has the longest `delivery.timeout.ms` of the scenario. In Kafka, each
+/// producer has its own.
 fn delivery(scenario: &Scenario, default: Span) -> Span {
     let given = scenario.clients.iter().filter_map(|client| match client {
         Client::Producer { timeout, .. } => timeout.map(|timeout| long(timeout.micros(), 1)),

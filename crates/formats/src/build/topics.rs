@@ -314,8 +314,10 @@ fn add(scenario: &Scenario, topic: &Topic, path: &str, when: Existence, placed: 
     Ok(())
 }
 
-/// Replicas of each partition of a topic that exists from the beginning. Kafka's placer begins anywhere; here it begins with the first
-/// broker.
+/// Replicas of each partition of a topic that exists from the beginning.
+///
+/// Differs from Kafka: a scenario places the replicas of its topics starting at the first rack and broker. Kafka starts
+/// at a random one, so write an `assignment` if that matters.
 fn assignment(scenario: &Scenario, topic: &Topic, when: Existence) -> Result<Vec<Brokers>, Refusal> {
     if let Some(rows) = &topic.assignment {
         return Ok(rows.iter().map(|row| ids(row)).collect());

@@ -74,7 +74,8 @@ impl Recorder {
 
     /// Logs the newly committed metadata of a KRaft cluster.
     ///
-    /// Differs from Kafka: only the active controller logs the records that it replays.
+    /// Differs from Kafka: only the active controller logs the metadata records that it replays. In Kafka, the standby
+    /// controllers log them too.
     pub(super) fn on_metadata(&mut self, world: &World<'_>) {
         let now = authority(world);
         let Some(controller) = self.controller.filter(|_| *now != self.metadata) else {
@@ -91,7 +92,8 @@ impl Recorder {
                 (Some(_), None) => events.push(KraftEvent::TopicRemoved(topic)),
                 (None, None) | (Some(_), Some(_)) => {}
             }
-            // Differs from Kafka: a default of the brokers appears as a setting of each topic.
+            // Differs from Kafka: the controller's log shows a changed default of the brokers as a changed setting of
+            // each topic. Kafka logs one change.
             let old = before.topic(topic).copied().unwrap_or(TopicSettings::STOCK);
             let new = now.topic(topic).filter(|new| **new != old);
             events.extend(new.map(|new| KraftEvent::Configured(topic, old, *new)));

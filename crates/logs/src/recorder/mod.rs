@@ -19,7 +19,8 @@ pub use state::Recorder;
 impl Recorder {
     /// Begins the logs of a cluster at a time in milliseconds since 1970. `controller` is the first KRaft controller.
     ///
-    /// Differs from Kafka: the processes that run start at this time, with their current roles.
+    /// Differs from Kafka: the server logs begin as if all running processes had started together, already in their
+    /// current roles. Real logs also show how the cluster formed.
     pub fn new(world: &World<'_>, controller: Option<BrokerId>, time: i64) -> Self {
         let mut recorder = Self {
             time,

@@ -1,6 +1,6 @@
 //! The lines of a ZooKeeper server.
 //!
-//! Differs from ZooKeeper: all servers of an ensemble have the same lines, and none about their elections.
+//! Differs from Kafka: all ZooKeeper servers of an ensemble log the same lines, and none about their elections.
 
 use super::writer::{Writer, log};
 use crate::event::ServerEvent;

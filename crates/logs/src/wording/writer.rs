@@ -118,7 +118,7 @@ pub(super) fn recovery(state: &PartitionState) -> &'static str {
     }
 }
 
-/// Differs from Kafka: the directories of the replicas are left out.
+/// Differs from Kafka: the state of a partition in a server log lacks the directory ids of its replicas.
 pub(super) fn registration(state: &PartitionState) -> String {
     format!(
         "PartitionRegistration(replicas={}, isr={}, removingReplicas={}, addingReplicas={}, elr={}, lastKnownElr={}, \

@@ -30,7 +30,9 @@ impl Endpoint {
     }
 }
 
-/// Returns the output of `kafka-broker-api-versions` of a release. Differs from Kafka: each list of requests is empty.
+/// Returns the output of `kafka-broker-api-versions` of a release.
+///
+/// Differs from Kafka: `kafka-broker-api-versions` lists only the brokers, without the versions of their requests.
 pub fn api_versions(brokers: &[Endpoint], version: (u32, u32)) -> ToolOutput {
     let fenced = if version >= (4, 0) { " isFenced: false" } else { "" };
     let lines = |Endpoint {

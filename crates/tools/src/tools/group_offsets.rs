@@ -160,7 +160,8 @@ pub fn not_reset(edition: KafkaRelease, why: &ResetOffsetsError) -> ToolOutput {
             let cause = format!("{unknown}: {UNKNOWN_PARTITION}");
             runtime_exception(&[&format!("{EXECUTION}: {cause}"), &cause])
         }
-        // Differs from Kafka: the tool fails at once. Before 4.2 it asks for the leaders until its timeout.
+        // Differs from Kafka: `kafka-consumer-groups --reset-offsets` fails immediately for a partition that does not
+        // exist. Before 4.2, the real tool first asks for the leader until its timeout.
         ResetOffsetsError::UnknownPartitions(_) if !is_unwrapped => {
             let cause = timed_out("listOffsets(api=METADATA)");
             runtime_exception(&[&format!("{EXECUTION}: {cause}"), &cause])

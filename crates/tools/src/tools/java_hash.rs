@@ -54,8 +54,9 @@ pub fn bucket(hash: i32, buckets: usize) -> usize {
 
 /// Returns the elements in the iteration order of a Java `HashMap` or `HashSet`, after insertion in the given order.
 ///
-/// Differs from Kafka: a bucket with more than eight elements keeps its insertion order. Java turns such a bucket into a
-/// tree, or enlarges the table.
+/// Differs from Kafka: tools imitate the order of Java's hash tables, except that a bucket with more than eight
+/// elements keeps its insertion order. Java enlarges the table or uses a tree, so such rows can appear in another
+/// order.
 pub fn hash_map_order<T>(items: Vec<T>, initial: InitialTable, hash: impl Fn(&T) -> i32) -> Vec<T> {
     let buckets = initial.buckets_with(items.len());
     let mut ordered = items;

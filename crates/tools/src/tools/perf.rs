@@ -105,7 +105,10 @@ pub struct ConsumerRun<'r> {
 }
 
 impl ConsumerRun<'_> {
-    /// Returns the table. Differs from Kafka: fetches take no time of their own, so the wait for the group has all of it.
+    /// Returns the table.
+    ///
+    /// Differs from Kafka: `kafka-consumer-perf-test` reports all its time as the wait for the group, because simulated
+    /// fetches take no time of their own.
     pub fn table(&self, has_header: bool) -> Vec<String> {
         let header = "start.time, end.time, data.consumed.in.MB, MB.sec, data.consumed.in.nMsg, nMsg.sec, \
                       rebalance.time.ms, fetch.time.ms, fetch.MB.sec, fetch.nMsg.sec";

@@ -69,7 +69,8 @@ pub fn quorum_text(built: &ClusterSetup, world: &World<'_>) -> String {
 
 /// Returns only the status.
 ///
-/// Differs from Kafka: without a leader, returns a message, while the tool of a real cluster waits.
+/// Differs from Kafka: `--show quorum` and `sim describe` print a message if the quorum has no leader, whereas Kafka's
+/// tool waits. They also lack the times of the last fetches, which the shell's `kafka-metadata-quorum` has.
 pub fn quorum_status(built: &ClusterSetup, world: &World<'_>) -> String {
     quorum_of(world, Hosts::Localhost, &Nodes::default())
         .map_or("no controller leads a quorum\n".to_owned(), |quorum| {
@@ -172,7 +173,8 @@ fn quorum_for(
             .all(|keys| keys.iter().any(|other| other.id == key.id));
         match has_two_rows {
             _ if key.id == leader => Some(log.end()),
-            // Differs from Kafka: there the old directory keeps its last offset until the next election, and idle records make it lag.
+            // Differs from Kafka: after a voter has got a new disk, the quorum's table shows the offset -1 for its old
+            // directory. In Kafka, that row keeps its last offset until the next election, and its lag grows.
             true => parked.filter(|_| observers.contains(&key)),
             false => leading.ends.get(&key.id).copied().or(parked),
         }

@@ -30,8 +30,8 @@ fn peers<M: Quorum>(config: &M::Config, id: NodeId) -> impl Iterator<Item = (Nod
 
 /// Builds the offer that ends a process and closes all its connections.
 ///
-/// Differs from Kafka: peers see no disconnect for their requests in flight, and recover by timeout. They drop the ended process's own
-/// requests at once, since no response can reach it.
+/// Differs from Kafka: when a member of a quorum ends, its peers drop its requests, and see no disconnect for their
+/// own. Real peers see the disconnect, but a timer ends their wait in both cases.
 fn ended<M: Quorum>(config: &M::Config, id: NodeId, event: MemberEvent, end: End) -> Offer<M> {
     let mut offer = environment(event);
     for (peer, lane) in peers::<M>(config, id) {

@@ -150,8 +150,8 @@ impl Side<'_> {
 
     /// Resends the vote request to a voter that has not responded. The voter is looking for a leader, so it is running again.
     ///
-    /// Differs from Kafka: Kafka resends vote requests every 20 ms as long as the election can be won
-    /// (`KafkaRaftClient.maybeSendVoteRequests`).
+    /// Differs from Kafka: a candidate repeats a vote request only when the silent voter looks for a leader. Kafka
+    /// repeats it every 20 ms as long as the election can be won (`KafkaRaftClient.maybeSendVoteRequests`).
     pub(super) fn ask_again(&self, cx: &mut Context<'_>, peer: NodeId) {
         let ballot = match &self.member.role {
             Role::Candidate { granted } if !granted.contains(peer) => Ballot::Binding,
@@ -217,7 +217,8 @@ impl Side<'_> {
             content: Content::LeaderChange(self.me),
         });
         cx.announce(Fact::Elected(epoch));
-        // Differs from Kafka: observers also receive `BeginQuorumEpoch`. In Kafka they find the leader by sending fetches to voters.
+        // Differs from Kafka: a new leader of the quorum also sends `BeginQuorumEpoch` to observers. In Kafka, they
+        // find the leader by fetching from voters.
         for id in cx.config().nodes().without(self.me).iter() {
             cx.send(id, Msg::Begin(epoch));
         }
@@ -226,8 +227,8 @@ impl Side<'_> {
 
     /// Resigns, and sends `EndQuorumEpoch` with the most caught-up voter as successor. Kafka: `transitionToResigned`.
     ///
-    /// Differs from Kafka: a leader that resigns because of its restart sends no request. Kafka sends one without a successor. In both
-    /// cases the followers wait for their timeouts.
+    /// Differs from Kafka: a leader of the quorum that resigns because it has restarted sends no `EndQuorumEpoch`.
+    /// Kafka sends one without a successor, so the followers wait for their timeouts in both cases.
     pub(crate) fn resign(&mut self, cx: &mut Context<'_>) {
         let voters = self.voters(cx);
         let votes = |id: &NodeId| voters.iter().any(|voter| voter.id == *id);
@@ -386,8 +387,8 @@ fn possible(cx: &Context<'_>, refused: NodeSet) -> NodeSet {
 
 /// Handles `BeginQuorumEpoch` from the leader of an epoch. Kafka: `handleBeginQuorumEpochRequest`.
 ///
-/// Differs from Kafka: the receiver responds only if the epoch is outdated. Without a clock, the leader resends the request only after
-/// its connection broke.
+/// Differs from Kafka: `BeginQuorumEpoch` gets a response only if its epoch is outdated, and a search repeats it only
+/// after a broken connection. Kafka always responds, and repeats the request.
 pub fn on_begin(mut at: Side<'_>, cx: &mut Context<'_>, from: NodeId, epoch: Epoch) {
     if at.learn(cx, epoch, Some(from)) == MessageAge::Old {
         let state = at.member.state();
@@ -398,8 +399,8 @@ pub fn on_begin(mut at: Side<'_>, cx: &mut Context<'_>, from: NodeId, epoch: Epo
 
 /// Handles `EndQuorumEpoch` from a leader that resigns. Kafka: `handleEndQuorumEpochRequest`.
 ///
-/// Differs from Kafka: only the first successor can start an election at once, the others wait for their timeouts. In Kafka each
-/// successor waits a little longer than the one before it.
+/// Differs from Kafka: after `EndQuorumEpoch`, only the first successor starts an election immediately, and the others
+/// wait for their timeouts. In Kafka, each successor waits a little longer than the one before it.
 pub fn on_end_epoch(at: Side<'_>, from: NodeId, epoch: Epoch, successor: NodeId) {
     let current = at.member.epoch() == epoch && at.me == successor;
     if let Role::Follower(following) = &mut at.member.role

@@ -9,7 +9,8 @@ use crate::terms::members::NodeId;
 
 /// Handles a request to add or remove a voter. Returns `Ok` if the record was appended.
 ///
-/// Differs from Kafka: Kafka responds after the record is committed.
+/// Differs from Kafka: the leader responds to a change of the voters as soon as it has written the record. Kafka
+/// responds when the record is committed.
 pub fn on_change(mut at: Side<'_>, cx: &mut Context<'_>, command: Command) -> Result<(), Code> {
     let Role::Leader(leading) = &at.member.role else {
         return Err(Code::NotLeaderOrFollower);
@@ -46,7 +47,8 @@ impl Command {
 
 /// Returns the key of an observer if its fetch waits at the end of the leader's log.
 ///
-/// Differs from Kafka: in Kafka, an observer that has caught up before can lag behind briefly (`LeaderState.isReplicaCaughtUp`).
+/// Differs from Kafka: a new voter must have reached the end of the leader's log. In Kafka, it may lag for a moment if
+/// it has caught up before (`LeaderState.isReplicaCaughtUp`).
 fn caught_up(at: &Side<'_>, id: NodeId) -> Option<VoterKey> {
     let Role::Leader(leading) = &at.member.role else {
         return None;

@@ -1,8 +1,8 @@
 //! Leader election, discovery of the new epoch, and synchronization of the history.
 //!
-//! Differs from ZooKeeper: `FastLeaderElection` exchanges votes until a quorum agrees. Here a server follows the first candidate with a
-//! greater vote, and a candidate that a quorum follows becomes leader. Votes compare as in ZooKeeper. A server with a greater vote than
-//! the candidate responds with its own vote.
+//! Differs from Kafka: a ZooKeeper server follows the first candidate with a greater vote, and a candidate that a
+//! majority follows becomes the leader. Real servers compare votes in the same way, but exchange them until a majority
+//! agrees (`FastLeaderElection`).
 
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;

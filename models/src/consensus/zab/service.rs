@@ -24,8 +24,8 @@ pub fn on_connect(at: Side<'_>, cx: &mut Context<'_>, client: NodeId, seen: Zxid
             at.member.service.connect(client, Connection::Open);
             cx.send(client, Msg::Tree(at.log.tree().to_vec()));
         }
-        // Differs from ZooKeeper: ZooKeeper serves clients only after UPTODATE. Here a server does so as soon as it has the history, and
-        // may return an older tree.
+        // Differs from Kafka: a ZooKeeper server serves clients as soon as it has the leader's history, so it may
+        // return an older tree. A real server waits for `UPTODATE`.
         Role::Following {
             leader,
             phase: Phase::Broadcast,
@@ -88,8 +88,8 @@ pub fn on_request(at: Side<'_>, cx: &mut Context<'_>, client: NodeId, content: &
 /// Proposes a write that a follower forwarded. Ignores it if the client has connected to another server since. ZooKeeper:
 /// `SessionTracker.checkSession`, `SessionMovedException`.
 ///
-/// Differs from ZooKeeper: ZooKeeper creates an error transaction, so that the follower receives the rejection. Here no component waits
-/// for it.
+/// Differs from Kafka: a write that ZooKeeper rejects for coming through the wrong server leaves no transaction. A real
+/// leader creates an error transaction, to bring the rejection to the follower.
 pub fn on_forwarded(at: Side<'_>, cx: &mut Context<'_>, from: NodeId, client: NodeId, content: &Content) {
     let Role::Leading(leading) = &at.member.role else {
         return;

@@ -91,8 +91,9 @@ pub(crate) fn register(
     if known.is_some_and(|known| known.epoch > epoch) || at.controller.cluster.is_unregistered(id, epoch) {
         // Ignores a late request of an earlier process.
         //
-        // Differs from Kafka: `ClusterControlManager.registerBroker` cannot detect such requests. Kafka's event queue rules them out,
-        // because it keeps the requests of successive processes in order.
+        // Differs from Kafka: the controller ignores a registration from an earlier process of a broker, which the
+        // fault `late` can deliver. Kafka has no such check, because its event queue keeps the requests of successive
+        // processes in order.
         return;
     }
     let same_life = known.is_some_and(|known| known.epoch == epoch);
@@ -587,8 +588,9 @@ impl ControllerSide<'_> {
             .ok_or(Code::UnknownTopicOrPartition)?;
         match change.leader {
             Some(leader) if leader != Some(from) => Err(Code::NewLeaderElected),
-            // Differs from Kafka: the response has no leader epoch, so a change that starts a new epoch returns an error. Kafka's leader
-            // ignores such a response (`Partition.handleAlterPartitionUpdate`). In both cases it waits for new metadata.
+            // Differs from Kafka: an ISR change that raises the leader epoch gets the error `NEW_LEADER_ELECTED`. Kafka
+            // responds with the new epoch, and the leader ignores that response. In both cases the leader waits for new
+            // metadata.
             Some(_) | None if state.leader_epoch != alter.leader_epoch => Err(Code::NewLeaderElected),
             Some(_) | None => Ok((state.isr.clone(), state.partition_epoch)),
         }
@@ -598,7 +600,8 @@ impl ControllerSide<'_> {
 /// Returns when an expired session is detected. With a clock, the controller checks eight times per session timeout (4.0 and later).
 /// Kafka: `QuorumController.maybeFenceStaleBrokerPeriodNs`.
 ///
-/// Differs from Kafka: the broker can register again only after this check. In Kafka it can do so as soon as the timeout has expired.
+/// Differs from Kafka: a broker whose session has expired can register again only after the controller's next check of
+/// sessions. In Kafka it can do so immediately, up to an eighth of the timeout earlier.
 pub(crate) fn until_looked_for(config: &Config) -> Since<Kafka> {
     if config.pace == TimeModel::Clock && config.controller_rules().periodic_tasks().is_on() {
         Since::Beat(Moment::Active, Span::from_us(config.times.session.as_us() / 8))

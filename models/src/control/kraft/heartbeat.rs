@@ -28,7 +28,8 @@ pub fn on_heartbeat(
         .copied()
         .filter(|known| known.epoch == epoch)
     else {
-        // Differs from Kafka: there the shutdown of an unregistered broker gets this error, too, and waits for its timeout.
+        // Differs from Kafka: a broker that has been unregistered may shut down immediately. Kafka rejects its
+        // heartbeats, so its shutdown waits for a timeout.
         let may_end = requested_state == RequestedState::ShutDown && at.controller.cluster.is_unregistered(id, epoch);
         let standing = if may_end {
             Standing::ShutDownNow
@@ -94,8 +95,8 @@ impl ControllerSide<'_> {
 
     /// Returns true if a broker that shuts down and leads no partition must wait until others have read the records of its shutdown.
     ///
-    /// Differs from Kafka: without a clock, brokers report no offsets, so it does not wait for them. They can still apply the records
-    /// late.
+    /// Differs from Kafka: in a search, a stopping broker may exit as soon as it leads no partition. Kafka first waits
+    /// until the other brokers have read the records of the shutdown.
     fn awaits_others(&mut self, cx: &mut Context<'_>, id: BrokerId, end: Offset) -> bool {
         let moves = cx.config().controller_rules().shutdown_target() == ShutdownTarget::Moving;
         let others = self.other_active_brokers(id);

@@ -266,7 +266,8 @@ impl ControllerSide<'_> {
             }
         }
         if known.unclean != settings.unclean {
-            // Differs from Kafka: in Kafka, a periodic scan finds these partitions within five minutes (3.9 and later).
+            // Differs from Kafka: enabling unclean elections triggers one immediately in each partition without a
+            // leader. From 3.9 on, Kafka finds these partitions by a periodic scan, within five minutes.
             for partition in self.partitions_where(|state| state.leader.is_none()) {
                 self.change(cx, &mut batch, partition, PartitionTarget::default());
             }
@@ -282,7 +283,8 @@ impl ControllerSide<'_> {
     /// `ConfigurationControlManager.incrementalAlterConfigResource`, `createClearElrRecordsAsNeeded`,
     /// `ReplicationControlManager.replay(ClearElrRecord)`.
     ///
-    /// Differs from Kafka: a topic that uses the cluster's value keeps its ELR when the same value is set for the topic itself.
+    /// Differs from Kafka: a topic keeps its ELR when it is given the `min.insync.replicas` that it already inherits
+    /// from the cluster. Kafka clears the ELR.
     fn set_min_isr(
         &mut self,
         cx: &mut Context<'_>,

@@ -47,7 +47,8 @@ sim_core::footprint! { Kafka, Slot, Value;
 pub fn on_request(mut at: ActiveSide<'_>, cx: &mut Context<'_>, from: BrokerId, msg: &Msg) {
     let leads = at.manager.member.leads();
     if leads && at.controller.active.is_none() {
-        // Differs from Kafka: Kafka rejects the request, and the broker retries it a little later.
+        // Differs from Kafka: a controller that is elected but not yet active lets the requests of brokers wait. Kafka
+        // rejects them, and the brokers retry.
         if cx.arrival() == Arrival::InOrder {
             at.controller.early.push((from, msg.clone()));
         }
@@ -126,7 +127,8 @@ pub fn on_timer(mut at: ActiveSide<'_>, cx: &mut Context<'_>, timer: Timer) {
 
 /// Handles an operator's command. Only the active controller executes it.
 pub fn on_command(mut at: ActiveSide<'_>, cx: &mut Context<'_>, command: &Command) {
-    // Differs from Kafka: operators reach only the first quorum, whatever their bootstrap server is.
+    // Differs from Kafka: if a controller forms a second quorum on its own, the commands of operators still reach only
+    // the first quorum. In Kafka, that depends on their bootstrap server.
     if at.manager.is_standalone() {
         return;
     }
@@ -179,7 +181,8 @@ pub fn on_queued_requests(mut at: ActiveSide<'_>, cx: &mut Context<'_>) {
 /// Returns true if a new controller starts sessions for fenced brokers too, as in 4.0 (KAFKA-19130). Such a broker cannot register
 /// again before that session ends.
 ///
-/// Differs from Kafka: searches and samplers start no such sessions, because these only delay a registration.
+/// Differs from Kafka: in a search, a new controller starts no sessions for fenced brokers. Kafka 4.0 does
+/// (KAFKA-19130), but these sessions only delay a registration.
 fn starts_fenced_sessions(cx: &mut Context<'_>) -> bool {
     let rules = cx.config().controller_rules();
     cx.config().pace == TimeModel::Clock

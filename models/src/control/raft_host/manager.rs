@@ -74,7 +74,8 @@ pub fn on_start(mut at: Part<'_>, cx: &mut Context<'_>) {
 /// Begins the graceful shutdown of a leader, with a clock: it resigns, and grants votes until there is a new leader.
 /// Kafka: `KafkaRaftClient.shutdown`, `maybeCompleteShutdown`.
 ///
-/// Differs from Kafka: without a clock, or in a process that is also a broker, the shutdown completes at once.
+/// Differs from Kafka: in a search, or in a process that is also a broker, the leader of the quorum shuts down
+/// immediately. Kafka's leader resigns, and votes until another node leads.
 pub fn on_stop(mut at: Part<'_>, cx: &mut Context<'_>) {
     cx.arm(&mut at.manager.timers, Timer::Leave, Since::Now);
     at.run(cx, |mut side, inner| side.resign(inner));
@@ -107,7 +108,8 @@ pub fn on_wipe(mut at: Part<'_>, cx: &mut Context<'_>) {
 
 /// Replaces the committed start of the log with a snapshot. Kafka: `SnapshotGenerator`, `SnapshotEmitter`.
 ///
-/// Differs from Kafka: Kafka deletes the log before a snapshot later, by size or age (`metadata.max.retention.bytes`).
+/// Differs from Kafka: a snapshot immediately replaces the metadata log before it. Kafka deletes that part of the log
+/// later, by size or age.
 pub fn on_snapshot_due(mut at: Part<'_>, cx: &mut Context<'_>) {
     at.run(cx, process::on_snapshot_due);
 }
@@ -373,8 +375,8 @@ impl Part<'_> {
         if after.kind == Kind::Down {
             self.manager.told = Epoch(0);
         } else if after.leader.is_some() && after.epoch > self.manager.told {
-            // Differs from Kafka: requests without a response from the previous controller are sent to the new one at once. In Kafka they
-            // wait until the connection breaks or they time out.
+            // Differs from Kafka: a broker repeats its pending requests as soon as the controller changes. In Kafka it
+            // waits for a timeout or a disconnect.
             if self.manager.told > Epoch(0) {
                 cx.send(Node::Broker(broker), Msg::NewController);
             }

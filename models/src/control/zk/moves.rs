@@ -310,7 +310,8 @@ impl KafkaControllerSide<'_> {
     /// Deletes the live replicas of a topic. If no replica remains on a stopped broker, also deletes the topic's nodes. Kafka:
     /// `TopicDeletionManager.onPartitionDeletion`, `completeDeleteTopic`.
     ///
-    /// Differs from Kafka: the nodes are deleted before the replicas have responded.
+    /// Differs from Kafka: the controller removes the nodes of a deleted topic from ZooKeeper before the replicas have
+    /// responded. Kafka removes them afterwards.
     pub(super) fn delete_replicas(&mut self, cx: &mut Context<'_>, topic: TopicIndex) {
         let Some(active) = &self.controller.active else { return };
         let mut plan = Plan::new(Then::Nothing);

@@ -182,7 +182,8 @@ impl KafkaControllerSide<'_> {
 
     /// Creates a topic.
     ///
-    /// Differs from Kafka: in Kafka, the broker that receives the request writes the topic's nodes, and a watch notifies the controller.
+    /// Differs from Kafka: the controller itself writes the nodes of a new topic to ZooKeeper. In Kafka, the broker
+    /// that receives the request writes them, and a watch notifies the controller.
     fn create_topic(&mut self, cx: &mut Context<'_>, topic: TopicIndex) {
         let origin = Origin::supplied(cx, cx.config().partitions_of(topic));
         let Ok(states) = self.first_states(cx, topic, origin) else {

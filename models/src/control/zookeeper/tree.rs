@@ -49,8 +49,8 @@ pub fn on_request(
             let brokers = at.tree.cluster.brokers().iter().map(|(id, known)| (*id, known.epoch));
             reply(cx, from, ZkResponse::Brokers(brokers.collect()));
         }
-        // Differs from Kafka: notifications are deleted when they are read, not after they are handled. If the response is lost with its
-        // connection, they are lost too.
+        // Differs from Kafka: notifications of ISR changes are deleted when the controller reads them, so they are lost
+        // if the response is lost. Kafka deletes them after it has handled them.
         Request::ReadIsrChanges => {
             at.tree.watch(from, Watch::IsrChanges);
             let changed = core::mem::take(&mut at.tree.isr_changes);
@@ -111,6 +111,9 @@ pub(super) fn answer(cx: &mut Context<'_>, to: BrokerId, answer: ZkResponse) {
 
 impl ZooKeeperSide<'_> {
     /// Starts a session and registers the broker in it. Kafka: `KafkaZkClient.registerBroker`.
+    ///
+    /// Differs from Kafka: in a search, a broker that restarts before its ZooKeeper session has expired waits for the
+    /// end of that session. Kafka fails to start, as does the broker of a timed run.
     fn connect(&mut self, cx: &mut Context<'_>, id: BrokerId, epoch: BrokerEpoch) {
         if self.tree.is_session(id, epoch) {
             return answer(cx, id, ZkResponse::Connected(epoch));
@@ -163,7 +166,8 @@ impl ZooKeeperSide<'_> {
             // The broker was elected before, but the response was lost. Kafka: `KafkaController.elect` stops if there is a controller,
             // even if it is this broker (KAFKA-13407).
             //
-            // Differs from Kafka: this happens only with an ensemble. The single tree loses no election.
+            // Differs from Kafka: without `protocol: Zab`, a broker that missed the response to its election becomes
+            // the controller when it asks again. In Kafka it never starts as the controller (KAFKA-13407).
             Some(_) if cx.config().ensemble.is_some() && !cx.config().rules(id).elected_controller_starts().is_on() => {
                 return reply(cx, id, ZkResponse::NotElected);
             }

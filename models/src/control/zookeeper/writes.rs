@@ -163,7 +163,8 @@ fn write_isr(
 
 /// Queues a change for the next ISR change notification. Kafka: `ReplicaManager.maybePropagateIsrChanges`.
 ///
-/// Differs from Kafka: changes of all leaders share one queue in ZooKeeper. In Kafka each leader queues its own.
+/// Differs from Kafka: all leaders share one queue for their notifications of ISR changes. In Kafka, each leader has
+/// its own queue and timer.
 fn notify(at: &mut ZooKeeperSide<'_>, cx: &mut Context<'_>, partition: Partition) {
     if let Err(place) = at.tree.isr_changes.binary_search(&partition) {
         at.tree.isr_changes.insert(place, partition);

@@ -55,7 +55,8 @@ impl ClassicGroup {
 
     /// Each member votes for its first assignor that all members have.
     ///
-    /// Differs from Kafka: the first name wins a tie. Kafka follows the order of a hash map.
+    /// Differs from Kafka: if the members' vote for an assignor is a tie, the first name wins. In Kafka, the order of a
+    /// hash map decides.
     pub(super) fn select_protocol(&self) -> Option<String> {
         let mut votes: BTreeMap<&String, usize> = BTreeMap::new();
         for member in self.members.values() {
@@ -272,7 +273,8 @@ impl ClassicGroup {
 impl ClassicMember {
     /// Takes the settings of a `JoinGroup`, which then waits. The successor of a static member keeps its `client.id`.
     fn update(&mut self, request: RequestId, join: Join, out: &mut Outbox<'_>) {
-        // Differs from Kafka: a replaced request gets an error. Kafka never responds to it.
+        // Differs from Kafka: a waiting `JoinGroup` request gets an error when its member sends another one. Kafka
+        // never responds to the replaced request.
         out.refuse(self.joining.replace(request), CoordinatorError::RebalanceInProgress);
         (self.session, self.rebalance) = (join.session, join.rebalance);
         self.protocols = join.protocols;

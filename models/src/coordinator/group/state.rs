@@ -152,7 +152,8 @@ pub struct Offsets {
 
 /// A record of `__consumer_offsets`.
 ///
-/// Differs from Kafka: one entry has all members of a consumer group. Kafka writes several records for each member in one batch.
+/// Differs from Kafka: one record of `__consumer_offsets` has all members of a group with the consumer protocol. Kafka
+/// writes several records for each member, in one batch.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Entry {
     /// `None` deletes the offset.

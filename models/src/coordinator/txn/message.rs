@@ -41,7 +41,8 @@ pub struct Safeguards {
     pub failed_expiry_ends: bool,
     /// A failed append of a fence uses up no epoch (KAFKA-9666).
     ///
-    /// Differs from Kafka: there the first failed attempt raises the epoch in memory.
+    /// Differs from Kafka: if the coordinator cannot append the record that fences a producer, the producer epoch stays
+    /// as it is. In Kafka from 2.6 on, the first such attempt raises it in memory.
     pub failed_fence_keeps_epoch: bool,
 }
 

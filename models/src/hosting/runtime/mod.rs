@@ -34,7 +34,8 @@ pub struct Runtime<'c, H: Host> {
 impl<H: Host> Runtime<'_, H> {
     /// Loads or unloads the coordinator after a change of the role, completes the replicated appends, and sends the markers that are due.
     ///
-    /// Differs from Kafka: loading takes no time.
+    /// Differs from Kafka: a coordinator loads its log instantly, unless a search has `coordinator_load=later`. In
+    /// Kafka, clients retry while it loads.
     pub fn follow(&mut self) {
         let epoch = self.host.leadership().map(|own| own.epoch);
         if epoch != self.state.epoch {
@@ -115,7 +116,8 @@ impl<H: Host> Runtime<'_, H> {
 
     /// Appends an entry. Its owner gets an input when the high watermark has passed it.
     ///
-    /// Differs from Kafka: with too few in-sync replicas, an entry that no request causes is appended and waits. Kafka retries it.
+    /// Differs from Kafka: with too few in-sync replicas, a record that a coordinator writes without a request is
+    /// appended and waits. In Kafka, the append fails and is repeated.
     fn append(&mut self, record: Record<H::Group, H::Transaction>) {
         let owner = match &record {
             Record::Group(name, _) => Owner::Group(name.clone()),

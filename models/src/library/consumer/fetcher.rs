@@ -1,6 +1,8 @@
 //! The requests of a consumer to leaders: it resets and validates its positions, and reads. Kafka: `OffsetFetcher`, `FetchCollector`.
 //!
-//! Differs from Kafka: a request has one partition, and a fetch does not wait for records. The consumer polls again.
+//! Differs from Kafka: in a timed run, a member of a group polls the leader of each partition separately, at least
+//! every 500 ms. A real consumer fetches many partitions in one request, which waits for records and can go to a
+//! follower.
 
 use alloc::vec::Vec;
 use core::mem;

@@ -72,7 +72,8 @@ impl Consumer {
 
     /// Commits the positions that have changed.
     ///
-    /// Differs from Kafka: the Java client commits all positions each time. [`Self::renew_offsets`] and [`Self::commit_again`] make up for it.
+    /// Differs from Kafka: in a timed run, a consumer normally commits only changed offsets. It commits all of them
+    /// after a failover, and before it stops if its last commit is old. The Java client commits all offsets each time.
     pub fn commit_positions(&mut self, host: &mut impl Host, delivery: Delivery) {
         let changed = self.uncommitted().collect();
         self.send_commit(host, changed, &self.cursors.clone(), delivery);

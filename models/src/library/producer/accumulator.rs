@@ -92,7 +92,8 @@ impl Turn<'_, '_> {
             Library::Java => self.settings.request_bytes,
             Library::Librdkafka => 0,
         };
-        // Differs from Kafka: the oldest batch has precedence in a full request. There the partitions take turns.
+        // Differs from Kafka: if the batches of a `KafkaProducer` do not fit into one request, the oldest has
+        // precedence. In the Java client, the partitions take turns.
         heads.sort_by_key(|batch| batch.first() != oldest);
         heads.retain(|batch| {
             let fits = batch.first() == oldest || batch.bytes <= room;

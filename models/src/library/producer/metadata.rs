@@ -1,6 +1,7 @@
 //! The leaders that a producer has, and their updates after errors and by age. Kafka: `Metadata`, `DefaultMetadataUpdater`.
 //!
-//! Differs from Kafka: an error removes a leader until the next response. Kafka keeps it, and may try it once more.
+//! Differs from Kafka: after an error, a `KafkaProducer` drops the leader until the next metadata response. The Java
+//! client keeps it, and may try it once more.
 
 use alloc::boxed::Box;
 
@@ -105,7 +106,8 @@ impl Turn<'_, '_> {
 
     /// Requests metadata from a broker with the fewest requests in flight, if it is missing or outdated. Kafka: `leastLoadedNode`.
     ///
-    /// Differs from Kafka: with a clock, the next request follows after `retry.backoff.ms`, also without a response.
+    /// Differs from Kafka: in a timed run, a `KafkaProducer` asks another broker if a metadata response takes
+    /// `retry.backoff.ms`. The Java client waits for the request timeout.
     pub(super) fn update_metadata(&mut self) {
         if self.own.then == Then::Close && self.own.is_idle() {
             return self.timers.cancel_where(|_| true);

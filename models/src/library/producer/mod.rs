@@ -8,8 +8,8 @@
 //! | `sequences` | the numbers of an idempotent producer | `TransactionManager` |
 //! | `metadata` | leaders, and their updates | `Metadata` |
 //!
-//! Differs from Kafka: an application never waits for `buffer.memory`, and no batch is compressed. An idempotent producer has the
-//! rules of KIP-360 in each release and library.
+//! Differs from Kafka: a `KafkaProducer` never waits for `buffer.memory`, and compresses no batch. With idempotence it
+//! follows the Java client's rules of KIP-360, even if it imitates an earlier release or librdkafka.
 
 mod accumulator;
 mod metadata;

@@ -40,7 +40,8 @@ impl Turn<'_, '_> {
 
     /// Fails the records that wait for metadata.
     ///
-    /// Differs from Kafka: they fail together. There each `send` blocks for `max.block.ms`.
+    /// Differs from Kafka: all records of a `KafkaProducer` that wait for metadata fail together. In the Java client,
+    /// each call of `send` blocks for `max.block.ms`.
     pub(super) fn on_blocked(&mut self) {
         let mut ids = mem::take(&mut self.own.unplaced).into_iter().map(|record| record.id);
         if let Some(first) = ids.next() {
@@ -92,7 +93,8 @@ impl Turn<'_, '_> {
 
     /// Selects the next partition among those with a leader, or among all if none has one.
     ///
-    /// Differs from Kafka: the draw of KIP-794 happens with the next record, and weighs the queues from the first draw on.
+    /// Differs from Kafka: the sticky partitioner (KIP-794) chooses its next partition only when the next record
+    /// arrives. It weighs partitions by the length of their queues from its first choice on.
     fn draw(&mut self, record: Record) -> Partition {
         let (metadata, sticky) = (&self.own.metadata, &self.own.sticky);
         let mut candidates = metadata.partitions.clone();

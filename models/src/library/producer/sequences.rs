@@ -163,7 +163,8 @@ impl Turn<'_, '_> {
         let Some(Producer { id, epoch }) = self.own.producer.filter(|_| !self.to_renumber.is_empty()) else {
             return;
         };
-        // Differs from Kafka: the last epoch is used again. There the producer takes a new id.
+        // Differs from Kafka: an idempotent `KafkaProducer` that has exhausted its epochs uses the last one again. The
+        // Java client takes a new producer id.
         let epoch = epoch.saturating_add(1);
         self.own.producer = Some(Producer { id, epoch });
         for partition in mem::take(&mut self.to_renumber) {

@@ -82,7 +82,8 @@ impl LogFiles {
 
     /// Drops the segments that a tiered log has only in the remote store.
     ///
-    /// Differs from Kafka: they do not remain as `.deleted` files for a while.
+    /// Differs from Kafka: the local copy of a tiered segment disappears immediately. Kafka keeps it as `.deleted`
+    /// files for a while.
     pub fn drop_below(&mut self, base: i64) {
         let begun = self.segments.partition_point(|segment| segment.base <= base);
         self.segments.drain(..begun.saturating_sub(1));

@@ -177,7 +177,8 @@ impl Task {
 impl LogFiles {
     /// Runs a task on the files of a replica.
     ///
-    /// Differs from Kafka: only the leader applies the limits of retention. Followers delete the segments below its start.
+    /// Differs from Kafka: only the leader applies the limits of retention, and followers delete the segments below its
+    /// log start offset. In Kafka, each replica applies them.
     pub fn run(&mut self, task: Task, now: i64, standing: Standing, settings: &LogSettings) -> Option<Cleaned> {
         match task {
             Task::Compaction => {

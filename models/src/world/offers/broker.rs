@@ -40,7 +40,7 @@ pub(super) fn of_life(config: &Config, id: BrokerId, life: &Life, out: &mut Offe
         let offer = end(config, offer, id, End::Kill).step(me, Input::Local(Local::Disk(Disk::Failed)));
         hosting::storage_failed(config, offer, id)
     });
-    // Differs from Kafka: the broker halts as soon as the disk is full, not at its next append.
+    // Differs from Kafka: a full disk halts its broker immediately. In Kafka, the next append does.
     fault(Event::FillDisk(id), Fault::FullDisk, &|offer| {
         end(config, offer, id, End::Kill)
     });
@@ -118,6 +118,9 @@ fn of_a_broker_that_is_down(config: &Config, id: BrokerId, life: &Life, out: &mu
 
 /// Whether an operator may stop a broker that has not loaded its logs. With ZooKeeper the broker refuses. Otherwise its
 /// process ends at once, which equals a kill if it writes no clean shutdown marker.
+///
+/// Differs from Kafka: a broker loads all its logs in one step, and a stop before that step counts as a stop during
+/// recovery. Kafka's recovery can be interrupted anywhere.
 fn stops_while_loading(config: &Config, id: BrokerId) -> bool {
     !config.has_zookeeper() && !config.rules(id).marker_after_loading().is_on()
 }
@@ -203,8 +206,9 @@ fn close(config: &Config, me: Node, (from, to, lane): (Node, Node, Lane), add: &
         add(slot, Op::Break);
         add(Slot::Queue(to, from, lane), Op::Reset);
     } else {
-        // Differs from Kafka: other brokers get no disconnect. They wait for new metadata in any case, because a
-        // broker returns only after it was fenced, and so in another leader epoch.
+        // Differs from Kafka: when a broker dies, its messages in flight are lost, unless the fault `late` has delayed
+        // one. With KRaft, other brokers see no disconnect. In Kafka they do, but they wait for new metadata in any
+        // case.
         add(slot, Op::Drop);
         if to == me {
             add(slot, if lane == Lane::Channel { Op::Keep } else { Op::Refuse });

@@ -57,7 +57,8 @@ fn of_busy_queue(config: &Config, (from, to, lane): (Node, Node, Lane), queue: &
         }
         return;
     }
-    // Differs from Kafka: a broker's connection to itself never breaks.
+    // Differs from Kafka: in a search, a broker's connection to itself for transactions never breaks. In Kafka it can
+    // break like any other.
     let can_break = out.takes(Fault::Reset) || out.takes(Fault::Late);
     if can_break && (from != to || !lane.is_of_transactions()) {
         of_connection(config, (from, to, lane), queue, out);

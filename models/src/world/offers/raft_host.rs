@@ -40,6 +40,10 @@ pub(super) fn of_manager(config: &Config, id: NodeId, manager: &RaftManager, out
 /// Election timeouts without a clock. They are free for a voter without a leader, but only a few times.
 /// They are also free for a prospective candidate that returns to its known leader after unanswered pre-vote requests.
 /// All others spend an `expiry` fault, because the leader is alive.
+///
+/// Differs from Kafka: in a search, a voter gets three free election timeouts after a start or the loss of its leader.
+/// Further ones count against the budget `expiry`, whereas Kafka tries for ever. A run can therefore end without an
+/// active controller, and its liveness is then not judged.
 fn of_elections(config: &Config, id: NodeId, manager: &RaftManager, out: &mut Offers<'_>) {
     let roster = config.roster();
     let (voters, own) = (roster.voters(&manager.log), manager.member.key(id));

@@ -1,4 +1,8 @@
 //! Dispatches each input to its handler.
+//!
+//! Differs from Kafka: a broker handles each input atomically. For example, a follower appends records, updates its
+//! high watermark and sends its next fetch in one step. No crash can separate them, whereas Kafka's threads can be
+//! interrupted anywhere.
 
 mod ensemble;
 mod groups;

@@ -117,7 +117,10 @@ impl ProducerPerfTest {
         Span::from_us(self.throughput.0.map_or(0, |rate| sent * 1_000_000_000 / rate))
     }
 
-    /// Returns the value of a record. Differs from Kafka: its letters are the same in every run.
+    /// Returns the value of a record.
+    ///
+    /// Differs from Kafka: the values of `kafka-producer-perf-test` have the same letters in every run, so that runs
+    /// can be repeated.
     pub fn value(&self, number: u64) -> String {
         let mut state = number;
         let letter = |_| {

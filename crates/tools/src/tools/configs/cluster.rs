@@ -358,7 +358,8 @@ impl ClusterConfigs {
 
     /// Returns the effective value for a topic on all brokers. `None` means Kafka's default.
     ///
-    /// Differs from Kafka: the default of a single broker for its topics is shown, but has no effect.
+    /// Differs from Kafka: `kafka-configs` shows a topic default that was set for a single broker, but it has no
+    /// effect. In Kafka it applies to that broker's replicas.
     pub fn effective(&self, topic: &str, name: &str) -> Option<&str> {
         let own = self.topics.get(topic).and_then(|settings| settings.get(name));
         own.map(String::as_str).or_else(|| self.topic_default(name))

@@ -65,8 +65,8 @@ pub fn on_message(mut at: ServerSide<'_>, cx: &mut Context<'_>, from: Node, msg:
         Node::Controller | Node::Client(_) | Node::ZooKeeper | Node::Voter(_) => panic!("{from} is no part of it"),
     };
     match msg {
-        // Differs from ZooKeeper: without a clock, a client waits here until the server is ready. ZooKeeper refuses it, and it tries the
-        // next server.
+        // Differs from Kafka: in a search, a client waits until its ZooKeeper server is ready. A real server refuses
+        // it, and it tries the next one.
         ZabMsg::Connect(seen) if cx.config().pace == TimeModel::Free && !at.server.serves() => {
             return at.server.early.push((from, *seen));
         }
@@ -101,7 +101,8 @@ pub fn on_message(mut at: ServerSide<'_>, cx: &mut Context<'_>, from: Node, msg:
 
 /// Extends the session of a broker that another server serves. ZooKeeper: `Learner.ping`, `SessionTracker.touchSession`.
 ///
-/// Differs from ZooKeeper: in ZooKeeper a follower collects active sessions, and reports them when the leader pings it.
+/// Differs from Kafka: a ping of a session that reaches a ZooKeeper follower is passed on to the leader immediately. A
+/// real follower collects the active sessions, and reports them when the leader pings it.
 pub fn on_session_touch(mut at: ServerSide<'_>, cx: &mut Context<'_>, id: BrokerId, epoch: BrokerEpoch) {
     if at.server.leads() {
         at.carry_out(cx, &Order::Request(id, epoch, Request::Ping), Arrival::Overdue);

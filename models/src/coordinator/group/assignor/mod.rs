@@ -1,7 +1,7 @@
 //! Divides the partitions of topics among the members of a group.
 //!
-//! Differs from Kafka: members have no racks. Where Kafka follows the order of a hash map of random ids, members are in the order of
-//! the random parts of their ids.
+//! Differs from Kafka: assignors ignore the racks of members, and break ties by the random parts of the member ids. In
+//! Kafka, the order of a hash map of those ids decides.
 
 mod balance;
 mod division;

@@ -15,7 +15,9 @@ impl Division<'_> {
     /// Kafka: `UniformHomogeneousAssignmentBuilder`. Members keep their partitions, up to an equal share.
     ///
     /// Kafka has the topics in the order of a hash map of random ids. Here those with the last names come first.
-    /// Differs from Kafka: a member keeps its lowest partitions. Kafka's hash set has that order only for numbers below its capacity.
+    ///
+    /// Differs from Kafka: with the uniform assignor, a member that must give up partitions keeps its lowest ones.
+    /// Kafka follows the order of a hash set, which is the same only for small partition numbers.
     pub(super) fn uniform(&mut self, release: Release) {
         let in_order = |mut places: Vec<Place>| {
             places.sort_by_key(|(topic, number)| (Reverse(*topic), *number));
