@@ -1,4 +1,13 @@
 //! Renders a history as Prometheus metrics, and serves them over HTTP.
+//!
+//! # Metrics
+//!
+//! `sim autopsy --watch` reads new records five times a second, until Ctrl-C ends it with exit code 130. A replica that
+//! only lags is not reported as a danger. The offset and the time of the last record stop advancing if the quorum
+//! stops.
+//!
+//! `--metrics 9404` serves `http://127.0.0.1:9404/metrics`, and `--metrics 0.0.0.0:9404` serves other hosts without
+//! authentication.
 
 use std::fmt::Write as _;
 use std::io;

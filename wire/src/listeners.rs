@@ -1,4 +1,12 @@
 //! The ports of the brokers, and the addresses that they advertise.
+//!
+//! ```sh
+//! sim serve --kafka INSIDE://:29092,OUTSIDE://:9092 --advertise 'INSIDE://kafka{id}:{port}'
+//! ```
+//!
+//! As in Kafka, a client gets the advertised addresses of the listener that it connected to. The server warns when a
+//! client gets an address that cannot work. Brokers get consecutive ports, but an imported scenario keeps its published
+//! ports if `--kafka` names one of them.
 
 use std::collections::BTreeMap;
 use std::net::Ipv4Addr;

@@ -1,6 +1,7 @@
 //! The records of `__consumer_offsets` in Kafka's format, for monitoring tools that read this topic.
 //!
-//! Differs from Kafka: the offsets of a transaction look like other commits, and a group of the consumer protocol shows only its epoch.
+//! Differs from Kafka: if a client reads `__consumer_offsets`, the offsets of a transaction look like other commits. A
+//! group with the consumer protocol shows only its epoch, and not its members.
 
 use bytes::{BufMut, Bytes, BytesMut};
 use models::coordinator::TopicPartition;

@@ -1,4 +1,18 @@
 //! The options of a cluster for real clients.
+//!
+//! # Defaults
+//!
+//! These defaults differ from Kafka's:
+//!
+//! | Where | Settings |
+//! |---|---|
+//! | every cluster for real clients | `default.replication.factor=3`, `offsets.topic.num.partitions=3`, `transaction.state.log.num.partitions=3`, `group.initial.rebalance.delay.ms=0` |
+//! | `sim test` without a scenario | also `min.insync.replicas=2` |
+//! | `Live` of `kafka-sim-test` | also `broker.session.timeout.ms=300`, `broker.heartbeat.interval.ms=50`, `replica.lag.time.max.ms=600`, `replica.fetch.wait.max.ms=100` |
+//!
+//! Retention and compaction follow the settings of a topic, and use the real keys and sizes of its records. By default
+//! the cleaner runs every 15 virtual seconds, and retention after 30 seconds and then every 5 minutes.
+//! `sim ctl sleep 300` therefore waits for both.
 
 use std::path::PathBuf;
 

@@ -1,4 +1,6 @@
 //! Writes the file of a session: a header, and then one line for each input.
+//!
+//! An existing file is renamed to `run.session.1`, and after `.new` the next cluster writes `run-2.session`.
 
 use std::fs::File;
 use std::io::{BufWriter, Write};

@@ -1,6 +1,7 @@
 //! Resolves the regular expressions by which members of consumer groups subscribe (KIP-848).
 //!
-//! Differs from Kafka: the coordinator stores only the matching topics, and each heartbeat of a member renews them.
+//! Differs from Kafka: for a subscription by pattern (KIP-848), the coordinator stores only the matching topics, and
+//! each heartbeat of the member renews them. Kafka also stores the pattern.
 
 use std::collections::{BTreeMap, BTreeSet};
 

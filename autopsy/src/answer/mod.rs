@@ -1,4 +1,26 @@
 //! The answer for an operator: the cluster, then its nodes, then its partitions, with the advice and the open questions.
+//!
+//! # Limits of `sim autopsy`
+//!
+//! - It reads KRaft clusters from 3.3 to 4.4, and is tested on incidents of 3.9.1 and 4.4.0 with the default log
+//!   levels.
+//! - With ZooKeeper it reads only the logs of brokers and tool output, and judges neither the ensemble nor the
+//!   controller. This is tested on one incident of 3.9.1.
+//! - The files do not show which records were acknowledged, so a record written with `acks=1` looks like one that was
+//!   never acknowledged.
+//! - A crashed broker has not logged the end of its log, so the report says "at least": later offsets may be lost, too.
+//!   Its last segment, or its next start, makes the offsets exact.
+//! - Records that a command or retention deleted are listed, but do not change the verdict.
+//! - If all processes end at once, no file shows it, so the verdict is `unknown` without tool output.
+//! - A power loss of the only in-sync replica shows only if another file has a higher offset.
+//! - A new disk is recognised by `directory.id`, which exists since 3.7. A dedicated controller does not register its
+//!   id, so the advice asks you to check it.
+//! - For each partition it keeps the latest 16 to 32 changes, and those around its last four doubtful elections or
+//!   truncations. Older losses are not listed.
+//! - It names `missed-deposition` from `state-change.log` and `moved-directory` from `server.log`. It cannot detect
+//!   `recreated-topic`, because it does not compare records.
+//! - A saved script has one partition and lets the cluster settle after each event, so it cannot repeat a race, and
+//!   says so.
 
 mod advice;
 mod condition;

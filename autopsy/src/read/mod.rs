@@ -1,4 +1,17 @@
 //! Reads files and folders in any mixture into a history.
+//!
+//! Files may be rotated, gzipped or in UTF-16, and only the batch headers of segments are read. The output of
+//! `kafka-dump-log --cluster-metadata-decoder` can replace the metadata log. Time zones are inferred from events that
+//! appear in several files.
+//!
+//! One log may mix many processes, as from `docker compose logs` or syslog. A line then counts only if it names its
+//! host, container or node id. An unordered log may have 256 MiB of relevant lines.
+//!
+//! Zip and tar archives may have 32 GiB and 500,000 files, and may be nested three deep. They are unpacked in `TMPDIR`
+//! without symbolic links and `..` paths, and removed afterwards unless the process is killed.
+//!
+//! A damaged file contributes its readable part, with a note. Reading fails if no file is usable, a row of `--describe`
+//! output is impossible, or the files come from two clusters.
 
 mod archive;
 mod cluster_ids;

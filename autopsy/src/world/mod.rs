@@ -1,4 +1,7 @@
 //! Carries an incident into the simulator: as a table of topics, and as a scenario whose script repeats its events.
+//!
+//! `sim autopsy --save` writes the earlier state to `before.ron`, and the events to `incident.ron`, with up to 2,000
+//! records.
 
 mod script;
 

@@ -4,6 +4,23 @@
 //! ledger records it. Liveness properties are checked once, on the quiescent world at the end of a run. Properties of clients
 //! concern consumer groups and transactions. They have a check for plays, and most have one for worlds with coordinators in their slots.
 //! To add a property, write its file, its row in [`PROPERTIES`], and a test in which it fails.
+//!
+//! # Formulas
+//!
+//! `sim list properties NAME` states a property for one partition in first-order logic. `□` means "always", `⇝` means
+//! "leads to", and a prime marks the value after a step.
+//!
+//! | Symbol | Meaning |
+//! |---|---|
+//! | `C.leader`, `C.isr`, `C.elr`, `C.replicas`, `C.le` | the controller's state, where `le` is the leader epoch |
+//! | `log(b)`, `hw(b)`, `leo(b)`, `v(b)` | broker `b`'s log, high watermark, log end offset and metadata |
+//! | `up(b)`, `Live(b)` | `b` is running; `b` acts as the leader according to its own metadata |
+//! | `counted(b)` | the replicas that `b` counted for its high watermark |
+//! | `(o, r, e)` | record `r` at offset `o`, written in leader epoch `e` |
+//! | `Committed`, `Acked`, `Read`, `Delivered` | the records ever committed, acknowledged with `acks=all`, or given to a consumer |
+//! | `lossy`, `lost_by(r)`, `copies(r)` | the brokers whose disks lost data; those that lost `r`; the copies promised for `r` |
+//! | `unclean`, `Declared` | the number of unclean elections; the records that an operator's choice gave up |
+//! | `minIsr`, `trueHW`, `shown_end` | the effective `min.insync.replicas`; the end of all that was ever committed; the end shown to consumers |
 
 pub mod acks_respect_min_isr;
 pub mod applies;

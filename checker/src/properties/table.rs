@@ -13,7 +13,7 @@ pub struct About {
     pub name: &'static str,
     /// Claim in one sentence.
     pub claim: &'static str,
-    /// Claim in first-order logic with `□` (always) and `⇝` (leads to). `docs/notation.md` explains the symbols.
+    /// Claim in first-order logic with `□` (always) and `⇝` (leads to). [`crate::properties`] explains the symbols.
     pub formula: &'static str,
     /// Assumptions under which the claim holds.
     pub assumptions: &'static str,

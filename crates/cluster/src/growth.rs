@@ -1,4 +1,7 @@
 //! Growth of a running cluster: commands reserve the slots of topics, partitions, replicas and clients when they need them.
+//!
+//! With seed 0, the first broker leads partition 0 of each new topic, and records without a key start in partition 0.
+//! Any other seed chooses at random, as Kafka does. The topics that a scenario starts with are the same for every seed.
 
 use std::ops::Range;
 

@@ -1,4 +1,10 @@
 //! The findings of the judges, and the doubts that keep a run from passing.
+//!
+//! # Checks
+//!
+//! The checks compare the requests of the clients with the final logs. A test is inconclusive if the program has no
+//! traffic, or if a check cannot be decided. It is also inconclusive if a fault that applies to the program could not
+//! be injected.
 
 use std::fmt;
 
@@ -25,17 +31,29 @@ pub struct Verdict {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Kind {
+    /// A record was acknowledged, or sent with `acks=0`, but is not in the log.
     Lost,
+    /// One process stored the same key and value again after a failed attempt.
     StoredTwice,
+    /// A retry is stored behind a later record with the same key and connection.
     Reordered,
+    /// A client dropped a record after a retriable failure. `--confirmed` replaces this check, and so does `--flow` for
+    /// its output topic.
     GivenUp,
+    /// A group moved past records that none of its members had fetched.
     Skipped,
+    /// A consumer received a record that is no longer in the log.
     ReadThenTruncated,
+    /// In a healthy cluster, a group left records unread for 15 seconds, or 90 during a rebalance. A producer is
+    /// stalled if it sent nothing for 45 seconds after a failure.
     Stalled,
+    /// With `--flow`: an input was committed without an output.
     NotProcessed,
+    /// With `--flow`: an input has more outputs than redelivery explains.
     ProcessedTwice,
+    /// With `--confirmed`: the program has confirmed a value, but no log has it.
     ConfirmedNotStored,
-    /// A property of the cluster itself.
+    /// A property of the cluster itself is violated.
     Violated,
 }
 

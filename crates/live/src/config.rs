@@ -1,4 +1,18 @@
 //! Reads the properties file of a Kafka client: the protocol, the login, the stores and the timeouts.
+//!
+//! # Logins
+//!
+//! No message of `sim` contains a password or a key.
+//!
+//! | In the file of `--command-config` | Supported |
+//! |---|---|
+//! | `security.protocol` | `PLAINTEXT`, `SSL`, `SASL_PLAINTEXT`, `SASL_SSL` |
+//! | `sasl.mechanism`, `sasl.jaas.config` | `PLAIN`, `SCRAM-SHA-256`, `SCRAM-SHA-512`. Kerberos, OAuth and IAM are not supported |
+//! | `ssl.truststore.*` | PEM, PKCS12 and JKS. The default is the system's certificates. A broker's certificate must be X.509 version 3 |
+//! | `ssl.keystore.*`, `ssl.key.password` | The same formats, for mutual TLS. The first key of the store is used |
+//! | `ssl.endpoint.identification.algorithm` | An empty value accepts a trusted certificate of any host |
+//! | `request.timeout.ms`, `default.api.timeout.ms` | The time for one request (10 seconds) and for all (60 seconds, or three times the first), each at most 10 minutes |
+//! | `config.providers` | Placeholders are refused |
 
 use std::collections::BTreeMap;
 use std::fs::File;

@@ -1,4 +1,16 @@
 //! Sends the requests for one snapshot, and turns each failure into a gap.
+//!
+//! # A running cluster
+//!
+//! With `--bootstrap-server`, `sim` reads the topics, the reassignments, the metadata quorum, the release, and the
+//! racks and settings of the brokers. Apart from the login, it sends only `ApiVersions`, `Metadata`, `DescribeCluster`,
+//! `DescribeTopicPartitions`, `DescribeConfigs`, `DescribeQuorum` and `ListPartitionReassignments`.
+//!
+//! Kafka silently hides topics that the user may not describe. To detect that, `sim` asks for a topic that does not
+//! exist, with a request that cannot create it. An authorizer may therefore log one refusal.
+//!
+//! Anything that the cluster refuses or does not send in time is listed after `Not known:`, and in the `gaps` of the
+//! JSON. The exit code is then 3 instead of 0.
 
 use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};

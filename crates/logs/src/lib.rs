@@ -2,6 +2,17 @@
 //!
 //! A [`Recorder`] follows a run and keeps its events as values. [`print()`] turns them into lines when a command asks for them.
 //!
+//! `docker logs` and each node's `server.log`, `controller.log` and `state-change.log` report starts, elections, ISR
+//! changes, truncations and rebalances. A file is read inside its container, or by a path such as
+//! `kafka-2/logs/server.log`. `docker logs` takes `--tail`, `--since`, `--until` and `--timestamps`, but `--follow`
+//! stops at the present.
+//!
+//! Notes that end with `docker compose logs` are practice material for `sim run notes.sh | sim autopsy -`. If more than
+//! 64 KB of other output come first, it needs the filter `grep '  | '`.
+//!
+//! Differs from Kafka: server logs keep the cluster's last 50,000 events, and their clock starts on 13 September 2020.
+//! Their lines lack durations, and ZooKeeper logs only its start and expired sessions.
+//!
 //! | module | job |
 //! |---|---|
 //! | `output` | selects the lines of `docker logs` or of a file |

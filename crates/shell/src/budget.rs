@@ -1,4 +1,23 @@
 //! The budget of bytes, depth and steps that one entered command may use.
+//!
+//! # Files and limits
+//!
+//! Redirections, `rm` and `cp` change only simulated files, which have no folders. Only `.save NAME` writes a real
+//! file.
+//!
+//! Limits count work and not time, so they are the same on every machine. A command that exceeds one says so and ends
+//! with exit code 1, and the next command runs. A performance test is only cut short, and still succeeds.
+//!
+//! | Limit of | Value |
+//! |---|---|
+//! | one entered command | 400,000 steps, where a shell command costs 1 and a cluster command 30, and long texts cost extra; 5 rounds of an endless loop |
+//! | a value or a pipe | 8 MiB and 200,000 words |
+//! | files, variables, aliases; functions; output | 8 MiB each; 128 KiB; 64 MiB |
+//! | nesting | 32 commands or calls, 12 parentheses, 7 substitutions |
+//! | parsing | 100 operators in an expression, 10,000 characters in a pattern, 100 substitutions with quotes or brackets in a script |
+//! | console producers; `seq` | 200,000 records; 100,000 numbers |
+//! | a performance test | 100,000 records, 32 MB, one hour |
+//! | the cluster | 4,000 partitions including deleted ones; 100 uses of `.back` in a row |
 
 use std::cell::{Cell, OnceCell};
 

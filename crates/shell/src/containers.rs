@@ -1,4 +1,10 @@
 //! Runs the commands of Docker and Compose on the containers of a deployment, including those without a process of the cluster.
+//!
+//! Other containers, such as a schema registry, do not affect the cluster, and commands for images do nothing.
+//!
+//! As in Docker, data survives the removal of a container only in a host folder or a named volume. `down -v`,
+//! `docker volume rm` and `prune --all` remove such volumes. If all data is gone, `docker compose up` starts a new
+//! cluster, which `.back` cannot undo. The web UI and `sim ctl` refuse to remove all data.
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,6 @@
 //! Turns a panic inside a command into the failure of that command.
+//!
+//! The web UI without a server cannot catch a panic.
 
 use std::cell::Cell;
 use std::panic::{AssertUnwindSafe, catch_unwind};

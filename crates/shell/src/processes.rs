@@ -1,4 +1,8 @@
 //! Starts and stops processes as Docker and signals do: a command returns when the real one would, and is done or refused.
+//!
+//! `docker kill` returns immediately, whereas `docker stop` waits up to 10 seconds, or `-t`, before it kills the
+//! process. Starting a running broker succeeds, because most notes begin that way. Starting one that is paused or
+//! shutting down is refused.
 
 use sim_cluster::ProcessState;
 use sim_core::{Instant, Span};

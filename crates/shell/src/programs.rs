@@ -1,4 +1,15 @@
 //! The names of programs that notes contain.
+//!
+//! # Other programs
+//!
+//! | Purpose | Commands |
+//! |---|---|
+//! | a broker's files, such as `kafka-1/orders-0` | `ls`, `cat`, `rm -rf` of a log directory |
+//! | ZooKeeper | `zookeeper-shell` and `zkCli`, to list brokers and topics, and to read the controller and the state of a partition; `kafka-preferred-replica-election` |
+//! | processes | `kafka-server-start`, `kafka-server-stop`, `kill`, `pkill`, `ps`, `jps`, `pgrep`, `netstat`, `ss`, `lsof`, `systemctl`, `service`, `journalctl` |
+//! | containers | `docker` with `ps`, `logs`, `inspect -f`, `start`, `stop`, `restart`, `kill`, `pause`, `unpause`, `rm`, `cp`, `port`, `volume`, `system prune`, `network connect` and `disconnect`; `docker compose`, also with `up`, `down` and `scale`; `kubectl` and `oc` with `get pods`, `logs`, `delete pod`, `scale` and `rollout restart` |
+//! | wrappers | `exec` and `run` of Docker and Kubernetes, which can start tools but no new broker; `ssh`, `sudo`, `timeout`, `watch` (once) |
+//! | Bash | pipes, redirections, variables, loops, functions, aliases, here-documents, jobs, and the common flags of `grep`, `head`, `tail`, `wc`, `sort`, `uniq`, `cut`, `tr`, `awk`, `sed`, `jq` and `xargs` |
 
 /// Commands that change nothing in a cluster: those that prepare a machine, and settings of the shell.
 const WITHOUT_EFFECT: &str = "\

@@ -1,4 +1,7 @@
 //! `.save`, the only command that writes a file of the host.
+//!
+//! It writes to the current folder for `sim shell` and to `out` for `sim run`, and never overwrites a file. The name
+//! may have no folder and no leading dot. The web UI and `sim ctl` have no `.save`.
 
 use std::fs::{self, File};
 use std::io::{self, Write};

@@ -1,4 +1,14 @@
 //! The wait between two commands, in which a cluster settles unless the user has typed a `sleep`.
+//!
+//! Notes rely on the seconds that a person needs to type. After a change, the next command that uses the cluster
+//! therefore waits for it to settle. The wait is printed if it takes a second or more.
+//!
+//! - Commands such as `echo` and `date` neither wait nor replace the wait. The last wait happens at the end of the
+//!   notes.
+//! - A consumer without `&` waits immediately, so that its first records appear below it.
+//! - There is no wait between successive console producers, or during a performance test in the background.
+//! - There is no wait for a throttled reassignment. `.settle` waits for one, for up to an hour.
+//! - The web UI waits only between the commands of one step.
 
 use sim_cluster::Cluster;
 use sim_core::Span;

@@ -1,4 +1,9 @@
 //! The named faults. Each waits for a message of the program, so that it hits at the moment that matters.
+//!
+//! # Faults of `sim test`
+//!
+//! Each fault waits up to 12 seconds for a request to hit. The cluster is then repaired, and the program must recover.
+//! All times are real.
 
 use std::str::FromStr;
 
@@ -7,13 +12,21 @@ use wire::Aim;
 /// A fault of `sim test`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fault {
+    /// A write is stored, but its connection breaks 3 seconds later without a response.
     LoseAck,
+    /// One write gets a retriable error while later ones wait behind it.
     RefuseWrite,
+    /// The leader loses contact with its followers during a write, and dies 2 seconds later.
     IsolateLeader,
+    /// A coordinator dies between a commit and its response.
     MoveCoordinator,
+    /// The program is paused before a commit, until its session expires.
     PauseMember,
+    /// The program is killed just after a commit, and restarted.
     KillAfterCommit,
+    /// The program is killed just before a commit, and restarted.
     KillBeforeCommit,
+    /// The network delays a write, and the program is killed before it arrives.
     KillDuringWrite,
 }
 

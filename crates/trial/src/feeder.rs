@@ -1,4 +1,6 @@
 //! Writes the input of a program, as an upstream service would.
+//!
+//! Each topic that the program only reads gets up to 40 records a second.
 
 use std::collections::BTreeMap;
 

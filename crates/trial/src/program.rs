@@ -1,4 +1,8 @@
 //! Starts, pauses and kills the program with all its children, and reads its confirmations.
+//!
+//! The program finds the brokers in `KAFKA_BOOTSTRAP_SERVERS`, `KAFKA_BROKERS`, `BOOTSTRAP_SERVERS` and
+//! `SPRING_KAFKA_BOOTSTRAP_SERVERS`. After the last fault it receives SIGTERM, and 5 seconds later SIGKILL. An existing
+//! file of `--confirmed` is first renamed to `FILE.1`.
 
 use std::fs::File;
 use std::io::{self, Read, Seek, SeekFrom};

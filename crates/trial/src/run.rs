@@ -1,4 +1,14 @@
 //! Plays the faults one after the other. After each one it repairs the cluster, and waits until the program works again.
+//!
+//! # Limits of `sim test`
+//!
+//! - `--flow` expects an output for each input, so it reports a program that filters. An output belongs to the input
+//!   with the same value, or else to the only input with which it shares a word.
+//! - The order of records without a key is not checked.
+//! - Only one instance of the program runs, so no second member takes over while the first is paused.
+//! - A fetch does not name its group, so consumers in one process that share a `client.id` count as one.
+//! - A test with more than 2,000,000 events and records is inconclusive. `--memory` does not count this history.
+//! - The `repeat` command injects the same fault, but hits another record.
 
 use std::path::PathBuf;
 use std::time::Duration;

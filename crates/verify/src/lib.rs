@@ -1,5 +1,20 @@
 //! Notes as tests: runs their commands, and compares each output with the one that the notes show.
 //!
+//! The expected output of a command is in the lines, the comments or the code block below it. It may leave out columns,
+//! headers and warnings, and have `...` for any text. The broker ids, the placement of replicas, and topics that no
+//! command creates are taken from the notes.
+//!
+//! The comparison allows for the things that vary between real runs:
+//!
+//! - Generated ids, hosts, times and proposed reassignments may differ, but an id must stand for the same thing
+//!   throughout.
+//! - Rows, the members of an ISR, and the records of different partitions may have any order.
+//! - For records without a key only the sum of the offsets counts. A consumer may show records that a later producer
+//!   writes.
+//! - Of JVM logs, only the names of exceptions in errors count.
+//!
+//! The state of the quorum, lists of processes or files, and a table from which a topic was taken are not compared.
+//!
 //! | module | job |
 //! |---|---|
 //! | `placements` | finds the brokers and the replicas in the tables of notes |

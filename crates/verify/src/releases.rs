@@ -1,4 +1,7 @@
 //! The cluster of notes under other releases of Kafka.
+//!
+//! If an output differs, the other releases from 2.5 on are tried. Only five of them are tried if the notes take more
+//! than 100,000 steps of the cluster.
 
 use models::rules::{plane, releases};
 use sim_cluster::compare::Plane;

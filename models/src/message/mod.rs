@@ -1,4 +1,25 @@
-//! Messages between nodes, with one file per protocol. `docs/notation.md` explains the short forms in their texts.
+//! Messages between nodes, with one file per protocol.
+//!
+//! # Short forms
+//!
+//! | Short form | Meaning |
+//! |---|---|
+//! | `m1@0` | the record `m1` at offset 0 |
+//! | `[m1@0 m2@1 e0]` | a batch written in leader epoch 0 |
+//! | `v1` | partition epoch 1 |
+//! | `p0`, `topic 0`, `client c0` | the first partition, topic or client of the scenario |
+//! | `life 2`, `dir 1` | a broker epoch, which counts starts; a directory id, which counts formats |
+//! | `node 1` | a member of the metadata quorum, numbered with the controllers first |
+//! | `broker 2 -> broker 1 fetch p0` | one direction of a connection |
+//! | `deliver`, `deliver late` | the next message of a connection arrives; a message arrives after its connection has ended |
+//! | `broker 1: heartbeat` | a timer or a command at that node |
+//! | `kill broker 1 [1]` | an action with its choices |
+//! | `Fetch 1 e2 last e0` | a fetch from offset 1 in leader epoch 2, for a log that ends in epoch 0 |
+//! | `Fetched 0 [m1@0 e0] hw 0` | the response: the requested offset, the batches and the leader's high watermark |
+//! | `Fetched 2 diverging e1 ended at 1` | the logs diverge, because epoch 1 ends at offset 1 on the leader |
+//! | `Altered isr 1,2 v2` | the response to `AlterPartition` |
+//! | `Read 0`, `ReadAnswer 0 m1@0 end 1` | a consumer's fetch and its response |
+//! | `12.345s`, `(1, 100)` | a virtual time, truncated to milliseconds; a probability of 1 in 100 |
 
 pub mod command;
 pub mod controller;

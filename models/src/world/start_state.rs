@@ -2,6 +2,10 @@
 //!
 //! The handlers do most of it: brokers end, and the controller writes the state of each partition in a new leader epoch.
 //! Only logs and fetchers are changed directly, because no order of faults makes a single replica of a broker stay behind.
+//!
+//! A replica outside the ISR on a running broker is stuck until the broker restarts or the leader changes. It would
+//! otherwise have caught up. Members of the ISR and the ELR start with an unflushed record named `earlier`, which the
+//! other replicas lack.
 
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;

@@ -6,6 +6,20 @@
 //! | `of_trace`, `messages` | make the plan for a trace |
 //! | this module | the driver, which executes any plan on a [`TestCluster`] |
 //! | `live` | a real cluster that runs a plan |
+//!
+//! # Limits of `sim confirm`
+//!
+//! - It runs one KRaft controller and up to 12 brokers. It can force kills, clean stops, pauses, power losses, wiped
+//!   disks, network faults and the partial delivery of metadata.
+//! - It cannot repeat a trace with ZooKeeper, several controllers, consumers, transactions, idempotent retries or
+//!   failing disks. Nor can it repeat one in which a dead broker's session outlasts another's restart.
+//! - It refuses a trace with tiered storage, an interrupted thread, a migration, an upgrade, several releases or its
+//!   own feature levels. A written plan can cover some of these.
+//! - It imitates a power loss by killing the broker and truncating its logs as in the trace.
+//! - A violation counts as seen if a consumer misses the record, or a partition stays stuck for 10 seconds. It also
+//!   counts if the final state equals the model's.
+//! - A run on an overloaded machine is repeated up to twice.
+//! - Its recording lacks the delays of messages, so expect differences from `sim conform`.
 
 mod exchanges;
 mod live;

@@ -1,4 +1,13 @@
 //! A plan: the acts that force a run on a real cluster, and the conditions between them.
+//!
+//! A written plan can do more than the plan for a trace. Each `Await` compares a [`Subject`] with a text.
+//!
+//! It can run `.store`, `.upgrade` and `kafka-features`, and wait for Kafka's own tasks. A plan that changes the mode
+//! of a node begins with ZooKeeper. The topic `__remote_log_metadata` has one partition, up to three replicas and
+//! `min.insync.replicas=1`. `sim confirm unfinished-rebuild --plan` prints an example.
+//!
+//! It can also run Java clients with the shell's commands `.transaction`, `.join`, `.poll NAME 0`, `.poll NAME all` and
+//! `kill %NAME`. A topic with `*` is a pattern. `sim confirm late-commit --plan` prints an example.
 
 use std::fmt;
 

@@ -1,4 +1,14 @@
 //! Records notes on a real cluster, repeats recordings on another release, and compares the recordings of two releases.
+//!
+//! # Limits of `sim record`
+//!
+//! - It refuses background jobs, offsets in transactions, failing disks and faults of links to ZooKeeper, with exit
+//!   code 4.
+//! - It imitates a power loss by killing the broker and truncating its logs to their recovery points.
+//! - A console consumer ends after 10 seconds without a record.
+//! - `--again` keeps the original times between commands.
+//! - `--changes` ignores ids, times, warnings, polled changes and periodic checkpoints. It does list timeouts that two
+//!   client libraries name differently.
 
 pub mod changes;
 pub mod repeat;

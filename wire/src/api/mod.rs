@@ -1,4 +1,14 @@
 //! The requests that a broker understands, and their frames. Each handler converts between Kafka's messages and the model.
+//!
+//! # Supported requests
+//!
+//! All presets speak the same versions, because a preset selects how the cluster behaves and not its wire protocol. For
+//! example, a late request can leave a hanging transaction before 3.6, and `transaction.version` is 2 from 4.0 on.
+//! Tools can read `__consumer_offsets`.
+//!
+//! **Not supported** are TLS, SASL, ACLs, quotas, share groups, `group.protocol=streams`, settings of groups,
+//! `AlterReplicaLogDirs`, `UpdateFeatures`, and `flush.messages` for a single topic. `ApiVersions` omits an unsupported
+//! request. A client that sends one anyway gets an error, and the server prints a line.
 
 mod configs;
 mod consumer_groups;

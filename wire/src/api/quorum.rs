@@ -38,7 +38,8 @@ pub(super) fn describe(
     Reply::Now(response.with_topics(vec![topic.with_partitions(vec![partition])]))
 }
 
-/// Differs from Kafka: a single controller has no metadata log in the model, so all offsets are 0.
+/// Differs from Kafka: `DescribeQuorum` reports all offsets as 0 for a single controller, because it has no metadata
+/// log in the model.
 fn of_one_controller(simulation: &Simulation) -> Option<Quorum> {
     let (Control::Kraft { controllers } | Control::KraftCombined { nodes: controllers }) =
         &simulation.cluster().scenario().control

@@ -1,4 +1,6 @@
 //! Commands for a running cluster. They run on the caller's thread, so one that waits delays neither clients nor other commands.
+//!
+//! Tools can read only the files that earlier commands have written.
 
 pub(crate) mod chaos;
 mod condition;

@@ -1,4 +1,7 @@
 //! The part of a server that follows its clients: the speed that they allow, the messages that faults hold, and the verdict.
+//!
+//! `--speed` never shortens an outage that a client could see. It applies only while no client is connected, or while
+//! the cluster is healthy and has no `--chaos` or `--plan`. The timers of groups and transactions stay in real time.
 
 use std::time::Instant;
 

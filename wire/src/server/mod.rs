@@ -1,4 +1,18 @@
 //! The thread that owns a cluster: it lets the time pass, and serves connections and commands in between.
+//!
+//! # Limits of the server
+//!
+//! - It allows 1,000 connections, 2,000 partitions, 100 MiB in a produce request, 2 MiB in any other request, and 2^30
+//!   records in one cluster.
+//! - Compaction keeps transaction markers and frees no memory. Beyond `--memory`, a cluster keeps the ids of the
+//!   records of deleted topics.
+//! - A loss or a truncation in a cluster with more than 1,000 records reduces the checks. Properties are then checked
+//!   only at elections, truncations and some commits.
+//! - The port of a host without power accepts connections, and then stays silent.
+//! - `.lost` shows the records of compressed batches by number instead of by value.
+//! - A tool command that times out advances the virtual clock by its timeout, which shortens an outage.
+//! - `sim ctl` refuses `kafka-consumer-groups`, `kafka-transactions` and the consumers of the shell. Run the real tools
+//!   against the ports instead.
 
 mod clients;
 

@@ -1,6 +1,14 @@
 //! Sessions: the scenario, the seed and all inputs of a cluster with their virtual times, as lines of JSON.
 //!
 //! A session repeats the cluster's side of a run. It has no bytes of records, and the clients do not run again.
+//!
+//! Records are named `m1`, `m2` and so on, and the file has the first 48 characters of each value. Format 2 names its
+//! build, and has a digest of the state for each half second. Format 1 still opens.
+//!
+//! The commands for traces accept a session. `sim explain` and `sim report` follow a lost record, or else stop at the
+//! first violation. `sim shrink` looks within the first million steps. `sim branch` adds a command to the past, and
+//! `sim explore` moves each fault by up to 8 seconds. Both repeat the requests of the clients unchanged, because the
+//! program is not there to react.
 
 mod replay;
 mod window;

@@ -1,4 +1,9 @@
 //! A part of a session as a trace that begins with the state of its time. The steps before it are not kept.
+//!
+//! `--from`, `--to` or `--record` choose the window. Its steps are numbered from 1, up to 200,000 in `replay` and
+//! 20,000 in `explain` and `report`. Without `--to` it ends at a violation. With `--record` it reaches from the request
+//! of that record to the first leader that lacks it. A late window takes longer, because each command repeats the run
+//! from its start.
 
 use models::config::TimeModel;
 use models::state::log::Log;

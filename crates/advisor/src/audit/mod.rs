@@ -3,6 +3,8 @@
 //! Partitions in the same condition survive the same faults, so each condition is tried once. Each trial begins in the state
 //! of the table. The cluster settles after each fault, and in the end all brokers return.
 //!
+//! For a partition without a leader, the faults are aimed at the stopped brokers that have all its records.
+//!
 //! | module | job |
 //! |---|---|
 //! | `changes` | compares changes of a topic, with the defects of Kafka that they can trigger |

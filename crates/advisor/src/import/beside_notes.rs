@@ -1,4 +1,8 @@
 //! Finds the files of the cluster that notes come with, and prepares its scenario for their commands.
+//!
+//! A Compose file inside the notes is used unless the user gives `--from` or `--brokers`. Of several, the one whose
+//! names and ports fit the commands best is used. A service starts with the largest `--scale` in the notes. Compose
+//! profiles and override files are not read.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};

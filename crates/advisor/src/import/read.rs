@@ -1,4 +1,25 @@
 //! Recognises and reads the files that describe nodes, topics, plans and clients.
+//!
+//! # Configuration files
+//!
+//! `sim new scenario --from` reads these files, and lists its assumptions and the settings that have no effect on the
+//! model:
+//!
+//! | File | Becomes |
+//! |---|---|
+//! | `server.properties` | a node |
+//! | a Compose file, with anchors, `extends`, `env_file`, `.env`, `${NAME:-default}` and mounted `server.properties` | a node for each service with Kafka's settings |
+//! | an environment file, a `Dockerfile`, a script with `docker run`, the output of `docker inspect` | a node for each container |
+//! | Kubernetes manifests | a node for each replica of a `Pod`, `StatefulSet` or `Deployment`, with its `ConfigMap` |
+//! | Strimzi's `Kafka`, `KafkaNodePool` and `KafkaTopic` | nodes with the ids that Strimzi would assign, and topics |
+//! | the output of `kafka-topics --describe`, `kafka-metadata-quorum describe`, `kafka-configs --describe` or `kafka-features describe` | topics, controllers, settings or feature levels |
+//! | the JSON for `kafka-reassign-partitions`, or the output of `--generate` | a reassignment |
+//! | `consumer.properties`, `producer.properties` | a client with these settings |
+//!
+//! Environment variables are translated as in the images of Apache, Confluent and Bitnami. The release comes from the
+//! image tag, Strimzi's `version` or `inter.broker.protocol.version`, unless you give `--preset`. The zone to which a
+//! node pool, a controller or a ZooKeeper server is bound becomes its rack. A value that Kafka would refuse, or a
+//! duplicate id, is an error.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;

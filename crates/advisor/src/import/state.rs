@@ -13,6 +13,9 @@
 //! 5. Other replicas outside the ISR are on running brokers. Their fetchers have failed: otherwise they would be in the ISR.
 //!
 //! All other brokers run. Without a leader, for example, no replica can join the ISR, however healthy its broker is.
+//!
+//! A broker is taken to be down if a partition without a leader would otherwise have elected it. It is also down if all
+//! its partitions have leaders and it is in no ISR.
 
 use std::collections::{BTreeMap, BTreeSet};
 

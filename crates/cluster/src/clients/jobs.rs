@@ -1,4 +1,11 @@
 //! Running consumer tools, in the foreground or in the background, and the lines that they print between commands.
+//!
+//! A console consumer without `&` runs to its end if it has `--max-messages`, or a `--timeout-ms` of up to ten minutes.
+//! So does one with `--from-beginning` and no group. Any other one runs in the background, and its records appear below
+//! later commands. `kcat -C` ends after the existing records, unless it has `-o end`, `-G` or `&`.
+//!
+//! A background job accepts `kill -9`, `-STOP` and `-CONT`. A pipe into `wc`, `sort` or `tail` prints when the job
+//! ends.
 
 use std::collections::BTreeMap;
 

@@ -10,6 +10,30 @@
 //! | `jobs` | the consumer tools that run, and the lines that they print |
 //! | `context` | the access that all tools get to their cluster, and the creation of topics on demand |
 //! | `libraries` | the defaults of the Java client and of librdkafka |
+//!
+//! # Client libraries
+//!
+//! Clients imitate the Java client of the cluster's release. `kcat`, and any client with the property
+//! `library=librdkafka`, imitate librdkafka 2.
+//!
+//! | Default | Java | librdkafka |
+//! |---|---|---|
+//! | hash of a key | murmur2 | CRC32 |
+//! | records without a key change partition | with each record up to 2.3, each batch up to 3.2, then every `batch.size` bytes | every 10 ms |
+//! | batches in a request | one for each partition | one |
+//! | requests in flight | 5 | 1,000,000, or 5 with idempotence |
+//! | a failed batch without idempotence | goes to the front of its queue | keeps its place |
+//! | `linger.ms` | 0, and 5 from 4.0 on | 5 |
+//! | `batch.size` | 16,384 | 1,000,000 |
+//! | `delivery.timeout.ms` | 120 s | 300 s |
+//! | assignors | `range`, and also `cooperative-sticky` from 3.0 on | `range,roundrobin` |
+//! | `session.timeout.ms` | 30 s up to 0.10, 10 s up to 2.8, then 45 s | 45 s |
+//! | `isolation.level` | `read_uncommitted` | `read_committed` |
+//! | a classic member without a coordinator | keeps its partitions | loses them with its session |
+//!
+//! Besides the modelled client settings, a producer accepts `max.block.ms`, `partitioner.ignore.keys` and the
+//! `RoundRobinPartitioner`. With librdkafka it accepts `partitioner` (`murmur2_random` or `random`),
+//! `batch.num.messages`, `sticky.partitioning.linger.ms` and `topic.metadata.refresh.interval.ms`.
 
 mod consumer_tools;
 mod context;

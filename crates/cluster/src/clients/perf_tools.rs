@@ -1,4 +1,6 @@
 //! `kafka-producer-perf-test`, which sends at its rate while the time passes, and `kafka-consumer-perf-test`.
+//!
+//! Differs from Kafka: the latencies of a performance test show outages, but predict nothing about real hardware.
 
 use std::collections::VecDeque;
 

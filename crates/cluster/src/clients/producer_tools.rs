@@ -1,4 +1,7 @@
 //! The tools that write records: `kafka-console-producer` and `kafka-verifiable-producer`.
+//!
+//! The console producer has 3 retries, a request timeout of 1.5 s and a linger of 1 s. It uses `acks=1` up to 3.1, and
+//! is idempotent afterwards. While consumers run, a producer takes 0.6 seconds to close.
 
 use models::message::producing::Then;
 use sim_core::Span;

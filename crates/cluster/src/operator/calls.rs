@@ -1,4 +1,6 @@
 //! The way of an admin tool to a broker: its start, its timeouts, and its warnings.
+//!
+//! A tool takes 0.6 seconds, or times out after 60 if it lacks a broker or the majority that it needs.
 
 use models::World;
 use models::terms::ids::BrokerId;

@@ -1,4 +1,7 @@
 //! `kafka-consumer-groups`: lists, describes and deletes groups.
+//!
+//! During a rebalance, the tool shows no owners for a classic group up to 3.9, and later the previous ones. With the
+//! consumer protocol, a partition that awaits revocation has an owner only from 4.4 on.
 
 use models::coordinator::group::Request;
 use sim_core::Span;

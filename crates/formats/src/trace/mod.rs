@@ -2,6 +2,30 @@
 //!
 //! A trace is the record of a run; a seed is only a way to make one. Replay stops at the first decision that no longer
 //! fits and reports the difference.
+//!
+//! # Trace files
+//!
+//! A trace is a RON file of at most 64 MiB, with a header, the whole scenario, and one line for each step:
+//!
+//! ```text
+//! (3,Environment(Kill((1))),[1],"0b6f3e2d9a8c7154","kill broker 1"),
+//! ```
+//!
+//! The line has the step's number, its action, its choices, a digest of its effects, and a text for readers. A choice
+//! settles something that the action leaves open, such as how many unflushed batches are lost. 0 is always the harmless
+//! outcome, and trailing zeros may be left out.
+//!
+//! Other choices are whether the first lost batch is torn, and whether the high watermark on disk is old. Another is
+//! whether a broker has yet to read the end of the metadata log. A client chooses the broker that it asks by its
+//! position in the scenario.
+//!
+//! The first 200 steps, every 50th and the last have a digest, by which a replay notices that the model has changed.
+//! The others have `""`. If you edit a trace, keep the steps numbered from 1. The replay names the first one that no
+//! longer fits.
+//!
+//! In the header, `format` must be 1. `build` and `rules_revision` identify the version that recorded the trace, and
+//! `preset`, `seed` and `clock` say how it ran. The optional fields are `violated`, `labels` (each with the step that
+//! it follows), `parent` (the trace that was shrunk or branched) and `why`. Unknown fields are preserved.
 
 mod divergence;
 mod reach;

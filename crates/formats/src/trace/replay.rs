@@ -1,4 +1,9 @@
 //! Replays a trace decision by decision, until one no longer fits.
+//!
+//! A digest covers only the text of the effects. It therefore misses changes in the content of snapshots and of
+//! `wrote metadata`, and in recovery states. It omits a topic record's setting for unclean elections, and broker epochs
+//! and topic ids in fetches, proposals and facts. It also omits the epoch of a read or of a proposal's response, and
+//! the epoch and ISR size of a commit.
 
 use checker::watch::{Violation, Watch};
 use models::config::{Config, TimeModel};

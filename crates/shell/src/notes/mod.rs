@@ -1,5 +1,18 @@
 //! Finds the commands in what people have: scripts, Markdown files, transcripts of terminals, pasted blocks.
 //!
+//! Commands stand in code blocks or on lines of their own, with or without a prompt such as `$`. Prose and pasted
+//! output are skipped and counted, so a command inside a sentence does not run. Placeholders such as `<group>` are
+//! refused, and setup commands such as `tar` do nothing.
+//!
+//! - A line without a prompt is a command if it names a known program or looks like one, for example by its flags. In a
+//!   script, every line that could be a command counts, so that a mistyped program is reported.
+//! - `#` begins a comment, unless the block has no other commands, in which case it is the prompt of root.
+//! - Lines below a console producer become its records, as do later lines that begin with `>`, until `^C`.
+//! - Text below `vi plan.json` or `cat plan.json` becomes that file if a later flag names it. Other files are looked up
+//!   beside the notes.
+//! - If the notes show a broker in the output of `ps`, `kill` accepts that process id.
+//! - A `.bat` file may use `set`, `%NAME%`, `rem` and `timeout /t`.
+//!
 //! | module | job |
 //! |---|---|
 //! | `markdown` | finds the code blocks of a file |

@@ -1,4 +1,6 @@
 //! Parses `exec` and `run` of `kubectl`, and executes its commands for the pods of a cluster.
+//!
+//! A deleted pod shuts down and restarts with its disk, and `--force` kills it.
 
 use sim_tools::command::Nodes;
 

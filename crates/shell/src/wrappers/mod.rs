@@ -1,5 +1,8 @@
 //! Strips the programs that only run another command, such as `sudo`, `ssh`, `docker exec` and `kubectl run`.
 //!
+//! Docker and `kubectl` commands always run on the host, even after `docker exec -it kafka1 bash`. Notes rarely say
+//! when their author has changed terminals. A shell inside a container ends when the container stops.
+//!
 //! | module | job |
 //! |---|---|
 //! | `host`, `docker`, `kubectl` | each parses its wrappers into the command behind them |

@@ -1,4 +1,16 @@
 //! Single actions of producers and consumers.
+//!
+//! # Options of the client commands
+//!
+//! `.produce` uses `acks=all`, unless `library=java` selects the defaults of the release. These are no retries up to
+//! 2.0, `acks=1` up to 2.8, and idempotence afterwards.
+//!
+//! | Command | Options besides those of `.help` |
+//! |---|---|
+//! | `.produce` | `--batches-of N`; `--with linger.ms=N` leaves out the flush; `--client NAME` keeps the producer and its metadata while its properties stay the same; a topic in place of `t-0` lets it choose the partition |
+//! | `.consume` | `read_committed` |
+//! | `.join` | `commit=each` commits after every record |
+//! | `.transaction` | `library=librdkafka` after `init`; `max.block.ms=N` after `commit` or `abort` |
 
 use std::fmt;
 

@@ -1,4 +1,18 @@
 //! Finds the node that a container, a file, a folder or a comment means.
+//!
+//! In the default cluster, names such as `kafka2`, `broker-2` and `server-2.properties` mean broker 2, and `broker-2`
+//! never means a dedicated controller. `config/server.properties`, the unit `kafka`, and the ports 9092 and 29092 mean
+//! the first broker, and the next ports the next ones. Any running broker responds at an unknown address. Where a
+//! command names no broker, a comment can: `kafka-server-stop.sh # broker 2`.
+//!
+//! In a cluster from a user's files, a node has the names of its service, container, host, pod and aliases, and
+//! `PROJECT-SERVICE-1`. Commands must use the names, ports and directories of these files, and an error lists the valid
+//! ones.
+//!
+//! - On the host, `localhost:PORT` or an unknown host name reaches the broker that publishes the port.
+//! - Inside a broker's container, `localhost` reaches only that broker.
+//! - `NAME:PORT` reaches the listener of a container from anywhere, and wrong advertised addresses do not make a client
+//!   fail.
 
 use std::collections::BTreeMap;
 use std::ops::Deref;

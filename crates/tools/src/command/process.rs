@@ -1,4 +1,8 @@
 //! Commands for processes, disks and links, in the words of Docker, of a shell, and of Kafka's scripts.
+//!
+//! A fault also accepts a rack, as in `.cut east west` or `docker stop east`. `rack:1` names a rack if a node has the
+//! same number. The commands with a dot take lists, such as `kafka1,zookeeper2`. Clients still reach a broker that
+//! `.cut` has cut off.
 
 use std::fmt;
 

@@ -3,6 +3,10 @@
 //! A round is allowed if each partition keeps `min.insync.replicas` in-sync replicas. Before the next round, all replicas are
 //! in sync again.
 //!
+//! The plan first starts stopped brokers and lets reassignments finish. It restarts the active controller last, if the
+//! input names it. With `--brokers`, replicas that are out of sync on other brokers count as missing. Of the partitions
+//! in the same condition, only one is simulated.
+//!
 //! | module | job |
 //! |---|---|
 //! | `advice` | changes that make the restart of a broker possible |
