@@ -4,5 +4,6 @@
 //! `cargo test -p sim-reference` fails if a page is out of date, and rewrites it with `UPDATE_EXPECT=1`.
 
 pub mod differences;
+pub mod interfaces;
 mod markdown;
 pub mod sources;

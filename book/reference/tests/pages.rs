@@ -3,8 +3,8 @@
 use std::fs;
 use std::path::Path;
 
-use sim_reference::differences;
 use sim_reference::sources::{self, Sources};
+use sim_reference::{differences, interfaces};
 
 /// The line of a page below which all text is generated.
 const START: &str = "<!-- The test `sim-reference` writes the rest of this page. -->\n";
@@ -12,6 +12,14 @@ const START: &str = "<!-- The test `sim-reference` writes the rest of this page.
 #[test]
 fn the_manual_has_the_current_differences_from_kafka() {
     check("docs/fidelity.md", differences::page);
+}
+
+#[test]
+fn the_manual_has_the_current_interfaces_and_their_limits() {
+    check("docs/shell.md", interfaces::shell);
+    check("docs/inputs.md", interfaces::real_clusters);
+    check("docs/real-clients.md", interfaces::real_clients);
+    check("docs/notation.md", interfaces::trace_files);
 }
 
 #[track_caller]

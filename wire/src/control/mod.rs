@@ -1,6 +1,12 @@
 //! Commands for a running cluster. They run on the caller's thread, so one that waits delays neither clients nor other commands.
 //!
-//! Tools can read only the files that earlier commands have written.
+//! # Commands
+//!
+//! `sim ctl` accepts the commands of the shell, and exits with 1 if one fails. It does not wait for the cluster to
+//! settle, so use `.wait until`, which fails after two virtual minutes by default. Tools can read only the files that
+//! earlier commands have written.
+//!
+//! `.power` loses a random part of the unflushed records, and only a clean shutdown or `flush.messages=1` flushes.
 
 pub(crate) mod chaos;
 mod condition;

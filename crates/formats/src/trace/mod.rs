@@ -3,7 +3,7 @@
 //! A trace is the record of a run; a seed is only a way to make one. Replay stops at the first decision that no longer
 //! fits and reports the difference.
 //!
-//! # Trace files
+//! # File format
 //!
 //! A trace is a RON file of at most 64 MiB, with a header, the whole scenario, and one line for each step:
 //!

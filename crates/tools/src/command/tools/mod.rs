@@ -2,6 +2,10 @@
 //!
 //! A field is a flag with an effect. The table of [`crate::coverage`] has all other flags.
 //! The value of a flag with the value name `FILE` is the content of that file.
+//!
+//! # Kafka's tools
+//!
+//! `--help` of a tool says which of its flags work, which have no effect, and which are not modelled.
 
 pub mod admin;
 pub mod clients;
