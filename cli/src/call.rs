@@ -102,6 +102,10 @@ impl<R: Report> Report for WithGaps<'_, R> {
         self.1.text(out);
     }
 
+    /// # JSON: Limits of a result
+    ///
+    /// - `gaps`: A running cluster did not report a `part`: `quorum`, `topics`, `topic-settings`, `reassignments` or
+    ///   `broker-settings`. Each has a `subject`, a `reason`, and the `command` of Kafka that asks for it.
     fn json(&self) -> Value {
         let mut json = self.1.json();
         json["gaps"] = each(

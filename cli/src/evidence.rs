@@ -109,6 +109,10 @@ impl<R: Report> Report for Overruled<'_, R> {
         out.text(answer.text(LINES_MAX));
     }
 
+    /// # JSON: Limits of a result
+    ///
+    /// - `obstacle`: An audit or a plan is overruled by the enclosed `autopsy`, for this `reason`. The other keys then consider only
+    ///   leaders and ISRs.
     fn json(&self) -> Value {
         let mut json = self.0.json();
         json["obstacle"] = json!({ "reason": self.1, "autopsy": self.2 });
@@ -127,6 +131,9 @@ impl<R: Report> Report for WithCaveat<'_, R> {
         self.0.text(out);
     }
 
+    /// # JSON: Limits of a result
+    ///
+    /// - `caveat`: The logs do not show a quorum with all its voters.
     fn json(&self) -> Value {
         let mut json = self.0.json();
         json["caveat"] = json!(self.1);

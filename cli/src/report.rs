@@ -31,6 +31,13 @@ const WITH_GAPS: [&str; 5] = [
 ];
 
 /// Prints a report in the format of the output. A report of a command that goes on has no exit code.
+///
+/// # JSON: Limits of a result
+///
+/// Answers about your cluster can have these further keys.
+///
+/// - `not_modelled`: The input has settings that the model lacks, each with `name` and `reason` (see `docs/not-modelled.md`). With
+///   `jsonl`, it is the first object of `sim run`.
 pub fn print<R: Report>(out: &mut Output, report: &R, exit: Option<Exit>) {
     if !WITH_GAPS.iter().any(|start| R::SCHEMA.starts_with(start)) {
         out.gaps.clear();
@@ -58,6 +65,13 @@ pub fn print<R: Report>(out: &mut Output, report: &R, exit: Option<Exit>) {
 }
 
 /// Returns the whole JSON of a report.
+///
+/// # JSON: Every answer
+///
+/// `schema` names the format, and `exit` is the exit code. Some answers that only list or draw something have no `exit`, and those of
+/// `sim test` and `sim export` have neither key.
+///
+/// An error or a warning has the fields of [`JsonDiagnostic`](sim_text::input::diagnostic::JsonDiagnostic).
 pub fn object<R: Report>(report: &R, exit: Option<Exit>) -> Value {
     let Value::Object(keys) = report.json() else {
         unreachable!("the JSON of {} is an object", R::SCHEMA);

@@ -1,142 +1,71 @@
-//! Checks that `docs/scenarios.md` lists every field and every event of a scenario file, each with a valid example.
+//! Checks that the parser accepts each example in `docs/scenarios.md`. They come from the doc comments of `sim_formats::scenario`.
 
 use std::path::Path;
 
-use ron::Error;
 use serde::de::DeserializeOwned;
-use sim_formats::scenario::event::{AdminCommand, Event};
+use sim_formats::scenario::event::Event;
 use sim_formats::scenario::ron_options;
 use sim_formats::scenario::schema::{Bounds, Client, Control, Faults, Scenario, Topic};
 use sim_formats::scenario::start_state::{PartitionStart, StartState};
 
-/// An event field that the page describes once for all events.
-const COMMON_FIELD: &str = "at";
-
 #[test]
-fn page_lists_each_field_with_a_valid_example() {
-    let page = page();
-    let mut problems = Vec::new();
+fn each_example_of_a_field_is_valid() {
     let scenario = ["name: \"x\"", "control: Kraft(controllers: [101])", "brokers: [1]"];
-    problems.extend(fields::<Scenario>(&page, "Fields", "(", &scenario));
-    problems.extend(fields::<StartState>(&page, "State at the start", "(", &[]));
-    problems.extend(fields::<PartitionStart>(&page, "State of a partition", "(", &[]));
-    problems.extend(fields::<Topic>(&page, "Topics", "(", &["name: \"t\""]));
-    let producer = ["id: \"c1\"", "topic: \"t\"", "records: 1"];
-    problems.extend(fields::<Client>(&page, "Producers", "Producer(", &producer));
-    problems.extend(fields::<Client>(
-        &page,
-        "Producers of a library",
-        "KafkaProducer(",
-        &producer,
-    ));
-    problems.extend(fields::<Client>(&page, "Consumers", "Consumer(", &producer[..2]));
-    let member = ["id: \"a\"", "group: \"g\"", "topic: \"t\""];
-    problems.extend(fields::<Client>(&page, "Members", "Member(", &member));
-    problems.extend(fields::<Client>(
-        &page,
-        "Idempotent producers",
-        "Idempotent(",
-        &producer,
-    ));
-    problems.extend(fields::<Client>(
-        &page,
-        "Transactional producers",
-        "Transactional(",
-        &producer,
-    ));
-    problems.extend(fields::<Faults>(&page, "Faults", "(", &[]));
-    problems.extend(fields::<Bounds>(&page, "Bounds", "(", &[]));
-    problems.extend(variants::<Control>(&page, "Control plane"));
-    assert!(problems.is_empty(), "docs/scenarios.md:\n{}", problems.join("\n"));
+    check_fields::<Scenario>("Fields", "", &scenario);
+    check_fields::<StartState>("State at the start", "", &[]);
+    check_fields::<PartitionStart>("State of a partition", "", &[]);
+    check_fields::<Topic>("Topics", "", &["name: \"t\""]);
+    check_fields::<Faults>("Faults", "", &[]);
+    check_fields::<Bounds>("Bounds", "", &[]);
+    for client in ["Transactional", "KafkaProducer"] {
+        check_fields::<Client>(client, client, &["id: \"p\"", "topic: \"t\"", "records: 1"]);
+    }
 }
 
 #[test]
-fn page_lists_each_event_with_a_valid_example() {
-    let page = page();
-    let mut problems = variants::<Event>(&page, "Events");
-    let faults = section(&page, "Faults");
-    let commands = known_variants::<AdminCommand>();
-    let missing = commands.iter().filter(|name| !faults.contains(&format!("`{name}`")));
-    problems.extend(missing.map(|name| format!("Faults: the operator command {name} is missing")));
-    assert!(problems.is_empty(), "docs/scenarios.md:\n{}", problems.join("\n"));
+fn each_example_of_a_variant_is_valid() {
+    check_variants::<Control>("## Control plane", "| `");
+    check_variants::<Event>("## Events", "| `");
+    check_variants::<Client>("## Clients", "Example: `");
 }
 
-fn page() -> String {
+/// Parses each example in the first column of a section, together with the required fields. `variant` is empty for a struct.
+fn check_fields<T: DeserializeOwned>(heading: &str, variant: &str, required: &[&str]) {
+    let mut examples = code_spans(&format!("# {heading}"), "\n#", "| `");
+    examples.retain(|example| example.contains(':'));
+    assert!(!examples.is_empty(), "{heading} has no example");
+    for example in &examples {
+        let key = example.split(':').next();
+        let others = required.iter().filter(|other| other.split(':').next() != key);
+        let all: Vec<&str> = others.copied().chain([example.as_str()]).collect();
+        check::<T>(&format!("{variant}({})", all.join(", ")));
+    }
+}
+
+fn check_variants<T: DeserializeOwned>(heading: &str, line_start: &str) {
+    let examples = code_spans(heading, "\n## ", line_start);
+    assert!(!examples.is_empty(), "{heading} has no example");
+    for example in &examples {
+        check::<T>(example);
+    }
+}
+
+fn check<T: DeserializeOwned>(example: &str) {
+    if let Err(error) = ron_options().from_str::<T>(example) {
+        panic!("docs/scenarios.md: {example}: {error}");
+    }
+}
+
+/// Returns the first code span of each line that has this start, between the heading and `end`.
+fn code_spans(heading: &str, end: &str, line_start: &str) -> Vec<String> {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/scenarios.md");
-    std::fs::read_to_string(path).expect("the page exists")
-}
-
-/// Returns the text between this heading and the next one.
-fn section<'p>(page: &'p str, heading: &str) -> &'p str {
-    let start = page.lines().find(|line| line.trim_start_matches('#').trim() == heading);
-    let start = start.unwrap_or_else(|| panic!("the page has no heading `{heading}`"));
-    let (_, rest) = page.split_once(&format!("{start}\n")).expect("the line was found");
-    rest.split("\n#").next().unwrap_or(rest)
-}
-
-/// Returns each table row of a section with its first code span.
-fn rows<'p>(page: &'p str, heading: &str) -> Vec<(&'p str, &'p str)> {
-    let rows = section(page, heading).lines().filter(|line| line.starts_with("| `"));
-    rows.filter_map(|row| Some((row, row.split('`').nth(1)?))).collect()
-}
-
-/// Returns the fields that have no row, and the rows whose example is invalid. `open` starts a value of the type.
-fn fields<T: DeserializeOwned>(page: &str, heading: &str, open: &str, required: &[&str]) -> Vec<String> {
-    let rows = rows(page, heading);
-    let key = |field: &str| field.split(':').next().map(str::to_owned);
-    let known = known_fields::<T>(open);
-    let missing = known
-        .iter()
-        .filter(|name| !rows.iter().any(|(_, example)| key(example).as_deref() == Some(name)));
-    let missing = missing.map(|name| format!("{heading}: the field {name} is missing"));
-    let invalid = rows.iter().filter_map(|(_, example)| {
-        let others = required.iter().filter(|other| key(other) != key(example));
-        let all: Vec<&str> = others.copied().chain([*example]).collect();
-        let error = ron_options()
-            .from_str::<T>(&format!("{open}{})", all.join(", ")))
-            .err()?;
-        Some(format!("{heading}: {example}: {error}"))
-    });
-    missing.chain(invalid).collect()
-}
-
-/// Returns the variants and their fields that have no row, and the rows whose example is invalid.
-fn variants<T: DeserializeOwned>(page: &str, heading: &str) -> Vec<String> {
-    let rows = rows(page, heading);
-    let mut problems = Vec::new();
-    for name in known_variants::<T>() {
-        let open = format!("{name}(");
-        let Some((row, _)) = rows.iter().find(|(_, example)| example.starts_with(&open)) else {
-            problems.push(format!("{heading}: {name} is missing"));
-            continue;
-        };
-        let fields = known_fields::<T>(&open).iter().filter(|field| **field != COMMON_FIELD);
-        let missing =
-            fields.filter(|field| !row.contains(&format!("{field}:")) && !row.contains(&format!("`{field}`")));
-        problems.extend(missing.map(|field| format!("{heading}: the field {field} of {name} is missing")));
-    }
-    problems.extend(rows.iter().filter_map(|(_, example)| {
-        let error = ron_options().from_str::<T>(example).err()?;
-        Some(format!("{heading}: {example}: {error}"))
-    }));
-    problems
-}
-
-/// Returns the field names that the parser accepts after `open`. Empty for a value without named fields.
-fn known_fields<T: DeserializeOwned>(open: &str) -> &'static [&'static str] {
-    match ron_options()
-        .from_str::<T>(&format!("{open}unknown: 1)"))
-        .map_err(|error| error.code)
-    {
-        Err(Error::NoSuchStructField { expected, .. }) => expected,
-        _ => &[],
-    }
-}
-
-fn known_variants<T: DeserializeOwned>() -> &'static [&'static str] {
-    match ron_options().from_str::<T>("Unknown()").map_err(|error| error.code) {
-        Err(Error::NoSuchEnumVariant { expected, .. }) => expected,
-        Err(error) => panic!("{error}"),
-        Ok(_) => panic!("there is no variant Unknown"),
-    }
+    let page = std::fs::read_to_string(path).expect("the page exists");
+    let Some((_, rest)) = page.split_once(&format!("{heading}\n")) else {
+        panic!("the page has no heading `{heading}`");
+    };
+    let section = rest.split(end).next().unwrap_or(rest);
+    let spans = section
+        .lines()
+        .filter_map(|line| line.strip_prefix(line_start)?.split('`').next());
+    spans.map(str::to_owned).collect()
 }

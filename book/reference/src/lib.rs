@@ -4,5 +4,8 @@
 //! `cargo test -p sim-reference` fails if a page is out of date, and rewrites it with `UPDATE_EXPECT=1`.
 
 pub mod differences;
+pub mod json;
 mod markdown;
+pub mod scenario;
 pub mod sources;
+mod types;

@@ -1,13 +1,56 @@
 //! Turns the text of comments into the Markdown of a page in `docs/`.
 
-/// Returns the text of a comment for a page. A link to a Rust item becomes its name.
+/// Returns the text of a comment for a page. A link to a Rust item becomes its name, and the path of a page becomes a link.
 pub fn prose(comment: &str) -> String {
     let text = without_item_links(comment);
     let parts = text.split('`').enumerate().map(|(at, part)| match at % 2 {
         0 => part.replace('<', "&lt;").replace('*', "\\*").replace("__", "\\_\\_"),
-        _ => part.to_owned(),
+        _ => page_link(part).unwrap_or_else(|| format!("`{part}`")),
     });
-    parts.collect::<Vec<_>>().join("`")
+    parts.collect()
+}
+
+/// Returns a link for a path such as `docs/shell.md#client-libraries`, with the last name as its text.
+fn page_link(code: &str) -> Option<String> {
+    let target = code.strip_prefix("docs/").filter(|target| target.contains(".md"))?;
+    let name = target.rsplit(['/', '#']).next()?.trim_end_matches(".md");
+    Some(format!("[{}]({target})", name.replace('-', " ")))
+}
+
+/// Returns the paragraphs and list items of a comment, each on one line.
+pub fn blocks(comment: &str) -> Vec<String> {
+    let lines: Vec<&str> = comment.lines().collect();
+    let blocks = lines.chunk_by(|_, next| !next.is_empty() && !next.starts_with("- "));
+    let joined = blocks.map(|block| block.join(" ").trim().to_owned());
+    joined.filter(|block| !block.is_empty()).collect()
+}
+
+/// Returns a table, with an empty line before it.
+pub fn table<const COLUMNS: usize>(header: [&str; COLUMNS], rows: &[[String; COLUMNS]]) -> String {
+    let mut table = format!("\n| {} |\n{}|\n", header.join(" | "), "|---".repeat(COLUMNS));
+    for row in rows {
+        let cells = row
+            .each_ref()
+            .map(|cell| cell.trim_start_matches("<br>").replace('|', "\\|"));
+        table += &format!("| {} |\n", cells.join(" | "));
+    }
+    table
+}
+
+/// Returns "a, b or c".
+pub fn alternatives(words: &[String]) -> String {
+    match words {
+        [others @ .., last] if !others.is_empty() => format!("{} or {last}", others.join(", ")),
+        _ => words.concat(),
+    }
+}
+
+/// Returns "label: text", or only the label if there is no text.
+pub fn labelled(label: &str, text: &str) -> String {
+    match text {
+        "" => label.to_owned(),
+        _ => format!("{label}: {text}"),
+    }
 }
 
 fn without_item_links(comment: &str) -> String {
@@ -45,6 +88,11 @@ mod tests {
     fn a_link_to_an_item_becomes_its_name() {
         assert_eq!(prose("See [`Self::a`] and [`b`](crate::b)."), "See `a` and `b`.");
         assert_eq!(prose("From `[` to `]`."), "From `[` to `]`.");
+    }
+
+    #[test]
+    fn the_path_of_a_page_becomes_a_link() {
+        assert_eq!(prose("See `docs/a.md#b-c`."), "See [b c](a.md#b-c).");
     }
 
     #[test]

@@ -3,8 +3,8 @@
 use std::fs;
 use std::path::Path;
 
-use sim_reference::differences;
 use sim_reference::sources::{self, Sources};
+use sim_reference::{differences, json, scenario};
 
 /// The line of a page below which all text is generated.
 const START: &str = "<!-- The test `sim-reference` writes the rest of this page. -->\n";
@@ -12,6 +12,16 @@ const START: &str = "<!-- The test `sim-reference` writes the rest of this page.
 #[test]
 fn the_manual_has_the_current_differences_from_kafka() {
     check("docs/fidelity.md", differences::page);
+}
+
+#[test]
+fn the_manual_has_the_current_scenario_format() {
+    check("docs/scenarios.md", scenario::page);
+}
+
+#[test]
+fn the_manual_has_the_current_json_schemas() {
+    check("docs/json.md", json::page);
 }
 
 #[track_caller]

@@ -89,6 +89,15 @@ impl Report for Examined<'_> {
         }
     }
 
+    /// # JSON: sim.autopsy/1
+    ///
+    /// The answer of `sim autopsy` (see `docs/autopsy.md`). It lists only the partitions in trouble. Times are in UTC, and `record`
+    /// is an offset in the metadata log.
+    ///
+    /// - `saved`: The files that `--save` has written. Its key `differs` is null if the saved trace ends as the incident did.
+    /// - `scenario`: The text of `incident.ron`, if the files show a partition.
+    ///
+    /// It also has the fields of [`Answer`].
     fn json(&self) -> Value {
         let incident = Incident::of(self.history, self.answer, self.args.partition.as_deref());
         let mut json = json!(self.answer);
@@ -169,6 +178,9 @@ impl Report for Danger {
         out.verbatim(format_args!("{}  {}\n", self.time, self.sentence));
     }
 
+    /// # JSON: sim.autopsy.danger/1
+    ///
+    /// Each warning of `sim autopsy --watch` has the fields of [`Danger`].
     fn json(&self) -> Value {
         json!(self)
     }

@@ -224,6 +224,15 @@ impl Report for CompareReport<'_> {
         print_losses(out, sides);
     }
 
+    /// # JSON: sim.compare/1
+    ///
+    /// The answer of `sim compare`.
+    ///
+    /// - `input`, `kind`: The file, and whether it is a `trace`, a `trace with a clock` or a `script`.
+    /// - `rules`, `presets`: The name and the preset of each side. With `--presets`, the scenario's switches have no effect.
+    /// - `differences`, `first_difference`: Each `step` at which the sides differ, and the first of them. `cells` has a text for each
+    ///   side, or null after its end. For a script, the times and the order of events are not compared.
+    /// - `verdicts`: The result of each side.
     fn json(&self) -> Value {
         let line = |row: &&Row| match row.time {
             Some(time) => format!("{}  {}", seconds(time), row.text),
@@ -363,6 +372,16 @@ fn verdict(side: &Side) -> String {
     text
 }
 
+/// # JSON: sim.compare/1
+///
+/// Each of `verdicts` has these keys.
+///
+/// - `rules`, `verdict`: The side, and `violated` or `none-found`.
+/// - `property`, `step`, `reason`: The violation.
+/// - `impossible`: The steps that this side does not allow.
+/// - `losses`: The lost records, as in `sim.run/1`.
+/// - `account`: With `--control`, the `steps`, `messages` and `time_us` of the run. Each of its `outages` has `partition`, `from_us`
+///   and `to_us`.
 fn side_json(args: &Compare, side: &Side) -> Value {
     let violation = side.violation.as_ref();
     let account = side

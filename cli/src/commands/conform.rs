@@ -75,6 +75,12 @@ impl report::Report for ConformReport<'_> {
         }
     }
 
+    /// # JSON: sim.conform/1
+    ///
+    /// The answer of `sim conform` has the totals `cells` and `equal`, which count the compared fields. In a difference, `got` is
+    /// null if the model has no such field.
+    ///
+    /// Each of `files` has the fields of [`FileReport`].
     fn json(&self) -> Value {
         serde_json::from_str(&self.report.json()).expect("the library writes JSON")
     }

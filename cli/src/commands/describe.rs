@@ -110,6 +110,13 @@ impl Report for DescribeReport<'_> {
         }
     }
 
+    /// # JSON: sim.describe/1
+    ///
+    /// The answer of `sim describe`.
+    ///
+    /// - `input`, `text`: The file, and its tables as Kafka's tools print them.
+    /// - `at`: The step that is shown, if a trace replays only in part.
+    /// - `changes`: The differences from the table of `--against`.
     fn json(&self) -> Value {
         let at = self.partial.map(|partial| partial.shown);
         let mut json = sparse(

@@ -174,6 +174,17 @@ impl Report for ExplainReport<'_> {
         }
     }
 
+    /// # JSON: sim.explain/1
+    ///
+    /// The answer of `sim explain`.
+    ///
+    /// - `trace`: The file.
+    /// - `sections`: The parts of the explanation, each with `name` and `text`.
+    /// - `causes`: The confirmed causes (see `docs/checking.md`). Their `evidence` is `all-states`, `sampled` or `weak`.
+    /// - `refuted`: The rejected causes, each with `rule` and `value`.
+    /// - `known`: The known defect or accepted risk that explains the trace, or null.
+    ///
+    /// Each cause also has the fields of [`Cause`](sim_diagnosis::cause::Cause).
     fn json(&self) -> Value {
         let sections = each(&self.sections, |(name, text)| json!({ "name": name, "text": text }));
         let mut json = json!({ "trace": self.args.trace, "sections": sections });

@@ -42,6 +42,14 @@ impl Report for Drawing {
         out.verbatim(self.to_dot());
     }
 
+    /// # JSON: sim.graph/1
+    ///
+    /// The answer of `sim graph --to json`.
+    ///
+    /// - `what`: Always `states`.
+    /// - `nodes`: Each state has its `id` and `depth`, the properties that it `violates`, and whether it is a `dead_end`.
+    /// - `edges`: Each step has `from`, `to`, `action` and `violates`.
+    /// - `initial`, `cut`: How many of the first states are initial, and how many neighbours were left out.
     fn json(&self) -> Value {
         let nodes = each(
             self.nodes.iter().enumerate(),

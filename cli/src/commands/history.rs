@@ -22,6 +22,13 @@ impl History {
         History { events, anomalies }
     }
 
+    /// # JSON: History
+    ///
+    /// With `--history`, `sim run` and `sim replay` have the key `history`, with the events that the clients saw.
+    ///
+    /// - `events`: Each has its `step`, `client` and `partition`, and a sentence in `what`.
+    /// - `anomalies`: The `kind` is `lost`, `unseen`, `duplicate`, `inconsistent-offset`, `poll-skip` or `nonmonotonic-poll`.
+    ///   `allowed` has the reason if Kafka permits it.
     pub fn json(&self) -> Value {
         let events = each(
             &self.events,

@@ -81,6 +81,15 @@ impl SavedViolation {
     }
 
     /// Returns its JSON, with these further keys.
+    ///
+    /// # JSON: Violations
+    ///
+    /// `sim explore`, `sim check` and `sim sweep` list `violations`, the unknown ones first. Each has these keys.
+    ///
+    /// - `known`: The known defect or accepted risk that explains it (see `docs/checking.md`). Its `kind` is `defect` or `accepted`.
+    /// - `property`, `reason`: The violated property, and how it is violated.
+    /// - `steps`, `trace`: The length of its trace, and the path of that file.
+    /// - `switches`: Any fixes that were turned on to reach the violation.
     pub fn json<const N: usize>(&self, further: [(&str, Value); N]) -> Value {
         let mut json = json!({
             "known": self.known,

@@ -94,6 +94,14 @@ impl Report for LagReport<'_> {
         }
     }
 
+    /// # JSON: sim.lag/1
+    ///
+    /// The answer of `sim lag`.
+    ///
+    /// - `tables`: The number of outputs that were read.
+    /// - `groups`: The status of each group: `OK`, `WARN` or `ERR`.
+    /// - `partitions`: The `status` of a partition can also be `STOP`, `STALL` or `REWIND`. `lag` has the values of the first and the
+    ///   last output.
     fn json(&self) -> Value {
         let groups: Value = self
             .groups

@@ -141,6 +141,12 @@ impl Report for Listing {
         }
     }
 
+    /// # JSON: sim.list/1
+    ///
+    /// The answer of `sim list`.
+    ///
+    /// - `what`: The name of the list.
+    /// - `items`: Each has `name` and `about`, and a key for each further column of the text.
     fn json(&self) -> Value {
         json!({ "what": self.what, "items": self.items })
     }

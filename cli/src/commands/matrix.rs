@@ -210,6 +210,16 @@ impl Report for ReleaseTable<'_> {
         differences(out, rows);
     }
 
+    /// # JSON: sim.matrix/1
+    ///
+    /// The answer of `sim matrix`.
+    ///
+    /// - `presets`: The releases that were tried.
+    /// - `bugs`: Each has the `id`, `entry`, `title`, `property` and `affected` releases of its manifest, and its `cells`.
+    /// - `cells`: For each `preset`, whether the violation was `found`. `explore` counts the random trials that found it, and
+    ///   `shortest_steps` is from the exhaustive search. `named` means that the manifest lists this release, and `despite_safeguard`
+    ///   that the violation also occurs with the fix.
+    /// - `bounds`: The limits of `seeds`, `events` and `states`.
     fn json(&self) -> Value {
         let bugs = each(&self.rows, |Row { bug, cells }| {
             let cells = cells.iter().filter_map(|(preset, cell)| Some((preset, cell.as_ref()?)));

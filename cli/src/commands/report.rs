@@ -45,6 +45,12 @@ impl Report for PageFile<'_> {
         out.hint("open the file in a browser");
     }
 
+    /// # JSON: sim.report/1
+    ///
+    /// The answer of `sim report`.
+    ///
+    /// - `file`: The HTML file that it has written.
+    /// - `traces`, `steps`: The numbers of traces and of steps in that file.
     fn json(&self) -> Value {
         json!({ "file": self.file, "traces": self.traces, "steps": self.steps })
     }

@@ -257,6 +257,25 @@ impl Report for PlayReport<'_> {
         }
     }
 
+    /// # JSON: sim.run/1
+    ///
+    /// The answer of `sim run`.
+    ///
+    /// - `scenario`, `preset`, `seed`: The inputs that repeat the run.
+    /// - `events`: Each has its `step` and `time_us`, and a `text` or a `label`.
+    /// - `steps`, `time_us`: The length of the run, in steps and in virtual time.
+    /// - `tables`: The final state as Kafka's tools print it.
+    /// - `property`, `reason`: The first violation, or null.
+    /// - `violations`: The first violation of each `property`, with `about`, `reason` and `step`.
+    /// - `not_applicable`: The properties that do not apply to the scenario.
+    /// - `not_counted`: Records were lost without violating a checked property.
+    /// - `losses`: Acknowledged records are `gone`, or `unreadable` for lack of a leader. `promised` says whether Kafka should have
+    ///   kept them.
+    /// - `stopped`: The run ended before its script did.
+    /// - `differences`: The fields that differ from `--expect-file`.
+    /// - `history`: See `docs/json.md#history`.
+    ///
+    /// Each of `faults` has the fields of [`AfterFault`](sim_cluster::AfterFault).
     fn json(&self) -> Value {
         let played = self.played;
         let violations = each(

@@ -108,6 +108,13 @@ impl Report for SelfcheckReport {
         writeln!(out, "fingerprint {}", self.fingerprint());
     }
 
+    /// # JSON: sim.selfcheck/1
+    ///
+    /// The answer of `sim selfcheck`.
+    ///
+    /// - `version`, `rules_revision`: The version of `sim`, and the revision of the model's rules.
+    /// - `seeds`, `rows`: The number of seeds, and the `digest` of the runs of each scenario.
+    /// - `fingerprint`: One digest of all rows, to compare between machines.
     fn json(&self) -> Value {
         json!({
             "version": env!("CARGO_PKG_VERSION"),

@@ -162,6 +162,15 @@ impl Report for ShrinkReport<'_> {
         }
     }
 
+    /// # JSON: sim.shrink/1
+    ///
+    /// The answer of `sim shrink`.
+    ///
+    /// - `property`, `about`: The violated property, and the subject of the violation.
+    /// - `steps_before`, `steps`, `trace`: The length of the trace before and after shrinking, and the path of the result.
+    /// - `minimal`: No single event can be removed.
+    /// - `passes`, `tries`: Each pass has its name in `what`, and the sizes `before` and `after`. `tries` counts the candidates that
+    ///   were replayed.
     fn json(&self) -> Value {
         let (shrunk, violation) = (&self.shrunk, &self.shrunk.found.violation);
         let passes = each(

@@ -244,6 +244,19 @@ fn text(outcome: &Outcome, describe: impl Fn(&Finding) -> String, folder: &Path)
     )
 }
 
+/// # JSON: Tests of your program
+///
+/// The answer of `sim test` (see `docs/testing-your-program.md`).
+///
+/// - `verdict`: `passed`, `failed` or `inconclusive`.
+/// - `findings`: Each has the `fault` that led to it, and the commands that `repeat` and `view` it.
+/// - `doubts`: The questions that the evidence cannot answer.
+/// - `notes`: Events that are no mistakes, but that you may not expect.
+/// - `written`, `read`: The numbers of records that the clients have written and read.
+/// - `faults`: The `name` of each fault, and the reason if it was `skipped`.
+/// - `session`: The path of the saved run.
+///
+/// Each finding also has the fields of [`Finding`].
 fn as_json(outcome: &Outcome, session: &SessionFile) -> serde_json::Value {
     let verdict = &outcome.verdict;
     let finding = |finding: &Finding| {

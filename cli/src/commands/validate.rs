@@ -64,6 +64,11 @@ impl Report for ValidateReport<'_> {
         }
     }
 
+    /// # JSON: sim.validate/1
+    ///
+    /// The answer of `sim validate`.
+    ///
+    /// - `files`: Each `file` has its `kind`, and whether it is `valid`. Its `problems` have the keys of an error.
     fn json(&self) -> Value {
         let files = each(&self.0, |(file, kind, problems)| {
             let valid = errors(problems).next().is_none();

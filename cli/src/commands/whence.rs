@@ -114,6 +114,13 @@ impl Report for Sequences<'_> {
         }
     }
 
+    /// # JSON: sim.whence/1
+    ///
+    /// The answer of `sim whence`.
+    ///
+    /// - `events`, `max_events`: The shortest sequences that explain the difference, and the limit of their length.
+    /// - `only_before`, `only_after`: The partitions that one of the outputs lacks.
+    /// - `story`: The events that the logs show, as in `sim.autopsy/1`.
     fn json(&self) -> Value {
         let json = json!({
             "story": self.answer.as_ref().map(|answer| &answer.story),

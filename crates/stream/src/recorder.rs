@@ -94,6 +94,13 @@ impl Recorder {
     }
 
     /// Returns the stream of a trace. It has no times.
+    ///
+    /// # JSON: The stream of steps
+    ///
+    /// To draw a trace yourself, use `stream` of `sim replay`, as the web UI does. `start` has the whole state, and each of the
+    /// `steps` has the same keys for its changes. A change of a `log` has at most 16 new records. `timers` is empty for a trace.
+    ///
+    /// The stream has the fields of [`Stream`].
     pub fn replay(selection: Selection, replayed: &ReplayedTrace<'_>, value: &dyn Fn(RecordId) -> String) -> Stream {
         let mut world = replayed.world_after(0);
         let mut recorder = Self::new(selection, &world, None, 0, value);

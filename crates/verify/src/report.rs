@@ -118,6 +118,17 @@ impl Verification {
     }
 
     /// Returns the keys of the JSON answer.
+    ///
+    /// # JSON: sim.verify/1
+    ///
+    /// The answer of `sim run --verify`.
+    ///
+    /// - `preset`, `brokers`: The simulated cluster.
+    /// - `commands`: How many commands `ran`, were `refused`, and were `left_out`.
+    /// - `refusals`: Each refused `command`, with its `line` and the `reason`.
+    /// - `agree`, `compared`, `not_compared`: The numbers of outputs.
+    /// - `outputs`: Each has the `result` `agrees`, `differs` or `not-compared`, with its `reasons` or `differences`.
+    /// - `releases`: The counts under other presets.
     pub fn to_json(&self) -> Value {
         let counts = self.counts();
         let refusals = self.commands().filter_map(|(command, ending)| match ending {

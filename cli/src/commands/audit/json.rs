@@ -9,6 +9,19 @@ use crate::report::each;
 /// Number of partitions that a single failure lists.
 const NAMES_MAX: usize = 3;
 
+/// # JSON: sim.audit/1
+///
+/// The answer of `sim audit`.
+///
+/// - `preset`, `has_elr`: The release, and whether it has eligible leader replicas.
+/// - `summary`, `warnings`: The sentences of the text.
+/// - `single_failures`: Each `broker` or `rack` that must not fail. `how` is `stop`, `kill`, `power` or `cut`, and `effect` is
+///   `writes`, `leader`, `loss` or `quorum`. `count` is the number of affected partitions, of which `partitions` lists only the
+///   first.
+/// - `assumption`: The assumption of a safe verdict about unknown voters or racks, or null.
+/// - `voters`: Each has `id`, `rack`, `is_broker` and `is_down`. It is null if the input does not show them.
+/// - `stalled_us`: The longest time for which a failed follower stalled writes.
+/// - `groups`: The sets of partitions that behave alike.
 pub(super) fn json(audited: &AuditReport<'_>) -> Value {
     let single = &audited.single;
     let failure = |unit: &FailureDomain, how: &str, effect: &str, partitions: &[usize]| {
@@ -53,6 +66,14 @@ pub(super) fn json(audited: &AuditReport<'_>) -> Value {
     })
 }
 
+/// # JSON: sim.audit/1
+///
+/// Each of `groups` has these keys.
+///
+/// - `partitions`, `replicas`, `in_sync`, `min_insync_replicas`: Its partitions and their common state.
+/// - `answers`: The number of faults that does each kind of harm.
+/// - `changes`: The proposals of `--fixes`, best first. Each `change` has its own `answers`, and says what it `gives` and `costs`.
+///   `beware` lists the defects that it can trigger.
 fn group(audited: &AuditReport<'_>, answered: &GroupResult) -> Value {
     let condition = &answered.group.condition;
     let changes = each(&answered.changes, |changed| {
@@ -75,6 +96,15 @@ fn group(audited: &AuditReport<'_>, answered: &GroupResult) -> Value {
 }
 
 /// Returns the answers to [`Question::WITH_STOPS`], with the files of their traces.
+///
+/// # JSON: sim.audit/1
+///
+/// Each of `answers` has these keys.
+///
+/// - `question`: `writes`, `leader`, `loss`, `loss-of-disks` or `loss-during-stops`.
+/// - `answer`: `fewest`, `survives` (up to the limit of faults), `never` or `not-tried`.
+/// - `faults`, `trace`: With `fewest`, the faults that do the harm, and the path of their trace.
+/// - `unplanned`, `hard`: How many of these faults are not planned stops, and how many lose records on a disk.
 fn all<'a>(answers: impl Iterator<Item = (&'a Answer, Option<&'a str>)>) -> Value {
     each(
         Question::WITH_STOPS.into_iter().zip(answers),

@@ -10,6 +10,30 @@ use super::outcome::{AcceptedLoss, Cycles};
 use super::verdict::Verdict;
 use crate::report::{each, sparse};
 
+/// # JSON: sim.check/1
+///
+/// The answer of `sim check` (see `docs/checking.md`).
+///
+/// - `verdict`: `holds`, `violated` or `inconclusive`. It is `not-applicable`, with exit code 3, if no property applies.
+/// - `safety`, `liveness`: The verdict for each kind of property, or null if none was checked. `verdict` is the worse of the two.
+/// - `properties`: Each has its `name` and `verdict`, and the numbers `violating_states` and `violating_steps`.
+/// - `not_applicable`: The properties that do not apply to the scenario.
+/// - `left_out`: The `name` of each property that was not checked, and whether Kafka has `promised` it.
+/// - `not_counted`: Records can be lost without violating a checked property.
+/// - `accepted_loss`: Its `verdict` says whether a loss that Kafka accepts exists: `found`, `none` or `undecided`. It is null without
+///   acknowledgements, or if `no-acked-loss` is checked.
+/// - `witnesses`: The coverage goals, each with its `name`, whether it was `reached`, and its `depth`.
+/// - `hollow`: True if a required coverage goal was not reached.
+/// - `bounds`: The size of the scenario, and the limits of the search.
+/// - `dropped_faults`: The faults of the scenario that `--faults` has dropped.
+/// - `decided_faults`: The largest fault budgets within which the symbolic search has found no violation.
+/// - `engine`: `symbolic` or `explicit`.
+/// - `distinct_states`, `transitions`, `depth`: The size of the search. With `symbolic`, the last two describe only the auxiliary
+///   breadth-first search. A coverage goal that this search did not reach has no `depth`.
+/// - `expected_omissions`: The expected number of states that were missed through hash collisions.
+/// - `property`, `steps`, `trace`: The violated property, the length of its trace, and the path of that file.
+/// - `circle`: How many steps at the end of the trace can repeat for ever.
+/// - `known`: The search past known defects.
 pub fn answer(searched: &CheckReport<'_>) -> Value {
     let (answer, verdicts, found) = (&searched.answer, &searched.verdicts, searched.found.as_ref());
     let (report, symbolic, scenario) = (&answer.report, answer.symbolic.as_ref(), &searched.subject.scenario);

@@ -95,6 +95,13 @@ impl PastKnown {
         print_wrapped(out, "past it    ", &format!("{rules}, {text}"));
     }
 
+    /// # JSON: sim.check/1
+    ///
+    /// `known` has these keys.
+    ///
+    /// - `violations`: See `docs/json.md#violations`.
+    /// - `others`: Whether other violations remain after the known ones: `none`, `undecided`, or null if no such search ended
+    ///   cleanly.
     pub fn json(&self) -> Value {
         if self.violations.is_empty() {
             return Value::Null;

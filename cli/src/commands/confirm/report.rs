@@ -81,6 +81,15 @@ impl Report for ConfirmReport {
         out.list(&rows);
     }
 
+    /// # JSON: sim.confirm/1
+    ///
+    /// The answer of `sim confirm`.
+    ///
+    /// - `kafka`, `claim`: The release of Kafka, and the behaviour that the runs look for.
+    /// - `seen`, `counted`: How many runs showed it, and how many runs count.
+    /// - `obstacle`: The reason why the trace cannot be repeated on Kafka, or null.
+    /// - `runs`: The `outcome` is `seen` or `not-seen`, with a text in `observed`. A run that is `not-forced` or `disturbed` does not
+    ///   count, and has its own `obstacle`. `transcript` and `logs` are paths.
     fn json(&self) -> Value {
         let run = |run: &Run| {
             let (outcome, observed, obstacle) = match &run.outcome {

@@ -113,6 +113,12 @@ impl Report for Differences {
         }
     }
 
+    /// # JSON: sim.control-plane/1
+    ///
+    /// `sim explore --control-plane` lists the first difference of each `kind`. Its `cause` is null if it is new. `before` is the
+    /// state or history, and `request` the last step. `fields` has the values in the `model` and in `kafka`.
+    ///
+    /// The answer has the fields of [`Differences`].
     fn json(&self) -> Value {
         json!(self)
     }

@@ -73,6 +73,13 @@ impl Report for ExploreReport<'_> {
         next(out, args, rows);
     }
 
+    /// # JSON: sim.explore/1
+    ///
+    /// The answer of `sim explore`.
+    ///
+    /// - `scenario`, `results`: The name of the scenario, and a result for each preset.
+    /// - `runs`, `events`: The totals of all results.
+    /// - `timing`: With `--timing`, the `milliseconds` of the search.
     fn json(&self) -> Value {
         let json = json!({
             "scenario": self.rows.first().map_or("", |row| &row.set.scenario.name),
@@ -462,6 +469,27 @@ fn suggest_exhaustive_search(args: &Explore, rows: &[Row]) -> Option<(&'static s
     is_open.then(|| ("exhaustive", format!("sim check {} --small", quoted(name))))
 }
 
+/// # JSON: sim.explore/1
+///
+/// Each of `results` has these keys.
+///
+/// - `rule_set`: The preset.
+/// - `verdict`: `violated`, `none-found`, `inconclusive` or `not-applicable`. The last has exit code 3, and means that no property
+///   applies.
+/// - `hollow`: The reason for `inconclusive`.
+/// - `expected`: Whether the scenario expects this verdict.
+/// - `property`, `seed`, `trace`: The violated property, the seed of its run, and the path of its trace.
+/// - `steps`, `steps_before`: The length of the trace after and before shrinking.
+/// - `file`, `play_seed`: The saved script, and the seed with which `sim run` repeats its violation.
+/// - `known`, `violations`: The known defect that explains the violation, and all `docs/json.md#violations`.
+/// - `not_applicable`: The properties that do not apply to the scenario.
+/// - `not_counted`, `losing_runs`, `losing_seed`: Records can be or were lost without violating a checked property.
+/// - `losses`: The lost records of the run that has lost the most, as in `sim.run/1`.
+/// - `unclean_elections`: The partitions of a script whose losses Kafka allows.
+/// - `search`: The exhaustive check that follows if the runs miss a catalogued bug, with `distinct_states` and `complete`. Its
+///   violation has no `seed`.
+/// - `explorations`: The number of runs, if the strategy is the explorer.
+/// - `token`: Always null. It remains for scripts of the first release.
 fn row_json(row: &Row) -> Value {
     let lost = row.lost.as_ref();
     let (play, most_lost) = (lost.and_then(|lost| lost.play.as_ref()), row.notable.lost.as_ref());

@@ -119,6 +119,11 @@ impl Report for LabList {
         out.table(&head[..columns], rows);
     }
 
+    /// # JSON: sim.lab.list/1
+    ///
+    /// The answer of `sim lab list`.
+    ///
+    /// - `labs`: Each has its `number`, `title` and `level`, and the `minutes` that it takes.
     fn json(&self) -> Value {
         let labs = each(&self.labs, |lab| {
             let (title, level) = (localized(&lab.title, self.lang), level(lab.level, Lang::En));
@@ -198,6 +203,11 @@ impl Report for LabWithAnswers {
         out.text(&self.page);
     }
 
+    /// # JSON: sim.lab/1
+    ///
+    /// The answer of `sim lab show` is a whole lesson with its answers. The indexes in `order` count from 0.
+    ///
+    /// It has the fields of [`Lesson`](lesson::Lesson).
     fn json(&self) -> Value {
         json!(self.lesson)
     }
@@ -290,6 +300,13 @@ impl Report for LabChecks {
         writeln!(out, "{}   cells {cells}   equal {equal}", counted(self.0.len(), "lab"));
     }
 
+    /// # JSON: sim.lab.check/1
+    ///
+    /// The answer of `sim lab check`.
+    ///
+    /// - `labs`: Each has its `number`, its `cells`, and the unequal fields in `differ`. There, `got` is null if the model has no
+    ///   such field.
+    /// - `cells`, `equal`: How many fields were compared in all, and how many are equal.
     fn json(&self) -> Value {
         let (cells, equal) = self.totals();
         json!({ "labs": self.0, "cells": cells, "equal": equal })

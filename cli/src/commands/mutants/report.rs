@@ -76,6 +76,13 @@ impl Report for Trials<'_> {
         next(out, folder, rows);
     }
 
+    /// # JSON: sim.mutants/1
+    ///
+    /// The answer of `sim mutants`.
+    ///
+    /// - `mutants`, `caught`, `total`: The result of each bug, how many were caught, and how many were tried.
+    /// - `accepted`: The results of the accepted risks, which `caught` and `total` leave out.
+    /// - `quorum`, `models`: The switches that were tested on the metadata quorum alone, and on small models.
     fn json(&self) -> Value {
         let (counted, accepted): (Vec<&Row<'_>>, Vec<&Row<'_>>) = self.rows.iter().partition(|row| row.counts());
         let json = json!({
@@ -286,6 +293,20 @@ fn next(out: &mut Output, folder: Option<&str>, rows: &[Row<'_>]) {
     }
 }
 
+/// # JSON: sim.mutants/1
+///
+/// Each of `mutants` and `accepted` has these keys.
+///
+/// - `id`, `entry`, `title`, `property`, `layer`, `kind`, `why`, `tickets`, `affected`, `beyond`: The bug's manifest (see
+///   `docs/adding-a-bug.md`).
+/// - `explore`: The `sampler` has `found` the bug in so many of its `seeds`, with at most `events_max` events each. `median_events`
+///   is null if at least half of the trials missed the bug. `--timing` adds `median_ms`.
+/// - `check`: The exhaustive search, with `found`, `shortest_steps`, `distinct_states` and `faults`. It saw all states up to the
+///   depth `complete_to`, and `exhausted` says whether that was all of them. `quicker` means that it needed fewer states than
+///   sampling needed events.
+/// - `first`: The result of the default engine of `sim check`. `missed` means that it covered all states without finding the
+///   violation.
+/// - `control`: The result with the fix. Its key `not_applicable` lists the properties that do not apply.
 fn row_json(row: &Row<'_>, timing: Timing) -> Value {
     let (card, tried) = (&row.bug.card, &row.tried);
     let (explore, check) = (&tried.explore, &tried.check);

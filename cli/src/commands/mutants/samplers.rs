@@ -73,6 +73,12 @@ impl Report for SamplerTable<'_> {
         );
     }
 
+    /// # JSON: sim.samplers/1
+    ///
+    /// The answer of `sim mutants --samplers`.
+    ///
+    /// - `bugs`: Each has its `id` and `entry`, and a result for each of the `samplers`.
+    /// - `sampler`, `found`, `seeds`, `median_events`, `events_max`: The keys of such a result, as in `explore` of `sim.mutants/1`.
     fn json(&self) -> Value {
         let cell = |cell: &SamplingResult| {
             json!({

@@ -77,6 +77,13 @@ impl Report for NewBug {
         writeln!(out, "  see it      sim replay {trace} --diff");
     }
 
+    /// # JSON: sim.new/1
+    ///
+    /// The answer of `sim new bug`.
+    ///
+    /// - `folder`, `files`: The new folder, and the names of its files.
+    /// - `steps`: The length of the stored trace.
+    /// - `guesses`: The statements of the manifest that the trace does not prove.
     fn json(&self) -> Value {
         let steps = self.made.regression.steps.len();
         json!({ "folder": self.folder, "files": FILES, "steps": steps, "guesses": self.made.guesses })

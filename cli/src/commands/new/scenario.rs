@@ -133,6 +133,13 @@ impl Report for NewScenario {
         writeln!(out, "\n  see it      sim run {}", quoted(path));
     }
 
+    /// # JSON: sim.new.scenario/1
+    ///
+    /// The answer of `sim new scenario`.
+    ///
+    /// - `file`, `release`: The new file, and the release of Kafka if the input shows it.
+    /// - `assumed`: The assumptions for the questions that the files leave open.
+    /// - `without_effect`: The settings that change nothing in the model.
     fn json(&self) -> Value {
         let json = json!({
             "file": self.path,

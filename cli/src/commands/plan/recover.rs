@@ -86,6 +86,15 @@ impl Report for RecoveryPlan {
         }
     }
 
+    /// # JSON: sim.plan.recover/1
+    ///
+    /// The answer of `sim plan recover`.
+    ///
+    /// - `preset`, `assumed`, `warnings`: The release, the assumptions and the warnings of the plan.
+    /// - `partitions`, `without_leader`: The number of all partitions, and of those without a leader.
+    /// - `order`, `later`: Each `broker` to start in turn, and the other stopped brokers.
+    /// - `below_min_isr`: The partitions that have a leader but refuse writes.
+    /// - `cases`: The sets of partitions that lack a leader for the same reason.
     fn json(&self) -> Value {
         let plan = &self.plan;
         json!({
@@ -298,6 +307,15 @@ fn word(choice: Choice) -> &'static str {
     }
 }
 
+/// # JSON: sim.plan.recover/1
+///
+/// Each of `cases` has these keys.
+///
+/// - `partitions`, `reason`: Its partitions, and why they have no leader.
+/// - `starts`: The election that follows the start of each `broker`, in `after_clean_shutdown` and `after_crash`. It is `clean`,
+///   `last-known`, `unclean` or null.
+/// - `confirmed`: Whether the simulation agrees.
+/// - `unclean_leader`: The broker that an unclean election would choose now.
 fn case_json(case: &Case) -> Value {
     let starts = each(&case.starts, |start| {
         let (clean, crash) = (start.after_clean.map(word), start.after_crash.map(word));

@@ -387,6 +387,20 @@ impl Report for RestartReport {
         print(out, self);
     }
 
+    /// # JSON: sim.plan.restart/1
+    ///
+    /// The answer of `sim plan restart`.
+    ///
+    /// - `preset`, `assumed`, `warnings`: The release, the assumptions and the warnings of the plan.
+    /// - `possible`: Whether a safe order exists.
+    /// - `rounds`, `rounds_min`: The brokers to `start` and to `restart` in each round, with a `reason`. No order has fewer than
+    ///   `rounds_min` rounds.
+    /// - `lagging`, `left_out`: The brokers that must catch up first, and those out of sync that the plan does not restart.
+    /// - `blocked`: Each `partition` that needs a `change` first, with its `brokers`. `add_on` names brokers for further replicas.
+    /// - `missing_controllers`: The voters that are down, although the quorum needs them.
+    /// - `proof`: The simulated restart, with its `acknowledged` and `refused` writes and `leaderless_us_max`. `below_minimum` and
+    ///   `not_recovered` list the partitions that had too few in-sync replicas or did not recover. With `sample`, its `partitions`
+    ///   stand for all that behave alike.
     fn json(&self) -> Value {
         let (layout, plan, proof) = (&self.layout, &self.plan, &self.proof);
         let rounds = each(

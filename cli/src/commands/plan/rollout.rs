@@ -111,6 +111,9 @@ impl Report for UpgradePlan<'_> {
         out.text(self.0);
     }
 
+    /// # JSON: sim.plan.upgrade/1
+    ///
+    /// The answer of `sim plan upgrade` has the keys of `docs/json.md#upgrade-plans`.
     fn json(&self) -> Value {
         self.0.json()
     }
@@ -125,6 +128,9 @@ impl Report for MigrationPlan<'_> {
         out.text(self.0);
     }
 
+    /// # JSON: sim.plan.migration/1
+    ///
+    /// The answer of `sim plan migration` has the keys of `docs/json.md#upgrade-plans`.
     fn json(&self) -> Value {
         self.0.json()
     }

@@ -71,6 +71,12 @@ impl Report for RecordReport {
         out.list(&self.rows);
     }
 
+    /// # JSON: sim.record.again/1
+    ///
+    /// The answer of `sim record --again`.
+    ///
+    /// - `kafka`: The release of Kafka.
+    /// - `recordings`: Each has its `name`, and the `outcome` `recorded`, `skipped` or `failed`. `detail` has the path or the reason.
     fn json(&self) -> Value {
         let rows = each(
             &self.rows,
@@ -139,6 +145,9 @@ impl Report for Changes {
         }
     }
 
+    /// # JSON: sim.record.changes/1
+    ///
+    /// The answer of `sim record --changes` lists `comparisons`. Each has the fields of [`Comparison`].
     fn json(&self) -> Value {
         json!({ "comparisons": self.0 })
     }

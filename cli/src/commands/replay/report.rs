@@ -79,6 +79,17 @@ impl Report for Steps<'_> {
         }
     }
 
+    /// # JSON: sim.replay/1
+    ///
+    /// The answer of `sim replay`.
+    ///
+    /// - `trace`, `scenario`, `preset`: The file, the name of its scenario, and its release.
+    /// - `violated`: The violation, or null.
+    /// - `differs`: The first `step` that this build does not repeat, as it was `recorded` and as it is `now`.
+    /// - `history`: See `docs/json.md#history`.
+    /// - `stream`: See `docs/json.md#the-stream-of-steps`.
+    ///
+    /// Each of `steps` has the fields of [`JsonStep`].
     fn json(&self) -> Value {
         let Steps {
             opened,

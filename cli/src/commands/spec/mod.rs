@@ -87,6 +87,9 @@ impl Report for SpecReport {
         out.text(self);
     }
 
+    /// # JSON: sim.spec/1
+    ///
+    /// For a published specification, the answer of `sim spec` has the fields of [`SpecReport`].
     fn json(&self) -> Value {
         json!(self)
     }

@@ -131,6 +131,17 @@ impl Report for QuorumReport<'_> {
         }
     }
 
+    /// # JSON: sim.spec/1
+    ///
+    /// For a quorum, it has these keys.
+    ///
+    /// - `variant`, `verdict`: The model, and `holds`, `violated` or `inconclusive`.
+    /// - `distinct`, `transitions`, `depth`, `frontier`: The size of the search.
+    /// - `levels`: The number of states at each depth.
+    /// - `bounds`: The `voters`, `observers`, `client`, `entries`, `faults`, `reductions` and `max_states` of the search. `off` has
+    ///   the switches that differ from the newest behaviour.
+    /// - `properties`, `witnesses`: As in `sim.check/1`.
+    /// - `property`, `reason`, `steps`, `trace`: The violation. Each step of the trace has its `action` and its `facts`.
     fn json(&self) -> Value {
         let (bounds, report) = (&self.bounds, &self.searched.report);
         let violated = match &report.verdict {

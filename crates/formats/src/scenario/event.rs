@@ -17,11 +17,12 @@ pub use admin::AdminCommand;
 pub use admin::{ElectionKind, Moves};
 pub use sim_tools::command::steps::{ConsumerChange, Isolation, Transacting};
 
-/// One event of a script. Events happen in the order of the file. `at` delays an event until that virtual time.
+/// Events happen in the order of the file. Every event except `Wait` and `Label` also takes `at: "20s"`, the earliest virtual time at
+/// which it happens. An operator's event prints what Kafka's tool prints.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub enum Event {
-    /// Ends the process of a broker.
+    /// Ends the process of a broker or a controller. Example: `Stop(broker: 1, how: Kill)`.
     Stop {
         broker: NodeId,
         /// How the process ends.
@@ -30,7 +31,7 @@ pub enum Event {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         at: Option<TimeSpan>,
     },
-    /// Starts a stopped broker.
+    /// Starts a stopped broker or controller. Example: `Start(broker: 1, disk: Wiped)`.
     Start {
         broker: NodeId,
         /// The content of its disk.
@@ -40,21 +41,21 @@ pub enum Event {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         at: Option<TimeSpan>,
     },
-    /// Suspends the process of a broker (`SIGSTOP`). Its connections stay open.
+    /// Suspends the process of a broker (`SIGSTOP`). Its connections stay open. Example: `Pause(broker: 1)`.
     Pause {
         broker: NodeId,
         /// Earliest virtual time.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         at: Option<TimeSpan>,
     },
-    /// Resumes a paused broker (`SIGCONT`).
+    /// Resumes a paused broker (`SIGCONT`). Example: `Resume(broker: 1)`.
     Resume {
         broker: NodeId,
         /// Earliest virtual time.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         at: Option<TimeSpan>,
     },
-    /// Drops all packets between two nodes, both ways. Their connections stay open.
+    /// Drops all packets between two nodes, both ways. Their connections stay open. Example: `Cut(between: (1, 3))`.
     Cut {
         /// The two nodes.
         between: (NodeId, NodeId),
@@ -62,7 +63,7 @@ pub enum Event {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         at: Option<TimeSpan>,
     },
-    /// Drops all packets from one node to another.
+    /// Drops all packets from one node to another. Example: `CutOneWay(from: 1, to: 3)`.
     CutOneWay {
         /// The sender.
         from: NodeId,
@@ -72,7 +73,7 @@ pub enum Event {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         at: Option<TimeSpan>,
     },
-    /// Restores cut links.
+    /// Restores cut links. Example: `Heal(between: (1, 3))`.
     Heal {
         /// The two nodes. Default: all cut links.
         #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -81,7 +82,7 @@ pub enum Event {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         at: Option<TimeSpan>,
     },
-    /// Breaks the connections between two nodes. In-flight messages are lost.
+    /// Breaks the connections between two nodes. In-flight messages are lost. Example: `Reset(between: (1, 3))`.
     Reset {
         /// The two nodes.
         between: (NodeId, NodeId),
@@ -89,7 +90,7 @@ pub enum Event {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         at: Option<TimeSpan>,
     },
-    /// Adds latency between two nodes.
+    /// Adds latency between two nodes. Example: `SlowLink(between: (1, 3), by: "200ms")`.
     SlowLink {
         /// The two nodes.
         between: (NodeId, NodeId),
@@ -99,7 +100,7 @@ pub enum Event {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         at: Option<TimeSpan>,
     },
-    /// Runs until the cluster is quiescent.
+    /// Waits until the state of the cluster no longer changes. Example: `Settle(label: "failed-over")`.
     Settle {
         /// Label for the moment after this event.
         #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -108,11 +109,12 @@ pub enum Event {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         at: Option<TimeSpan>,
     },
-    /// Lets this much virtual time pass.
+    /// Lets this much virtual time pass. Time without work is skipped, so even `"48h"` is quick, except with a quorum of controllers
+    /// or `protocol: Zab`. Example: `Wait("1.5s")`.
     Wait(TimeSpan),
-    /// Labels this moment, for `--at label:NAME`.
+    /// Names this point in time, for `--at label:before`. Example: `Label("before")`.
     Label(String),
-    /// An operator requests a leader election.
+    /// An operator requests a leader election (`kafka-leader-election`). Example: `Elect(topic: "t", kind: Preferred)`.
     Elect {
         /// Name of the topic.
         topic: String,
@@ -125,7 +127,8 @@ pub enum Event {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         at: Option<TimeSpan>,
     },
-    /// An operator changes a topic setting.
+    /// An operator changes a topic setting (`kafka-configs --alter`). Example:
+    /// `AlterConfig(topic: "t", key: "min.insync.replicas", value: 2)`.
     AlterConfig {
         /// Name of the topic.
         topic: String,
@@ -137,7 +140,8 @@ pub enum Event {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         at: Option<TimeSpan>,
     },
-    /// An operator changes a dynamic setting of brokers (`kafka-configs --entity-type brokers --alter`).
+    /// An operator changes a dynamic setting of brokers (`kafka-configs --entity-type brokers --alter`). Example:
+    /// `AlterBrokerConfig(key: "min.insync.replicas", value: 2)`.
     AlterBrokerConfig {
         /// The broker. Default: all brokers of the cluster (`--entity-default`).
         #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -151,7 +155,7 @@ pub enum Event {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         at: Option<TimeSpan>,
     },
-    /// An operator describes the dynamic settings of brokers.
+    /// An operator describes the dynamic settings of brokers (`kafka-configs --describe`). Example: `DescribeBrokerConfig()`.
     DescribeBrokerConfig {
         /// The broker. Default: the settings of the whole cluster (`--entity-default`).
         #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -160,7 +164,8 @@ pub enum Event {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         at: Option<TimeSpan>,
     },
-    /// An operator creates a topic.
+    /// An operator creates a topic (`kafka-topics --create`). Example:
+    /// `CreateTopic(topic: (name: "t", partitions: 3, replication: 2))`.
     CreateTopic {
         /// The topic, as in `topics`.
         topic: Topic,
@@ -168,7 +173,7 @@ pub enum Event {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         at: Option<TimeSpan>,
     },
-    /// An operator describes the settings of a topic (`kafka-configs --describe`).
+    /// An operator describes the settings of a topic (`kafka-configs --describe`). Example: `DescribeConfig(topic: "t")`.
     DescribeConfig {
         /// Name of the topic.
         topic: String,
@@ -176,7 +181,8 @@ pub enum Event {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         at: Option<TimeSpan>,
     },
-    /// An operator generates a reassignment (`kafka-reassign-partitions --generate`).
+    /// An operator generates a reassignment (`kafka-reassign-partitions --generate`). Example:
+    /// `ProposeReassignment(topic: "t", among: [1, 2, 4])`.
     ProposeReassignment {
         /// Name of the topic.
         topic: String,
@@ -186,7 +192,8 @@ pub enum Event {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         at: Option<TimeSpan>,
     },
-    /// An operator starts a reassignment (`kafka-reassign-partitions --execute`).
+    /// An operator starts a reassignment (`kafka-reassign-partitions --execute`). Example:
+    /// `Reassign(topic: "t", to: {0: [1, 2, 4]})`.
     Reassign {
         /// Name of the topic.
         topic: String,
@@ -202,7 +209,8 @@ pub enum Event {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         at: Option<TimeSpan>,
     },
-    /// An operator verifies the progress of a reassignment (`--verify`).
+    /// An operator verifies the progress of a reassignment (`--verify`). Example:
+    /// `VerifyReassignment(topic: "t", to: {0: [1, 2, 4]})`.
     VerifyReassignment {
         /// Name of the topic.
         topic: String,
@@ -212,7 +220,7 @@ pub enum Event {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         at: Option<TimeSpan>,
     },
-    /// An operator cancels a reassignment (`--cancel`).
+    /// An operator cancels a reassignment (`--cancel`). Example: `CancelReassignment(topic: "t")`.
     CancelReassignment {
         /// Name of the topic.
         topic: String,
@@ -223,13 +231,14 @@ pub enum Event {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         at: Option<TimeSpan>,
     },
-    /// An operator lists the reassignments in progress (`--list`).
+    /// An operator lists the reassignments in progress (`--list`). Example: `ListReassignments()`.
     ListReassignments {
         /// Earliest virtual time.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         at: Option<TimeSpan>,
     },
-    /// An operator adds partitions to a topic (`kafka-topics --alter --partitions`).
+    /// An operator adds partitions to a topic (`kafka-topics --alter --partitions`). Example:
+    /// `AddPartitions(topic: "t", partitions: 6)`.
     AddPartitions {
         /// Name of the topic.
         topic: String,
@@ -242,7 +251,7 @@ pub enum Event {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         at: Option<TimeSpan>,
     },
-    /// An operator deletes a topic.
+    /// An operator deletes a topic (`kafka-topics --delete`). Example: `DeleteTopic(topic: "t")`.
     DeleteTopic {
         /// Name of the topic.
         topic: String,
@@ -250,7 +259,8 @@ pub enum Event {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         at: Option<TimeSpan>,
     },
-    /// An operator deletes the oldest records of a partition (`kafka-delete-records`).
+    /// An operator deletes the oldest records of a partition (`kafka-delete-records`). Example:
+    /// `DeleteRecords(topic: "t", below: 5)`.
     DeleteRecords {
         /// Name of the topic.
         topic: String,
@@ -264,23 +274,25 @@ pub enum Event {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         at: Option<TimeSpan>,
     },
-    /// An operator adds a controller to the voters (`kafka-metadata-quorum add-controller`).
+    /// An operator adds a controller to the voters (`kafka-metadata-quorum add-controller`, KIP-853). Example:
+    /// `AddController(controller: 104)`.
     AddController {
         controller: NodeId,
         /// Earliest virtual time.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         at: Option<TimeSpan>,
     },
-    /// An operator removes a controller from the voters (`kafka-metadata-quorum remove-controller`).
+    /// An operator removes a controller from the voters (`kafka-metadata-quorum remove-controller`). Example:
+    /// `RemoveController(controller: 101)`.
     RemoveController {
         controller: NodeId,
         /// Earliest virtual time.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         at: Option<TimeSpan>,
     },
-    /// A client writes one record.
+    /// A client writes one record. Example: `Produce(topic: "t", value: "a")`.
     Produce {
-        /// The producer. Default: a new client, which requests metadata first.
+        /// The name of a producer of the scenario. Default: a new client, which requests metadata first.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         client: Option<String>,
         /// Name of the topic.
@@ -297,14 +309,14 @@ pub enum Event {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         at: Option<TimeSpan>,
     },
-    /// A new client writes a batch of records with `acks=all`.
+    /// A new client writes a batch of records with `acks=all`. Example: `ProduceBatch(topic: "t", value: "a", records: 30)`.
     ProduceBatch {
         /// Name of the topic.
         topic: String,
         /// The partition. Default: the partition of the key, or else the first one.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         partition: Option<PartitionIndex>,
-        /// The key of all records.
+        /// The key of all records. It selects the partition as in Kafka's producer.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         key: Option<String>,
         /// The value of a single record. Several records have numbers behind it.
@@ -313,7 +325,7 @@ pub enum Event {
         /// Number of records. Default: 1.
         #[serde(default = "one", skip_serializing_if = "is_one")]
         records: u32,
-        /// Whether the values of several records have numbers. Default: true.
+        /// Whether the values of several records have numbers. Otherwise all have the same value. Default: `true`.
         #[serde(default = "yes", skip_serializing_if = "is_yes")]
         numbered: bool,
         /// Whether the records have no value, so that a compaction deletes their key.
@@ -323,7 +335,8 @@ pub enum Event {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         at: Option<TimeSpan>,
     },
-    /// Starts a consumer of a group. It reads and commits until it ends.
+    /// Starts a consumer, which joins a group, reads, and commits every 5 s. It ends with an error if the coordinator refuses it, or
+    /// if it has `reset: None` and no offset. Example: `Consume(consumer: "c1", group: "g", topics: ["t"])`.
     Consume {
         /// Name of the consumer, unique among those that run.
         consumer: String,
@@ -331,7 +344,8 @@ pub enum Event {
         group: String,
         /// Names of the topics.
         topics: Vec<String>,
-        /// Value of `partition.assignment.strategy`, with commas. Default: `range`. With the consumer protocol: `uniform` or `range`.
+        /// `range`, `roundrobin`, `sticky` or `cooperative-sticky`, or a list such as `"cooperative-sticky,range"`. With
+        /// `protocol: Consumer` it is `uniform` or `range`. Default: `range`, or `uniform` with `protocol: Consumer`.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         assignor: Option<String>,
         /// `group.protocol`. `Consumer` needs Kafka 4.0.
@@ -350,7 +364,7 @@ pub enum Event {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         at: Option<TimeSpan>,
     },
-    /// Ends, suspends or resumes the process of a consumer.
+    /// Ends, suspends or resumes the process of a consumer. Example: `ChangeConsumer(consumer: "c1", change: Kill)`.
     ChangeConsumer {
         /// Name of the consumer.
         consumer: String,
@@ -359,7 +373,8 @@ pub enum Event {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         at: Option<TimeSpan>,
     },
-    /// A transactional producer does something.
+    /// A transactional producer takes one step. It is a Java client, so from 4.0 on each transaction has its own epoch. From 4.1 on
+    /// it continues after a timeout with `Abort`. Example: `Transaction(client: "a", does: Init(id: "x"))`.
     Transaction {
         /// Name of the client.
         client: String,
@@ -369,7 +384,9 @@ pub enum Event {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         at: Option<TimeSpan>,
     },
-    /// Runs a command of Kafka's tools, and prints its output.
+    /// Runs a command of Kafka's tools or of the shell, and prints its output (see `docs/shell.md`). `ls` lists a log directory, and
+    /// `.join c1 t group.id=g group.instance.id=a commit=each` starts a consumer with any property. Example:
+    /// `Run(command: "kafka-consumer-groups --describe --group g")`.
     Run {
         /// The command line, such as `kafka-consumer-groups --list`.
         command: String,
@@ -377,25 +394,26 @@ pub enum Event {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         at: Option<TimeSpan>,
     },
-    /// All brokers lose power at the same time.
+    /// All hosts lose power at the same moment. Example: `PowerAll()`.
     PowerAll {
         /// Earliest virtual time.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         at: Option<TimeSpan>,
     },
-    /// Stops a server of the ZooKeeper ensemble.
+    /// Stops a server of the ZooKeeper ensemble. Example: `StopZooKeeper()`.
     StopZooKeeper {
         /// Earliest virtual time.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         at: Option<TimeSpan>,
     },
-    /// Starts a stopped server of the ZooKeeper ensemble.
+    /// Starts a stopped server of the ZooKeeper ensemble. Example: `StartZooKeeper()`.
     StartZooKeeper {
         /// Earliest virtual time.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         at: Option<TimeSpan>,
     },
-    /// Replaces the start of a node's metadata log by a snapshot. Requires a quorum of controllers.
+    /// Replaces the start of a node's metadata log by a snapshot (KIP-630). It needs a quorum of controllers. Example:
+    /// `Snapshot(node: 101)`.
     Snapshot {
         /// Id of the controller or broker.
         node: NodeId,
@@ -403,24 +421,24 @@ pub enum Event {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         at: Option<TimeSpan>,
     },
-    /// The log directory of a broker fails.
+    /// The log directory of a broker fails. Example: `DirFail(broker: 1)`.
     DirFail {
         broker: NodeId,
         /// Earliest virtual time.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         at: Option<TimeSpan>,
     },
-    /// The disk of a broker is full.
+    /// The disk of a broker is full. Example: `FullDisk(broker: 1)`.
     FullDisk {
         broker: NodeId,
         /// Earliest virtual time.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         at: Option<TimeSpan>,
     },
-    /// The disk of a broker becomes slow.
+    /// The disk of a broker stalls. Example: `SlowDisk(broker: 1, lasts: "5s")`.
     SlowDisk {
         broker: NodeId,
-        /// Additional time for each write and flush. Default: writes and flushes stall.
+        /// Additional time for each write and flush, which is not modelled. Default: writes and flushes stall.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         delay: Option<TimeSpan>,
         /// How long the disk stays slow. Default: until the broker restarts.
@@ -532,7 +550,7 @@ pub enum StopKind {
     Clean,
     /// `SIGKILL`: the process ends at once. The page cache survives.
     Kill,
-    /// The host loses power. Unflushed data is lost.
+    /// The host loses power. Unflushed data may be lost.
     PowerLoss,
 }
 

@@ -9,7 +9,7 @@ use crate::scenario::schema::{NodeId, PartitionIndex, Topic};
 #[doc(hidden)]
 pub use self::Extension as Room;
 
-/// An addition to the configuration of a running cluster. It is unused until a command uses it.
+/// An addition to the configuration of a running cluster, which `sim` writes into `grown`. It is unused until a command uses it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename = "Room", deny_unknown_fields)]
 pub enum Extension {

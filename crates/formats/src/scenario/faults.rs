@@ -21,7 +21,15 @@ pub const CONSUMER_FAULTS: [(&str, &str); 2] = [
 /// Declares [`Faults`] with a field for each kind of the model.
 macro_rules! budget {
     ($($field:ident: $kind:ident,)*) => {
-        /// Maximum number of faults of each kind. Default: 0.
+        /// Each number is the maximum of faults of its kind in one run, as in `faults: (kill: 1, wipe: 1)`. `--set faults.kill=2`
+        /// changes one on the command line. `snapshot` needs a quorum of controllers.
+        ///
+        /// With a script, `sim explore` runs the script many times and adds these faults. It saves the first violation as a trace,
+        /// and as a scenario with only the faults that it needs. It also saves the runs with the most lost and the most redelivered
+        /// records. `--sampler uniform` uses the whole budget in each run, whereas `pos`, `pct` and `guided` keep the faults close
+        /// together. `sim shrink` also removes events of the script, and `sim replay --messages` adds the heartbeats of groups.
+        ///
+        /// The properties of groups and transactions fail even if Kafka allows the loss, as after an unclean election.
         #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
         #[serde(deny_unknown_fields, default)]
         pub struct Faults {
@@ -30,13 +38,14 @@ macro_rules! budget {
                 #[serde(skip_serializing_if = "is_default")]
                 pub $field: u8,
             )*
-            /// Kills a consumer of a group, and starts it again.
+            /// A consumer of a group is killed, and starts again. It needs a script.
             #[serde(skip_serializing_if = "is_default")]
             pub consumer_kill: u8,
-            /// Suspends a consumer of a group.
+            /// A consumer of a group is paused, possibly for longer than its session. It needs a script.
             #[serde(skip_serializing_if = "is_default")]
             pub consumer_pause: u8,
-            /// Operator commands. Each happens at most once, at a moment that the search chooses.
+            /// Operator commands. Each happens at most once, at a moment that the search chooses. Example:
+            /// `admin: [Elect(topic: "t", kind: Preferred)]`.
             #[serde(skip_serializing_if = "Vec::is_empty")]
             pub admin: Vec<AdminCommand>,
         }

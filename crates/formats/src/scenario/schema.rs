@@ -30,111 +30,132 @@ pub use clients::{Acks, Client, IN_FLIGHT_MAX, MemberStop, Reset, Source, Transa
 pub use models::config::PlacementOrder;
 pub use sim_tools::ids::{NodeId, PartitionIndex};
 
-/// One scenario: cluster, topics, clients, script, fault budget, properties and expectation.
+/// A scenario is a list of these fields in parentheses. Only `name`, `control` and `brokers` are required.
+///
+/// A `script` lists the events of one timed run. `faults` is a budget from which a search chooses, and a scenario may have both.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Scenario {
-    /// Short name, used in file names: small letters, digits, `-`, `_` and `.`.
+    /// The names of traces start with it. It has lower-case letters, digits, `-`, `_` and `.`. Example: `name: "failover"`.
     pub name: String,
-    /// A description in one sentence.
+    /// One sentence that `sim list` prints. Example: `about: (en: "The leader fails", ko: "리더가 죽는다")`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub about: Option<About>,
-    /// Named set of switches: a release such as `kraft-3.9`, or data-plane rules such as `kip-101`.
+    /// The release of Kafka (see `docs/presets.md`). Presets called `zk-` need `control: ZooKeeper(...)`, and the others KRaft. With
+    /// `--preset`, a built-in scenario takes the control plane of the preset. There, a bare version such as `3.5` keeps the control
+    /// plane of your files, or else means KRaft from 3.3 on. Default: the newest release. Example: `preset: "kraft-3.9"`.
     #[serde(default = "newest_preset")]
     pub preset: String,
-    /// The control plane of the cluster.
+    /// KRaft or ZooKeeper. Example: `control: Kraft(controllers: [101])`.
     pub control: Control,
-    /// Ids of the brokers.
+    /// Up to 100 broker ids, each up to 2147483647. Example: `brokers: [1, 2, 3]`.
     pub brokers: Vec<NodeId>,
-    /// Topics that exist at the start.
+    /// Topics that exist at the start. Example: `topics: [(name: "t", partitions: 3, replication: 2)]`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub topics: Vec<Topic>,
-    /// The KRaft quorum that a cluster with ZooKeeper migrates to.
+    /// Lets a cluster with ZooKeeper migrate to KRaft (see `docs/migration.md`). Example: `migration: (phase: DualWrite)`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub migration: Option<Migration>,
-    /// The number of the first partition of a topic, if the scenario has only a part of it. Default: 0.
+    /// The number of the first partition of a topic, if the scenario has only a part of it. Default: 0. Example:
+    /// `first_partition: {"t": 7}`.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub first_partition: BTreeMap<String, u32>,
-    /// Producers and consumers that run independently of the script.
+    /// Producers and consumers that run independently of the script. Example:
+    /// `clients: [Producer(id: "c1", topic: "t", records: 2)]`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub clients: Vec<Client>,
-    /// The events that happen to the cluster, in this order.
+    /// The events that happen to the cluster, in this order. Example: `script: [Stop(broker: 1, how: Kill), Settle()]`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub script: Vec<Event>,
-    /// Events that happen at their time `at`, while the script goes on.
+    /// Faults that happen at their time `at`, while the script goes on. Example:
+    /// `meanwhile: [Stop(broker: 1, how: Kill, at: "20s")]`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub meanwhile: Vec<Event>,
-    /// Room that the cluster of a session got while it ran, in this order. It is numbered behind everything else.
+    /// `sim` writes this field when it saves a run. It lists what commands added to the cluster, so that the trace replays. Example:
+    /// `grown: [Topic((name: "later")), Broker(2)]`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub grown: Vec<Extension>,
-    /// How many faults of each kind `explore` and `check` may add to the script.
+    /// The faults that a search may cause, or that `sim explore` adds to a script. Example: `faults: (kill: 1)`.
     #[serde(default, skip_serializing_if = "is_default")]
     pub faults: Faults,
-    /// The limits of a run or a search.
+    /// The limits of a run or a search. Example: `bounds: (time: "60s")`.
     #[serde(default, skip_serializing_if = "is_default")]
     pub bounds: Bounds,
-    /// Kafka settings of all nodes, by property name, where they differ from the preset's defaults.
+    /// Kafka settings of all nodes (see `docs/settings.md`). Default: those of the release. Example:
+    /// `settings: {"replica.lag.time.max.ms": 10000}`.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub settings: BTreeMap<String, ConfigValue>,
-    /// Settings and files of the real cluster that this scenario lacks, each with its reason. Answers name them first.
+    /// Settings and files of the real cluster that the model lacks, each with its reason. Each result begins with them (see
+    /// `docs/not-modelled.md`). Example: `not_modelled: {"flush.ms=10": "a flush by time"}`.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub not_modelled: BTreeMap<String, String>,
-    /// State of the cluster at step 1.
+    /// Whether the nodes are running when the run begins. Example: `start: Cold`.
     #[serde(default, skip_serializing_if = "is_default")]
     pub start: Start,
-    /// Brokers that are down, and partitions in another state than a settled one, at step 1.
+    /// Lets the run begin in an outage. Default: no outage. Example: `state: (down: [3])`.
     #[serde(default, skip_serializing_if = "StartState::is_settled")]
     pub state: StartState,
-    /// Whether virtual time passes. Default: `On` for a play of the script, `Off` for a search.
+    /// Whether virtual time passes. Default: `On` with a script, otherwise `Off`. Example: `clock: Off`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub clock: Option<Clock>,
-    /// Switches that differ from the preset.
+    /// Overrides single switches of the release (see `docs/presets.md`). Default: those of the preset. Example:
+    /// `switches: {"elr": "off"}`.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub switches: BTreeMap<String, ConfigValue>,
-    /// Brokers with another preset than the rest.
+    /// Gives single brokers another release, for a cluster in the middle of an upgrade. Example: `broker_presets: {1: "kraft-3.8"}`.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub broker_presets: BTreeMap<NodeId, String>,
-    /// Finalized feature levels, such as `"metadata.version": "3.9"`. Default: those of a new cluster of the oldest release.
+    /// The finalized feature levels at the start (see `docs/upgrades.md`). Default: those of a new cluster of the oldest release.
+    /// Example: `features: {"metadata.version": "3.9"}`.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub features: BTreeMap<String, ConfigValue>,
-    /// Settings in which the files of the KRaft controllers differ from `settings`. Only `min.insync.replicas` can.
+    /// Settings in which the files of the KRaft controllers differ from `settings`. Only `min.insync.replicas` can. Example:
+    /// `controller_settings: {"min.insync.replicas": 1}`.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub controller_settings: BTreeMap<String, ConfigValue>,
-    /// The rack or site of each broker and controller (Kafka: `broker.rack`).
+    /// The rack or site of each broker (`broker.rack`) and controller. The placement of replicas follows racks, and a command such as
+    /// `.power a` can name one. Example: `racks: {1: "a", 2: "b", 101: "c"}`.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub racks: BTreeMap<NodeId, String>,
-    /// The rack of each ZooKeeper server, by its number from 1. These servers speak Zab.
+    /// The rack of each ZooKeeper server, by its number from 1. It implies `protocol: Zab`. Example:
+    /// `zookeeper_racks: {1: "a", 2: "b", 3: "c"}`.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub zookeeper_racks: BTreeMap<u32, String>,
-    /// How the cluster places the replicas of topics without an assignment.
+    /// How the cluster places the replicas of topics without an assignment. Runs saved by 0.2.0 or earlier get `IgnoreRacks`, so that
+    /// they still replay. Example: `placement: IgnoreRacks`.
     #[serde(default, skip_serializing_if = "is_default")]
     pub placement: RackAwareness,
-    /// The order in which brokers get these replicas. Runs that an earlier build has stored have `Fixed`.
+    /// The order in which brokers get these replicas. Runs saved by 0.2.0 or earlier get `Fixed`. Example: `placement_order: Fixed`.
     #[serde(default, skip_serializing_if = "is_default")]
     pub placement_order: PlacementOrder,
-    /// The initial voters (`kafka-storage format --initial-controllers`). `AddController` adds others.
-    /// Default: all controllers vote, and the voters never change (`controller.quorum.voters`).
+    /// The first voters of the quorum (`kafka-storage format --initial-controllers`). `AddController` admits others. Default: all
+    /// controllers vote, and the voters never change. Example: `initial_controllers: [101, 102]`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub initial_controllers: Vec<NodeId>,
-    /// The containers, names, ports and files by which commands find the nodes. Default: `kafka1` at port 9092, and so on.
+    /// The containers, names, ports and files by which commands find the nodes (see `docs/shell.md`). Default: `kafka1` at port 9092,
+    /// and so on. Example: `deployment: [(process: Node(1), names: ["north"], ports: [(19092, 9092)])]`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub deployment: Vec<Instance>,
-    /// Properties to check. Default: all that apply.
+    /// The properties to check (see `docs/properties.md`). Kafka does not promise `no-acked-loss`, `complete-replica-leads`,
+    /// `one-view`, `group-owns-once` and `no-sequence-gap`, so they are checked only if you name them. The same goes for
+    /// `order-per-key` if a producer without idempotence has several requests in flight. Default: all that Kafka promises. Example:
+    /// `properties: ["no-committed-loss"]`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub properties: Vec<String>,
-    /// Properties to omit, each with its reason.
+    /// Properties to leave out, each with its reason. Example: `omit: [(property: "isr-recovers", reason: "one broker stays down")]`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub omit: Vec<Omission>,
-    /// Conditions that must occur in some state. Otherwise a result without violations proves little.
+    /// Situations that some run must reach (see `docs/properties.md#coverage-goals`). Otherwise a result without a violation is
+    /// inconclusive. Example: `witnesses: ["leader-changed"]`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub witnesses: Vec<String>,
-    /// The verdict that the scenario claims.
+    /// The expected result, which decides the exit code. Example: `expect: Violates("isr-complete")`.
     #[serde(default)]
     pub expect: Expectation,
-    /// Accepts a topic that a real cluster would refuse, and simulates the refusal.
+    /// Accepts a topic that a real cluster would refuse, so that the run shows Kafka's error. Example: `allow_invalid: true`.
     #[serde(default, skip_serializing_if = "is_default")]
     pub allow_invalid: bool,
-    /// The format version of this file.
+    /// The format version of this file. Default: 1. Example: `version: 1`.
     #[serde(default = "format_version", skip_serializing_if = "is_format_version")]
     pub version: u32,
 }
@@ -162,21 +183,22 @@ pub struct About {
     pub ko: Option<String>,
 }
 
-/// The control plane of a cluster.
+/// The nodes that elect leaders and store the metadata.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub enum Control {
-    /// KRaft with dedicated controllers.
+    /// KRaft with dedicated controllers. Several of them form a quorum. A single one never fails, unless it has a rack. Example:
+    /// `Kraft(controllers: [101, 102, 103])`.
     Kraft {
         /// Ids of the controllers.
         controllers: Vec<NodeId>,
     },
-    /// KRaft with nodes that are both broker and controller.
+    /// KRaft with nodes that are both broker and controller. Example: `KraftCombined(nodes: [1, 2, 3])`.
     KraftCombined {
         /// Ids of the combined nodes.
         nodes: Vec<NodeId>,
     },
-    /// ZooKeeper, with the controller on one of the brokers.
+    /// ZooKeeper, with the controller on one of the brokers. Example: `ZooKeeper(ensemble: 3)`.
     ZooKeeper {
         /// Number of ZooKeeper servers.
         ensemble: u32,
@@ -212,7 +234,7 @@ pub enum Start {
     /// All nodes run, all topics exist, all replicas are in sync.
     #[default]
     Settled,
-    /// No node has started yet.
+    /// The nodes start with the run, except those that the script starts.
     Cold,
 }
 
@@ -225,17 +247,17 @@ pub enum Clock {
     Off,
 }
 
-/// The limits of a run or a search. Default: no limit.
+/// The limits of a run or a search. A run that reaches one before the end of its script has exit code 3.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct Bounds {
-    /// Maximum steps of a run.
+    /// Maximum steps of a run. Example: `steps: 100000`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub steps: Option<u64>,
-    /// Maximum virtual time of a run.
+    /// Maximum virtual time of a run. Example: `time: "60s"`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub time: Option<TimeSpan>,
-    /// Maximum leader epoch of a partition.
+    /// Maximum leader epoch of a partition. Example: `leader_epochs: 5`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub leader_epochs: Option<u32>,
 }

@@ -7,41 +7,43 @@ use serde::{Deserialize, Serialize};
 use crate::scenario::defaults::is_default;
 use crate::scenario::schema::{NodeId, PartitionIndex};
 
-/// The state of a cluster at step 1, where it differs from a settled one.
+/// A run can begin in an outage. `sim new scenario` writes the state of a pasted table in this form (see `docs/inputs.md`).
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct StartState {
-    /// Brokers that crashed earlier and are down.
+    /// Brokers that crashed earlier and are down. Example: `down: [3]`.
     #[serde(skip_serializing_if = "is_default")]
     pub down: Vec<NodeId>,
-    /// Brokers that were shut down cleanly and are down.
+    /// Brokers that were shut down cleanly and are down. Example: `stopped: [2]`.
     #[serde(skip_serializing_if = "is_default")]
     pub stopped: Vec<NodeId>,
-    /// States of partitions, by topic and number. Others have the state that the controller gives them.
+    /// States of partitions, by topic and number. Others have the state that the controller gives them. Example:
+    /// `partitions: {"t": {0: (leader: 1, isr: [1])}}`.
     #[serde(skip_serializing_if = "is_default")]
     pub partitions: BTreeMap<String, BTreeMap<PartitionIndex, PartitionStart>>,
 }
 
-/// The state of a partition at step 1.
+/// The fields are the columns of `kafka-topics --describe`. Replicas outside `isr` and `elr` start behind the leader and stuck,
+/// except those that a reassignment is adding.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct PartitionStart {
-    /// The leader. Default: the partition has none.
+    /// The leader. Default: the partition has none. Example: `leader: 1`.
     #[serde(skip_serializing_if = "is_default")]
     pub leader: Option<NodeId>,
-    /// The in-sync replicas.
+    /// The in-sync replicas. Example: `isr: [1, 2]`.
     #[serde(skip_serializing_if = "is_default")]
     pub isr: Vec<NodeId>,
-    /// The eligible leader replicas (KIP-966).
+    /// The eligible leader replicas (KIP-966). Example: `elr: [2]`.
     #[serde(skip_serializing_if = "is_default")]
     pub elr: Vec<NodeId>,
-    /// The last leader, if no replica is in sync or eligible.
+    /// The last leader, if no replica is in sync or eligible. Example: `last_known_elr: [2]`.
     #[serde(skip_serializing_if = "is_default")]
     pub last_known_elr: Vec<NodeId>,
-    /// Replicas that a running reassignment adds. They are part of the assignment of the topic.
+    /// Replicas that a running reassignment adds. They are part of the assignment of the topic. Example: `adding: [4]`.
     #[serde(skip_serializing_if = "is_default")]
     pub adding: Vec<NodeId>,
-    /// Replicas that a running reassignment removes. They are part of the assignment of the topic.
+    /// Replicas that a running reassignment removes. They are part of the assignment of the topic. Example: `removing: [1]`.
     #[serde(skip_serializing_if = "is_default")]
     pub removing: Vec<NodeId>,
 }

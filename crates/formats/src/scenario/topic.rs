@@ -7,23 +7,24 @@ use sim_tools::ids::NodeId;
 
 use crate::scenario::config_value::ConfigValue;
 
-/// A topic that exists at the start, or that an event creates.
+/// A topic that exists at the start, or that an event creates. It has either `assignment`, or `partitions` and `replication`. A
+/// scenario has up to 4,000 partitions in all, which also limits settings such as `num.partitions`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Topic {
-    /// The name. Kafka's rules for topic names apply.
+    /// Kafka's rules for topic names apply. Example: `name: "t"`.
     pub name: String,
-    /// Replicas of each partition, the preferred leader first. Default: the cluster places `partitions` with `replication`
-    /// replicas.
+    /// Replicas of each partition, the preferred leader first. Default: the cluster places them. Example:
+    /// `assignment: [[1, 2, 3], [2, 3, 1]]`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub assignment: Option<Vec<Vec<NodeId>>>,
-    /// Number of partitions that the cluster places itself (Kafka: `num.partitions`).
+    /// Number of partitions that the cluster places itself. Default: `num.partitions`. Example: `partitions: 3`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub partitions: Option<u32>,
-    /// Number of replicas of each partition that the cluster places itself (Kafka: `default.replication.factor`).
+    /// Number of replicas of each of these partitions. Default: `default.replication.factor`. Example: `replication: 2`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub replication: Option<u32>,
-    /// Topic settings, by property name.
+    /// Topic settings (see `docs/settings.md`). Example: `config: {"min.insync.replicas": 2}`.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub config: BTreeMap<String, ConfigValue>,
 }

@@ -115,6 +115,17 @@ impl Procedure {
     }
 
     /// Returns the keys of `sim.plan.upgrade/1` and `sim.plan.migration/1`.
+    ///
+    /// # JSON: Upgrade plans
+    ///
+    /// `sim plan upgrade` and `sim plan migration` have the same keys.
+    ///
+    /// - `unknown`: Each open `question`, with the `input` that answers it.
+    /// - `problems`, `state`, `assumed`: The things that are wrong with the cluster, where it stands, and the assumptions of the
+    ///   plan.
+    /// - `steps`: The next step comes first. `name` is its kind, and `is_final` marks the one that ends the way back. Each also has
+    ///   `action`, `detail`, `nodes` and `commands`.
+    /// - `way_back`: Its `verdict` is `open`, `not-now`, `closed` or `unknown`. It also has a `reason` and its own `steps`.
     pub fn json(&self) -> Value {
         let steps = |steps: &[OperatorStep]| steps.iter().map(OperatorStep::json).collect::<Value>();
         let unknown = self

@@ -8,11 +8,12 @@ use sim_tools::command::steps::is_first;
 use crate::scenario::config_value::ConfigValue;
 use crate::scenario::schema::{NodeId, PartitionIndex, Topic};
 
-/// An operator command in the fault budget. It happens at most once, at a moment that the search chooses.
+/// An operator command in the list `admin` of the fault budget. It happens at most once, at a moment that the search chooses. The
+/// last five commands search an upgrade (see `docs/upgrades.md`).
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub enum AdminCommand {
-    /// See [`Event::Elect`](super::Event::Elect).
+    /// Acts as the event [`Elect`](super::Event::Elect).
     Elect {
         /// Name of the topic.
         topic: String,
@@ -22,7 +23,7 @@ pub enum AdminCommand {
         /// Type of the election.
         kind: ElectionKind,
     },
-    /// See [`Event::AlterConfig`](super::Event::AlterConfig).
+    /// Acts as the event [`AlterConfig`](super::Event::AlterConfig).
     AlterConfig {
         /// Name of the topic.
         topic: String,
@@ -31,19 +32,19 @@ pub enum AdminCommand {
         /// The new value.
         value: ConfigValue,
     },
-    /// See [`Event::CreateTopic`](super::Event::CreateTopic).
+    /// Acts as the event [`CreateTopic`](super::Event::CreateTopic).
     CreateTopic {
         /// The topic, as in `topics`.
         topic: Topic,
     },
-    /// See [`Event::Reassign`](super::Event::Reassign). Each partition moves at a moment of its own.
+    /// Acts as the event [`Reassign`](super::Event::Reassign). Each partition moves at a moment of its own.
     Reassign {
         /// Name of the topic.
         topic: String,
         /// The target replicas of the partitions, the preferred leader first.
         to: Moves,
     },
-    /// See [`Event::CancelReassignment`](super::Event::CancelReassignment).
+    /// Acts as the event [`CancelReassignment`](super::Event::CancelReassignment).
     CancelReassignment {
         /// Name of the topic.
         topic: String,
@@ -51,7 +52,7 @@ pub enum AdminCommand {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         partition: Option<PartitionIndex>,
     },
-    /// See [`Event::AddPartitions`](super::Event::AddPartitions).
+    /// Acts as the event [`AddPartitions`](super::Event::AddPartitions).
     AddPartitions {
         /// Name of the topic.
         topic: String,
@@ -61,12 +62,12 @@ pub enum AdminCommand {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         assignment: Option<Vec<Vec<NodeId>>>,
     },
-    /// See [`Event::DeleteTopic`](super::Event::DeleteTopic).
+    /// Acts as the event [`DeleteTopic`](super::Event::DeleteTopic).
     DeleteTopic {
         /// Name of the topic.
         topic: String,
     },
-    /// See [`Event::DeleteRecords`](super::Event::DeleteRecords).
+    /// Acts as the event [`DeleteRecords`](super::Event::DeleteRecords).
     DeleteRecords {
         /// Name of the topic.
         topic: String,
@@ -77,9 +78,9 @@ pub enum AdminCommand {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         below: Option<u32>,
     },
-    /// See [`Event::AddController`](super::Event::AddController).
+    /// Acts as the event [`AddController`](super::Event::AddController).
     AddController { controller: NodeId },
-    /// See [`Event::RemoveController`](super::Event::RemoveController).
+    /// Acts as the event [`RemoveController`](super::Event::RemoveController).
     RemoveController { controller: NodeId },
     /// Shuts a node down cleanly. It then starts with this release, such as `"4.1"`.
     RestartAs { node: NodeId, release: String },

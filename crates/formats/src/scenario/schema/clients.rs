@@ -13,11 +13,24 @@ use crate::scenario::defaults::is_default;
 
 pub use crate::scenario::producer::IN_FLIGHT_MAX;
 
-/// A client that runs independently of the script.
+/// A client runs independently of the script.
+///
+/// In a scenario without a script or a clock, a search also reorders the requests of groups and transactions. Its faults can then hit
+/// their coordinators, as in `scenarios/worlds/group-failover.ron` and `scenarios/worlds/transaction-failover.ron`. Such a scenario
+/// uses `Group`, `Member`, `Idempotent` or `Transactional`. These clients retry for ever, so each timeout counts against the fault
+/// budget `expiry`. So does the expiry of an idle transactional id, if you set `transactional.id.expiration.ms`.
+///
+/// To choose the brokers of a coordinator, list `__consumer_offsets` or `__transaction_state` in `topics`. Otherwise the topic has
+/// one partition, unless you set `offsets.topic.num.partitions` or `transaction.state.log.num.partitions`. If an operator adds
+/// partitions, the consumer protocol notices the change, whereas a classic group assigns them from the start.
+///
+/// `sim run` can run such a scenario once without faults. It refuses the fields `instance`, `join_version`, `stops`, `reads` and
+/// `epoch`, and switches that only searches follow.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub enum Client {
-    /// Writes records `m1`, `m2`, ... to a topic.
+    /// Writes the records `m1`, `m2`, and so on, with one request in flight. `KafkaProducer` behaves more like a real client.
+    /// Example: `Producer(id: "c1", topic: "t", records: 2, acks: One)`.
     Producer {
         /// Name of the client, unique in the scenario.
         id: String,
@@ -31,36 +44,38 @@ pub enum Client {
         acks: Acks,
         /// Number of records to write.
         records: u32,
-        /// Kafka's `enable.idempotence`. Default: that of the preset.
+        /// With `enable.idempotence`, the leader stores a record once, even if it is sent again. Default: `false`.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         idempotent: Option<bool>,
-        /// Kafka's `retries`. Default: that of the preset.
+        /// How often a failed request is sent again. Default: that of the release.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         retries: Option<u32>,
-        /// Kafka's `delivery.timeout.ms`.
+        /// Kafka's `delivery.timeout.ms`. All producers have the longest one that the file names. Default: that of the release.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         timeout: Option<TimeSpan>,
         /// Number of records in a batch. Default: 1.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         batch: Option<u32>,
     },
-    /// Reads all partitions of a topic, without a group.
+    /// Reads all partitions of a topic, without a group. Example: `Consumer(id: "c2", topic: "t", reset: Earliest)`.
     Consumer {
         /// Name of the client, unique in the scenario.
         id: String,
         /// Topic that it reads.
         topic: String,
-        /// The offset at which it starts.
+        /// The offset at which it starts (`auto.offset.reset`).
         #[serde(default)]
         reset: Reset,
         /// The data that it requests.
         #[serde(default, skip_serializing_if = "is_default")]
         wants: Wants,
-        /// Kafka's `client.rack`. With `replica.selector.class`, the consumer reads from a replica in that rack.
+        /// Kafka's `client.rack`. The consumer reads from a replica in that rack if `replica.selector.class` is
+        /// `org.apache.kafka.common.replica.RackAwareReplicaSelector` (KIP-392).
         #[serde(default, skip_serializing_if = "Option::is_none")]
         rack: Option<String>,
     },
-    /// Consumers that share the partitions of a topic.
+    /// Consumers that share the partitions of a topic. In a script, the events `Consume` and `ChangeConsumer` start and change single
+    /// members. Example: `Group(id: "g", topic: "t", members: 2)`.
     Group {
         /// Kafka's `group.id`, unique in the scenario.
         id: String,
@@ -72,7 +87,8 @@ pub enum Client {
         #[serde(default)]
         reset: Reset,
     },
-    /// One consumer in a group, in a world without a script.
+    /// One consumer of a group, in a scenario without a script. It joins with its first poll, and commits after each poll with
+    /// records. Example: `Member(id: "a", group: "g", topic: "t", protocol: Consumer)`.
     Member {
         /// Name of the client, unique in the scenario.
         id: String,
@@ -80,10 +96,11 @@ pub enum Client {
         group: String,
         /// Topic that it subscribes to.
         topic: String,
-        /// Kafka's `group.protocol`.
+        /// Kafka's `group.protocol`. A group with members of both protocols is converted.
         #[serde(default, skip_serializing_if = "is_default")]
         protocol: groups::Protocol,
-        /// Kafka's `partition.assignment.strategy` with one assignor, or `group.remote.assignor`. Default: `range`, or `uniform`.
+        /// Kafka's `partition.assignment.strategy` with one assignor, such as `"cooperative-sticky"`, or `group.remote.assignor`.
+        /// Default: `range`, or `uniform` with `protocol: Consumer`.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         assignor: Option<String>,
         /// The offset at which it starts if the group has no committed offset.
@@ -92,7 +109,7 @@ pub enum Client {
         /// Kafka's `isolation.level`.
         #[serde(default, skip_serializing_if = "is_default")]
         isolation: Isolation,
-        /// Kafka's `group.instance.id`.
+        /// Kafka's `group.instance.id`. A member replaces an earlier one with the same value.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         instance: Option<String>,
         /// The version of `JoinGroup`, for an old client. Default: one with all fields.
@@ -102,7 +119,9 @@ pub enum Client {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         stops: Option<MemberStop>,
     },
-    /// A producer that numbers its batches and retries them without a limit.
+    /// Gives each record a batch with a sequence number, and retries without a limit. The leader keeps the last five batches of the
+    /// producer. With a script, it is an idempotent `KafkaProducer` that sends `in_flight` records every 100 ms. Example:
+    /// `Idempotent(id: "p", topic: "t", records: 2, in_flight: 2)`.
     Idempotent {
         /// Name of the client, unique in the scenario.
         id: String,
@@ -113,11 +132,12 @@ pub enum Client {
         partition: Option<PartitionIndex>,
         /// Number of records to write, each in a batch of its own.
         records: u32,
-        /// Kafka's `max.in.flight.requests.per.connection`. Default: 5.
+        /// Kafka's `max.in.flight.requests.per.connection`, from 1 to 5. Default: 5.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         in_flight: Option<u32>,
     },
-    /// A producer that writes its records in transactions, in a world without a script.
+    /// Writes one record at a time in transactions, in a scenario without a script. It aborts a transaction after a failed record,
+    /// and stops when it is fenced. Example: `Transactional(id: "p", topic: "t", records: 2, ends: [Commit, Abort])`.
     Transactional {
         /// Name of the client, unique in the scenario.
         id: String,
@@ -128,20 +148,28 @@ pub enum Client {
         partition: Option<PartitionIndex>,
         /// Number of records in each transaction.
         records: u32,
-        /// The end that it requests for each transaction. Default: one commit.
+        /// The end that it requests for each of up to 254 transactions. Default: `[Commit]`.
         #[serde(default = "one_commit")]
         ends: Vec<TransactionEnd>,
-        /// Kafka's `transactional.id`. Default: the name of the client.
+        /// Kafka's `transactional.id`. The first producer with this id starts initialised, and a later one fences it. Default: the
+        /// name of the client.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         transactional_id: Option<String>,
-        /// The topic that it processes. Each transaction then follows a poll with records, and has its offsets.
+        /// Makes it a member of a group that reads a topic from its start, with `read_committed`. Each poll with records begins a
+        /// transaction, which also commits the offset. Example: `reads: (group: "g", topic: "in")`.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         reads: Option<Source>,
-        /// The epoch of the first producer of its `transactional.id`. Default: 0.
+        /// The epoch of the first producer of its `transactional.id`. After 32766 it gets a new producer id. Default: 0.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         epoch: Option<u16>,
     },
-    /// A producer with the rules and the defaults of the Java client or of librdkafka.
+    /// Has the behaviour and the defaults of the Java client of the preset's release, or of librdkafka. With a script, its
+    /// application sends every 100 ms. In a search it sends at any time, and each draw of the partitioner is explored. Each timeout
+    /// of a request or of a delivery then counts against the fault budget `expiry`.
+    ///
+    /// Without idempotence, retries change the order of records. `sim check scenarios/worlds/reordering.ron` finds such a trace. That
+    /// check holds with one request in flight, or with idempotence. Example:
+    /// `KafkaProducer(id: "p", topic: "t", records: 2, burst: 2)`.
     KafkaProducer {
         /// Name of the client, unique in the scenario.
         id: String,
@@ -155,7 +183,8 @@ pub enum Client {
         /// Number of records that its application sends at once. Default: 1.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         burst: Option<u32>,
-        /// Kafka's properties of a producer, and `library`.
+        /// Kafka's properties of a producer, and `library` (see `docs/shell.md`). `"batch.size": 0` gives each record a batch.
+        /// Default: those of the library. Example: `properties: {"linger.ms": 0, "library": "librdkafka"}`.
         #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
         properties: BTreeMap<String, ConfigValue>,
     },
@@ -177,9 +206,9 @@ pub struct Source {
 /// The way in which a member stops.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum MemberStop {
-    /// Its process ends, as a `kill`.
+    /// Its process may end, which counts against the fault budget `kill`.
     Exit,
-    /// It sends only heartbeats after a `JoinGroup`, as a `pause`.
+    /// It may send only heartbeats after a `JoinGroup`, which counts against the fault budget `pause`.
     Hang,
 }
 
