@@ -1,4 +1,7 @@
 //! Resolves the program's settings from flags, variables `SIM_*`, sim.ron and defaults, in this order.
+//!
+//! The file is the first `sim.ron` in the current folder or its parents, up to the root of the Git repository. Outside a repository
+//! only the current folder counts. An unknown name or a wrong value is an error: exit code 4 in the file, and 2 in a variable.
 
 use std::fmt;
 use std::fs;
@@ -60,15 +63,15 @@ settings! {
     ascii "ascii" "false" "ASCII output, without box drawing and arrows" |text| one_of(&["true", "false"], text);
     color "color" "auto" "colours: auto, always, never" word::<ColorMode>;
     format "format" "human" "output format: human, json, jsonl" word::<Format>;
-    jobs "jobs" "auto" "number of threads; auto is one per core" jobs;
+    jobs "jobs" "auto" "number of threads; auto is one per core, and results do not depend on it" jobs;
     lang "lang" "auto" "language of labs and lists: en, ko, auto" word::<Lang>;
     max_mem "max-mem" "auto" "memory limit of a search; auto is half of the machine's" memory;
-    max_states "max-states" "1000000000" "maximum number of states of a search" |text| parse::size(text).map(|_| ());
+    max_states "max-states" "1000000000" "maximum number of states of a search; if it is set, check uses the explicit engine" |text| parse::size(text).map(|_| ());
     max_tries "max-tries" "20000" "maximum number of candidates when shrinking" |text| parse::count(text).map(|_| ());
     out "out" "out" "folder for traces" |_| Ok(());
     preset "preset" "" "preset that replaces the scenario's own" preset;
     reduce "reduce" "auto" "reductions of the state space: auto, eager, coarse, none" reduce;
-    runs "runs" "1000" "number of seeds to explore" |text| parse::count(text).map(|_| ());
+    runs "runs" "1000" "number of seeds of a sampler; a script with random faults has 200, and the explorer 63" |text| parse::count(text).map(|_| ());
     sampler "sampler" "auto" "sampling strategy; auto is explorer, or swarm with a number of runs" sampler;
 }
 

@@ -15,7 +15,6 @@ mod deployment;
 mod documented_commands;
 mod documented_pictures;
 mod documented_reference;
-mod documented_settings;
 mod errors;
 mod everyday;
 mod exit_codes;

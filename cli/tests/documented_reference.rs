@@ -1,7 +1,8 @@
-//! Generates the reference of the commands and of the properties, and fails if a page is out of date.
+//! Generates the reference of the commands, the properties and the settings, and fails if a page is out of date.
 
 use serde_json::Value;
 use sim_args::help::{self, Extent, GROUPS};
+use sim_formats::scenario::settings::{Release, SETTINGS, Scope, Setting, Support};
 
 use crate::folder::{Folder, root};
 use crate::help::commands;
@@ -54,6 +55,44 @@ fn the_manual_has_the_current_properties_faults_and_witnesses() {
         }
     }
     check("docs/properties.md", &text);
+}
+
+#[test]
+fn the_manual_has_the_current_settings() {
+    let mut text = String::from("\n## Settings of `sim`\n\n| in `sim.ron` | default | meaning |\n|---|---|---|\n");
+    let listed: Value = serde_json::from_str(&Folder::new().line("list settings --format json").stdout).unwrap();
+    for item in listed["items"].as_array().unwrap() {
+        let [name, value, about] = ["name", "value", "about"].map(|key| item[key].as_str().unwrap());
+        // The flag `--format` above has changed this one.
+        let default = shown_default(if name == "format" { "human" } else { value });
+        text += &format!("| `{}` | {default} | {} |\n", name.replace('-', "_"), escaped(about));
+    }
+    text += "\n## Settings of Kafka\n";
+    for scope in [Scope::Topic, Scope::Node, Scope::Producer, Scope::Consumer] {
+        text += &format!("\n### Of a {}\n\n", scope.name());
+        text += "| setting | default | meaning |\n|---|---|---|\n";
+        let modelled = SETTINGS.iter().filter(|setting| setting.support == Support::Modelled);
+        text.extend(modelled.filter(|setting| setting.scope == scope).map(setting_row));
+    }
+    check("docs/settings.md", &text);
+}
+
+fn setting_row(setting: &Setting) -> String {
+    let mut newest_first = Release::ALL.into_iter().rev();
+    let default = newest_first.find_map(|release| setting.default_in(release));
+    let default = shown_default(default.expect("a release has the setting"));
+    let other_name = setting.broker_name.filter(|other| *other != setting.name);
+    let other_name = other_name.map_or_else(String::new, |other| format!("<br>on brokers: `{other}`"));
+    let (name, meaning) = (setting.name, escaped(setting.meaning));
+    format!("| `{name}`{other_name} | {default} | {meaning} |\n")
+}
+
+fn shown_default(value: &str) -> String {
+    match value {
+        "" | "none" => "none".to_owned(),
+        "max" => "unlimited".to_owned(),
+        value => format!("`{value}`"),
+    }
 }
 
 fn section(words: &str, command: &clap::Command) -> String {
