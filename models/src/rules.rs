@@ -245,7 +245,7 @@ features! {
     elr_kept_by_report: Switch = On, Kraft, "apache/kafka#20716";
     /// A replica that a reassignment removes leaves the ELR, too.
     elr_assigned: Switch = Off, Kraft, "no release";
-    /// Setting min.insync.replicas keeps the ELR of a partition without a leader.
+    /// Setting min.insync.replicas keeps the ELR of a partition without a leader. Without `elr_cleared_by_election`, this loses records.
     elr_leaderless: Switch = Off, Kraft, "no release";
     /// Whether a broker leaves ISR and ELR when it registers again after an unclean shutdown.
     unclean_shutdown: UncleanShutdown = LeavesElr, Kraft, "KIP-966";

@@ -10,7 +10,7 @@ impl Features {
     /// Rules of 4.4, the newest release: the values in the table of switches.
     pub const KRAFT_4_4: Self = Self::LATEST;
 
-    /// Rules of 4.3. They equal those of 4.4.
+    /// Rules of 4.3. They equal those of 4.4, which differs in the feature levels of a new cluster and in the group coordinator.
     pub const KRAFT_4_3: Self = Self::KRAFT_4_4;
 
     /// Rules of 4.2, as far as they are modelled.
@@ -274,6 +274,7 @@ pub struct Preset {
 }
 
 /// All presets: proposals, releases with ZooKeeper, releases with KRaft. Each group starts with the oldest.
+/// The published specifications of `sim spec` have the names of the proposals, but are models of their own.
 pub const PRESETS: &[Preset] = &[
     Preset {
         name: "hw-truncation",
