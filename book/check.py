@@ -11,6 +11,8 @@ from html.parser import HTMLParser
 from pathlib import Path
 from urllib.parse import unquote, urlsplit
 
+import words
+
 DOCS = Path(__file__).resolve().parent.parent / "docs"
 
 
@@ -70,6 +72,7 @@ def main() -> int:
     book = Path(sys.argv[1]).resolve()
     pages = {file: Page(file) for file in sorted(book.rglob("*.html"))}
     problems = missing_pages(book) + dead_links(book, pages)
+    print(words.report())
     for problem in problems:
         print(problem)
     print(f"{len(pages)} pages, {sum(len(page.links) for page in pages.values())} links, {len(problems)} problems")
