@@ -68,8 +68,8 @@ pub fn print<R: Report>(out: &mut Output, report: &R, exit: Option<Exit>) {
 ///
 /// # JSON: Every answer
 ///
-/// `schema` names the format, and `exit` is the exit code. Some answers that only list or draw something have no `exit`, and those of
-/// `sim test` and `sim export` have neither key.
+/// `schema` names the format, and `exit` is the exit code. A few answers have no `exit`, and those of `sim test` and `sim export`
+/// have neither key.
 ///
 /// An error or a warning has the fields of [`JsonDiagnostic`](sim_text::input::diagnostic::JsonDiagnostic).
 pub fn object<R: Report>(report: &R, exit: Option<Exit>) -> Value {

@@ -115,8 +115,8 @@ impl Report for Differences {
 
     /// # JSON: sim.control-plane/1
     ///
-    /// `sim explore --control-plane` lists the first difference of each `kind`. Its `cause` is null if it is new. `before` is the
-    /// state or history, and `request` the last step. `fields` has the values in the `model` and in `kafka`.
+    /// `sim explore --control-plane` compares the decisions of the model with those of Kafka's classes. In a difference, `request` is
+    /// the last step.
     ///
     /// The answer has the fields of [`Differences`].
     fn json(&self) -> Value {

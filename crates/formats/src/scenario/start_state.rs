@@ -17,8 +17,8 @@ pub struct StartState {
     /// Brokers that were shut down cleanly and are down. Example: `stopped: [2]`.
     #[serde(skip_serializing_if = "is_default")]
     pub stopped: Vec<NodeId>,
-    /// States of partitions, by topic and number. Others have the state that the controller gives them. Example:
-    /// `partitions: {"t": {0: (leader: 1, isr: [1])}}`.
+    /// States of partitions, by topic and number. Their topics need an `assignment`. Others have the state that the controller gives
+    /// them. Example: `partitions: {"t": {0: (leader: 1, isr: [1])}}`.
     #[serde(skip_serializing_if = "is_default")]
     pub partitions: BTreeMap<String, BTreeMap<PartitionIndex, PartitionStart>>,
 }

@@ -8,8 +8,8 @@ use sim_tools::command::steps::is_first;
 use crate::scenario::config_value::ConfigValue;
 use crate::scenario::schema::{NodeId, PartitionIndex, Topic};
 
-/// An operator command in the list `admin` of the fault budget. It happens at most once, at a moment that the search chooses. The
-/// last five commands search an upgrade (see `docs/upgrades.md`).
+/// An operator command in the list `admin` of the fault budget. It happens at most once, at a moment that the search chooses. With
+/// `RestartAs` and the commands below it, a search explores an upgrade (see `docs/upgrades.md`).
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub enum AdminCommand {

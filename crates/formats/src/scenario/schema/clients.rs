@@ -167,7 +167,7 @@ pub enum Client {
     /// application sends every 100 ms. In a search it sends at any time, and each draw of the partitioner is explored. Each timeout
     /// of a request or of a delivery then counts against the fault budget `expiry`.
     ///
-    /// Without idempotence, retries change the order of records. `sim check scenarios/worlds/reordering.ron` finds such a trace. That
+    /// Without idempotence, retries change the order of records. `sim check scenarios/worlds/reordering.ron` finds such a trace. The
     /// check holds with one request in flight, or with idempotence. Example:
     /// `KafkaProducer(id: "p", topic: "t", records: 2, burst: 2)`.
     KafkaProducer {
