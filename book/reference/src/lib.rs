@@ -5,5 +5,8 @@
 
 pub mod differences;
 pub mod interfaces;
+pub mod json;
 mod markdown;
+pub mod scenario;
 pub mod sources;
+mod types;

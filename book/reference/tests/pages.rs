@@ -4,7 +4,7 @@ use std::fs;
 use std::path::Path;
 
 use sim_reference::sources::{self, Sources};
-use sim_reference::{differences, interfaces};
+use sim_reference::{differences, interfaces, json, scenario};
 
 /// The line of a page below which all text is generated.
 const START: &str = "<!-- The test `sim-reference` writes the rest of this page. -->\n";
@@ -20,6 +20,16 @@ fn the_manual_has_the_current_interfaces_and_their_limits() {
     check("docs/inputs.md", interfaces::real_clusters);
     check("docs/real-clients.md", interfaces::real_clients);
     check("docs/notation.md", interfaces::trace_files);
+}
+
+#[test]
+fn the_manual_has_the_current_scenario_format() {
+    check("docs/scenarios.md", scenario::page);
+}
+
+#[test]
+fn the_manual_has_the_current_json_schemas() {
+    check("docs/json.md", json::page);
 }
 
 #[track_caller]

@@ -1,5 +1,6 @@
 //! Reads tables of the code as rustfmt lays them out. Each function returns `None` if its table has another form.
 
+use crate::markdown;
 use crate::sources::Sources;
 
 /// The constants from which the shell prints `.help`, each with its module.
@@ -125,8 +126,7 @@ fn between<'t>(text: &'t str, start: &str, end: &str) -> Option<&'t str> {
 }
 
 fn table(header: [&str; 2], rows: Vec<[String; 2]>) -> Option<String> {
-    let lines: Vec<String> = rows.iter().map(|row| format!("| {} |\n", row.join(" | "))).collect();
-    (!rows.is_empty()).then(|| format!("| {} |\n|---|---|\n{}", header.join(" | "), lines.concat()))
+    (!rows.is_empty()).then(|| markdown::table(header, &rows).trim_start().to_owned())
 }
 
 #[cfg(test)]
