@@ -1,4 +1,8 @@
 //! Starts and stops processes as Docker and signals do: a command returns when the real one would, and is done or refused.
+//!
+//! `docker kill` returns immediately, whereas `docker stop` waits up to 10 seconds, or `-t`, before it kills the
+//! process. Starting a running broker succeeds, because most notes begin that way. Starting one that is paused or
+//! shutting down is refused.
 
 use sim_cluster::ProcessState;
 use sim_core::{Instant, Span};
@@ -112,7 +116,8 @@ pub fn change(cluster: &mut dyn Processes, command: &ProcessCommand, manager: Ma
 
 /// Ends the brokers that run while their only log directory is removed. Kafka: `LogManager.handleLogDirFailure`.
 ///
-/// Differs from Kafka: they end at once, and not at their next checkpoint of high watermarks, within 5 s.
+/// Differs from Kafka: a broker halts as soon as its only log directory is removed. Kafka halts at its next checkpoint
+/// of high watermarks, within 5 seconds.
 fn halt(cluster: &mut dyn Processes, processes: &[Process]) -> Result<(), String> {
     let running = nodes_in(cluster, processes, &[ProcessState::Starting, ProcessState::Running])?;
     for id in &running {

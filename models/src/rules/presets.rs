@@ -10,7 +10,8 @@ impl Features {
     /// Rules of 4.4, the newest release: the values in the table of switches.
     pub const KRAFT_4_4: Self = Self::LATEST;
 
-    /// Rules of 4.3: a new leader of a tiered partition can count its copied segments twice.
+    /// Rules of 4.3: a new leader of a tiered partition can count its copied segments twice. 4.4 also differs in the
+    /// feature levels of a new cluster, and in the group coordinator.
     pub const KRAFT_4_3: Self = Self {
         remote_end_before_expiry: Switch::Off,
         ..Self::KRAFT_4_4
@@ -277,6 +278,7 @@ pub struct Preset {
 }
 
 /// All presets: proposals, releases with ZooKeeper, releases with KRaft. Each group starts with the oldest.
+/// The published specifications of `sim spec` have the names of the proposals, but are models of their own.
 pub const PRESETS: &[Preset] = &[
     Preset {
         name: "hw-truncation",
