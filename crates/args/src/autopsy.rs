@@ -19,7 +19,19 @@ Examples:
   sim autopsy incident/ --save saved --anonymous
   sim autopsy /var/lib/kafka/data/__cluster_metadata-0 --watch --metrics 9404
 
-The exit code is 1 if a partition is in trouble, and 3 if the files do not show the state of any partition.")]
+The metadata log is in metadata.log.dir, or else in the first of log.dirs. It also contains ACLs and credentials, so share \
+only the report and the folder of --save.
+
+More files make the report more exact. meta.properties shows a replaced disk. replication-offset-checkpoint and \
+leader-epoch-checkpoint show how far the log of a crashed broker reaches at least, and its last segment, or the \
+`kafka-dump-log` output of that segment, shows the exact end. Leave the files of a partition in the folder of that partition. \
+The logs of the controllers and their copies of the metadata log show which voters are down, and which has the longest log.
+
+The exit code is 1 if a partition or the quorum is in trouble, and 3 if the files show no problem but cannot rule one out. \
+The verdict `healthy` needs a current metadata log, both logs of each broker, and tool output that shows a working quorum.
+
+--watch can warn of the defects moved-elr, min-isr and replaced-target before they do harm, because those begin with a \
+decision of the controller. It cannot warn of a defect inside a broker.")]
 pub struct Autopsy {
     /// Files, folders or archives of one cluster, or - for standard input.
     #[arg(required_unless_present = "bootstrap_server", value_name = "FILE")]

@@ -14,7 +14,24 @@ The input is the output of `kafka-topics --describe` for your cluster. Partition
 Examples:
   $ kafka-topics.sh --bootstrap-server HOST:PORT --describe | sim audit -
   $ sim audit tour --racks 1=a,2=b,3=c
-  $ sim audit tour --fixes")]
+  $ sim audit tour --fixes
+
+That output does not name the release, so give it with --preset. Otherwise the line `assumed` shows a guess. It does not show \
+the feature levels either, so without --features the audit assumes those of a new cluster.
+
+The column `hard` counts the faults that destroy data, which are power and wipe. The row for planned stops counts only the \
+unplanned faults. The cluster settles after each fault, so the audit does not find races between faults. `sim explore` does, \
+and with a script it also tests groups and transactions.
+
+With racks, the audit both fails and isolates each one. A rack needs no broker, so you can try a third site by naming it only \
+in --voters. A node that is both a broker and a controller has the same id in --racks and --voters. ZooKeeper servers have \
+their own numbers, as in `--voters 1=a,2=b,3=c`. Brokers do not report the racks of separate controllers, so \
+--bootstrap-server needs --voters for those, too.
+
+--fixes lists what each change gains and costs, and which defects of Kafka it can trigger.
+
+The exit code is 0 even if a broker or a rack must not fail, so a script has to check `single_failures` and `assumption` in \
+the output of `--format json`.")]
 pub struct Audit {
     /// Output of `kafka-topics --describe`, files of a cluster as for `sim autopsy`, a scenario, or - for standard input.
     #[arg(default_value = "-", conflicts_with = "bootstrap_server")]
@@ -115,8 +132,9 @@ impl Audit {
 #[derive(Args, Debug)]
 #[command(after_long_help = "\
 The input has several tables of `kafka-consumer-groups --describe`, one after the other in one or several files, or is a \
-scenario with labels. The rules are those of Burrow. A file may have up to 128 MiB, such as the tables of a day with 300 \
-partitions, one a minute.
+scenario with labels. The rules are those of Burrow \
+(https://github.com/linkedin/Burrow/wiki/Consumer-Lag-Evaluation-Rules). A file may have up to 128 MiB, such as the tables of \
+a day with 300 partitions, one a minute.
 
 Examples:
   $ while sleep 60; do kafka-consumer-groups.sh --bootstrap-server HOST:PORT --describe --all-groups; done > lag.txt

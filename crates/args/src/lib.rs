@@ -142,7 +142,7 @@ pub enum Verb {
     Autopsy(Autopsy),
     /// Find the fewest failures that stop your cluster or lose its data.
     Audit(Audit),
-    /// Plan a rolling restart, or the recovery from an outage.
+    /// Plan a restart, a recovery, an upgrade or a migration.
     Plan(Plan),
     /// Find consumers that have stopped or fall behind.
     Lag(Lag),
@@ -158,7 +158,7 @@ pub enum Verb {
     Graph(Graph),
     /// List the built-in scenarios, releases, properties and settings.
     List(List),
-    /// Take the lessons in a terminal, or write your own.
+    /// Do a lab exercise in a terminal, or write your own.
     Lab(Lab),
     /// Test that the checker finds each bug of the catalogue.
     Mutants(Mutants),

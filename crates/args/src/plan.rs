@@ -37,11 +37,17 @@ pub enum PlanVerb {
 #[derive(Args, Debug)]
 #[command(after_long_help = "\
 The plan reads the output of `kafka-features describe`, `kafka-cluster list-endpoints`, `kafka-metadata-quorum describe`, \
-`kafka-topics --describe` and `kafka-configs --describe`.
+`kafka-topics --describe` and `kafka-configs --describe`. One file may have several outputs.
 
 Examples:
   $ kafka-features.sh --bootstrap-server HOST:PORT describe | sim plan upgrade - --running 3.9 --to 4.1
   $ sim plan upgrade tour --preset 3.9 --to 4.1
+
+Properties files do not show a release, so give it with --running, as in `--running 3.9,2=4.1`. The output of \
+`kafka-cluster list-endpoints --include-fenced-brokers` reveals a removed broker whose registration blocks the upgrade.
+
+The plan turns eligible leader replicas on in a step of its own, because that replaces the min.insync.replicas of the brokers \
+by that of the controller. It leaves kraft.version as it is.
 
 The exit code is 1 if the cluster has a problem, and else 3 if the input leaves a question open.")]
 pub struct Upgrade {
@@ -61,6 +67,14 @@ The plan reads the output of `kafka-metadata-quorum describe --status` and `kafk
 
 Examples:
   $ sim plan migration 23-zookeeper
+
+The high watermark of the quorum and `get /migration` show how much of the metadata log ZooKeeper has. Ask the quorum first, \
+because its log grows even in an idle cluster.
+
+`ls /brokers/ids` shows whether a broker is left in ZooKeeper mode before the final step. `get /controller` shows whether the \
+state of the migration is left from an earlier attempt, and `get /controller_epoch` whether a ZooKeeper controller could elect \
+leaders after a rollback. The line of the metric ZkMigrationState shows whether the migration was finalized. \
+`kafka-topics --describe` shows whether replicas are out of sync, or on a broker that is gone.
 
 The exit code is 1 if the cluster has a problem, and else 3 if the input leaves a question open.")]
 pub struct Migration {
@@ -95,7 +109,8 @@ fn running(text: &str) -> Result<(Option<u32>, Release), String> {
 #[derive(Args, Debug)]
 #[command(after_long_help = "\
 The plan says why partitions have no leader, which brokers bring one back, and what an election can lose. It is tested on a \
-simulated cluster that begins in the state of the table.
+simulated cluster that begins in the state of the table. In case a broker cannot start, it also explains how an unclean \
+election loses the least.
 
 Examples:
   $ kafka-topics.sh --bootstrap-server HOST:PORT --describe | sim plan recover -
@@ -121,7 +136,7 @@ Examples:
   $ sim plan restart tour
   $ sim plan restart tour --brokers 1,2 --keep 2
 
-The exit code is 1 if a partition allows no such order.")]
+If a partition allows no such order, the plan names the change to make first, and the exit code is 1.")]
 pub struct Restart {
     /// Output of `kafka-topics --describe`, a scenario, or - for standard input.
     #[arg(default_value = "-", conflicts_with = "bootstrap_server")]

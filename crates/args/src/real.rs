@@ -15,7 +15,15 @@ a JDK, and Maven to fetch a version.
 It has built-in traces of the findings that were seen on Kafka 4.4.0, such as moved-elr, min-isr and missed-deposition. `sim list defects` \
 names their pages.
 
-The exit code is 0 if a run shows the violation, 1 if Kafka follows all steps without it, and 3 if it could not force a step.
+The nodes run on Linux or macOS, need up to 600 MB each, and are removed at the end. Their logs \
+are kept unless the violation is seen.
+
+The exit code is 0 if a run shows the violation, and 1 if Kafka follows all steps without it. It is 3 if Kafka does not reach \
+the state of a step within --wait (`not forced`). It is also 3 if the machine was so busy that a broker missed its heartbeats \
+(`not counted`), in which case try `--session 30s`. With --runs, the best run decides.
+
+Some findings are written plans, because their traces cannot be forced step by step. This applies to those \
+of tiered storage, for example.
 
 Examples:
   $ sim confirm replaced-target --plan
@@ -55,7 +63,20 @@ Examples:
   $ sim record --changes 4.3,4.4
   sim record notes.sh --kafka 4.4.0
   sim record --again --kafka 4.4.0 --out new
-  sim record --changes 4.3,4.4 new")]
+  sim record --changes 4.3,4.4 new
+
+Each address in the commands is mapped to a node of the new cluster. `--preset zk-3.9` starts a cluster with ZooKeeper.
+
+To record tiered storage, add `--set remote.log.storage.system.enable=true`. The remote store is a folder, and each request \
+to it fails between the commands `.store down` and `.store up`.
+
+To record an upgrade, use the command `.upgrade kafka2 4.4`, which restarts the node with the jars of 4.4.0. The tools keep \
+the release of --kafka.
+
+To record a migration, start with `--kafka 3.9.1 --preset zk-3.9`, and use the command `.upgrade kafka2 hybrid`. The \
+controller is kafka3000, and your commands have to start it.
+
+--again takes more than an hour unless you name some of the recordings in `sim list recordings`. --changes needs no Java.")]
 pub struct Record {
     /// A file with commands. With --again or --changes: recordings, by name, file or folder.
     #[arg(value_name = "FILE", required_unless_present_any = ["again", "changes"])]

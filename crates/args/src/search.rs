@@ -24,11 +24,14 @@ By default, each seed starts many runs, and later runs continue from the rare st
 --save, each seed is a single run of the strategy `swarm`, unless --sampler names another one. Without --runs, there are 63 seeds of the first kind, or 1000 of the second. -v prints how much the runs covered.
 
 A seed that meets a known defect of Kafka runs again with the fix of that defect, so that it cannot hide another one. The \
-output counts the known defects, and shows an unknown violation first.
+output counts the known defects, and shows an unknown violation first. `sim list defects` has their names. A bug that a \
+release has fixed counts as unknown, and so does a violation in a timed run.
 
 If the runs miss a bug of the catalogue, `explore` checks a smaller version of its scenario exhaustively. That takes up to a minute.
 
-If the scenario has a script, `explore` runs it 200 times, each time with different faults at random times.")]
+If the scenario has a script, `explore` runs it 200 times, each time with different faults at random times.
+
+The number of threads does not change the result of a seed.")]
 pub struct Explore {
     /// Scenario file, or name of a built-in scenario.
     pub scenario: Option<String>,
@@ -139,7 +142,11 @@ Examples:
   $ sim explore --runs 4000 --shard 1/2 --save part1
   $ sim merge part0 part1
 
-If parts are missing, they are named, and the exit code is 3 unless there is an unexpected violation.")]
+All parts need the same build and the same arguments, apart from --shard, --save, --jobs and --out. `merge` needs the \
+scenario file, too.
+
+If parts are missing, they are named, and the exit code is 3 unless there is an unexpected violation. With `--expect any`, \
+the parts and the merge exit with 0 even after a violation.")]
 pub struct Merge {
     /// Files that `sim explore`, `mutants` or `matrix` has written with `--save`.
     #[arg(required = true, value_name = "PART")]
@@ -174,7 +181,21 @@ Examples:
 
 The exit code is 0 only if everything that was asked is decided. A search is INCONCLUSIVE, with exit code 3, if \
 it reaches a limit, if the search for endless loops does not fit into memory, or if the result would be vacuous: no record is ever acknowledged, \
-or no run reaches a situation that the scenario requires in `witnesses`.")]
+or no run reaches a situation that the scenario requires in `witnesses`. Liveness needs more memory than safety, so safety \
+can hold while liveness stays undecided. To ask only about safety, name its properties with --property.
+
+The lines below the verdict say what it does not cover. `bounds` has the numbers of brokers, records and faults. `dropped` \
+lists the faults of the scenario that --faults has replaced, and `left out` the properties that apply but were not checked. \
+After a limit, `decided` has the largest fault budgets for which the check had finished. `loss` names a run that loses an \
+acknowledged record in a way that Kafka accepts, for example with acks=1.
+
+More brokers or records cost comparatively little, but each further fault multiplies the work. No check that kills a member \
+of a controller quorum has finished, so use `--faults broker-kill=1` there, which spares the controllers.
+
+With --workers, up to 16 processes pool their memory. Start the same build on all machines within a minute. Process 0 prints \
+the result. If one process dies or is silent for 30 seconds, all stop, and --resume continues from their checkpoints. --exact \
+and --save-graph need a single process. The connections are neither encrypted nor signed. --password-file admits only \
+processes that have the same password, which itself is never sent.")]
 pub struct Check {
     /// Scenario file, or name of a built-in scenario.
     pub scenario: Option<String>,

@@ -19,7 +19,18 @@ Examples:
 
 Only browsers on this machine can open it. It reads and writes no files.
 
-With --kafka, the time follows the wall clock, Kafka's clients can connect on 127.0.0.1, and `sim ctl` causes faults.")]
+The UI starts with a scenario, the output of `kafka-topics --describe`, or the files of an outage. Its button 'Your cluster' \
+also accepts a Compose file, a saved run, or the output of `sim autopsy --format json`. It shows at most 60 partitions, and \
+includes the worst one of each topic.
+
+The simulated producers write to up to six partitions every two seconds, and stop after 15 virtual minutes. They are not \
+idempotent, so a retry can store a record twice. A run has at most 500 commands.
+
+'Break it for me' tries up to three kills, power losses or lost disks, starting at the current moment. The first fault may \
+also be a cut link of the leader.
+
+With --kafka, the time follows the wall clock, Kafka's clients can connect on 127.0.0.1, and `sim ctl` causes faults. \
+The UI then shows the last two minutes. Its buttons and commands act immediately, and 'Break it for me' works on a simulated copy.")]
 pub struct Serve {
     /// Scenario file, or name of a built-in scenario. Default: a cluster with the topic orders, or without topics with --kafka.
     pub scenario: Option<String>,

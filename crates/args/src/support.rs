@@ -12,6 +12,9 @@ use crate::parse;
 Examples:
   $ sim conform elr-kraft-4.3 --only change
 
+The output calls a field a cell. Its `choices` are outcomes that are random in Kafka, such as the order in which brokers \
+register, and the model takes them from the recording. Generated ids and timestamps are not compared.
+
 The exit code is 1 if a field differs, or if a line cannot be parsed.")]
 pub struct Conform {
     /// Recording files, or names of built-in recordings (see `sim list recordings`).
@@ -78,7 +81,7 @@ pub enum ListKind {
 /// `sim lab`
 #[derive(Args, Debug)]
 #[command(after_long_help = "\
-A lesson has a story, steps, questions, and the tables that the cluster prints.
+A lab has a story, steps, questions, and the tables that the cluster prints.
 
 Examples:
   $ sim lab list --lang ko
@@ -93,21 +96,21 @@ pub struct Lab {
 /// The subcommands of `sim lab`.
 #[derive(Subcommand, Debug)]
 pub enum LabVerb {
-    /// List all lessons.
+    /// List all labs.
     #[command(after_long_help = "Examples:\n  $ sim lab list")]
     List,
-    /// Print a lesson with its tables and answers.
+    /// Print a lab with its tables and answers.
     #[command(after_long_help = "Examples:\n  $ sim lab show 7 --lang ko")]
     Show {
-        /// Number of the lesson, or a folder with your own.
+        /// Number of the lab, or a folder with your own.
         lab: String,
     },
-    /// Take a lesson: predict each result before you see it.
+    /// Take a lab: predict each result before you see it.
     #[command(
         after_long_help = "Examples:\n  $ sim lab play 7\n\nWith --answers, the exit code is 1 if an answer is wrong or missing."
     )]
     Play {
-        /// Number of the lesson, or a folder with your own.
+        /// Number of the lab, or a folder with your own.
         lab: String,
         /// File with one answer in each line, in place of a terminal.
         #[arg(long, value_name = "FILE")]
@@ -122,7 +125,7 @@ pub enum LabVerb {
     /// Count the right answers in files with one answer in each line.
     #[command(after_long_help = "Examples:\n  $ sim lab grade 7 anna.txt ben.txt")]
     Grade {
-        /// Number of the lesson, or a folder with your own.
+        /// Number of the lab, or a folder with your own.
         lab: String,
         /// Files with answers.
         #[arg(required = true, value_name = "FILE")]
@@ -131,22 +134,22 @@ pub enum LabVerb {
         #[arg(long)]
         old_numbers: bool,
     },
-    /// Run lessons, and compare their tables with the expected ones.
+    /// Run labs, and compare their tables with the expected ones.
     #[command(
         after_long_help = "Examples:\n  $ sim lab check 7\n\nThe exit code is 1 if a field differs.",
         group(clap::ArgGroup::new("which").required(true).args(["labs", "all"]))
     )]
     Check {
-        /// Numbers of the lessons, or folders with your own.
+        /// Numbers of the labs, or folders with your own.
         labs: Vec<String>,
-        /// Check all built-in lessons.
+        /// Check all built-in labs.
         #[arg(long)]
         all: bool,
-        /// Store the tables of your own lessons as the expected ones.
+        /// Store the tables of your own labs as the expected ones.
         #[arg(long, conflicts_with = "all")]
         write: bool,
     },
-    /// Create a folder with a lesson of your own.
+    /// Create a folder with a lab of your own.
     #[command(after_long_help = "Examples:\n  $ sim lab new my-lab\n  $ sim lab play my-lab")]
     New {
         /// The new folder.

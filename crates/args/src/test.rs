@@ -18,6 +18,17 @@ Examples:
   $ sim test --flow orders:shipments --junit sim.xml -- java -jar shipping.jar
   $ sim test --confirmed - --fault isolate-leader -- python3 shop.py {bootstrap}
 
+`test` restarts a program that exits, and stops it with SIGTERM at the end. It saves the output of the program in out/test-N. \
+Faults that do not apply, such as those at a commit for a pure producer, are listed as `not played`. --junit writes one test \
+case for each fault.
+
+Topics are created on first use. To create one with other settings, add \
+`--setup 'kafka-topics --create --topic orders --partitions 3'`.
+
+With --flow, a second output after a crash is only a note, because at-least-once delivery allows it. With transactions, or \
+with :once, it is a failure. A short session.timeout.ms makes the test of a consumer quicker, because one fault pauses the \
+program until its session expires.
+
 The exit code is 0 if no mistake was found, 1 for a mistake, and 3 if the test is inconclusive, for example without traffic.")]
 pub struct Test {
     /// Scenario file, or name of a built-in scenario. Default: three brokers with min.insync.replicas=2.

@@ -158,7 +158,16 @@ pub struct Shrink {
 Examples:
   $ sim explain out/hw-truncation-7.trace.ron
   $ sim explain out/hw-truncation-7.trace.ron --counterfactuals
-  $ sim explain out/hw-truncation-7.trace.ron --why controller.t-0.leader")]
+  $ sim explain out/hw-truncation-7.trace.ron --why controller.t-0.leader
+
+For a lost record, `sealed` marks the step that makes the loss final. `here` and `otherwise` show the decisive step without \
+and with the changed rule.
+
+To find a cause, `explain` replays the trace with one rule changed at a time. It then searches with the changed rule, using \
+the faults and records of the trace. `cause` and `also` name a rule with which neither the trace nor that search has the \
+violation. `searched` says whether the search covered all states, or was random and is no proof. `maybe` means that the \
+search was too short to find the violation even with the original rule. `no cause` means that the change only prevents this \
+particular trace, or violates another property.")]
 pub struct Explain {
     /// Trace file, or - for standard input.
     pub trace: String,
@@ -209,7 +218,7 @@ pub struct Report {
     /// Trace files, or - for standard input.
     #[arg(required_unless_present = "lab", value_name = "TRACE")]
     pub traces: Vec<String>,
-    /// Write this lesson as an interactive page, instead of traces.
+    /// Write this lab as an interactive page, instead of traces.
     #[arg(long, value_name = "N", conflicts_with_all = ["traces", "title"])]
     pub lab: Option<String>,
     /// Output file (default: the first trace file, with .html as its extension, or lab-N.html).
@@ -329,7 +338,10 @@ Examples:
   $ sim branch out/hw-truncation-7.trace.ron --at 4 nothing
 
 `nothing` leaves out the next step. The trace of a script branches at a label: `--at label:NAME start 2, elect unclean`. \
-A saved run of `sim serve --kafka` takes a command of the shell: `--at 12.5s docker kill kafka2`.")]
+A saved run of `sim serve --kafka` takes a command of the shell: `--at 12.5s docker kill kafka2`.
+
+A trace of `sim autopsy --save` has a label before each stop and start, and the label `question` at its end. It accepts the \
+actions `start 2`, `stop 2`, `kill 2`, `elect unclean` and `nothing`.")]
 pub struct Branch {
     /// Trace file, or - for standard input.
     pub trace: String,
@@ -345,7 +357,9 @@ pub struct Branch {
 #[command(after_long_help = "\
 Examples:
   $ sim export out/hw-truncation-7.trace.ron --to mermaid
-  $ sim export out/hw-truncation-7.trace.ron --to kafka-cli")]
+  $ sim export out/hw-truncation-7.trace.ron --to kafka-cli
+
+An animation has the last 60 pictures of the trace.")]
 pub struct Export {
     /// Trace file, or - for standard input.
     pub trace: String,
