@@ -9,6 +9,8 @@
 //! ```
 //!
 //! The cluster has three brokers, and one partition of the topic [`TOPIC`] with three replicas and `min.insync.replicas=2`.
+//! Each script ends by repairing the cluster. A failure ends with a `sim` command that explains the loss.
+//! The prelude includes that of proptest, so a test needs no other dependency.
 //!
 //! | module | job |
 //! |---|---|
