@@ -33,7 +33,7 @@ impl Display for Never {
 /// A protocol: closed sets of names and values, and pure functions over them.
 ///
 /// A world is an array of slots that the configuration determines. Handlers change the slots of one node and emit
-/// effects. All other changes of slots are small pure operations ([`Op`]). See `ARCHITECTURE.md` for the contract.
+/// effects. All other changes of slots are small pure operations ([`Op`]). The crate's README has the contract.
 pub trait Model: Copy + Clone + Eq + Ord + Hash + Debug + Serialize + DeserializeOwned + 'static {
     /// The static configuration. It is shared by all states of a world, and not part of any state.
     type Config;

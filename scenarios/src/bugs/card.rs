@@ -12,6 +12,7 @@ use sim_formats::scenario::schema::Faults;
 #[serde(deny_unknown_fields)]
 pub struct Card {
     /// Number in the catalogue of bugs. A fix with several conditions has several folders with the same number.
+    /// Bugs that this project has found have numbers from 100 on.
     pub entry: u32,
     /// Short description of the bug.
     pub title: String,

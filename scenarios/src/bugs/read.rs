@@ -124,7 +124,7 @@ fn parse_error(source: &Source<'_>, outline: &Outline, why: &SpannedError, what:
                 format!("the field `{field}` is missing from this {what}"),
             );
             let help = match what {
-                "lab" => "docs/adding-a-lab.md explains all fields",
+                "lab" => "`sim lab new` writes a commented example: see docs/adding-a-lab.md",
                 _ => "docs/adding-a-bug.md shows a whole card",
             };
             problem
