@@ -163,8 +163,11 @@ but that something can get stuck, such as a write that gets no response.
 
 Some pairs are weaker than they look: only a stopped broker can be wiped, so `wipe` does nothing without a fault that stops one.
 
-`benches/proved.py` writes this page from `sim check proved.ron --faults ... --max-mem {MEMORY} --jobs 1`. If liveness is violated, a second
-search checks safety alone. [proved.json](proved.json) has the number of states, the processor time and the time limit of each cell.
+Each cell comes from `sim check proved.ron --faults ... --max-mem {MEMORY} --jobs 1`, \
+and from a second search of safety alone if liveness is violated.
+[proved.json](proved.json) has its number of states, its processor time and its time limit.
+
+<!-- `benches/proved.py` writes the rest of this page from proved.json, and has the text above. -->
 
 {sections}"""
 

@@ -19,6 +19,8 @@ ROOT = Path(__file__).resolve().parent.parent
 DATA, PAGE = ROOT / "docs/results.json", ROOT / "docs/results.md"
 # The end of the page, with the figures of other scripts.
 BY_HAND = ROOT / "benches/other-results.txt"
+START = "<!-- `benches/results.py` writes this part from results.json. -->"
+END = "<!-- End of the generated part. Edit the rest in benches/other-results.txt. -->"
 
 SEARCHES = [
     "two-records.ron --reduce none",
@@ -143,49 +145,48 @@ def page(data):
     explored, sampled, recorded = data["exploration"], data["sampling"]["samplers"], data["recordings"]
     return f"""# Results
 
-This page has the measured figures of the project, each with its method. `benches/results.py` writes it.
-The script measures the sections up to "Recordings" and stores them in [results.json](results.json), most recently with
-{data["build"]}, on {data["machine"]}.
-Counts are the same on every machine. Times are the processor time of one run with one thread, so treat them as approximate.
+`benches/results.py` writes this page, and [the benchmarks](../benches/README.md#methods) describe each method in full.
+Counts are the same on every machine. Times are those of one run, so treat them as approximate.
+
+{START}
+
+The sections up to "Recordings" give the processor time of one thread, measured with {data["build"]}, on {data["machine"]} ([data](results.json)).
 
 ## Searches
 
-Each row is `sim check` of a file in `scenarios/worlds`. `two-records.ron` has three brokers, two records and one kill, and the last two files have coordinators.
-The default search counts all reachable states. With `--reduce eager`, the count is that of the states that remain after partial-order reduction.
-[What is proved](proved.md) has the verdict for each pair of faults.
+Each row is `sim check` of a file in `scenarios/worlds`. `two-records.ron` has three brokers, two records and one kill.
+With `--reduce eager`, only the states that remain after partial-order reduction are counted.
 
 {table(["arguments", "verdict", "states", "time", "memory"], searches)}
 
 ## Specifications
 
-Each row is `sim spec` with these arguments, which visits all states of a published specification or of a model of a quorum.
-
-{table(["arguments", "states", "time", "memory"], specifications)}
+{table(["`sim spec` with these arguments", "states", "time", "memory"], specifications)}
 
 ## Sampling
 
 `sim explore {explored["arguments"]}` simulates {round(explored["events"] / explored["seconds"], -3):,.0f} events a second.
-The table shows in how many trials each sampling strategy finds a known bug before its limit of events. The command is
-`sim mutants {data["sampling"]["arguments"]}`.
+The table shows in how many trials of `sim mutants {data["sampling"]["arguments"]}` each strategy finds the bug.
 
 {table([f"`{name}`" for name in sampled], [[f"{row['found']} of {row['series']}" for row in sampled.values()]])}
 
 ## Size of the cluster
 
-In the first table, `sim run` creates a topic with three replicas, and restarts a broker.
+Here `sim run` creates a topic with three replicas, and restarts a broker:
 
 {table(["brokers", "partitions", "time", "memory"], clusters)}
 
-In the second table, a file of commands creates each topic, writes to it, describes it, asks for its offsets, and reads it.
+Here it creates, writes, describes and reads many topics:
 
 {table(["topics", "commands", "time", "memory"], grown)}
 
 ## Recordings
 
-`sim conform` repeats the commands of {recorded["files"]} [recordings of real clusters](fidelity.md#recordings) on the model, and compares the output field by field.
+`sim conform` repeats the commands of {recorded["files"]} [recordings of real clusters](faithfulness.md) on the model, and compares the output field by field.
 {recorded["equal_cells"]:,} of {recorded["cells"]:,} fields are equal ({100 * recorded["equal_cells"] / recorded["cells"]:.1f} %), \
 and {recorded["equal_files"]} recordings are equal in every field.
-This overstates how well the model predicts Kafka, because the model was corrected against these recordings.
+
+{END}
 
 {BY_HAND.read_text()}"""
 
