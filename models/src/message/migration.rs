@@ -42,7 +42,8 @@ impl MigrationMsg {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
 pub struct LogPosition {
     pub epoch: QuorumEpoch,
-    /// Differs from Kafka: it counts batches, and there are no idle records.
+    /// Differs from Kafka: an offset in `/migration` counts batches of metadata, not records. A new driver waits until its log
+    /// has the epoch in that node, but not the offset, because Kafka's idle records reach any offset.
     pub offset: Offset,
 }
 
@@ -63,7 +64,8 @@ pub enum DriverRequest {
     ReadMigration(QuorumEpoch),
     /// Reads the brokers in `/brokers/ids` and in all assignments.
     ///
-    /// Differs from Kafka: the driver polls there. Here ZooKeeper responds again after each change, so that a cluster can be quiescent.
+    /// Differs from Kafka: ZooKeeper tells a waiting driver of each change of the brokers, so that a cluster can be quiescent.
+    /// Kafka's driver polls.
     ReadBrokers,
     /// Raises `/controller_epoch`, and replaces `/controller` by a persistent node.
     Claim(QuorumEpoch),

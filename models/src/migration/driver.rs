@@ -152,7 +152,8 @@ impl QuorumSide<'_> {
             memory.images.remove(0);
             self.begin_batch(cx);
         } else {
-            // Differs from Kafka: the driver repeats the failed event there, and a failed copy ends the controller's process.
+            // Differs from Kafka: a driver whose copy or synchronization has failed waits for the next failover. In Kafka it
+            // repeats a synchronization, and a failed copy ends the controller's process.
             memory.images.clear();
         }
     }

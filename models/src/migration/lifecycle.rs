@@ -38,8 +38,8 @@ impl ProcessSide<'_> {
 
     /// Applies the metadata that accepts the registration.
     pub(super) fn catch_up(&mut self, cx: &mut Context<'_>, cluster: &Cluster) {
-        // Differs from Kafka: with the log of an earlier quorum, the broker never reads its own registration. In Kafka the effect
-        // depends on the epochs and offsets in the two logs.
+        // Differs from Kafka: a broker that has kept the metadata log of an earlier quorum never reads its own registration
+        // (KAFKA-16463). In Kafka, the effect depends on the epochs and offsets in the two logs.
         if *self.broker.metadata_log.get_or_insert(self.status.formats) != self.status.formats {
             return;
         }

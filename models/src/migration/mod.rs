@@ -2,6 +2,12 @@
 //!
 //! A migrating cluster is a cluster with ZooKeeper that also has a KRaft controller. Both control planes keep their handlers. The handlers
 //! here select between them by the mode of a broker, and add the driver.
+//!
+//! Differs from Kafka: in a migration, ZooKeeper is one tree without Zab, so no read is stale. The brokers have release 3.9, and
+//! a search cannot have groups or transactions.
+//!
+//! Differs from Kafka: during a migration, the brokers' log lines, `meta.properties` and the tools keep the format of ZooKeeper
+//! mode, and the driver writes no log lines.
 
 pub(crate) mod broker;
 mod driver;

@@ -1,6 +1,10 @@
 //! The KRaft controller of a migrating cluster: its activation, and the requests that it accepts in each state.
 //!
-//! Differs from Kafka: one controller stands for the quorum. It commits each batch at once, and a failover restarts it in the next epoch.
+//! Differs from Kafka: in a migration, one controller stands for the quorum. It commits each batch at once and cannot be paused,
+//! a failover restarts it in the next epoch, and `kafka-metadata-quorum` does not work.
+//!
+//! Differs from Kafka: the KRaft controller of a migration has the brokers' defaults. In Kafka, its own file decides
+//! `unclean.leader.election.enable`, `num.partitions` and `default.replication.factor` from the copy on.
 
 use sim_core::{Op, Since, Timers};
 
@@ -49,7 +53,8 @@ pub(crate) fn on_step(mut at: QuorumSide<'_>, cx: &mut Context<'_>, command: Mig
 
 /// Registers a broker if the state of the migration admits its mode. Kafka: `ClusterControlManager.registerBroker`.
 ///
-/// Differs from Kafka: a refused broker gets no response. It asks again when the answer can be another one.
+/// Differs from Kafka: a broker whose mode the migration does not admit yet keeps running, and registers when that changes. In
+/// Kafka it exits.
 pub(crate) fn on_register(
     mut at: QuorumSide<'_>,
     cx: &mut Context<'_>,

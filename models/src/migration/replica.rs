@@ -49,7 +49,8 @@ pub(crate) fn on_stop_replica(at: ModeSide<'_>, cx: &mut Context<'_>, request: &
 
 /// Sets a log aside unless a full request names it with its topic id.
 ///
-/// Differs from Kafka: the log is gone. Kafka renames its folder to `-stray`, where an operator can find the records.
+/// Differs from Kafka: a hybrid broker deletes a stray log, and an empty one does not block a new topic after a restart. Kafka
+/// renames the folder to `-stray`, where an operator can find the records.
 pub(crate) fn on_full_request(at: ModeSide<'_>, cx: &mut Context<'_>, sender: Sender, named: Option<TopicId>) {
     if at.has_log() && named != Some(at.log.topic()) && cx.config().rules(at.me).migration_strays().is_on() {
         let request = StopReplica {

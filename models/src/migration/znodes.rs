@@ -153,7 +153,8 @@ impl TreeSide<'_> {
 
     /// Kafka: `ZkTopicMigrationClient`.
     ///
-    /// Differs from Kafka: an operation is atomic. There each of its nodes is written in a transaction of its own.
+    /// Differs from Kafka: the copy to the metadata log is atomic, and so is each write of the driver to several nodes of
+    /// ZooKeeper. Kafka writes each node in a transaction of its own. Only topics and their settings migrate.
     fn write(&mut self, cx: &mut Context<'_>, znode: MigrationZnode, write: &TopicWrite) -> DriverResponse {
         let cluster = &mut self.tree.cluster;
         match write {

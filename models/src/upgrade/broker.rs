@@ -22,7 +22,8 @@ impl LifeSide<'_> {
 
     /// Ends a broker whose registration got `UNSUPPORTED_VERSION`.
     ///
-    /// Differs from Kafka: there it retries until `initial.broker.registration.timeout.ms` has passed.
+    /// Differs from Kafka: a broker that does not support the finalized levels ends at once, and in a search each further start
+    /// spends a `kill`. In Kafka it retries until `initial.broker.registration.timeout.ms` has passed.
     pub(crate) fn on_unsupported(&mut self, cx: &mut Context<'_>) {
         if matches!(self.life.stage, Stage::Registering(_)) {
             self.life.host.is_unsupported = true;

@@ -15,7 +15,7 @@ impl ControllerSide<'_> {
             UpgradeCommand::UpdateFeatures(request) => self.update_features(cx, request),
             UpgradeCommand::UnregisterBroker(id) => self.unregister_broker(cx, *id),
             UpgradeCommand::UnregisterController(id) => self.unregister_controller(cx, *id),
-            // Differs from Kafka: a controller without a quorum never fails, so it changes its release in one step.
+            // Differs from Kafka: a single controller never fails, so it changes its release without a pause.
             UpgradeCommand::RestartAs(_, release) if release.supports(&self.controller.cluster.levels(cx.config())) => {
                 self.activate(cx, *release);
                 Ok(())

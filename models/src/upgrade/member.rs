@@ -41,7 +41,8 @@ impl Part<'_> {
         }
         self.run(cx, process::on_wipe);
         self.manager.host.format = Format::Standalone;
-        // Differs from Kafka: the voters are the first entry of the log, and not in a snapshot before it.
+        // Differs from Kafka: after `kafka-storage format --standalone`, the voters are the first entry of the log, and not in a
+        // snapshot before it. Commands that change metadata reach only the first quorum.
         let content = Content::Voters(vec![self.manager.member.key(self.me)]);
         self.manager.log.append(Entry {
             epoch: Epoch(0),
@@ -68,7 +69,8 @@ impl Part<'_> {
     /// Ends a controller that does not support the committed levels. Returns true if it may apply the notice.
     /// Kafka: `FeatureControlManager.replay`.
     ///
-    /// Differs from Kafka: a level that was lowered again does no harm, as if a snapshot had replaced its record.
+    /// Differs from Kafka: an old controller can replay a level that was lowered again, as if a snapshot had replaced its record.
+    /// In Kafka it ends if it reads that record.
     pub(crate) fn supports(&mut self, cx: &mut Context<'_>, notice: &Notice) -> bool {
         let host = &mut self.manager.host;
         if let Notice::Committed(from, entries) | Notice::Loaded(from, entries) = notice {
@@ -92,7 +94,8 @@ impl Part<'_> {
     /// Asks the leader for a registration, or for a place among the voters, unless the own log has them.
     /// Kafka: `ControllerRegistrationManager`, `KafkaRaftClient.pollFollowerAsObserver`.
     ///
-    /// Differs from Kafka: each fetch response repeats the requests, in place of a timer, and they get no response.
+    /// Differs from Kafka: a controller repeats its registration, and its request to join the voters, after each fetch response.
+    /// In Kafka a timer repeats them, and they get responses.
     pub(crate) fn request_membership(&self, cx: &mut Context<'_>) {
         let (config, manager) = (cx.config(), &*self.manager);
         let auto_join = config.releases.auto_join.is_on();

@@ -44,7 +44,8 @@ impl ActiveSide<'_> {
     /// Appends the listed voters with their directory ids, if the request raises `kraft.version`.
     /// Kafka: `LeaderState.maybeAppendUpgradedKRaftVersion`.
     ///
-    /// Differs from Kafka: the ids come from waiting fetches and not from `UpdateRaftVoter`, so all voters have to run.
+    /// Differs from Kafka: for the step to `kraft.version=1`, the leader takes the voters' directory ids from their fetches, so
+    /// all voters have to run. In Kafka they come from `UpdateRaftVoter`.
     fn log_voters(&mut self, cx: &mut Context<'_>, request: &UpdateFeatures) -> Result<(), Code> {
         let side = ControllerSide {
             controller: &mut self.controller.controller,

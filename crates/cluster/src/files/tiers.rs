@@ -1,6 +1,8 @@
 //! Gives the handlers of tiered storage the facts of the files: where segments roll, their sizes, and which have passed a limit.
 //!
 //! The handlers decide what is copied and deleted. A trace has these commands as steps, so its replay needs no sizes.
+//!
+//! Differs from Kafka: a new topic can be tiered although the brokers lack `remote.log.storage.system.enable`. Kafka refuses it.
 
 use models::message::Command;
 use models::replication::remote_store;
@@ -34,7 +36,8 @@ pub(crate) fn tiered_partitions(world: &World<'_>) -> Vec<Partition> {
 impl LogManager<'_, '_> {
     /// Arms the timer of `remote.log.manager.task.interval.ms`.
     ///
-    /// Differs from Kafka: all replicas share one timer. There each task counts from the change of its replica's role.
+    /// Differs from Kafka: in a timed run, all replicas share the timer of `remote.log.manager.task.interval.ms`. In Kafka, each
+    /// task counts from the change of its replica's role. A deleted local segment also leaves no `.deleted` file.
     pub(super) fn schedule_remote_tasks(&mut self) {
         let config = self.core.world().config();
         if !config.tiers.is_empty() && self.files.remote_tasks.is_none() {

@@ -13,6 +13,9 @@
 //! | `rebuild` | a follower that needs remote offsets | `TierStateMachine` |
 //!
 //! Consumers read through [`read_remote`](super::read_remote).
+//!
+//! Differs from Kafka: quotas of tiered storage and delayed uploads (KIP-1241) are not modelled. A search tries each order of
+//! uploads anyway.
 
 mod copy;
 mod dispatch;

@@ -21,7 +21,8 @@ pub struct StoredSegment {
 
 /// The remote state of a partition. A deposed leader is not fenced here.
 ///
-/// Differs from Kafka: the metadata topic is one list that is always available and loses nothing.
+/// Differs from Kafka: `__remote_log_metadata` is one list that is always available and loses nothing. Each broker reads it at a
+/// time of its own, but gets all new events at once. In Kafka it is an ordinary topic, which can be offline or lose records.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
 pub struct RemoteStore {
     /// The newest topic of this name that has used the store.
@@ -34,7 +35,8 @@ pub struct RemoteStore {
     pub metadata: MetadataCache,
     /// The settings of the topic.
     ///
-    /// Differs from Kafka: a broker reads them together with the metadata topic, not from the controller's log.
+    /// Differs from Kafka: a broker learns of a topic's new settings for tiered storage when it reads the remote log metadata. In
+    /// Kafka they come from the controller.
     pub settings: TierSettings,
     pub expired: Expired,
 }
