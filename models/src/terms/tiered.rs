@@ -30,6 +30,47 @@ pub struct TierSettings {
     pub expires_by_time: bool,
 }
 
+/// A new value of one of these settings.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
+pub enum TierChange {
+    /// `remote.storage.enable`. Turning it off includes the consent of `remote.log.delete.on.disable`.
+    Enable(bool),
+    /// `remote.log.copy.disable`
+    DisableCopy(bool),
+    RetentionBytes(Option<u64>),
+    ExpiresByTime(bool),
+}
+
+impl TierSettings {
+    /// Returns these settings with one change.
+    #[must_use]
+    pub fn with(mut self, change: TierChange) -> Self {
+        use RemoteStorage::{Disabled, Enabled, ReadOnly};
+        match (change, self.storage) {
+            (TierChange::Enable(false), _) => self.storage = Disabled,
+            (TierChange::Enable(true), Disabled) | (TierChange::DisableCopy(false), ReadOnly) => self.storage = Enabled,
+            (TierChange::DisableCopy(true), Enabled) => self.storage = ReadOnly,
+            (TierChange::Enable(true) | TierChange::DisableCopy(_), _) => {}
+            (TierChange::RetentionBytes(limit), _) => self.retention_bytes = limit,
+            (TierChange::ExpiresByTime(expires), _) => self.expires_by_time = expires,
+        }
+        self
+    }
+}
+
+impl fmt::Display for TierChange {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Enable(value) => write!(f, "remote.storage.enable={value}"),
+            Self::DisableCopy(value) => write!(f, "remote.log.copy.disable={value}"),
+            Self::RetentionBytes(Some(limit)) => write!(f, "retention.bytes={limit}"),
+            Self::RetentionBytes(None) => f.write_str("retention.bytes=-1"),
+            Self::ExpiresByTime(true) => f.write_str("a limit in retention.ms"),
+            Self::ExpiresByTime(false) => f.write_str("retention.ms=-1"),
+        }
+    }
+}
+
 /// The offsets below which retention may delete the records of a partition. Both only rise.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
 pub struct Expired {
@@ -100,6 +141,8 @@ pub enum TierCommand {
     Segments(Vec<(Offset, u64)>),
     /// The local segments below this offset have passed `local.retention.ms` or `local.retention.bytes`.
     RetainLocal(Offset),
+    /// In a search: an operator changes one setting, and the others keep their present values.
+    Alter(TierChange),
 }
 
 impl fmt::Display for TierCommand {
@@ -110,6 +153,7 @@ impl fmt::Display for TierCommand {
                 RemoteStorage::Enabled => "the topic gets settings with remote storage",
                 RemoteStorage::ReadOnly => "the topic gets remote.log.copy.disable=true",
             }),
+            Self::Alter(change) => write!(f, "the topic gets {change}"),
             Self::Expire(expired) => {
                 let below = expired.by_time.max(expired.by_size);
                 write!(f, "the records below offset {below} pass their retention")

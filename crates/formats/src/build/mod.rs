@@ -399,16 +399,16 @@ pub fn commands(config: &Config, command: &AdminCommand) -> Vec<models::message:
                 .map(|partition| Command::Elect(partition, topics::election(*kind)))
                 .collect()
         }
-        AdminCommand::AlterConfig { topic, key, value } if tiers::reads(config, topic, key) => {
-            tiers::alteration(config, topic, key, value)
-        }
-        AdminCommand::AlterConfig { topic, key, value } => topic_index(config, topic)
-            .map(|index| {
+        AdminCommand::AlterConfig { topic, key, value } => {
+            let of_controller = |index: TopicIndex| {
                 let before = config.topics[usize::from(index.0)].settings;
-                topics::alteration(index, before, key, value)
-            })
-            .into_iter()
-            .collect(),
+                vec![topics::alteration(index, before, key, value)]
+            };
+            let commands = tiers::alteration(config, topic, key, value);
+            commands
+                .or_else(|| topic_index(config, topic).map(of_controller))
+                .unwrap_or_default()
+        }
         AdminCommand::CreateTopic { topic } => topic_index(config, &topic.name)
             .map(Command::CreateTopic)
             .into_iter()

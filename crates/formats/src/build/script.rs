@@ -2,7 +2,7 @@
 
 use sim_tools::tools::configs::is_dynamic;
 
-use super::{MIN_ISR, Refusal, UNCLEAN, is_followed, refuse};
+use super::{MIN_ISR, Refusal, UNCLEAN, is_followed, refuse, tiers};
 use crate::scenario::event::{AdminCommand, Event};
 use crate::scenario::schema::Scenario;
 
@@ -28,8 +28,9 @@ pub(super) fn check(scenario: &Scenario) -> Result<(), Refusal> {
         }
     }
     for (at, command) in scenario.faults.admin.iter().enumerate() {
-        if let AdminCommand::AlterConfig { key, .. } = command
+        if let AdminCommand::AlterConfig { topic, key, .. } = command
             && ![MIN_ISR, UNCLEAN].contains(&key.as_str())
+            && !tiers::reads(scenario, topic, key)
         {
             return Err(fixed(key, &format!("faults.admin[{at}].key")));
         }

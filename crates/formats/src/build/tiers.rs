@@ -2,7 +2,7 @@
 
 use models::config::Config;
 use models::message::Command;
-use models::terms::tiered::{RemoteStorage, TierCommand, TierSettings};
+use models::terms::tiered::{RemoteStorage, TierChange, TierCommand, TierSettings};
 use sim_tools::tools::KafkaRelease;
 use sim_tools::tools::configs::tier_refusal;
 
@@ -23,25 +23,21 @@ const NAMES: [&str; 4] = [REMOTE_STORAGE, COPY_DISABLED, RETENTION_BYTES, RETENT
 
 /// Returns the settings of a topic. `value` returns the value of a setting, or `None` if nothing sets it.
 pub fn tier_settings(value: impl Fn(&str) -> Option<String>) -> TierSettings {
-    let given = NAMES.into_iter().filter_map(|name| Some((name, value(name)?)));
-    given.fold(TierSettings::default(), |settings, (name, value)| {
-        altered(settings, name, &value)
-    })
+    let changes = NAMES.into_iter().filter_map(|name| change(name, &value(name)?));
+    changes.fold(TierSettings::default(), TierSettings::with)
 }
 
-fn altered(mut settings: TierSettings, name: &str, value: &str) -> TierSettings {
+/// Returns `None` if tiered storage does not read this setting.
+fn change(name: &str, value: &str) -> Option<TierChange> {
     let is_true = value.eq_ignore_ascii_case("true");
-    match (name, settings.storage) {
-        (REMOTE_STORAGE, _) if !is_true => settings.storage = RemoteStorage::Disabled,
-        (REMOTE_STORAGE, RemoteStorage::Disabled) => settings.storage = RemoteStorage::Enabled,
-        (COPY_DISABLED, RemoteStorage::Enabled) if is_true => settings.storage = RemoteStorage::ReadOnly,
-        (COPY_DISABLED, RemoteStorage::ReadOnly) if !is_true => settings.storage = RemoteStorage::Enabled,
+    match name {
+        REMOTE_STORAGE => Some(TierChange::Enable(is_true)),
+        COPY_DISABLED => Some(TierChange::DisableCopy(is_true)),
         // A negative limit is no limit.
-        (RETENTION_BYTES, _) => settings.retention_bytes = value.parse().ok(),
-        (RETENTION_MS, _) => settings.expires_by_time = value.parse::<u64>().is_ok(),
-        _ => {}
+        RETENTION_BYTES => Some(TierChange::RetentionBytes(value.parse().ok())),
+        RETENTION_MS => Some(TierChange::ExpiresByTime(value.parse::<u64>().is_ok())),
+        _ => None,
     }
-    settings
 }
 
 /// Returns the initial settings of a topic that is tiered or can become so.
@@ -89,18 +85,15 @@ pub(super) fn are_used(scenario: &Scenario) -> bool {
 }
 
 /// Whether tiered storage reads this setting of this topic.
-pub(super) fn reads(config: &Config, topic: &str, key: &str) -> bool {
-    NAMES.contains(&key) && topic_index(config, topic).is_some_and(|index| config.tiers.contains_key(&index))
+pub(super) fn reads(scenario: &Scenario, name: &str, key: &str) -> bool {
+    let is_tiered = |topic: &Topic| topic.name == name && matches!(of_topic(scenario, topic, ""), Ok(Some(_)));
+    NAMES.contains(&key) && scenario.all_topics().any(is_tiered)
 }
 
-/// Returns the commands that give each partition of a topic its initial settings with one change.
-pub(super) fn alteration(config: &Config, topic: &str, key: &str, value: &ConfigValue) -> Vec<Command> {
-    let partitions = topic_index(config, topic)
-        .into_iter()
-        .flat_map(|index| config.partitions_of(index));
-    let command = |partition| {
-        let settings = altered(config.tier_settings(partition)?, key, &value.to_string());
-        Some(Command::Tier(partition, TierCommand::Configure(settings)))
-    };
-    partitions.filter_map(command).collect()
+/// Returns the commands that change a setting on each partition of a topic. `None` if tiered storage does not read it.
+pub(super) fn alteration(config: &Config, topic: &str, key: &str, value: &ConfigValue) -> Option<Vec<Command>> {
+    let index = topic_index(config, topic).filter(|index| config.tiers.contains_key(index))?;
+    let change = change(key, &value.to_string())?;
+    let command = |partition| Command::Tier(partition, TierCommand::Alter(change));
+    Some(config.partitions_of(index).map(command).collect())
 }

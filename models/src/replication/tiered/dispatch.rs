@@ -56,6 +56,10 @@ pub fn on_command(mut at: TieredSide<'_>, cx: &mut Context<'_>, command: &TierCo
             at.store.settings = *settings;
             at.share(cx);
         }
+        TierCommand::Alter(change) => {
+            at.store.settings = at.store.settings.with(*change);
+            at.share(cx);
+        }
         TierCommand::Expire(expired) => {
             let known = &mut at.store.expired;
             known.by_time = known.by_time.max(expired.by_time);

@@ -23,7 +23,9 @@ pub enum AdminCommand {
         /// Type of the election.
         kind: ElectionKind,
     },
-    /// Acts as the event [`AlterConfig`](super::Event::AlterConfig).
+    /// Acts as the event [`AlterConfig`](super::Event::AlterConfig). A search can change `min.insync.replicas` and
+    /// `unclean.leader.election.enable`. For a tiered topic, it can also change `remote.storage.enable`,
+    /// `remote.log.copy.disable`, `retention.ms` and `retention.bytes`.
     AlterConfig {
         /// Name of the topic.
         topic: String,
