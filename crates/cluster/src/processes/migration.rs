@@ -6,7 +6,7 @@ use models::terms::ids::Node;
 use models::terms::migration::{MigrationCommand, Mode, Step};
 use models::world::migration::MigrationView;
 use sim_core::Action;
-use sim_formats::build::EPOCH_MAX;
+use sim_formats::scenario::migration::EPOCH_MAX;
 use sim_formats::scenario::schema::NodeId;
 use sim_tools::command::process::{Process, ProcessChange};
 use sim_tools::command::znodes::ZnodeChange;

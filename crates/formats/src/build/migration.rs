@@ -9,11 +9,8 @@ use sim_core::Span;
 use super::coordination::is_hosted;
 use super::ensemble::has_servers;
 use super::{Refusal, refuse};
-use crate::scenario::migration::{Migration, Mode, Phase, Step};
+use crate::scenario::migration::{EPOCH_MAX, Migration, Phase, Step};
 use crate::scenario::schema::{Control, Scenario, Start};
-
-/// The largest epoch that a scenario or an operator may set. Later elections must still fit into a controller epoch.
-pub const EPOCH_MAX: u16 = 30_000;
 
 /// The largest number of steps in a list.
 const STEPS_MAX: usize = 1_000;
@@ -37,8 +34,11 @@ pub(super) fn of(scenario: &Scenario, pace: TimeModel) -> Result<Option<Migratio
         ("steps", &migration.steps),
     ] {
         let too_many = (steps.len() > STEPS_MAX).then(|| format!("a migration has at most {STEPS_MAX} steps"));
-        if let Some(problem) = too_many.or_else(|| steps.iter().find_map(|step| problem_of(scenario, migration, *step)))
-        {
+        if let Some(problem) = too_many.or_else(|| {
+            steps
+                .iter()
+                .find_map(|step| migration.problem_of(&scenario.brokers, *step))
+        }) {
             return Err(refuse(format!("migration.{key}"), problem));
         }
     }
@@ -107,18 +107,4 @@ fn check_cluster(scenario: &Scenario, migration: &Migration, pace: TimeModel) ->
         return Ok(());
     };
     Err(refuse(path, sentence))
-}
-
-/// Returns the reason why a step is not possible in this cluster.
-fn problem_of(scenario: &Scenario, migration: &Migration, step: Step) -> Option<String> {
-    match step {
-        Step::RestartAs { node, mode } | Step::Configure { node, mode } if node == migration.controller => {
-            (mode == Mode::ZooKeeper).then(|| "the mode of the controller is `Hybrid` or `Kraft`".to_owned())
-        }
-        Step::RestartAs { node, .. } | Step::Configure { node, .. } if !scenario.brokers.contains(&node) => {
-            Some(format!("node {node} is neither a broker nor the controller"))
-        }
-        Step::SetControllerEpoch(epoch) if epoch > EPOCH_MAX => Some(format!("the epoch must be at most {EPOCH_MAX}")),
-        _ => None,
-    }
 }

@@ -47,7 +47,6 @@ pub use clients::{FRESH, Roster};
 pub use coordination::{is_hosted, with_switches};
 pub use in_force::sentence;
 pub use in_force::{corrected, uncounted_losses};
-pub use migration::EPOCH_MAX;
 pub use names::{
     LeftOut, client_properties, left_out, liveness, meets_need, names, not_applicable, properties, step_properties,
 };

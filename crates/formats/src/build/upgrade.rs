@@ -8,6 +8,7 @@ use models::message::Command;
 use models::message::upgrade::{UpdateFeatures, UpgradeCommand};
 use models::rules::Switch;
 use models::terms::ids::{BrokerId, ControllerId, Node, TopicIndex};
+use models::terms::migration::{MigrationCommand, Step};
 
 use super::switches::switched;
 use super::{MIN_ISR, Refusal};
@@ -71,8 +72,16 @@ pub(super) fn command(config: &Config, command: &AdminCommand) -> Option<Command
         })
     };
     Some(Command::Upgrade(match command {
-        AdminCommand::RestartAs { node, release } => {
-            UpgradeCommand::RestartAs(process_node(config, *node), Release::parse(release)?)
+        &AdminCommand::RestartAs {
+            node, mode: Some(mode), ..
+        } => {
+            return Some(Command::Migration(MigrationCommand::Typed(Step::RestartAs {
+                node,
+                mode,
+            })));
+        }
+        AdminCommand::RestartAs { node, release, .. } => {
+            UpgradeCommand::RestartAs(process_node(config, *node), Release::parse(release.as_ref()?)?)
         }
         AdminCommand::UpgradeFeatures { to } => update(to, UpdateKind::Upgrade),
         AdminCommand::DowngradeFeatures { to } => update(to, UpdateKind::Downgrade),

@@ -9,6 +9,9 @@ use super::defaults::is_default;
 
 pub use models::terms::migration::{Mode, Phase, Step};
 
+/// The largest epoch that a scenario or an operator may set. Later elections must still fit into a controller epoch.
+pub const EPOCH_MAX: u16 = 30_000;
+
 /// The quorum that a cluster with ZooKeeper migrates to, and the steps of its operator.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
@@ -44,6 +47,24 @@ impl Default for Migration {
             done: Vec::new(),
             steps: Vec::new(),
             failovers: 0,
+        }
+    }
+}
+
+impl Migration {
+    /// Returns the reason why a step is not possible with these brokers.
+    pub(crate) fn problem_of(&self, brokers: &[NodeId], step: Step) -> Option<String> {
+        match step {
+            Step::RestartAs { node, mode } | Step::Configure { node, mode } if node == self.controller => {
+                (mode == Mode::ZooKeeper).then(|| "the mode of the controller is `Hybrid` or `Kraft`".to_owned())
+            }
+            Step::RestartAs { node, .. } | Step::Configure { node, .. } if !brokers.contains(&node) => {
+                Some(format!("node {node} is neither a broker nor the controller"))
+            }
+            Step::SetControllerEpoch(epoch) if epoch > EPOCH_MAX => {
+                Some(format!("the epoch must be at most {EPOCH_MAX}"))
+            }
+            _ => None,
         }
     }
 }

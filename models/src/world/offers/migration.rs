@@ -10,9 +10,9 @@ use crate::state::Slot;
 use crate::state::migration::MigrationStatus;
 use crate::state::slots::lanes_at;
 use crate::terms::migration::{MigrationCommand, Step};
-use crate::terms::{ControllerId, Event, Lane, Mark, Node};
+use crate::terms::{ControllerId, Event, Fault, Lane, Mark, Node};
 
-/// The next planned step, and a failover. They spend no fault, because the migration counts them.
+/// The next planned step and a failover, which the migration counts, and the restarts of the fault budget.
 pub(super) fn of_status(config: &Config, status: &MigrationStatus, out: &mut Offers<'_>) {
     if config.pace == TimeModel::Clock {
         return of_process(config, status, out);
@@ -27,6 +27,13 @@ pub(super) fn of_status(config: &Config, status: &MigrationStatus, out: &mut Off
     for command in commands.into_iter().flatten() {
         let action = Action::Command(Node::Controller, Command::Migration(command));
         out.add(action, None, |_| commanded(config, command));
+    }
+    for command in &config.admin {
+        if let Command::Migration(command) = *command
+            && !status.delays(command.step())
+        {
+            out.push(commanded(config, command).spending(Fault::Admin));
+        }
     }
 }
 

@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 use sim_tools::command::steps::is_first;
 
 use crate::scenario::config_value::ConfigValue;
+use crate::scenario::migration::Mode;
 use crate::scenario::schema::{NodeId, PartitionIndex, Topic};
 
 /// An operator command in the list `admin` of the fault budget. It happens at most once, at a moment that the search chooses. With
@@ -84,8 +85,16 @@ pub enum AdminCommand {
     AddController { controller: NodeId },
     /// Acts as the event [`RemoveController`](super::Event::RemoveController).
     RemoveController { controller: NodeId },
-    /// Shuts a node down cleanly. It then starts with this release, such as `"4.1"`.
-    RestartAs { node: NodeId, release: String },
+    /// Shuts a node down cleanly, and starts it as something else. This is `.upgrade` of the shell.
+    RestartAs {
+        node: NodeId,
+        /// With KRaft: its next release, such as `"4.1"`.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        release: Option<String>,
+        /// In a migration: its next mode.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        mode: Option<Mode>,
+    },
     /// Raises feature levels (`kafka-features upgrade`). They are written as in `features`.
     UpgradeFeatures { to: BTreeMap<String, ConfigValue> },
     /// Lowers feature levels (`kafka-features downgrade`).

@@ -11,10 +11,12 @@ use super::{Finding, Judge, error, warning};
 use crate::scenario::config_value::ConfigValue;
 use crate::scenario::event::AdminCommand;
 use crate::scenario::levels::{AUTO_JOIN, parsed, release_of};
+use crate::scenario::migration::{Mode, Step};
 use crate::scenario::nodes::has_quorum;
-use crate::scenario::schema::Control;
+use crate::scenario::schema::{Control, NodeId};
 
 const NEEDS_KRAFT: &str = "releases and feature levels can change only with KRaft, and this cluster has ZooKeeper";
+const NEEDS_MIGRATION: &str = "a node can change its mode only in a scenario with `migration`";
 
 pub(super) fn check(judge: &Judge<'_>, findings: &mut Vec<Finding>) {
     let scenario = judge.scenario;
@@ -140,12 +142,25 @@ fn mixed_releases(judge: &Judge<'_>) -> Option<Finding> {
 
 /// Checks a command of the fault budget that belongs to an upgrade.
 pub(super) fn command(judge: &Judge<'_>, command: &AdminCommand, path: &Path, findings: &mut Vec<Finding>) {
+    if let AdminCommand::RestartAs {
+        node,
+        release: None,
+        mode,
+    } = command
+    {
+        return findings.extend(change_of_mode(judge, *node, *mode, path));
+    }
     if matches!(judge.scenario.control, Control::ZooKeeper { .. }) {
         return findings.push(error(path.clone(), NEEDS_KRAFT));
     }
     let what = format!("{path} names");
     match command {
-        AdminCommand::RestartAs { node, release } => {
+        AdminCommand::RestartAs { mode: Some(_), .. } => findings.push(error(path.child("mode"), NEEDS_MIGRATION)),
+        AdminCommand::RestartAs {
+            node,
+            release: Some(release),
+            ..
+        } => {
             findings.extend(judge.node(&what, *node, path.child("node")));
             if Release::parse(release).is_none() {
                 let finding = error(
@@ -174,4 +189,16 @@ pub(super) fn command(judge: &Judge<'_>, command: &AdminCommand, path: &Path, fi
         }
         _ => {}
     }
+}
+
+/// Checks a `RestartAs` without a release.
+fn change_of_mode(judge: &Judge<'_>, node: NodeId, mode: Option<Mode>, path: &Path) -> Option<Finding> {
+    let Some(mode) = mode else {
+        return Some(error(path.clone(), "`RestartAs` needs a `release` or a `mode`"));
+    };
+    let Some(migration) = &judge.scenario.migration else {
+        return Some(error(path.child("mode"), NEEDS_MIGRATION));
+    };
+    let problem = migration.problem_of(&judge.scenario.brokers, Step::RestartAs { node, mode })?;
+    Some(error(path.clone(), problem))
 }
