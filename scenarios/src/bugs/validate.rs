@@ -157,10 +157,18 @@ fn releases(bug: &Bug) -> Option<Diagnostic> {
     })
 }
 
-/// Whether two presets have the same rules. A scenario without a preset uses the newest one; its trace names the preset
-/// that was the newest when it was recorded.
-fn are_alike(one: &str, other: &str) -> bool {
-    let rules = |name| preset(name).map(|preset| (preset.features, raft::Rules::of_preset(name)));
+/// Whether a scenario has the same rules under another preset. A scenario without a preset uses the newest one; its trace
+/// names the preset that was the newest when it was recorded.
+fn are_alike(scenario: &Scenario, other: &str) -> bool {
+    let one = scenario.preset.as_str();
+    let rules = |name| {
+        let mut features = preset(name)?.features;
+        // 4.3 and 4.4 differ only in this rule of tiered storage.
+        if !scenario.has_tiers() {
+            features.remote_end_before_expiry = rules::Switch::On;
+        }
+        Some((features, raft::Rules::of_preset(name)))
+    };
     one == other || (rules(one).is_some() && rules(one) == rules(other))
 }
 
@@ -182,7 +190,7 @@ fn of_trace(bug: &Bug) -> Option<Diagnostic> {
     }
     let (then, now) = (&trace.scenario, &bug.scenario);
     let same = (&then.name, &then.switches) == (&now.name, &now.switches);
-    (!same || !are_alike(&then.preset, &now.preset)).then(|| {
+    (!same || !are_alike(now, &then.preset)).then(|| {
         let sentence = "the regression trace was recorded with other rules than those of the scenario";
         let help = format!("record it again: sim explore {}, and keep the trace", bug.name);
         card_error("entry", sentence).help(help)

@@ -113,7 +113,7 @@ pub(super) fn is_requested(scenario: &Scenario, property: &Entry) -> bool {
     let is_named = scenario.properties.iter().any(|wanted| wanted == name);
     let is_default = scenario.properties.is_empty() && is_checked_by_default(scenario, property);
     let is_omitted = scenario.omit.iter().any(|omission| omission.property == name);
-    let is_implied = name == tiered_readable::ABOUT.name && names_losses(scenario) && tiers::are_used(scenario);
+    let is_implied = name == tiered_readable::ABOUT.name && names_losses(scenario) && scenario.has_tiers();
     (is_named || is_default || is_implied) && !is_omitted
 }
 
@@ -223,7 +223,7 @@ pub fn meets_need(scenario: &Scenario, pace: TimeModel, need: Need) -> bool {
             uses_transactions(scenario) || has_client(|client| matches!(client, Client::Transactional { .. }))
         }
         Need::Coordinators => pace == TimeModel::Clock || is_hosted(scenario),
-        Need::Tiers => tiers::are_used(scenario),
+        Need::Tiers => scenario.has_tiers(),
         Need::Migration => scenario.migration.is_some(),
         Need::Upgrade => super::upgrade::is_used(scenario),
         Need::AutoJoin => scenario.has_auto_join(),

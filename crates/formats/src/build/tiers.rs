@@ -76,12 +76,12 @@ impl Scenario {
                 .events()
                 .any(|event| matches!(event, Event::Run { command, .. } if command.contains(&enabling)))
     }
-}
 
-/// Whether some topic of a scenario is tiered or can become so.
-pub(super) fn are_used(scenario: &Scenario) -> bool {
-    let mut topics = scenario.all_topics();
-    scenario.can_enable_tiers("") || topics.any(|topic| matches!(of_topic(scenario, topic, ""), Ok(Some(_))))
+    /// Whether some topic is tiered or can become so.
+    pub fn has_tiers(&self) -> bool {
+        let mut topics = self.all_topics();
+        self.can_enable_tiers("") || topics.any(|topic| matches!(of_topic(self, topic, ""), Ok(Some(_))))
+    }
 }
 
 /// Whether tiered storage reads this setting of this topic.
