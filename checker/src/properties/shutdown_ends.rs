@@ -2,6 +2,7 @@
 //! Formula, assumptions and source: [`ABOUT`].
 
 use models::World;
+use models::state::slots::{Slot, Value};
 use sim_core::Failure;
 
 use super::About;
@@ -21,6 +22,12 @@ pub const ABOUT: About = About {
 /// Checks the final, quiescent world.
 pub(super) fn check(world: &World<'_>) -> Result<(), Failure> {
     let Some(quiet) = Quiet::new(world) else { return Ok(()) };
+    // Without a controller, a broker with ZooKeeper ends when its attempts have timed out. A search has no such timeout.
+    if world.config().has_zookeeper()
+        && matches!(world.get(Slot::ZooKeeper), Value::ZooKeeper(tree) if tree.controller.is_none())
+    {
+        return Ok(());
+    }
     match world.config().broker_ids().find(|id| quiet.is_stopping(*id)) {
         Some(id) => {
             let reason = format!("broker {id} is still running after it was asked to stop");

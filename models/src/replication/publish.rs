@@ -140,7 +140,8 @@ pub fn on_wipe(at: ReplicaSide<'_>, cx: &mut Context<'_>) {
 /// The fact that lists the records that a disk has lost.
 fn lost_since(partition: Partition, before: &Log, log: &Log) -> Fact {
     let from = log.end();
-    let records = before.records(from.max(before.local_base()), before.end());
+    // An empty disk also costs a replica its remote records, because it finds them only by its epoch cache.
+    let records = before.records(from.max(before.local_base().min(before.start())), before.end());
     let records = records.map(|(offset, record, epoch)| Stored { offset, record, epoch });
     Fact::Lost {
         partition,
