@@ -39,6 +39,12 @@ impl<'c> Shrinker<'c> {
         }
     }
 
+    /// Lets an attempt end in a cycle in which a liveness property fails for good, and not only in a quiescent state.
+    #[must_use]
+    pub fn with_cycles(self) -> Self {
+        Self { circles: true, ..self }
+    }
+
     /// Shrinks a trace by removing decisions and by replacing choices with the default.
     pub fn shrink(mut self, found: &Found) -> Shrunk {
         self.circles = !self.comes_to_rest(&found.decisions);

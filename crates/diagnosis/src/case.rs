@@ -73,11 +73,27 @@ impl Case {
         let world = settled(&built.config);
         let watch = built.watch(&world);
         let shrinker = Shrinker::new(&built.config, world.into_values(), &watch, 0);
-        let in_a_cycle = || built.violation_of(decisions).filter(|_| self.ends_in_a_cycle());
+        let in_a_cycle = || {
+            self.ends_in_a_cycle()
+                .then(|| self.repeated_in_a_cycle(&built, decisions))?
+        };
         Some(Case {
             found: shrinker.attempt(decisions, &self.found).or_else(in_a_cycle)?,
             scenario: scenario.clone(),
         })
+    }
+
+    /// Returns the violation if it lasts after these steps. Other rules often reach the same state, and then recover from it.
+    fn repeated_in_a_cycle(&self, built: &ClusterSetup, decisions: &[Decision<Kafka>]) -> Option<Found> {
+        let lasting = |built: &ClusterSetup, decisions: &[Decision<Kafka>]| {
+            let world = settled(&built.config);
+            let watch = built.watch(&world);
+            let shrinker = Shrinker::new(&built.config, world.into_values(), &watch, 0);
+            shrinker.with_cycles().attempt(decisions, &self.found)
+        };
+        // Some cycles need choices that a run on its own does not make. Then only the last state can be compared.
+        let needs_choices = || lasting(&self.built(), &self.found.decisions).is_none();
+        lasting(built, decisions).or_else(|| needs_choices().then(|| built.violation_of(decisions))?)
     }
 
     /// Whether no other property of the scenario fails before this one, so that a replay ends with this violation.
