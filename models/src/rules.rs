@@ -338,7 +338,7 @@ features! {
     min_isr_epoch: Switch = Off, Kraft, "no release";
     /// Turning ELR on makes the last in-sync replica of a partition without a leader its last known leader.
     elr_adopts_offline: Switch = Off, Kraft, "no release";
-    /// Turning ELR off empties each ELR. If the ISR is empty, the members of the ELR become the ISR.
+    /// Turning ELR off empties each ELR. If the ISR is empty, one member of the ELR becomes the ISR.
     elr_dissolved: Switch = Off, Kraft, "no release";
     /// The report of a replica's directory can elect this replica.
     report_elects: Switch = Off, Kraft, "no release";

@@ -25,7 +25,11 @@ impl ControllerSide<'_> {
                 false => &state.elr,
             };
             PartitionChange {
-                isr: state.isr.is_empty().then(|| best_replicas.clone()),
+                // Only one, because the others would stay in the ISR of the next leader although they are fenced.
+                isr: state
+                    .isr
+                    .is_empty()
+                    .then(|| best_replicas.iter().copied().take(1).collect()),
                 elr: (!state.elr.is_empty()).then(Brokers::new),
                 last_known_elr: (!state.last_known_elr.is_empty()).then(Brokers::new),
                 ..PartitionChange::default()

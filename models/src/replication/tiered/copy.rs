@@ -20,7 +20,9 @@ pub(super) enum CopyWork {
 
 /// Returns the work that a run of the copy task would do now.
 pub(super) fn next_work(rules: Rules<'_>, log: &Log, manager: &RemoteLogManager) -> Option<CopyWork> {
-    if manager.settings.storage != RemoteStorage::Enabled {
+    // With `remote.log.copy.disable`, Kafka has no copy task, so a new leader never looks up its log start.
+    let copies = manager.settings.storage == RemoteStorage::Enabled;
+    if !copies && (manager.settings.storage == RemoteStorage::Disabled || !rules.remote_start_rechecked().is_on()) {
         return None;
     }
     let found = remote_start(rules, log, &manager.metadata);
@@ -31,6 +33,9 @@ pub(super) fn next_work(rules: Rules<'_>, log: &Log, manager: &RemoteLogManager)
         // A log start above the high watermark ends the run with an exception.
         let succeeds = found <= log.high_watermark() || rules.remote_start_rechecked().is_on();
         return succeeds.then_some(CopyWork::Initialize(found));
+    }
+    if !copies {
+        return None;
     }
     let Some(copied_end) = manager.copied_end else {
         return Some(CopyWork::Initialize(log.start()));
