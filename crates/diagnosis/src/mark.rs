@@ -47,6 +47,8 @@ pub enum Mark {
     LateControllerRequest,
     /// With ZooKeeper, the controller sees the restart of a broker that has lost records, and the broker is still in an ISR.
     LossyMemberOfIsr,
+    /// With KRaft but without ELR, such a broker registers, and stays in an ISR as its last member.
+    LossyMemberWithoutElr,
     UncleanElection,
     /// A broker that is not in the ISR is elected.
     ElectionOutsideIsr,
@@ -85,6 +87,7 @@ pub(crate) fn marks(case: &Case) -> BTreeSet<Mark> {
         }
         let has_registered = lossy.iter().any(|broker| !ledger(&world).is_lossy(*broker));
         marks.extend((has_registered && built.config.has_zookeeper()).then_some(Mark::LossyMemberOfIsr));
+        marks.extend((has_registered && is_kraft_without_elr(&world)).then_some(Mark::LossyMemberWithoutElr));
         marks.extend(is_any_leader(&world, &outsiders).then_some(Mark::ElectionOutsideIsr));
         marks.extend(scratch.ops.iter().filter_map(|(_, op)| of_effect(op)));
         note_rebuilds(&scratch, &mut rebuilding);
@@ -178,6 +181,10 @@ fn lossy_members_of_isrs(world: &World<'_>) -> Vec<BrokerId> {
         .partitions()
         .flat_map(|(_, state)| state.isr.iter().copied());
     members.filter(|broker| ledger(world).is_lossy(*broker)).collect()
+}
+
+fn is_kraft_without_elr(world: &World<'_>) -> bool {
+    !world.config().has_zookeeper() && authority(world).levels(world.config()).get(Feature::Elr) == 0
 }
 
 fn ledger<'w>(world: &'w World<'_>) -> &'w Ledger {

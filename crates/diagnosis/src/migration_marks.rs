@@ -7,7 +7,8 @@ use std::collections::BTreeSet;
 
 use models::fact::Fact;
 use models::message::Msg;
-use models::message::migration::MigrationMsg;
+use models::message::migration::{DriverResponse, MigrationMsg};
+use models::metadata::Cluster;
 use models::state::migration::{ControllerKind, DriverState, MigrationDriver, MigrationNodes};
 use models::state::migration::{MigrationState, MigrationStatus};
 use models::state::replica::Role;
@@ -27,7 +28,7 @@ pub enum MigrationMark {
     CopiedWithoutLeader,
     /// The driver sends a request again after a lost connection.
     RepeatedRequest,
-    /// A write of the driver fails.
+    /// A write of the driver fails, or its claim of `/controller` is refused.
     FailedWrite,
     /// A deposed driver overwrites the `/migration` of its successor.
     LateOverwrite,
@@ -37,6 +38,8 @@ pub enum MigrationMark {
     CommittedAheadOfZooKeeper,
     /// A rollback returns to an older leader or ISR, because the quorum stopped before it had written the last ones.
     RolledBackToOlderState,
+    /// At a rollback, the version of a state node is below the partition epoch that the brokers have.
+    RolledBackToOlderVersion,
     /// After a rollback, a state node has a later controller epoch than the controller.
     LaterStateEpoch,
     /// In the end, ZooKeeper lacks a topic although the driver has written everything.
@@ -78,39 +81,15 @@ impl MigrationMarks {
         if before.status.has_quorum && !after.status.has_quorum {
             self.has_stopped_behind = !before.status.is_written;
         }
-        let has_copied = |state: &State| state.driver.log.state != MigrationState::PreMigration;
-        let is_offline = after
-            .status
-            .cluster
-            .partitions()
-            .any(|(_, state)| state.leader.is_none());
-        let copies_no_leader = !has_copied(before) && has_copied(&after) && is_offline;
-        let skips_copy = !has_copied(&after) && after.driver.memory.state == DriverState::Synchronizing;
-        let ops = || effects.ops.iter().map(|(_, op)| op);
-        let repeats = before.driver.memory == after.driver.memory && ops().any(is_request_of_driver);
-        let commits_ahead = !after.status.is_written && ops().any(|op| is_commit_in_kraft_mode(op, &after.status));
-        let is_control_request = matches!(action, Action::Deliver(Slot::Queue(Node::Controller, _, Lane::Channel)));
-        let writer = |state: &State| state.nodes.migration.map(|znode| znode.epoch);
-        let found = [
-            (MigrationMark::SkippedCopy, skips_copy),
-            (MigrationMark::CopiedWithoutLeader, copies_no_leader),
-            (MigrationMark::RepeatedRequest, repeats),
-            (MigrationMark::FailedWrite, after.driver.memory.has_failed),
-            (
-                MigrationMark::LateOverwrite,
-                writer(&after).is_some() && writer(&after) < writer(before),
-            ),
-            (
-                MigrationMark::ForgottenProposal,
-                is_control_request && has_dropped_proposal(before, &after),
-            ),
-            (MigrationMark::CommittedAheadOfZooKeeper, commits_ahead),
-            (
-                MigrationMark::RolledBackToOlderState,
-                self.has_stopped_behind && has_rolled_back_state(before, &after),
-            ),
-        ];
-        self.marks.extend(holding(found));
+        self.marks.extend(of_driver(before, &after, effects));
+        self.marks.extend(of_leaders(before, &after, action, effects));
+        if before.status.ruler == ControllerKind::Kraft && after.status.ruler == ControllerKind::ZooKeeper {
+            self.marks.extend(of_rollback(
+                &before.status.cluster,
+                &after.status.cluster,
+                self.has_stopped_behind,
+            ));
+        }
         self.before = after;
     }
 
@@ -169,31 +148,77 @@ impl State {
     }
 }
 
-fn holding(marks: impl IntoIterator<Item = (MigrationMark, bool)>) -> impl Iterator<Item = MigrationMark> {
-    marks.into_iter().filter(|(_, holds)| *holds).map(|(mark, _)| mark)
+fn holding<const N: usize>(marks: [(MigrationMark, bool); N]) -> Vec<MigrationMark> {
+    marks
+        .into_iter()
+        .filter(|(_, holds)| *holds)
+        .map(|(mark, _)| mark)
+        .collect()
 }
 
-fn is_request_of_driver(op: &Op<Kafka>) -> bool {
-    matches!(op, Op::Push(Msg::Migration(message)) if matches!(**message, MigrationMsg::Request(_)))
-}
-
-fn is_commit_in_kraft_mode(op: &Op<Kafka>, status: &MigrationStatus) -> bool {
-    matches!(op, Op::Record(Node::Broker(id), Fact::Committed { .. }) if status.kraft_brokers.contains(id))
-}
-
-/// With the same partition epoch, the leader has learned nothing about the fate of its proposal.
-fn has_dropped_proposal(before: &State, after: &State) -> bool {
-    let mut proposers = before.leaders.iter().filter(|(.., has_proposed)| *has_proposed);
-    proposers.any(|&(id, partition, epoch, _)| after.leaders.contains(&(id, partition, epoch, false)))
-}
-
-fn has_rolled_back_state(before: &State, after: &State) -> bool {
-    let rolls_back = before.status.ruler == ControllerKind::Kraft && after.status.ruler == ControllerKind::ZooKeeper;
-    rolls_back
-        && before.status.cluster.partitions().any(|(partition, last)| {
-            let stored = after.status.cluster.partition(partition);
-            stored.is_none_or(|stored| stored.leader_epoch != last.leader_epoch || stored.isr != last.isr)
+fn of_driver(before: &State, after: &State, effects: &Scratch<Kafka>) -> Vec<MigrationMark> {
+    let has_copied = |state: &State| state.driver.log.state != MigrationState::PreMigration;
+    let skips_copy = !has_copied(after) && after.driver.memory.state == DriverState::Synchronizing;
+    let copies = !has_copied(before) && has_copied(after);
+    let is_offline = after
+        .status
+        .cluster
+        .partitions()
+        .any(|(_, state)| state.leader.is_none());
+    let sent = || {
+        effects.ops.iter().filter_map(|(_, op)| match op {
+            Op::Push(Msg::Migration(message)) => Some(&**message),
+            _ => None,
         })
+    };
+    let requests = sent().any(|message| matches!(message, MigrationMsg::Request(_)));
+    let is_refused = sent().any(|message| matches!(message, MigrationMsg::Response(DriverResponse::ClaimRefused)));
+    let writer = |state: &State| state.nodes.migration.map(|znode| znode.epoch);
+    let is_older_writer = writer(after).is_some() && writer(after) < writer(before);
+    holding([
+        (MigrationMark::SkippedCopy, skips_copy),
+        (MigrationMark::CopiedWithoutLeader, copies && is_offline),
+        (
+            MigrationMark::RepeatedRequest,
+            requests && before.driver.memory == after.driver.memory,
+        ),
+        (MigrationMark::FailedWrite, after.driver.memory.has_failed || is_refused),
+        (MigrationMark::LateOverwrite, is_older_writer),
+    ])
+}
+
+fn of_leaders(before: &State, after: &State, action: &Action<Kafka>, effects: &Scratch<Kafka>) -> Vec<MigrationMark> {
+    let is_control_request = matches!(action, Action::Deliver(Slot::Queue(Node::Controller, _, Lane::Channel)));
+    // With the same partition epoch, the leader has learned nothing about the fate of its proposal.
+    let mut proposers = before.leaders.iter().filter(|(.., has_proposed)| *has_proposed);
+    let drops_proposal =
+        proposers.any(|&(id, partition, epoch, _)| after.leaders.contains(&(id, partition, epoch, false)));
+    let commits_in_kraft_mode = effects.ops.iter().any(|(_, op)| match op {
+        Op::Record(Node::Broker(id), Fact::Committed { .. }) => after.status.kraft_brokers.contains(id),
+        _ => false,
+    });
+    holding([
+        (MigrationMark::ForgottenProposal, is_control_request && drops_proposal),
+        (
+            MigrationMark::CommittedAheadOfZooKeeper,
+            commits_in_kraft_mode && !after.status.is_written,
+        ),
+    ])
+}
+
+/// Compares the last metadata of the quorum with that in ZooKeeper.
+fn of_rollback(last: &Cluster, tree: &Cluster, has_stopped_behind: bool) -> Vec<MigrationMark> {
+    let mut marks = Vec::new();
+    for (partition, state) in last.partitions() {
+        let stored = tree.partition(partition);
+        let is_older = stored.is_none_or(|stored| stored.leader_epoch != state.leader_epoch || stored.isr != state.isr);
+        let has_older_version = stored.is_some_and(|stored| stored.partition_epoch < state.partition_epoch);
+        marks.extend(holding([
+            (MigrationMark::RolledBackToOlderState, is_older && has_stopped_behind),
+            (MigrationMark::RolledBackToOlderVersion, !is_older && has_older_version),
+        ]));
+    }
+    marks
 }
 
 fn lacks_a_partition(tree: &ZooKeeper, status: &MigrationStatus) -> bool {
