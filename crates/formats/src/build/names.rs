@@ -16,7 +16,6 @@ use sim_core::{Registered, StepProperty};
 
 use crate::build::coordination::is_hosted;
 use crate::build::ensemble::has_servers;
-use crate::build::tiers;
 use crate::build::topics::uses_transactions;
 use crate::internal_topics::has_relay;
 use crate::scenario::event::{AdminCommand, Event, StopKind, Transacting};
