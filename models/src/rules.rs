@@ -338,7 +338,7 @@ features! {
     min_isr_epoch: Switch = Off, Kraft, "no release";
     /// Turning ELR on makes the last in-sync replica of a partition without a leader its last known leader.
     elr_adopts_offline: Switch = Off, Kraft, "no release";
-    /// Turning ELR off empties each ELR. If the ISR is empty, one member of the ELR becomes the ISR.
+    /// Turning ELR off empties each ELR, and is refused while a partition has an empty ISR.
     elr_dissolved: Switch = Off, Kraft, "no release";
     /// The report of a replica's directory can elect this replica.
     report_elects: Switch = Off, Kraft, "no release";
@@ -384,7 +384,7 @@ features! {
     remote_rebuild_atomic: Switch = Off, Both, "no release";
     /// A truncation below the local segments keeps the log start and the older epochs, and each truncation lowers the copied offset.
     remote_truncation_exact: Switch = Off, Both, "no release";
-    /// A leader raises its log start offset to its first finished remote segment in each run of its copy task.
+    /// A leader raises its log start offset to the first offset that it can read, in each run of its copy task.
     remote_start_rechecked: Switch = Off, Both, "no release";
     /// The size that is compared with `retention.bytes` counts no offset twice.
     remote_size_once: Switch = Off, Both, "no release";

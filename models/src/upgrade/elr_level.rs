@@ -17,23 +17,17 @@ impl ControllerSide<'_> {
         });
     }
 
-    /// Without ELR, nothing keeps the members of an ELR complete, and only members of the ISR can be elected.
+    /// Whether ELR has to stay on, because it alone knows which replica of some partition may lead next.
+    pub(super) fn needs_elr(&self, cx: &Context<'_>) -> bool {
+        let mut partitions = self.controller.cluster.partitions();
+        partitions.any(|(_, state)| state.isr.is_empty()) && self.rules(cx).elr_dissolved().is_on()
+    }
+
+    /// Without ELR, nothing keeps the members of an ELR complete.
     pub(super) fn dissolve_elrs(&mut self, cx: &mut Context<'_>, batch: &mut Batch) {
-        self.convert_partitions(cx, batch, |state| {
-            let best_replicas = match state.elr.is_empty() {
-                true => &state.last_known_elr,
-                false => &state.elr,
-            };
-            PartitionChange {
-                // Only one, because the others would stay in the ISR of the next leader although they are fenced.
-                isr: state
-                    .isr
-                    .is_empty()
-                    .then(|| best_replicas.iter().copied().take(1).collect()),
-                elr: (!state.elr.is_empty()).then(Brokers::new),
-                last_known_elr: (!state.last_known_elr.is_empty()).then(Brokers::new),
-                ..PartitionChange::default()
-            }
+        self.convert_partitions(cx, batch, |state| PartitionChange {
+            elr: (!state.elr.is_empty()).then(Brokers::new),
+            ..PartitionChange::default()
         });
     }
 

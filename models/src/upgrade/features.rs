@@ -48,6 +48,9 @@ impl ControllerSide<'_> {
     fn update_features(&mut self, cx: &mut Context<'_>, request: &UpdateFeatures) -> Result<(), Code> {
         let before = self.controller.cluster.levels(cx.config());
         let after = self.check(cx, request)?;
+        if after.get(Feature::Elr) < before.get(Feature::Elr) && self.needs_elr(cx) {
+            return Err(Code::InvalidUpdateVersion);
+        }
         let mut batch = Batch::new();
         if request.enables(Feature::Elr) {
             self.set_default_min_isr(cx, &mut batch, request);

@@ -2,22 +2,30 @@
 
 use crate::rules::Rules;
 use crate::state::log::Log;
-use crate::state::tiered::{MetadataCache, RemoteSegment, SegmentState};
-use crate::terms::Offset;
+use crate::state::tiered::{MetadataCache, RemoteSegment};
+use crate::terms::{LeaderEpoch, Offset};
 
 /// Returns the first offset of the earliest epoch that has a remote segment. Kafka: `findLogStartOffset`.
 pub(super) fn remote_start(rules: Rules<'_>, log: &Log, metadata: &MetadataCache) -> Offset {
-    let counts = |segment: &&RemoteSegment| {
-        segment.state == SegmentState::CopyFinished || !rules.remote_start_rechecked().is_on()
-    };
-    let mut epochs = log.epochs().iter();
-    let first = epochs.find_map(|(epoch, _)| metadata.of_epoch(*epoch).into_iter().find(counts));
-    let found = first.map_or(log.local_start(), |segment| segment.extent.base.min(log.end()));
-    match log.epochs().first() {
-        // A crash sets the log start back to its checkpoint, but the epoch cache stays trimmed.
-        Some(&(_, trimmed)) if trimmed > found && rules.remote_start_rechecked().is_on() => trimmed,
-        Some(_) | None => found,
+    if rules.remote_start_rechecked().is_on() {
+        return readable_start(log, metadata);
     }
+    let mut epochs = log.epochs().iter();
+    let first = epochs.find_map(|(epoch, _)| metadata.of_epoch(*epoch).into_iter().next());
+    first.map_or(log.local_start(), |segment| segment.extent.base.min(log.end()))
+}
+
+/// Returns the first offset that a consumer can read. A segment that is being deleted does not count, and neither does its duplicate.
+fn readable_start(log: &Log, metadata: &MetadataCache) -> Offset {
+    let first_of = |epoch: LeaderEpoch| {
+        let parts = metadata.segments().filter_map(|segment| segment.part(epoch));
+        let bases = parts.map(|part| part.base);
+        bases.filter(|base| metadata.lookup(epoch, *base).is_some()).min()
+    };
+    let remote = log.epochs().iter().find_map(|(epoch, _)| first_of(*epoch));
+    let found = remote.map_or(log.local_start(), |base| base.min(log.local_start()));
+    // A crash sets the log start back to its checkpoint, but the epoch cache stays trimmed.
+    found.max(log.epochs().first().map_or(Offset::ZERO, |(_, trimmed)| *trimmed))
 }
 
 /// Returns the offset after the last one that counts as copied. Kafka: `findHighestRemoteOffset`.
