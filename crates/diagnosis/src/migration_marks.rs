@@ -40,6 +40,8 @@ pub enum MigrationMark {
     RolledBackToOlderState,
     /// At a rollback, the version of a state node is below the partition epoch that the brokers have.
     RolledBackToOlderVersion,
+    /// At a rollback, a leader lacks a change that ZooKeeper has, because the quorum stopped before its request arrived.
+    RolledBackAheadOfLeader,
     /// After a rollback, a state node has a later controller epoch than the controller.
     LaterStateEpoch,
     /// In the end, ZooKeeper lacks a topic although the driver has written everything.
@@ -84,11 +86,8 @@ impl MigrationMarks {
         self.marks.extend(of_driver(before, &after, effects));
         self.marks.extend(of_leaders(before, &after, action, effects));
         if before.status.ruler == ControllerKind::Kraft && after.status.ruler == ControllerKind::ZooKeeper {
-            self.marks.extend(of_rollback(
-                &before.status.cluster,
-                &after.status.cluster,
-                self.has_stopped_behind,
-            ));
+            self.marks
+                .extend(of_rollback(before, &after.status.cluster, self.has_stopped_behind));
         }
         self.before = after;
     }
@@ -207,13 +206,17 @@ fn of_leaders(before: &State, after: &State, action: &Action<Kafka>, effects: &S
 }
 
 /// Compares the last metadata of the quorum with that in ZooKeeper.
-fn of_rollback(last: &Cluster, tree: &Cluster, has_stopped_behind: bool) -> Vec<MigrationMark> {
+fn of_rollback(before: &State, tree: &Cluster, has_stopped_behind: bool) -> Vec<MigrationMark> {
     let mut marks = Vec::new();
-    for (partition, state) in last.partitions() {
+    for (partition, state) in before.status.cluster.partitions() {
         let stored = tree.partition(partition);
         let is_older = stored.is_none_or(|stored| stored.leader_epoch != state.leader_epoch || stored.isr != state.isr);
         let has_older_version = stored.is_some_and(|stored| stored.partition_epoch < state.partition_epoch);
+        let is_ahead_of_leader = before.leaders.iter().any(|&(id, led, epoch, _)| {
+            led == partition && stored.is_some_and(|stored| stored.leader == Some(id) && stored.partition_epoch > epoch)
+        });
         marks.extend(holding([
+            (MigrationMark::RolledBackAheadOfLeader, is_ahead_of_leader),
             (MigrationMark::RolledBackToOlderState, is_older && has_stopped_behind),
             (MigrationMark::RolledBackToOlderVersion, !is_older && has_older_version),
         ]));
