@@ -173,7 +173,8 @@ fn steps(evidence: &Evidence, stage: Stage) -> Vec<OperatorStep> {
             Role::Broker,
             &ids,
             "with the settings from before the migration",
-            "",
+            "If the quorum has failed over, a broker can ignore its election as a leader until its own restart, so partitions may be \
+             offline meanwhile (docs/findings/migration.md#older-version).",
         ));
     }
     steps
