@@ -6,9 +6,9 @@ use models::config::Config;
 use models::terms::{BrokerId, Partition};
 use sim_core::{Failure, Property};
 
-use super::view::{failure_at, promised_remote, tiered_replicas};
+use super::view::{TieredReplica, failure_at, tiered_replicas};
 use crate::properties::About;
-use crate::properties::shared::{OneReplica, elections_were_clean};
+use crate::properties::shared::elections_were_clean;
 
 /// Claim, formula, assumptions and source.
 pub const ABOUT: About = About {
@@ -26,7 +26,7 @@ pub const ABOUT: About = About {
 pub struct EpochsComplete;
 
 impl Property<Kafka> for EpochsComplete {
-    type View = OneReplica<'static>;
+    type View = TieredReplica<'static>;
     const NAME: &'static str = ABOUT.name;
     const CLAIM: &'static str = ABOUT.claim;
 
@@ -34,9 +34,10 @@ impl Property<Kafka> for EpochsComplete {
         tiered_replicas(config)
     }
 
-    fn check(_config: &Config, at: OneReplica<'_>) -> Result<(), Failure> {
+    fn check(_config: &Config, at: TieredReplica<'_>) -> Result<(), Failure> {
+        let remote = at.promised_remote();
+        let at = at.replica();
         let is_electable = at.promises().electable.contains(&at.broker) && !at.ledger.is_lossy(at.broker);
-        let remote = promised_remote(&at);
         let is_covered = remote.is_empty() || at.log.epoch_at(remote.start).is_some();
         if is_covered || !is_electable || !elections_were_clean(at.promises()) {
             return Ok(());

@@ -7,7 +7,7 @@ use models::terms::tiered::Extent;
 use models::terms::{BrokerId, Partition};
 use sim_core::{Failure, Property};
 
-use super::view::{TieredReplica, check_log_start, failure_at, promised_remote, tiered_replicas};
+use super::view::{TieredReplica, check_log_start, failure_at, tiered_replicas};
 use crate::properties::About;
 use crate::properties::shared::elections_were_clean;
 
@@ -48,7 +48,7 @@ impl Property<Kafka> for RetentionKept {
             .filter(|segment| at.store.objects.contains_key(&segment.id));
         let mut extents: Vec<Extent> = stored.map(|segment| segment.extent).collect();
         extents.sort_unstable();
-        let promised = promised_remote(&replica);
+        let promised = at.promised_remote();
         let mut missing = promised.start;
         for extent in extents {
             if extent.base <= missing {

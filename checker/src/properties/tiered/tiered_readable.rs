@@ -9,7 +9,7 @@ use models::terms::Offset;
 use models::terms::{BrokerId, Partition};
 use sim_core::{Failure, Property};
 
-use super::view::{TieredReplica, failure_at, promised_remote, serving_leaders, tiered_replicas};
+use super::view::{TieredReplica, failure_at, serving_leaders, tiered_replicas};
 use crate::properties::About;
 
 /// Claim, formula, assumptions and source.
@@ -37,7 +37,7 @@ impl Property<Kafka> for TieredReadable {
     }
 
     fn check(_config: &Config, at: TieredReplica<'_>) -> Result<(), Failure> {
-        let promised = promised_remote(&at.replica());
+        let promised = at.promised_remote();
         if promised.is_empty() || !at.replica().leads() {
             return Ok(());
         }

@@ -8,6 +8,7 @@ use models::state::ledger::Ledger;
 use models::state::log::Log;
 use models::state::slots::{Slot, Value};
 use models::state::tiered::RemoteStore;
+use models::terms::tiered::RemoteStorage;
 use models::terms::{BrokerId, Offset, Partition};
 use models::{Kafka, World};
 use sim_core::Failure;
@@ -30,6 +31,17 @@ impl TieredReplica<'_> {
             partition: self.partition,
             ledger: self.ledger,
             log: self.log,
+        }
+    }
+
+    /// Returns the offsets that the replica has only in the store, and that neither retention nor an operator has released.
+    pub(super) fn promised_remote(&self) -> Range<Offset> {
+        let replica = self.replica();
+        // Turning tiered storage off gives the remote records up, also for a broker that has not learned of it yet.
+        let is_given_up = self.store.settings.storage == RemoteStorage::Disabled;
+        match self.log.topic() == replica.promises().topic && !is_given_up {
+            true => self.log.start().max(replica.promises().purged)..self.log.local_base(),
+            false => Offset::ZERO..Offset::ZERO,
         }
     }
 }
@@ -57,14 +69,6 @@ pub(super) fn serving_leaders<'w>(world: &'w World<'_>) -> Vec<TieredReplica<'w>
         })
     });
     leaders.collect()
-}
-
-/// Returns the offsets that a replica has only in the store, and that no retention has released.
-pub(super) fn promised_remote(at: &OneReplica<'_>) -> Range<Offset> {
-    match at.log.topic() == at.promises().topic {
-        true => at.log.start().max(at.promises().purged)..at.log.local_base(),
-        false => Offset::ZERO..Offset::ZERO,
-    }
 }
 
 /// Returns a failure about the record that was committed at an offset.
