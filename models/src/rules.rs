@@ -376,10 +376,12 @@ features! {
     remote_start_largest: Switch = On, Both, "KAFKA-16890";
     /// A broker that gets a replica by a reassignment reads the remote log metadata from its beginning.
     remote_metadata_rewinds: Switch = On, Both, "KAFKA-16105";
-    /// A leader that does not know the copied offset yet looks it up before it compares its size with `retention.bytes`.
+    /// A new leader looks up the copied offset before it compares its size with `retention.bytes`.
     remote_end_before_expiry: Switch = On, Both, "4.4";
     /// With `follower.fetch.last.tiered.offset.enable`, an empty follower needs no remote segment if its leader has none.
     remote_bootstrap_at_start: Switch = Off, Kraft, "no release";
+    /// In a search: a topic cannot become tiered again after `remote.storage.enable=false`, if it has copied a segment before.
+    remote_disable_final: Switch = Off, Both, "no release";
     /// A follower replaces its log and its epoch cache in one step, after it has read both files from the remote store.
     remote_rebuild_atomic: Switch = Off, Both, "no release";
     /// A truncation below the local segments keeps the log start and the older epochs, and each truncation lowers the copied offset.

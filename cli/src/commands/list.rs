@@ -4,7 +4,7 @@ use checker::explore::SAMPLERS;
 use checker::{properties, witness};
 use models::consensus::{raft, zab};
 use models::rules::coordination;
-use models::rules::gates::{Follows, follows};
+use models::rules::gates::follows;
 use models::rules::{Features, PRESETS, Preset};
 use models::terms::faults::Fault;
 use scenarios::builtin::{self, Builtin};
@@ -298,14 +298,7 @@ fn rows(
             let value = counts
                 .as_ref()
                 .map_or_else(|| all.join("|"), |words| words[at].1.to_owned());
-            let about = match follows(name) {
-                Follows::Program => about.trim().to_owned(),
-                Follows::Start => format!("{} An upgrade does not change it.", about.trim()),
-                Follows::Level(feature, level) => {
-                    let (feature, level) = (feature.name(), feature.level_name(level));
-                    format!("{} Under KRaft, it needs {feature}={level}.", about.trim())
-                }
-            };
+            let about = follows(name).added_to(about.trim());
             Item::new(*name, about).with("value", value).with("source", *source)
         })
 }

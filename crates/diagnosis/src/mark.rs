@@ -12,7 +12,7 @@ use models::message::{Command, Msg};
 use models::settle::settled;
 use models::state::ledger::Ledger;
 use models::state::slots::{Slot, Value};
-use models::terms::tiered::TierFact;
+use models::terms::tiered::{TierChange, TierCommand, TierFact};
 use models::terms::{Acks, BrokerId, Choice, Code, Event, Fault, Lane, Node, Partition};
 use models::{Kafka, World, authority};
 use serde::Deserialize;
@@ -64,6 +64,8 @@ pub enum Mark {
     RemoteSegment,
     /// A follower empties its log for a rebuild, but does not complete it.
     UnfinishedRebuild,
+    /// An operator sets `remote.storage.enable=false`.
+    RemoteStorageDisabled,
     /// An operator raises `eligible.leader.replicas.version`.
     ElrTurnedOn,
     /// An operator lowers it.
@@ -117,6 +119,9 @@ fn of_action(world: &World<'_>, action: &Action<Kafka>) -> Vec<Mark> {
         Action::Command(_, Command::AlterTopic(topic, settings)) => setting(&[(*topic, settings.min_isr)]),
         Action::Command(_, Command::CreateTopic(_)) => vec![Mark::TopicCreated],
         Action::Command(_, Command::AddPartitions(..)) => vec![Mark::PartitionsAdded],
+        Action::Command(_, Command::Tier(_, TierCommand::Alter(TierChange::Enable(false)))) => {
+            vec![Mark::RemoteStorageDisabled]
+        }
         Action::Command(_, Command::Upgrade(UpgradeCommand::UpdateFeatures(request))) => {
             let elr = request.updates.iter().filter(|(feature, _)| *feature == Feature::Elr);
             elr.map(|(_, level)| match level {

@@ -64,7 +64,7 @@ pub enum DriverRequest {
     ReadMigration(QuorumEpoch),
     /// Reads the brokers in `/brokers/ids` and in all assignments.
     ///
-    /// Differs from Kafka: ZooKeeper tells a waiting driver of each change of the brokers, so that a cluster can be quiescent.
+    /// Differs from Kafka: ZooKeeper notifies a waiting driver of each change of the brokers, so that a cluster can be quiescent.
     /// Kafka's driver polls.
     ReadBrokers,
     /// Raises `/controller_epoch`, and replaces `/controller` by a persistent node.

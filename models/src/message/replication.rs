@@ -120,7 +120,7 @@ pub enum FetchResult {
     MovedToTier(MovedToTier),
 }
 
-/// The offsets of a leader that has the fetch offset only in the remote store, or no longer at all.
+/// The offsets of a leader that has the fetch offset only in the remote store, or has deleted it.
 ///
 /// Differs from Kafka: if a follower fetches an offset that is only in the remote store, the response says where the
 /// leader's local log begins. In Kafka, the follower asks with `ListOffsets` and `OffsetsForLeaderEpoch`.

@@ -7,7 +7,7 @@
 //! a search cannot have groups or transactions.
 //!
 //! Differs from Kafka: during a migration, the brokers' log lines, `meta.properties` and the tools keep the format of ZooKeeper
-//! mode, and the driver writes no log lines.
+//! mode. The driver writes no log lines.
 
 pub(crate) mod broker;
 mod driver;

@@ -1,5 +1,8 @@
 //! The switches that a feature level turns on. Most others follow the program of a node alone. Kafka: `MetadataVersion`.
 
+use alloc::format;
+use alloc::string::String;
+
 use super::{Features, Switch, coordination};
 use crate::levels::{Feature, Levels, metadata_version};
 
@@ -14,10 +17,27 @@ pub enum Follows {
     Start,
 }
 
+impl Follows {
+    /// Returns the description of a switch, with a sentence about upgrades unless it follows the program.
+    pub fn added_to(self, description: &str) -> String {
+        match self {
+            Self::Program => description.into(),
+            Self::Start => format!("{description} An upgrade does not change it."),
+            Self::Level(feature, level) => {
+                format!(
+                    "{description} Under KRaft, it needs {}={}.",
+                    feature.name(),
+                    feature.level_name(level)
+                )
+            }
+        }
+    }
+}
+
 /// The switches of [`Features`] that an upgrade does not change. `growing_backoff` belongs to the clients.
 ///
-/// Differs from Kafka: during an upgrade, the controllers keep the timing of their periodic tasks and of the sessions of fenced
-/// brokers, and group and transaction coordinators keep all their rules. These come from the preset and the first feature levels.
+/// Differs from Kafka: during an upgrade, group and transaction coordinators keep all their rules. Controllers keep the timing
+/// of their periodic tasks, and of the sessions of fenced brokers. These rules come from the preset and the first feature levels.
 const FROM_THE_START: [&str; 3] = ["periodic_tasks", "activation_skips_fenced", "growing_backoff"];
 
 /// A switch of [`Features`] that needs a level.

@@ -17,7 +17,7 @@ impl ControllerSide<'_> {
         });
     }
 
-    /// Whether ELR has to stay on, because it alone knows which replica of some partition may lead next.
+    /// Whether ELR has to stay on, because it alone records which replica of some partition may lead next.
     pub(super) fn needs_elr(&self, cx: &Context<'_>) -> bool {
         let mut partitions = self.controller.cluster.partitions();
         partitions.any(|(_, state)| state.isr.is_empty()) && self.rules(cx).elr_dissolved().is_on()

@@ -55,6 +55,7 @@ pub const HEADINGS: &[(&str, &[&str])] = &[
         &[
             "models/src/upgrade/",
             "models/src/levels/",
+            "models/src/rules/gates.rs",
             "models/src/metadata/versions.rs",
         ],
     ),

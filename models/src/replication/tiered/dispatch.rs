@@ -7,7 +7,7 @@ use crate::config::TimeModel;
 use crate::message::Relayed;
 use crate::replication::{ReplicaSide, publish, reads, relayed};
 use crate::state::continuation::{Deletions, NextStep, RemoteStep};
-use crate::terms::tiered::{Deletion, StoreHealth, TierCommand, TierFact, TierTimer};
+use crate::terms::tiered::{Deletion, StoreHealth, TierChange, TierCommand, TierFact, TierTimer};
 use crate::terms::{BrokerId, ClientId, End, LeaderEpoch, Offset, Thread};
 
 /// Runs a task.
@@ -56,6 +56,9 @@ pub fn on_command(mut at: TieredSide<'_>, cx: &mut Context<'_>, command: &TierCo
             at.store.settings = *settings;
             at.share(cx);
         }
+        // Kafka accepts this, although the offsets of the deleted segments still count as copied.
+        TierCommand::Alter(TierChange::Enable(true))
+            if !at.store.events.is_empty() && at.image.0.rules(cx.config(), at.me).remote_disable_final().is_on() => {}
         TierCommand::Alter(change) => {
             at.store.settings = at.store.settings.with(*change);
             at.share(cx);
