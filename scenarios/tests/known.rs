@@ -14,24 +14,6 @@ use sim_formats::scenario::load;
 use sim_formats::trace::TraceFile;
 use sim_text::input::diagnostic::Severity;
 
-/// The defects that the catalogue does not have under their names, each with a trace.
-const TRACES: [(&str, &str); 14] = [
-    ("late-offset-commit", "docs/findings/late-offset-commit.trace.ron"),
-    ("late-proposal", "docs/findings/late-proposal.trace.ron"),
-    ("lossy-restart", "docs/findings/lossy-restart.trace.ron"),
-    ("late-stop-replica", "docs/findings/late-stop-replica.trace.ron"),
-    ("unfinished-removal", "real/findings/unfinished-removal.trace.ron"),
-    ("unchecked-minimum", "docs/findings/unchecked-minimum.trace.ron"),
-    ("kafka-13407", "docs/findings/kafka-13407.trace.ron"),
-    ("min-isr", "scenarios/bugs/min-isr/regression.trace.ron"),
-    ("raised-min-isr", "real/findings/raised-min-isr.trace.ron"),
-    ("late-directory", "docs/findings/late-directory.trace.ron"),
-    ("removed-leader", "docs/findings/removed-leader.trace.ron"),
-    ("stranded-isr", "docs/findings/stranded-isr.trace.ron"),
-    ("half-commit", "docs/findings/unreplicated-load.trace.ron"),
-    ("fenced-static-member", "docs/findings/fenced-static-member.trace.ron"),
-];
-
 fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("..")
 }
@@ -43,12 +25,20 @@ fn case_of(trace: &TraceFile) -> Case {
     }
 }
 
+/// Returns the trace of a defect: from the catalogue, or else from the findings.
 fn stored(name: &str) -> Case {
-    let path = TRACES
-        .iter()
-        .find(|(own, _)| *own == name)
-        .map(|(_, path)| (*path).to_owned());
-    let path = path.unwrap_or_else(|| format!("scenarios/bugs/{name}/regression.trace.ron"));
+    let file = if name == "half-commit" {
+        "unreplicated-load"
+    } else {
+        name
+    };
+    let mut paths = vec![format!("scenarios/bugs/{name}/regression.trace.ron")];
+    paths.extend(
+        ["docs/findings", "docs/findings/migration", "real/findings"]
+            .map(|folder| format!("{folder}/{file}.trace.ron")),
+    );
+    let path = paths.into_iter().find(|path| root().join(path).exists());
+    let path = path.unwrap_or_else(|| panic!("{name} has no trace"));
     let text = std::fs::read_to_string(root().join(&path)).unwrap_or_else(|why| panic!("{path}: {why}"));
     case_of(&TraceFile::parse(&path, &text).unwrap())
 }

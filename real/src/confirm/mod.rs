@@ -13,8 +13,8 @@
 //!   disks, network faults and the partial delivery of metadata.
 //! - It cannot repeat a trace with ZooKeeper, several controllers, consumers, transactions, idempotent retries or
 //!   failing disks. Nor can it repeat one in which a dead broker's session outlasts another's restart.
-//! - It refuses a trace with tiered storage, an interrupted thread, a migration, an upgrade, several releases or its
-//!   own feature levels. A written plan can cover some of these.
+//! - It refuses a trace with tiered storage, an interrupted thread, a migration, several releases, or an older
+//!   `metadata.version`. Of an upgrade, it repeats only the changes of feature levels. A written plan can cover some of these.
 //! - It imitates a power loss by killing the broker and truncating its logs as in the trace.
 //! - A violation counts as seen if a consumer misses the record, or a partition stays stuck for 10 seconds. It also
 //!   counts if the final state equals the model's.
@@ -57,6 +57,23 @@ pub fn findings() -> impl Iterator<Item = (&'static str, &'static str)> {
         "double-counted-size" ".plan.ron",
         "shadowed-segment" ".plan.ron",
         "stale-log-start" ".plan.ron",
+        "foreign-segments" ".plan.ron",
+        "empty-bootstrap" ".plan.ron",
+        "reenabled-tiers" ".plan.ron",
+        "late-elr" ".plan.ron",
+        "dropped-elr" ".plan.ron",
+        "stale-elr" ".plan.ron",
+        "repeated-write" ".plan.ron",
+        "older-version" ".plan.ron",
+        "stale-isr" ".plan.ron",
+        "unwritten-leader" ".plan.ron",
+        "unwritten-isr" ".plan.ron",
+        "forgotten-expansion" ".plan.ron",
+        "second-attempt" ".plan.ron",
+        "lost-topic" ".plan.ron",
+        "stray-log" ".plan.ron",
+        "quorum-epoch" ".plan.ron",
+        "copy-without-leader" ".plan.ron",
     ])
 }
 

@@ -35,8 +35,17 @@ fn each_finding_ends_with_a_symptom_that_users_see() {
         let plan = finding(name);
         assert_eq!(plan.name, name);
         let last = plan.steps.last().and_then(|step| step.acts.last());
-        let is_of_clients = matches!(last, Some(Act::Await(Subject::Result | Subject::Of(_), _)));
-        assert_eq!(plan.symptom == Symptom::State, is_of_clients, "{name}");
+        let is_visible = |subject: &Subject| {
+            matches!(
+                subject,
+                Subject::Result | Subject::Of(_) | Subject::Response(_) | Subject::View(..) | Subject::Log(..)
+            )
+        };
+        let is_of_clients = plan.symptom == Symptom::State;
+        assert!(
+            !is_of_clients || matches!(last, Some(Act::Await(subject, _)) if is_visible(subject)),
+            "{name}"
+        );
         let has_control = plan.steps.iter().any(|step| step.title.starts_with("control: "));
         let own_file = format!("{}/findings/{name}-control.plan.ron", env!("CARGO_MANIFEST_DIR"));
         assert!(
@@ -58,12 +67,38 @@ fn each_bug_of_the_catalogue_has_a_plan_that_can_be_read_back_or_an_obstacle() {
 }
 
 #[test]
+fn a_plan_gives_the_cluster_the_levels_of_its_trace() {
+    let plan = plan_of(include_str!("../../../docs/findings/late-elr.trace.ron")).unwrap();
+    let text = plan.to_string();
+    let changes: Vec<&str> = text.lines().filter(|line| line.contains("kafka-features")).collect();
+    let [at_start, in_trace] = changes[..] else {
+        panic!("{text}")
+    };
+    assert!(
+        at_start.contains("downgrade --feature eligible.leader.replicas.version=0"),
+        "{text}"
+    );
+    assert!(
+        in_trace.contains("upgrade --feature eligible.leader.replicas.version=1"),
+        "{text}"
+    );
+    assert_eq!(plan.symptom, Symptom::NoLeader);
+}
+
+#[test]
 fn a_trace_with_steps_that_cannot_be_forced_is_refused() {
     let migration = include_str!("../../../docs/findings/migration/second-attempt.trace.ron");
     assert!(plan_of(migration).unwrap_err().why.contains("a migration's driver"));
     let bugs = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../scenarios/bugs")).unwrap();
     let texts = bugs.filter_map(|bug| std::fs::read_to_string(bug.unwrap().path().join("regression.trace.ron")).ok());
-    let words = ["Tier(", "Continue(", "Upgrade(", "Migration("];
+    let words = [
+        "Tier(",
+        "Continue(",
+        "RestartAs(",
+        "Unregister",
+        "FormatStandalone(",
+        "Migration(",
+    ];
     let unforced: Vec<String> = texts
         .filter(|text| words.iter().any(|word| text.contains(word)))
         .collect();
