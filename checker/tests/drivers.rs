@@ -16,13 +16,9 @@ const TRACES: u64 = 200;
 /// Maximum length of a trace.
 const STEPS: usize = 24;
 
-/// Returns the rules of all presets, without duplicates.
+/// Returns the rules of all presets.
 fn rule_sets() -> Vec<Features> {
-    let mut sets: Vec<Features> = PRESETS.iter().map(|preset| preset.features).collect();
-    sets.sort_unstable();
-    sets.dedup();
-    assert_eq!(sets.len(), PRESETS.len() - 1, "4.4 has the rules of 4.3");
-    sets
+    PRESETS.iter().map(|preset| preset.features).collect()
 }
 
 fn config(features: Features) -> Config {

@@ -21,8 +21,11 @@ pub trait Report {
     }
 }
 
-/// The answers about a user's cluster. They begin with the parts of their inputs that are not modelled.
-const WITH_GAPS: [&str; 5] = [
+/// The answers of searches, and about a user's cluster. They begin with the parts of their inputs that are not modelled.
+const WITH_GAPS: [&str; 8] = [
+    "sim.explore/",
+    "sim.check/",
+    "sim.sweep/",
     "sim.audit/",
     "sim.plan.",
     "sim.run/",
@@ -34,7 +37,7 @@ const WITH_GAPS: [&str; 5] = [
 ///
 /// # JSON: Limits of a result
 ///
-/// Answers about your cluster can have these further keys.
+/// Searches, runs and answers about your cluster can have these further keys.
 ///
 /// - `not_modelled`: The input has settings that the model lacks, each with `name` and `reason` (see `docs/not-modelled.md`). With
 ///   `jsonl`, it is the first object of `sim run`.

@@ -245,6 +245,7 @@ fn the_false_alarms_of_the_model_and_of_its_properties_are_gone() {
         "zk-zombie-reader",
         "doomed-reader",
         "wiped-voter",
+        "stop-without-controller",
     ] {
         let file = format!("{name}.trace.ron");
         let ran = folder_with(&file).line(&format!("replay {file}"));

@@ -127,3 +127,24 @@ fn impossible_scenarios_are_refused() {
     check("migration: (modes: {7: Hybrid})", "", "node 7 is neither");
     check("migration: (quorum_epoch: 0)", "", "from 1 to 30000");
 }
+
+#[test]
+fn a_search_can_restart_a_broker_in_another_mode_out_of_order() {
+    let search = |migration: &str| {
+        let folder = Folder::new();
+        let cluster = r#"name: "m", preset: "zk-3.9", control: ZooKeeper(ensemble: 1), brokers: [1, 2]"#;
+        let rest =
+            r#"topics: [(name: "t", assignment: [[1, 2]])], faults: (admin: [RestartAs(node: 1, mode: ZooKeeper)])"#;
+        folder.write("m.ron", format!("({cluster}, {rest}, {migration})"));
+        folder.line("explore m.ron --runs 20 --property isr-recovers")
+    };
+    // A broker that has left the migration does not register with the KRaft controller.
+    let ran = search("migration: (phase: DualWrite)");
+    assert!(
+        ran.stdout.contains("broker 1 is up and has not come back into the ISR"),
+        "{}{}",
+        ran.stdout,
+        ran.stderr
+    );
+    assert!(search("").stderr.contains("only in a scenario with `migration`"));
+}

@@ -23,7 +23,14 @@ fn folder() -> Folder {
 #[track_caller]
 fn gaps(folder: &Folder, line: &str) -> Option<String> {
     let ran = folder.line(line);
-    assert_eq!(ran.code, 0, "sim {line}: {}{}", ran.stdout, ran.stderr);
+    let is_inconclusive = line.starts_with("audit") && line.ends_with("tiered.txt");
+    assert_eq!(
+        ran.code,
+        if is_inconclusive { 3 } else { 0 },
+        "sim {line}: {}{}",
+        ran.stdout,
+        ran.stderr
+    );
     let first = ran.stdout.lines().next()?.trim_start_matches("# ");
     first.strip_prefix(FIRST).map(str::to_owned)
 }

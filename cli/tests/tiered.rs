@@ -63,3 +63,63 @@ fn an_unfinished_rebuild_leaves_an_electable_replica_without_epochs() {
     assert_eq!(control.code, 0, "{}{}", control.stdout, control.stderr);
     assert!(!control.stdout.contains("are gone"), "{}", control.stdout);
 }
+
+/// Returns a folder with `t.ron`: a tiered partition on two brokers, with these further settings and fields.
+fn scenario(config: &str, fields: &str) -> Folder {
+    let folder = Folder::new();
+    let cluster = r#"name: "t", control: Kraft(controllers: [101]), brokers: [1, 2]"#;
+    let topic = format!(r#"(name: "t", assignment: [[1, 2]], config: {{"remote.storage.enable": true, {config}}})"#);
+    folder.write("t.ron", format!("({cluster}, topics: [{topic}], {fields})"));
+    folder
+}
+
+#[track_caller]
+fn check(folder: &Folder, line: &str, code: i32, text: &str) {
+    let ran = folder.line(line);
+    assert!(
+        ran.code == code && ran.stdout.contains(text),
+        "sim {line}: {}\n{}{}",
+        ran.code,
+        ran.stdout,
+        ran.stderr
+    );
+}
+
+#[test]
+fn turning_tiers_off_is_safe_and_turning_them_on_again_loses_records() {
+    let commands = r#"
+        clients: [Producer(id: "c1", topic: "t", records: 1, retries: 0)],
+        properties: ["retention-kept", "tiered-readable"],
+        faults: (admin: [
+            AlterConfig(topic: "t", key: "remote.storage.enable", value: false),
+            AlterConfig(topic: "t", key: "remote.storage.enable", value: true),
+        ])"#;
+    let folder = scenario(r#""retention.ms": -1"#, commands);
+    check(&folder, "check t.ron", 1, "reenabled-tiers");
+    check(&folder, "check t.ron --faults admin=1", 0, "HOLDS");
+}
+
+#[test]
+fn a_follower_that_skips_the_copied_offsets_needs_a_remote_segment() {
+    let commands = "sleep 4000\ndocker stop kafka2\n.disk wipe kafka2\ndocker start kafka2\nsleep 4000\nkafka-topics --describe --topic t";
+    let isr = |commands: &str, flags| {
+        let (output, _) = after(commands, flags);
+        let (_, rest) = output.rsplit_once("Isr: ").expect("the topic is described");
+        rest.split_whitespace().next().unwrap().to_owned()
+    };
+    let setting = "--set follower.fetch.last.tiered.offset.enable=true";
+    assert_eq!(isr(commands, setting), "1");
+    assert_eq!(isr(commands, ""), "1,2");
+    assert_eq!(isr(&commands.replace("sleep 4000", "sleep 30"), setting), "1,2");
+}
+
+#[test]
+fn an_audit_of_a_tiered_topic_is_inconclusive() {
+    let folder = scenario(r#""retention.ms": -1"#, "");
+    check(
+        &folder,
+        "audit t.ron --max-faults 1 --faults kill",
+        3,
+        "only the local logs",
+    );
+}

@@ -392,3 +392,35 @@ fn a_change_of_the_elr_level_harms_a_partition_that_is_short_of_replicas() {
         assert!(control.contains("Leader: ") && !control.contains(harm), "{control}");
     }
 }
+
+#[test]
+fn a_leader_of_the_quorum_resigns_without_a_majority_once_it_has_a_release_that_does() {
+    let is_led = |upgrade: &str| {
+        let commands = [
+            upgrade,
+            "leader=$(kafka-metadata-quorum describe --status | awk '/^LeaderId/ {print $2}')",
+            "for id in 101 102 103; do [ $id = $leader ] || docker kill controller-$id; done",
+            "sleep 10",
+            "kafka-metadata-quorum describe --status | grep -c ^LeaderId",
+        ];
+        shell(&cluster("3.6", LISTED, ""), &commands)
+            .lines()
+            .any(|line| line == "1")
+    };
+    assert!(is_led("true"));
+    assert!(!is_led(".upgrade controller-101 controller-102 controller-103 3.9"));
+}
+
+#[test]
+fn a_search_says_first_that_coordinators_do_not_follow_an_upgrade() {
+    let fields =
+        r#"clients: [Member(id: "m", group: "g", topic: "t")], faults: (admin: [RestartAs(node: 1, release: "4.4")])"#;
+    let ran = cluster("3.9", ONE, fields).line("explore s.ron --runs 1 --expect any");
+    let first = ran.stdout.lines().next().unwrap_or_default();
+    assert!(
+        first.contains("the upgrade of group and transaction coordinators"),
+        "{}{}",
+        ran.stdout,
+        ran.stderr
+    );
+}

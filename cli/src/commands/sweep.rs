@@ -73,10 +73,11 @@ fn clusters(call: &mut Call<'_>, args: &Args) -> Result<Vec<Scenario>, CallError
 fn changes(call: &mut Call<'_>, args: &Args, cluster: &Scenario) -> Result<Changes, CallError> {
     let mut changes = Changes::new();
     for word in &args.change {
-        let (name, value) = word.split_once('=').unwrap_or_default();
+        let malformed = || CallError::usage(format!("--change expects SWITCH=VALUE, got `{word}`"));
+        let (name, value) = word.split_once('=').ok_or_else(malformed)?;
         let name = name.replace('-', "_");
         if !is_switch(&name) {
-            let refusal = CallError::usage(format!("--change expects SWITCH=VALUE, got `{word}`"));
+            let refusal = CallError::usage(format!("--change: there is no switch `{name}`"));
             return Err(refusal.help("`sim list switches` lists them"));
         }
         if switch_of(cluster, &name).as_deref() == Some(value) {
