@@ -2,7 +2,6 @@
 
 mod call;
 mod commands;
-mod crash;
 mod evidence;
 mod exit;
 mod expected;
@@ -27,7 +26,7 @@ use clap::FromArgMatches;
 use clap::error::ErrorKind;
 use sim_args::help::Extent;
 use sim_args::{Cli, Verb};
-use sim_console::{interrupt, jobs, memory, output, program_name, progress};
+use sim_console::{crash, interrupt, jobs, memory, output, program_name, progress};
 
 use exit::{CallError, Exit};
 use output::{Characters, ColorMode, Format, Output, Verbosity};
@@ -39,6 +38,8 @@ fn main() -> ExitCode {
         format!("{} {}", program_name::program(), typed.join(" "))
             .trim_end()
             .to_owned(),
+        checker::explore::seed_under_way,
+        sim_shell::panics::is_caught,
     );
     interrupt::install_handler();
     let exit = match parse(&typed) {

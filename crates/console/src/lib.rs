@@ -4,10 +4,12 @@
 //! |---|---|
 //! | [`output`], [`progress`] | write answers, hints and progress |
 //! | [`exit`] | the exit codes |
+//! | [`crash`] | the report of a panic |
 //! | [`interrupt`] | Ctrl-C |
 //! | [`jobs`], [`memory`] | the threads and the memory that a command may use |
 //! | [`program_name`] | the name by which the program was called, for the commands that it suggests |
 
+pub mod crash;
 pub mod exit;
 pub mod interrupt;
 pub mod jobs;

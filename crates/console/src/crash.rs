@@ -3,8 +3,6 @@
 use std::panic::PanicHookInfo;
 use std::sync::{Mutex, PoisonError};
 
-use checker::explore::seed_under_way;
-
 use crate::exit::Exit;
 use crate::output::to_stderr;
 
@@ -23,11 +21,13 @@ static CURRENT_WORK: Mutex<CurrentWork> = Mutex::new(CurrentWork {
 });
 
 /// Installs a panic hook that prints a crash report. `command` is the command line as typed.
-pub fn install(command: String) {
+///
+/// `current_seed` returns the seed that the panicking thread runs. The process ends unless `is_caught` returns true.
+pub fn install(command: String, current_seed: fn() -> Option<u64>, is_caught: fn() -> bool) {
     change(|under_way| under_way.command = command);
-    std::panic::set_hook(Box::new(|info| {
-        to_stderr(report(info));
-        if !sim_shell::panics::is_caught() {
+    std::panic::set_hook(Box::new(move |info| {
+        to_stderr(report(info, current_seed()));
+        if !is_caught() {
             std::process::exit(i32::from(Exit::Defect.code()));
         }
     }));
@@ -42,7 +42,7 @@ fn change(change: impl FnOnce(&mut CurrentWork)) {
     change(&mut CURRENT_WORK.lock().unwrap_or_else(PoisonError::into_inner));
 }
 
-fn report(info: &PanicHookInfo<'_>) -> String {
+fn report(info: &PanicHookInfo<'_>, seed: Option<u64>) -> String {
     let under_way = CURRENT_WORK
         .try_lock()
         .map(|under_way| under_way.clone())
@@ -58,7 +58,7 @@ fn report(info: &PanicHookInfo<'_>) -> String {
     if let Some(scenario) = &under_way.scenario {
         text.push_str(&format!("  scenario        {scenario}\n"));
     }
-    if let Some(seed) = seed_under_way() {
+    if let Some(seed) = seed {
         text.push_str(&format!("  seed            {seed}\n"));
     }
     text + &format!(
