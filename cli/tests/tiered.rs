@@ -123,3 +123,21 @@ fn an_audit_of_a_tiered_topic_is_inconclusive() {
         "only the local logs",
     );
 }
+
+#[test]
+fn a_crash_does_not_bring_back_the_offsets_that_were_given_up() {
+    let disable =
+        "kafka-configs --alter --topic t --add-config remote.storage.enable=false,remote.log.delete.on.disable=true";
+    let commands = format!("{disable}\ndocker kill kafka1 kafka2\ndocker start kafka1 kafka2\nsleep 60");
+    assert_eq!(after(&commands, "").1, "t:0:3 t:0:3 d");
+    let fields = r#"
+        clients: [Producer(id: "c1", topic: "t", records: 1, retries: 0)],
+        properties: ["tiered-readable"],
+        faults: (kill: 2, admin: [AlterConfig(topic: "t", key: "remote.storage.enable", value: false)])"#;
+    check(
+        &scenario(r#""retention.ms": -1"#, fields),
+        "explore t.ron --runs 2000",
+        0,
+        "none found",
+    );
+}

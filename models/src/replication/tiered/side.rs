@@ -115,6 +115,9 @@ impl TieredSide<'_> {
         // Kafka: `TopicConfigHandler.maybeUpdateRemoteLogComponents`. The operator has given up the remote records.
         if self.store.settings.storage == RemoteStorage::Disabled && self.log.start() < self.log.local_start() {
             self.end_promises(cx, self.log.local_start());
+            // After a crash, the high watermark on the disk can be older than the local log. Kafka: `LogLoader.load`.
+            self.log
+                .set_high_watermark(self.log.high_watermark().max(self.log.local_start()));
             self.raise_log_start(cx, self.log.local_start());
         }
     }
