@@ -25,10 +25,13 @@ impl PartitionSide<'_> {
             let Some(offset) = self.first_pending_offset() else {
                 return Some(FetchResult::Error(Code::OffsetNotAvailable));
             };
-            // Kafka looks for a remote segment before this offset even if it is the log start, where there is none.
-            let rules = self.cluster().rules(cx.config(), follower);
-            let needs_no_segment = offset == self.log.start() && rules.remote_bootstrap_at_start().is_on();
-            first_pending = (!needs_no_segment).then(|| self.remote_end_at(offset));
+            // Kafka sends the follower to the segment before this offset even if that has expired.
+            let is_checked = self
+                .cluster()
+                .rules(cx.config(), follower)
+                .remote_bootstrap_at_start()
+                .is_on();
+            first_pending = Some(self.remote_end_at(offset)).filter(|end| !is_checked || self.has_segment_before(*end));
         }
         let is_remote = (self.log.start()..self.log.local_start()).contains(&from);
         (is_remote || first_pending.is_some()).then(|| {
@@ -55,6 +58,11 @@ impl PartitionSide<'_> {
         let copied_end = self.replica.remote.as_ref()?.remote_end;
         let is_known = copied_end > Offset::ZERO || self.log.local_start() == self.log.start();
         is_known.then(|| copied_end.max(self.log.start()))
+    }
+
+    fn has_segment_before(&self, end: RemoteEnd) -> bool {
+        let known = self.replica.remote.as_ref().zip(end.last_epoch);
+        known.is_some_and(|(manager, epoch)| manager.metadata.lookup(epoch, Offset(end.offset.0 - 1)).is_some())
     }
 
     fn remote_end_at(&self, offset: Offset) -> RemoteEnd {
