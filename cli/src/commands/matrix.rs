@@ -20,7 +20,7 @@ use crate::{crash, interrupt};
 /// One bug with its result under each preset.
 struct Row<'c> {
     bug: &'c Bug,
-    /// The result for each release. `None` if the bug belongs to the other control plane.
+    /// The result for each release. `None` if the release cannot run the bug's scenario.
     cells: Vec<(&'static str, Option<ReleaseResult>)>,
 }
 
@@ -143,7 +143,7 @@ impl<'c> Row<'c> {
 }
 
 impl Row<'_> {
-    /// Returns the verdict for each release. `None` if the bug belongs to the other control plane.
+    /// Returns the verdict for each release. `None` if the release cannot run the bug's scenario.
     fn verdicts(&self) -> impl Iterator<Item = (&'static str, Option<Verdict>)> {
         self.cells.iter().map(|(release, cell)| {
             let is_named = named(self.bug, release).is_some();
@@ -206,7 +206,7 @@ impl Report for ReleaseTable<'_> {
             "If history names a release, each series runs {LONGER} times longer before the bug counts as missed."
         );
         out.line("+: found with the safeguard of the bug on, too: something else violates the same property there.");
-        out.line("-: the bug belongs to the other control plane.");
+        out.line("-: the bug belongs to the other control plane, or needs a feature that the release lacks.");
         differences(out, rows);
     }
 

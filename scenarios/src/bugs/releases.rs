@@ -11,8 +11,8 @@ use sim_formats::scenario::validate::needed_plane;
 
 use super::small::SmallWorld;
 use super::trial::{
-    ProgressCallback, SamplingResult, SearchResult, TrialError, TrialLimits, explored, run_search, sampler,
-    with_only_property,
+    ProgressCallback, SamplingResult, SearchResult, TrialError, TrialLimits, cluster_setup, explored, run_search,
+    sampler, with_only_property,
 };
 
 pub use models::rules::{plane, releases as presets};
@@ -74,8 +74,8 @@ impl ReleaseResult {
 pub const LONGER: u64 = 10;
 
 /// Tests the scenario of an entry under the rules and on the control plane of a release. The entry's own switches are
-/// dropped, and the settings that the card lists for the release are applied. Returns `None` if the entry is about the
-/// other control plane.
+/// dropped, and the settings that the card lists for the release are applied. Returns `None` if the release cannot run
+/// the scenario, because it has the other control plane or lacks a feature.
 ///
 /// # Errors
 /// Fails if the watcher interrupts the trial, or if a search cannot continue.
@@ -128,8 +128,8 @@ pub fn under(
     }))
 }
 
-/// Returns the scenario of an entry under the rules and on the control plane of a release. Returns `None` if the entry
-/// is about the other control plane.
+/// Returns the scenario of an entry under the rules and on the control plane of a release. Returns `None` if the release
+/// cannot run it.
 fn scenario_for_release(bug: &Bug, preset: &str) -> Option<Scenario> {
     if bug.scenario.migration.is_some() && preset != bug.scenario.preset {
         return None;
@@ -145,10 +145,11 @@ fn scenario_for_release(bug: &Bug, preset: &str) -> Option<Scenario> {
         }
     }
     let scenario = under_preset(&scenario, preset);
-    Some(match named(bug, preset) {
-        Some(releases) => changed(&scenario, &releases.with),
-        None => scenario,
-    })
+    match named(bug, preset) {
+        // If the card names a release that cannot run the scenario, the card is wrong, and the trial reports why.
+        Some(releases) => Some(changed(&scenario, &releases.with)),
+        None => cluster_setup(&scenario).is_ok().then_some(scenario),
+    }
 }
 
 #[cfg(test)]
@@ -166,6 +167,21 @@ mod tests {
             .filter(|name| has(&releases, name))
             .collect();
         names.join(" ")
+    }
+
+    #[test]
+    fn every_bug_either_runs_under_a_release_or_is_left_out() {
+        for bug in &crate::bugs::Catalogue::embedded().expect("the catalogue is valid").bugs {
+            for preset in presets().map(|preset| preset.name) {
+                let scenario = scenario_for_release(bug, preset);
+                let builds = scenario.as_ref().map(|scenario| cluster_setup(scenario).is_ok());
+                let is_named = named(bug, preset).is_some();
+                assert_ne!(builds, Some(false), "{} under {preset}", bug.name);
+                if bug.card.layer == Layer::Tiered && preset == "zk-2.8" {
+                    assert_eq!((builds, is_named), (None, false), "{} under {preset}", bug.name);
+                }
+            }
+        }
     }
 
     #[test]

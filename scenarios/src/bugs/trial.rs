@@ -178,7 +178,7 @@ pub(super) fn with_only_property(property: &str, mut scenario: Scenario) -> Scen
     scenario
 }
 
-fn cluster_setup(scenario: &Scenario) -> Result<ClusterSetup, TrialError> {
+pub(super) fn cluster_setup(scenario: &Scenario) -> Result<ClusterSetup, TrialError> {
     build(scenario, Some(TimeModel::Free)).map_err(TrialError::Refused)
 }
 
