@@ -136,7 +136,7 @@ fn scenario_for_release(bug: &Bug, preset: &str) -> Option<Scenario> {
     }
     let mut scenario = bug.scenario.clone();
     if needed_plane(&scenario.control, preset).is_some() {
-        if matches!(bug.card.layer, Layer::Quorum | Layer::ZooKeeper) {
+        if matches!(bug.card.layer, Layer::Quorum | Layer::ZooKeeper | Layer::Upgrade) {
             return None;
         }
         match scenario.control {
