@@ -33,6 +33,13 @@ fn a_bug_that_the_runs_miss_is_searched_in_its_small_world() {
 }
 
 #[test]
+fn the_runs_of_a_budget_still_count_after_a_search_has_used_it_up() {
+    let ran = Folder::new().line("explore kafka-18723 --budget 2s --format json");
+    let answer: serde_json::Value = serde_json::from_str(&ran.stdout).expect("the answer is JSON");
+    assert!(answer["events"].as_u64() > Some(1_000), "{answer}");
+}
+
+#[test]
 fn a_control_plane_needs_a_release_of_kafka() {
     let folder = Folder::new();
     let ran = folder.line("explore --control-plane kafka-latest");

@@ -256,7 +256,11 @@ fn sample_or_search(
     };
     let searched = small_world::search_small_world(call, (&bug, set), end, progress)?;
     if end.is_some() && searched.as_ref().is_none_or(|searched| searched.found.is_none()) {
-        part = sample(set, (plan, source), end, progress);
+        let again = sample(set, (plan, source), end, progress);
+        // The search may have left too little time even for the first seeds.
+        if again.runs.len() >= part.runs.len() {
+            part = again;
+        }
     }
     Ok((part, searched))
 }
