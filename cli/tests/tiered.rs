@@ -51,6 +51,9 @@ fn remote_storage_is_disabled_only_with_the_consent_to_delete() {
     assert_eq!(answers, UNCHANGED);
     let consent = format!("{disable},remote.log.delete.on.disable=true\nsleep 60");
     assert_eq!(after(&consent, "").1, "t:0:3 t:0:3 d");
+    let (output, answers) = after(&consent, "--preset zk-3.9");
+    assert!(output.contains("under Zookeeper's mode"), "{output}");
+    assert_eq!(answers, UNCHANGED);
 }
 
 #[test]
@@ -97,6 +100,13 @@ fn turning_tiers_off_is_safe_and_turning_them_on_again_loses_records() {
     let folder = scenario(r#""retention.ms": -1"#, commands);
     check(&folder, "check t.ron", 1, "reenabled-tiers");
     check(&folder, "check t.ron --faults admin=1", 0, "HOLDS");
+    let too_old = folder.line("check t.ron --preset kraft-3.8");
+    assert!(
+        too_old.stderr.contains("needs KRaft and Kafka 3.9"),
+        "{}",
+        too_old.stderr
+    );
+    assert_eq!(too_old.code, 4);
 }
 
 #[test]

@@ -28,11 +28,18 @@ pub(super) fn check(scenario: &Scenario) -> Result<(), Refusal> {
         }
     }
     for (at, command) in scenario.faults.admin.iter().enumerate() {
-        if let AdminCommand::AlterConfig { topic, key, .. } = command
-            && ![MIN_ISR, UNCLEAN].contains(&key.as_str())
-            && !tiers::reads(scenario, topic, key)
-        {
-            return Err(fixed(key, &format!("faults.admin[{at}].key")));
+        let AdminCommand::AlterConfig { topic, key, value } = command else {
+            continue;
+        };
+        let path = format!("faults.admin[{at}].key");
+        if ![MIN_ISR, UNCLEAN].contains(&key.as_str()) && !tiers::reads(scenario, topic, key) {
+            return Err(fixed(key, &path));
+        }
+        if tiers::lacks_disabling(scenario, key, value) {
+            return Err(refuse(
+                path,
+                format!("`{key}={value}` on a tiered topic needs KRaft and Kafka 3.9"),
+            ));
         }
     }
     Ok(())

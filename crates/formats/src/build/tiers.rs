@@ -10,7 +10,8 @@ use super::refusal::{Refusal, refuse};
 use crate::internal_topics::{GROUP_OFFSETS, TRANSACTION_STATE};
 use crate::names::topic as topic_index;
 use crate::scenario::config_value::ConfigValue;
-use crate::scenario::schema::{Scenario, Topic};
+use crate::scenario::event::AdminCommand;
+use crate::scenario::schema::{Control, Scenario, Topic};
 
 pub const REMOTE_STORAGE: &str = "remote.storage.enable";
 /// The setting of brokers with which a topic can become tiered after its creation.
@@ -65,7 +66,7 @@ pub(super) fn of_topic(scenario: &Scenario, topic: &Topic, path: &str) -> Result
 impl Scenario {
     /// Whether the brokers have tiered storage, or some command of the scenario turns it on for this topic.
     pub(super) fn can_enable_tiers(&self, name: &str) -> bool {
-        use crate::scenario::event::{AdminCommand, Event};
+        use crate::scenario::event::Event;
         let enabling = format!("{REMOTE_STORAGE}=true");
         let alters = |command| matches!(command, AdminCommand::AlterConfig { topic, key, value } if topic == name && format!("{key}={value}") == enabling);
         self.settings
@@ -88,6 +89,21 @@ impl Scenario {
 pub(super) fn reads(scenario: &Scenario, name: &str, key: &str) -> bool {
     let is_tiered = |topic: &Topic| topic.name == name && matches!(of_topic(scenario, topic, ""), Ok(Some(_)));
     NAMES.contains(&key) && scenario.all_topics().any(is_tiered)
+}
+
+/// Whether this change stops the copying of a topic (KIP-950), although the cluster never has a release that can do so.
+///
+/// Differs from Kafka: before 3.9, `kafka-configs` refuses to turn tiered storage off. Kafka accepts the command, and warns in its
+/// log that this is not supported.
+pub(super) fn lacks_disabling(scenario: &Scenario, key: &str, value: &ConfigValue) -> bool {
+    let stops_copying = matches!(
+        change(key, &value.to_string()),
+        Some(TierChange::Enable(false) | TierChange::DisableCopy(true))
+    );
+    let is_old = KafkaRelease::version_of_preset(&scenario.preset).is_some_and(|version| version < (3, 9));
+    let has_zookeeper = matches!(scenario.control, Control::ZooKeeper { .. });
+    let is_restart = |command: &AdminCommand| matches!(command, AdminCommand::RestartAs { .. });
+    stops_copying && (is_old || has_zookeeper) && !scenario.faults.admin.iter().any(is_restart)
 }
 
 /// Returns the commands that change a setting on each partition of a topic. `None` if tiered storage does not read it.

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::names::MESSAGE_FORMAT;
 use super::names::{LIMITS, default, is_dynamic, on_brokers, on_topics};
-use super::tiers::tier_refusal;
+use super::tiers::{tier_refusal, zookeeper_refusal};
 use super::topics::problem;
 use super::{ConfigRefusal, ConfigSource, DescribedConfig, Entity, Synonym};
 use crate::ids::{BrokerId, TopicPartition};
@@ -89,6 +89,11 @@ impl ClusterConfigs {
 
     /// Returns the message with which the cluster refuses the settings of tiered storage that a topic would have after a change.
     pub fn wrong_tiers(&self, topic: &str, set: &[(String, String)], removed: &[String]) -> Option<String> {
+        if self.edition.control_plane() == ControlPlane::ZooKeeper
+            && let Some(message) = zookeeper_refusal(set)
+        {
+            return Some(message);
+        }
         let was_tiered = self
             .effective(topic, "remote.storage.enable")
             .is_some_and(|flag| flag.eq_ignore_ascii_case("true"));

@@ -5,6 +5,17 @@ const AS_WHOLE_LOG: i64 = -2;
 const UNLIMITED: i64 = -1;
 const WEEK_MS: i64 = 604_800_000;
 
+/// Returns Kafka's message if a change sets something that exists only with KRaft (KIP-950).
+pub(super) fn zookeeper_refusal(set: &[(String, String)]) -> Option<String> {
+    let needs_kraft = |(name, value): &(String, String)| {
+        ["remote.log.delete.on.disable", "remote.log.copy.disable"].contains(&name.as_str())
+            && value.eq_ignore_ascii_case("true")
+    };
+    let message =
+        "It is invalid to set `remote.log.delete.on.disable` or `remote.log.copy.disable` under Zookeeper's mode.";
+    set.iter().any(needs_kraft).then(|| message.to_owned())
+}
+
 /// Returns Kafka's message if it refuses the settings of a topic. `value` returns a setting after the change, unless it has its default.
 pub fn tier_refusal(was_tiered: bool, value: impl Fn(&str) -> Option<String>) -> Option<String> {
     let is_set = |name| value(name).is_some_and(|flag| flag.eq_ignore_ascii_case("true"));
