@@ -31,7 +31,7 @@ pub fn run(call: &mut Call<'_>, args: &sim_args::Page) -> CommandResult {
     let scenario = shell::scenario(call, args.scenario.as_deref(), args.brokers.as_ref())?;
     let session = first_session(call, scenario, args.scenario.is_none(), args.seed)?;
     let show = Simulator::default().play(&session).map_err(CallError::io)?;
-    let mut packed = GzEncoder::new(Vec::new(), Compression::default());
+    let mut packed = GzEncoder::new(Vec::new(), Compression::best());
     let written = packed.write_all(&module::find(call.out, args.wasm.as_deref())?);
     let packed = written.and_then(|()| packed.finish()).expect("memory takes all bytes");
     let encoded = STANDARD.encode(packed);

@@ -13,8 +13,8 @@ use crate::output::Output;
 const TARGET: &str = "wasm32-unknown-unknown";
 /// The arguments of `cargo`.
 const BUILD: &str = "rustc --locked --package page --lib --crate-type cdylib --profile page";
-/// The stack of a native thread in place of 1 MiB, and no names of functions, which are a fifth of the page.
-const LINK: [&str; 2] = ["-Clink-arg=-zstack-size=8388608", "-Clink-arg=--strip-all"];
+/// The stack of a native thread in place of 1 MiB. Names of functions and padded addresses would only make the page larger.
+const LINK: &str = "-Clink-args=-zstack-size=8388608 --strip-all --compress-relocations";
 /// Maximum size of a module in bytes.
 const BYTES_MAX: u64 = 64 << 20;
 
@@ -63,7 +63,7 @@ fn compile(out: &mut Output) -> Result<PathBuf, CallError> {
     out.flush();
     let mut cargo = Command::new(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
     cargo.args(BUILD.split(' ')).args(["--target", TARGET, "--target-dir"]);
-    cargo.arg(&folder).arg("--").args(LINK).current_dir(root);
+    cargo.arg(&folder).args(["--", LINK]).current_dir(root);
     match cargo.stdin(Stdio::null()).stdout(Stdio::null()).status() {
         Ok(status) if status.success() => Ok(module),
         Ok(_) => Err(CallError::io("cargo has not compiled the simulator to WebAssembly").help(other_ways)),
