@@ -21,8 +21,8 @@ ROOT = HERE.parent.parent
 NODE_PROGRAMS = HERE / "node_modules" / ".bin"
 # Only the files of this release can be exempt.
 RELEASE = "a4a986d4"
-# The helpers among the stored files of that release are frozen with them, although its commit does not have them.
-FROZEN = f"compat/{RELEASE}/stored/"
+# The helpers among the stored files of a release are frozen with them, although its commit does not have them.
+FROZEN = ("compat/a4a986d4/stored/", "compat/fddcc47c/stored/")
 JAVASCRIPT = (".js", ".mjs", ".cjs")
 PYTHON = (".py",)
 
