@@ -8,7 +8,7 @@ use sim_text::input::text::Text;
 
 use crate::evidence::{self, Overruled, WithCaveat};
 use crate::exit::{CallError, CommandResult, Exit};
-use crate::output::{Format, Output};
+use crate::process::output::{Format, Output};
 use crate::report::{self, Report, each};
 use crate::settings::{Settings, Source};
 

@@ -6,11 +6,11 @@ use std::sync::{Arc, Mutex, PoisonError};
 use autopsy::world::{Moment, table};
 use autopsy::{Answer, Error, History, Options, Verdict};
 use serde_json::{Value, json};
-use sim_args::{PlanVerb, Verb};
 use sim_text::input::quote::quoted;
 
+use crate::args::{PlanVerb, Verb};
 use crate::exit::{CallError, Exit};
-use crate::output::Output;
+use crate::process::output::Output;
 use crate::report::Report;
 use crate::settings::Settings;
 

@@ -1,9 +1,9 @@
 //! Compares an outcome with the claim of the scenario or of `--expect`.
 
-use sim_args::Expect;
 use sim_formats::expect::{ExpectationResult, Verdict, meets};
 use sim_formats::scenario::schema::{Expectation, Scenario};
 
+use crate::args::Expect;
 use crate::exit::Exit;
 
 /// The claimed verdict.

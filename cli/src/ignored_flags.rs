@@ -1,8 +1,8 @@
 //! Reports global flags that a command ignores: a warning for `--preset` and `--set`, and a hint for `--lang ko`.
 
 use scenarios::bugs::releases::plane;
-use sim_args::{Lang, ListKind, Verb};
 
+use crate::args::{Lang, ListKind, Verb};
 use crate::call::Call;
 use crate::settings::Source;
 

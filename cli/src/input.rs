@@ -21,8 +21,8 @@ use crate::evidence;
 use crate::exit::CallError;
 pub use crate::exit::{known, reason};
 use crate::file_kind::{self, File};
-use crate::output::Output;
 use crate::overrides;
+use crate::process::output::Output;
 use crate::settings::Settings;
 
 /// Maximum size of a file with tables of Kafka's tools in bytes.

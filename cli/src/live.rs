@@ -4,12 +4,12 @@ use std::path::PathBuf;
 
 use autopsy::{Answer, History, Options};
 use sim_advisor::import::ImportResult;
-use sim_args::Live;
 use sim_live::{ClientConfig, Snapshot};
 use sim_text::encoding;
 use sim_text::input::diagnostic::Kind;
 use sim_tools::tools::pasted::PastedTopic;
 
+use crate::args::Live;
 use crate::call::Call;
 use crate::exit::CallError;
 use crate::input;

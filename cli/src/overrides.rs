@@ -23,8 +23,8 @@ const FIELDS: [&str; 6] = [
 ];
 
 /// Refuses a `--set` of a coordinator's switch that cannot act under a clock, for the commands that have one.
-pub fn check_timed(verb: &sim_args::Verb, words: &[String]) -> Result<(), CallError> {
-    use sim_args::Verb::{Run, Serve, Shell, Test};
+pub fn check_timed(verb: &crate::args::Verb, words: &[String]) -> Result<(), CallError> {
+    use crate::args::Verb::{Run, Serve, Shell, Test};
     if !matches!(verb, Run(_) | Serve(_) | Shell(_) | Test(_)) {
         return Ok(());
     }

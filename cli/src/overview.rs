@@ -1,9 +1,8 @@
 //! Completes the help of `sim` with the exit codes, and fits it to the terminal.
 
-use sim_args::help::{self, Extent};
-
+use crate::args::help::{self, Extent};
 use crate::exit::Exit;
-use crate::output;
+use crate::process::output;
 
 /// Width of help texts in pipes and files.
 const WIDTH: usize = 80;
@@ -12,12 +11,12 @@ const WIDTH_MAX: usize = 100;
 
 /// Returns the parser of the command line with all help texts. Rendering them takes time, so other calls parse without them.
 pub fn with_help(extent: Extent) -> clap::Command {
-    help::attach(sim_args::command(), "", extent, width()).override_help(text(extent))
+    help::attach(crate::args::command(), "", extent, width()).override_help(text(extent))
 }
 
 /// Renders the help of `sim` itself.
 pub fn text(extent: Extent) -> String {
-    let mut text = help::overview(&sim_args::command(), extent, width());
+    let mut text = help::overview(&crate::args::command(), extent, width());
     if extent == Extent::All {
         text.push_str("\nExit codes:\n");
         for (exit, meaning) in Exit::TABLE {

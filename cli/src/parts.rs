@@ -8,10 +8,10 @@ use std::path::Path;
 use clap::Parser;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
-use sim_args::{Cli, Verb};
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 use sim_text::whole_file;
 
+use crate::args::{Cli, Verb};
 use crate::call::Call;
 use crate::exit::CallError;
 use crate::input;

@@ -3,7 +3,7 @@
 use serde_json::{Map, Value, json};
 
 use crate::exit::Exit;
-use crate::output::{Format, Output};
+use crate::process::output::{Format, Output};
 
 /// The answer of a command.
 pub trait Report {

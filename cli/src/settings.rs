@@ -9,16 +9,16 @@ use std::path::{Path, PathBuf};
 
 use clap::ValueEnum;
 use serde::Deserialize;
-use sim_args::parse;
-use sim_args::{Global, Lang, Reduce};
 use sim_formats::preset::of_release;
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::ron_options;
 use sim_text::encoding;
 use sim_text::input::diagnostic::{Diagnostic, Kind, Place};
 
+use crate::args::parse;
+use crate::args::{Global, Lang, Reduce};
 use crate::exit::{CallError, known, reason};
-use crate::output::{Characters, ColorMode, Format, Verbosity};
+use crate::process::output::{Characters, ColorMode, Format, Verbosity};
 
 /// Name of the settings file.
 const FILE: &str = "sim.ron";
@@ -298,7 +298,7 @@ impl Settings {
 
     /// Returns the memory limit of a search in bytes.
     pub fn memory(&self) -> u64 {
-        parse::memory(self.get("max-mem")).unwrap_or_else(|_| crate::memory::default_limit())
+        parse::memory(self.get("max-mem")).unwrap_or_else(|_| crate::process::memory::default_limit())
     }
 
     /// Returns the folder for traces. An empty setting means the current folder.

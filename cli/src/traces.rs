@@ -18,7 +18,7 @@ use wire::Session;
 use crate::call::Call;
 use crate::exit::{CallError, Exit};
 use crate::file_kind::{self, File};
-use crate::output::Output;
+use crate::process::output::Output;
 use crate::settings::{Settings, Source};
 use crate::{input, overrides};
 
@@ -65,8 +65,8 @@ pub fn session(given: &str) -> Result<Session, CallError> {
 }
 
 /// Says first if a command reads a session that is cut short, or whose replay differs. Returns true then.
-pub fn report_doubts(verb: &sim_args::Verb, call: &mut Call<'_>) -> bool {
-    use sim_args::Verb::{Explain, Replay, Report, Shrink};
+pub fn report_doubts(verb: &crate::args::Verb, call: &mut Call<'_>) -> bool {
+    use crate::args::Verb::{Explain, Replay, Report, Shrink};
     let given = match verb {
         Replay(args) => std::slice::from_ref(&args.trace),
         Explain(args) => std::slice::from_ref(&args.trace),
@@ -81,7 +81,7 @@ pub fn report_doubts(verb: &sim_args::Verb, call: &mut Call<'_>) -> bool {
     let doubts: Vec<String> = sessions.flat_map(|session| session.doubts()).collect();
     for doubt in &doubts {
         match call.settings.format() {
-            crate::output::Format::Human => call.out.line(format_args!("INCOMPLETE: {doubt}")),
+            crate::process::output::Format::Human => call.out.line(format_args!("INCOMPLETE: {doubt}")),
             _ => call.out.problems(&[Diagnostic::warning(Kind::Trace, doubt.clone())]),
         }
     }

@@ -99,7 +99,7 @@ fn incomplete_command(error: &clap::Error) -> (String, Vec<String>) {
     let usage = text.lines().find_map(|line| line.trim().strip_prefix("Usage: "));
     let words = usage.unwrap_or_default().split_whitespace();
     let words: Vec<&str> = words.take_while(|word| !word.starts_with(['[', '<'])).collect();
-    let mut command = sim_args::command();
+    let mut command = crate::args::command();
     for word in words.iter().skip(1) {
         command = command.find_subcommand(word).cloned().unwrap_or_default();
     }
@@ -109,7 +109,7 @@ fn incomplete_command(error: &clap::Error) -> (String, Vec<String>) {
 
 /// Suggests the command with the closest name.
 pub fn suggest_command(word: &str) -> String {
-    let commands = sim_args::command();
+    let commands = crate::args::command();
     let names = commands.get_subcommands().map(clap::Command::get_name);
     match did_you_mean(word, names) {
         Some(name) => format!("did you mean `{name}`? `sim help --all` lists all commands"),

@@ -1,37 +1,40 @@
-//! Checks that each crate imports only from the layers below its own, and that it stays small enough to have one job.
+//! Checks that each crate imports only from the layers below its own, and that it has a reason to be a crate.
 
 use crate::repository::{files, read};
 
 /// The folders of the crates, from the lowest layer to the highest. ARCHITECTURE.md shows the same layers.
 const LAYERS: &[&[&str]] = &[
-    &["sim-core"],
-    &["crates/search", "crates/http", "crates/judge"],
-    &["models", "crates/text", "crates/specs"],
+    &["sim-core", "crates/http"],
+    &["models", "crates/search", "crates/text"],
+    &["crates/specs", "crates/tools"],
     &["crates/storage"],
-    &["checker", "crates/tools"],
-    &[
-        "crates/formats",
-        "crates/explorer",
-        "crates/stream",
-        "crates/fetches",
-        "crates/logs",
-    ],
-    &["crates/view"],
-    &["crates/records"],
+    &["checker"],
+    &["crates/explorer", "crates/formats", "crates/stream"],
     &["crates/cluster"],
-    &["crates/advisor", "crates/diagnosis"],
-    &["crates/conform", "crates/args"],
-    &["crates/shell"],
-    &["wire", "autopsy", "crates/verify"],
-    &["scenarios", "kafka-sim-test"],
-    &["page", "real", "crates/trial", "crates/live", "crates/console"],
+    &[
+        "autopsy",
+        "crates/advisor",
+        "crates/diagnosis",
+        "crates/conform",
+        "crates/shell",
+    ],
+    &["wire", "real", "scenarios"],
+    &["page", "kafka-sim-test", "crates/live"],
     &["cli", "benches", "book/reference"],
 ];
 
-/// Maximum lines of a crate without its tests. `models` has no limit: it has one job, and a step must be inlined.
-const LINES_MAX: usize = 21_000;
-/// The limit of `scenarios`, which is only the built-in data, the test helpers and the old paths.
-const SCENARIOS_LINES_MAX: usize = 7_000;
+/// The crates in `crates/` with a single importer, and the reason why each is not a module of that importer.
+/// Those at the top need no entry, because users know their names.
+const SINGLE_IMPORTER: &[(&str, &str)] = &[
+    (
+        "crates/live",
+        "it alone needs the packages for TLS, SASL and key stores",
+    ),
+    (
+        "crates/storage",
+        "its rustdoc examples use its name, so that name is released",
+    ),
+];
 
 #[test]
 fn each_crate_has_a_layer() {
@@ -61,17 +64,25 @@ fn only_the_page_and_the_program_import_the_old_paths() {
 }
 
 #[test]
-fn no_crate_is_too_large() {
-    for folder in LAYERS.concat() {
-        let limit = match folder {
-            "models" => continue,
-            "scenarios" => SCENARIOS_LINES_MAX,
-            _ => LINES_MAX,
-        };
-        let lines = lines_without_tests(folder);
+fn an_internal_crate_has_a_second_importer_or_another_reason() {
+    let crates = LAYERS.concat();
+    for folder in crates.iter().filter(|folder| folder.starts_with("crates/")) {
+        let importers = crates.iter().filter(|importer| imports(importer, folder)).count();
+        let has_reason = SINGLE_IMPORTER.iter().any(|(listed, _)| listed == folder);
+        assert_eq!(importers < 2, has_reason, "{folder} has {importers} importers");
+    }
+}
+
+#[test]
+fn the_architecture_has_a_line_for_each_crate_and_each_folder_at_the_top() {
+    let architecture = read("ARCHITECTURE.md");
+    let documents = files("md");
+    let top_folders = documents.iter().filter_map(|path| Some(path.split_once('/')?.0));
+    for folder in top_folders.filter(|folder| *folder != "crates").chain(LAYERS.concat()) {
+        let has_line = |line: &str| line.starts_with(&format!("| `{folder}` |"));
         assert!(
-            lines < limit,
-            "{folder} has {lines} lines: a new capability gets a new crate"
+            architecture.lines().any(has_line),
+            "ARCHITECTURE.md has no line for {folder}"
         );
     }
 }
@@ -83,18 +94,4 @@ fn imports(importer: &str, imported: &str) -> bool {
     let package = imported.replace("crates/", "sim-");
     let mut names = before_tests.lines().filter_map(|line| line.split(['.', ' ']).next());
     names.any(|name| name == package)
-}
-
-/// Counts the lines of the sources of a crate, with comments and blank lines.
-fn lines_without_tests(folder: &str) -> usize {
-    let prefix = format!("{folder}/src/");
-    let mut lines = 0;
-    for path in files("rs") {
-        if path.starts_with(&prefix) && !path.ends_with("/tests.rs") {
-            let text = read(&path);
-            let (code, _) = text.split_once("#[cfg(test)]\nmod tests {").unwrap_or((&text, ""));
-            lines += code.lines().count();
-        }
-    }
-    lines
 }

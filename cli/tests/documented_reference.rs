@@ -1,7 +1,7 @@
 //! Generates the reference of the commands, the properties and the settings, and fails if a page is out of date.
 
 use serde_json::Value;
-use sim_args::help::{self, Extent, GROUPS};
+use sim_cli::args::help::{self, Extent, GROUPS};
 use sim_formats::scenario::settings::{Release, SETTINGS, Scope, Setting, Support};
 
 use crate::folder::{Folder, root};
@@ -12,7 +12,7 @@ const START: &str = "<!-- The test `documented_reference` writes the rest of thi
 
 #[test]
 fn the_manual_has_the_current_commands() {
-    let sim = sim_args::command();
+    let sim = sim_cli::args::command();
     let mut text = format!("\n## Global flags\n\n{}\n## Exit codes\n\n", flags(&sim));
     text += "| code | meaning |\n|---|---|\n";
     let overview = Folder::new().line("help --all").stdout;

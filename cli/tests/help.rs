@@ -1,6 +1,6 @@
 //! Tests that the help and the first outputs are short, and that the rest is one flag away.
 
-use sim_args::help::{GROUPS, arguments};
+use sim_cli::args::help::{GROUPS, arguments};
 
 use crate::folder::Folder;
 
@@ -10,7 +10,7 @@ const COLUMNS_MAX: usize = 80;
 
 /// Returns each command with the words that call it, such as `lab play`.
 pub fn commands() -> Vec<(String, clap::Command)> {
-    let sim = sim_args::command();
+    let sim = sim_cli::args::command();
     let mut all = Vec::new();
     for verb in sim.get_subcommands() {
         all.push((verb.get_name().to_owned(), verb.clone()));
@@ -32,7 +32,7 @@ fn the_first_screen_has_ten_commands_and_all_has_each_once() {
         assert_eq!(folder.line(same).stdout, first, "sim {same}");
     }
     assert!(fits(&first), "{first}");
-    let sim = sim_args::command();
+    let sim = sim_cli::args::command();
     let rows = |help: &str, verb: &clap::Command| help.matches(&format!("\n  {}  ", verb.get_name())).count();
     assert_eq!(sim.get_subcommands().map(|verb| rows(&first, verb)).sum::<usize>(), 10);
     for verb in sim.get_subcommands() {

@@ -7,13 +7,13 @@ use std::thread::{self, JoinHandle};
 
 use sim_cluster::losses::Loss;
 use sim_cluster::timeline::Timeline;
-use sim_judge::evidence::Claims;
-use sim_judge::verdict::Verdict;
 use sim_tools::deployment::Process;
 use sim_tools::ids::NodeId;
 
 use crate::Error;
 use crate::control::{Control, Source, chaos};
+use crate::judge::evidence::Claims;
+use crate::judge::verdict::Verdict;
 use crate::network::{Aim, Release};
 use crate::observer::Traffic;
 use crate::options::Options;

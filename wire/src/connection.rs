@@ -5,10 +5,10 @@ use std::time::{Duration, Instant};
 use bytes::Bytes;
 use kafka_protocol::messages::ApiKey;
 use models::terms::ids::BrokerId;
-use sim_judge::history::Action;
 
 use crate::api::{self, Origin, Poll, Reply};
 use crate::components::Components;
+use crate::judge::history::Action;
 use crate::listeners::Endpoint;
 use crate::net::Socket;
 use crate::network::{Aim, Network, Release};

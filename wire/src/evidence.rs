@@ -4,12 +4,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use models::terms::ids::Offset;
 use sim_cluster::external::is_internal;
-use sim_judge::evidence::{Claims, Evidence, FinalGroup, FinalLog, FinalRecord, RecordState};
-use sim_judge::history::Content;
-use sim_judge::verdict::Verdict;
 
 use crate::components::Components;
 use crate::coordinators::Coordinators;
+use crate::judge::evidence::{Claims, Evidence, FinalGroup, FinalLog, FinalRecord, RecordState};
+use crate::judge::history::Content;
+use crate::judge::verdict::Verdict;
 use crate::observer::partition_name;
 use crate::simulation::PartitionReplica;
 
@@ -64,7 +64,7 @@ pub(crate) fn judge(components: &Components, connections: BTreeSet<u64>, claims:
         };
         evidence.groups.insert(name.clone(), state);
     }
-    sim_judge::judge(&evidence, claims)
+    crate::judge::judge(&evidence, claims)
 }
 
 fn final_log(components: &Components, leader: PartitionReplica) -> Option<FinalLog> {

@@ -9,8 +9,9 @@ use sim_cluster::admin::Admin;
 use sim_cluster::external::ExternalRequest;
 use sim_core::{Digest, Instant, Span};
 use sim_formats::scenario::schema::Scenario;
-use sim_judge::history::Event;
 use sim_tools::tools::ToolOutput;
+
+use crate::judge::history::Event;
 
 /// A change of a cluster from outside.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

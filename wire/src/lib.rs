@@ -18,6 +18,8 @@
 //!
 //! | module | job |
 //! |---|---|
+//! | `trial` | runs a user's program under aimed faults, for `sim test` |
+//! | [`judge`] | judges the clients by their history and the final logs |
 //! | `cluster`, `options` | starts a server, and ends it with a test |
 //! | `control`, `plan`, `arguments` | commands, conditions, plans and random faults |
 //! | `status`, `timeline` | the state in plain data |
@@ -47,6 +49,7 @@ mod decode;
 mod evidence;
 mod fetch_sessions;
 mod input;
+pub mod judge;
 mod listeners;
 mod log_queue;
 mod memory;
@@ -66,6 +69,9 @@ mod status;
 mod store;
 mod subscriptions;
 mod timeline;
+// Only `sim test` runs trials, so this module is no part of the API.
+#[doc(hidden)]
+pub mod trial;
 mod validation;
 
 use std::fmt;
@@ -81,7 +87,6 @@ pub use plan::Plan;
 pub use recorder::set_aside;
 pub use session::{Excerpt, Extent, Purpose, Session, SessionResult, Window};
 pub use sim_cluster::losses::{Loss, LostRecord};
-pub use sim_judge as judge;
 pub use status::{BrokerStatus, GroupStatus, PartitionStatus, Status};
 
 /// The reason why a cluster does not start, or a command fails.

@@ -7,9 +7,9 @@ use std::time::Instant;
 
 use kafka_protocol::messages::ApiKey;
 use models::coordinator::group::Phase;
-use sim_judge::history::{Action, Event, Partition};
 
 use crate::coordinators::Coordinators;
+use crate::judge::history::{Action, Event, Partition};
 use crate::simulation::Simulation;
 
 /// Maximum number of events and of their records in the history.

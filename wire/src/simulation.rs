@@ -20,13 +20,13 @@ use sim_cluster::timeline::Timeline;
 use sim_cluster::{Cluster, Entry};
 use sim_core::{Instant, Span};
 use sim_formats::scenario::schema::Scenario;
-use sim_judge::history::Event;
 use sim_stream::Stream;
 use sim_tools::tools::ToolOutput;
 use sim_tools::tools::java_hash::string_hash;
 use uuid::Uuid;
 
 use crate::input::{self, Input};
+use crate::judge::history::Event;
 use crate::pending::Pending;
 use crate::recorder::Recorder;
 

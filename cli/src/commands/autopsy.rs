@@ -9,17 +9,18 @@ use autopsy::world::Incident;
 use autopsy::{Answer, History, Options};
 use serde::Serialize;
 use serde_json::{Value, json};
-use sim_args::Autopsy;
 use sim_formats::scenario::load::to_ron;
 use sim_formats::trace::write_whole;
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 use sim_text::input::quote::quoted;
 
 use super::Call;
+use crate::args::Autopsy;
 use crate::exit::{CallError, CommandResult, Exit};
-use crate::output::Output;
+use crate::process::interrupt;
+use crate::process::output::Output;
 use crate::report::{self, Report, sparse};
-use crate::{evidence, interrupt, live, traces};
+use crate::{evidence, live, traces};
 
 /// Lines of each part of an answer without `--all`.
 const LINES_MAX: usize = 20;

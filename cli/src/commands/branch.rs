@@ -3,7 +3,6 @@
 use checker::narrate::ReplayedTrace;
 use models::Kafka;
 use models::config::TimeModel;
-use sim_args::Branch;
 use sim_core::trace::Decision;
 use sim_core::{Action, Recorded, Scratch};
 use sim_formats::trace::{Run, TraceFile};
@@ -11,8 +10,9 @@ use sim_text::input::quote::quoted;
 
 use super::Call;
 use super::replay::{self, LoadedTrace, QUIET_STEPS_MAX, harmless_step};
+use crate::args::Branch;
 use crate::exit::{CallError, CommandResult, Exit};
-use crate::output::counted;
+use crate::process::output::counted;
 use crate::{trace_position, traces};
 
 /// The word for leaving out the next step.

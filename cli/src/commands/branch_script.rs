@@ -11,7 +11,7 @@ use sim_text::input::quote::quoted;
 use super::Call;
 use super::replay::LoadedTrace;
 use crate::exit::{CallError, CommandResult, Exit};
-use crate::output::counted;
+use crate::process::output::counted;
 use crate::traces;
 
 const ACTIONS: &str = "start ID, stop ID, kill ID, elect unclean, elect preferred, nothing";

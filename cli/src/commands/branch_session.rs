@@ -1,10 +1,10 @@
 //! `sim branch` for a session: adds or leaves out a command, and keeps the requests of the clients.
 
-use sim_args::Branch;
 use sim_text::input::quote::quoted;
 
 use super::Call;
 use super::replay::window::{seconds, time};
+use crate::args::Branch;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::traces;
 

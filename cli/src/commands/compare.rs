@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 
 use models::config::TimeModel;
 use serde_json::{Value, json};
-use sim_args::{Compare, ControlPlane};
 use sim_cluster::compare::{
     Counted, Difference, Plane, Row, Side, Unserved, acts_apart, follow, played, steps_apart, under_preset,
 };
@@ -16,11 +15,13 @@ use sim_formats::trace::TraceFile;
 use sim_text::input::numbers::seconds;
 
 use super::{Call, describe, replay};
+use crate::args::{Compare, ControlPlane};
 use crate::exit::{CallError, CommandResult, Exit};
-use crate::output::Output;
-use crate::output::counted;
+use crate::process::crash;
+use crate::process::output::Output;
+use crate::process::output::counted;
 use crate::report::{Report, each, sparse};
-use crate::{crash, input, overrides, traces};
+use crate::{input, overrides, traces};
 
 /// The steps to run under each set of rules.
 enum Experiment {

@@ -2,16 +2,16 @@
 
 use clap::Arg;
 use clap::builder::PossibleValuesParser;
-use sim_args::Completions;
 use sim_formats::build::names;
 
 use super::Call;
+use crate::args::Completions;
 use crate::exit::{CommandResult, Exit};
 
 /// Prints the script. It also completes the names of presets, properties and samplers.
 pub fn run(call: &mut Call<'_>, args: &Completions) -> CommandResult {
     call.text_only("sim completions")?;
-    let command = sim_args::command().mut_args(with_names);
+    let command = crate::args::command().mut_args(with_names);
     let mut command = command.mut_subcommands(|command| command.mut_args(with_names));
     let mut script = Vec::new();
     clap_complete::generate(args.shell, &mut command, "sim", &mut script);

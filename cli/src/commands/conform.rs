@@ -5,20 +5,21 @@ use std::sync::Mutex;
 
 use scenarios::builtin;
 use serde_json::Value;
-use sim_args::Conform;
 use sim_conform::{Blueprint, FileReport, Kinds, NotModelled, Report, SimulatedCluster, conform, not_modelled};
 use sim_formats::recording::{Recording, RecordingError};
 use sim_text::input::diagnostic::{Diagnostic, Kind, Mark, MarkStyle, Place, SourceLine};
 use sim_text::input::spelling::did_you_mean;
 
 use super::Call;
+use crate::args::Conform;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::file_kind::File;
-use crate::jobs::in_parallel;
-use crate::output::Output;
-use crate::progress::Progress;
+use crate::input;
+use crate::process::jobs::in_parallel;
+use crate::process::output::Output;
+use crate::process::progress::Progress;
+use crate::process::{crash, interrupt};
 use crate::report;
-use crate::{crash, input, interrupt};
 
 /// Maximum size of a recording in bytes.
 pub const BYTES_MAX: u64 = 16 << 20;

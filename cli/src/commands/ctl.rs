@@ -5,13 +5,14 @@ use std::net::TcpStream;
 use std::thread;
 use std::time::Duration;
 
-use sim_args::Ctl;
 use sim_text::input::diagnostic::Kind;
 use sim_text::input::quote::quoted;
 
 use super::Call;
+use crate::args::Ctl;
 use crate::exit::{CallError, CommandResult, Exit};
-use crate::{input, interrupt};
+use crate::input;
+use crate::process::interrupt;
 
 /// Maximum size of the commands in bytes.
 const COMMANDS_BYTES_MAX: u64 = 1 << 20;

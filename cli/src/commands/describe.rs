@@ -6,7 +6,6 @@ use models::config::TimeModel;
 use models::state::slots;
 use models::terms::ids::BrokerId;
 use serde_json::{Value, json};
-use sim_args::Describe;
 use sim_cluster::play::{Entry, Options, Until, play};
 use sim_cluster::view::{Seen, View, dialect, quorum_text};
 use sim_core::Span;
@@ -22,9 +21,10 @@ use sim_tools::tools::release::Dialect;
 
 use super::Call;
 use super::replay;
+use crate::args::Describe;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::file_kind::File;
-use crate::output::Output;
+use crate::process::output::Output;
 use crate::report::{Report, sparse};
 use crate::{input, pasted, trace_position, traces};
 

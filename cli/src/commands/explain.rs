@@ -8,7 +8,6 @@ use models::config::{Config, TimeModel, UncleanElection};
 use models::rules::PRESETS;
 use models::terms::ids::{Node, RecordId};
 use serde_json::{Value, json};
-use sim_args::Explain;
 use sim_cluster::compare::under_preset;
 use sim_core::Action;
 use sim_diagnosis::cause::{Diagnosis, diagnose};
@@ -19,8 +18,9 @@ use wire::Purpose;
 
 use super::Call;
 use super::replay::{self, LoadedTrace};
+use crate::args::Explain;
 use crate::exit::{CallError, CommandResult};
-use crate::output::Output;
+use crate::process::output::Output;
 use crate::report::{Report, each};
 
 /// Explains a trace.

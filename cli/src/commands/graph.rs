@@ -3,16 +3,16 @@
 use checker::cluster::Cluster;
 use models::config::TimeModel;
 use serde_json::{Value, json};
-use sim_args::{Graph, GraphFormat};
 use sim_formats::build::build;
 use sim_search::search::drawing::Drawing;
 
 use super::Call;
 use super::check::subject::{Subject, subject};
+use crate::args::{Graph, GraphFormat};
 use crate::exit::{CommandResult, Exit};
 use crate::input;
-use crate::output::Output;
-use crate::output::{Format, counted};
+use crate::process::output::Output;
+use crate::process::output::{Format, counted};
 use crate::report::{Report, each};
 
 /// Draws the states of one scenario, or of a small version of the tour.

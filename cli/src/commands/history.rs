@@ -4,7 +4,7 @@ use checker::history::{Anomaly, ClientEvent, history_of, judge};
 use checker::narrate::ReplayedTrace;
 use serde_json::{Value, json};
 
-use crate::output::{Output, Tone};
+use crate::process::output::{Output, Tone};
 use crate::report::each;
 
 /// The history of the clients.

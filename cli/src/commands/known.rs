@@ -8,7 +8,7 @@ use sim_formats::scenario::schema::Scenario;
 use super::search_report::print_wrapped;
 use crate::call::Call;
 use crate::exit::CallError;
-use crate::output::Output;
+use crate::process::output::Output;
 use crate::traces;
 
 /// The indentation of the details of a violation.

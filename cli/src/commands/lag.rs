@@ -4,7 +4,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Serialize;
 use serde_json::{Value, json};
-use sim_args::Lag;
 use sim_cluster::play::{Entry, Options, Until, play};
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 use sim_tools::groups::lag::{Commit, Status, evaluate};
@@ -13,11 +12,12 @@ use sim_tools::tools::TopicPartition;
 use sim_tools::tools::groups::GroupView;
 
 use super::Call;
+use crate::args::Lag;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::file_kind::File;
 use crate::input;
-use crate::output::Output;
 use crate::pasted::unread;
+use crate::process::output::Output;
 use crate::report::Report;
 
 /// Number of commits that count (Burrow: `intervals`).

@@ -10,15 +10,15 @@ use models::terms::faults::Fault;
 use scenarios::builtin::{self, Builtin};
 use serde::Serialize;
 use serde_json::{Value, json};
-use sim_args::{Lang, List, ListKind};
 use sim_diagnosis::known::{self, Known};
 use sim_formats::build::CONSUMER_FAULTS;
 use sim_formats::scenario::event_list::EVENTS;
 use sim_formats::scenario::settings::{Release, SETTINGS, Setting, Support};
 
 use super::{Call, mutants, spec};
+use crate::args::{Lang, List, ListKind};
 use crate::exit::{CallError, CommandResult, Exit};
-use crate::output::Output;
+use crate::process::output::Output;
 use crate::report::Report;
 use crate::{input, settings};
 

@@ -1,15 +1,14 @@
 //! `sim man`: prints a manual page.
 
-use sim_args::Man;
-
 use super::Call;
+use crate::args::Man;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::{input, usage};
 
 /// Prints the page of `sim`, or of one of its commands.
 pub fn run(call: &mut Call<'_>, args: &Man) -> CommandResult {
     call.text_only("sim man")?;
-    let mut command = sim_args::command();
+    let mut command = crate::args::command();
     // Sets the full names of the subcommands, such as `sim-explore`.
     command.build();
     if let Some(name) = &args.command {

@@ -6,16 +6,16 @@ use scenarios::bugs::saved::SavedCell;
 use scenarios::bugs::trial::{TrialError, TrialLimits};
 use scenarios::bugs::{Bug, Catalogue};
 use serde_json::{Value, json};
-use sim_args::Matrix;
 
 use super::{Call, mutants};
+use crate::args::Matrix;
 use crate::exit::{CallError, CommandResult, Exit};
-use crate::output::Output;
-use crate::output::grouped;
 use crate::parts::{Part, Parts, share};
-use crate::progress::Progress;
+use crate::process::output::Output;
+use crate::process::output::grouped;
+use crate::process::progress::Progress;
+use crate::process::{crash, interrupt};
 use crate::report::{Report, each};
-use crate::{crash, interrupt};
 
 /// One bug with its result under each preset.
 struct Row<'c> {

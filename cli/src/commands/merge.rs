@@ -1,8 +1,7 @@
 //! `sim merge`: prints the answer of a command whose parts ran on several machines.
 
-use sim_args::{Merge, Verb};
-
 use super::{Call, explore, matrix, mutants};
+use crate::args::{Merge, Verb};
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::expected::worst;
 use crate::parts::Parts;

@@ -44,12 +44,12 @@ pub mod validate;
 mod whence;
 mod witnesses;
 
-use sim_args::Verb;
-use sim_args::help::Extent;
+use crate::args::Verb;
+use crate::args::help::Extent;
 
 pub use crate::call::Call;
 use crate::exit::{CommandResult, Exit};
-use crate::output::Output;
+use crate::process::output::Output;
 use crate::settings::Settings;
 use crate::{evidence, ignored_flags, overrides, overview, traces};
 

@@ -20,8 +20,8 @@ use super::explain::alternative_rules;
 use super::replay::{LoadedTrace, StepFilter};
 use super::{Call, lab, replay};
 use crate::exit::{CallError, CommandResult, Exit};
-use crate::output::Output;
-use crate::output::counted;
+use crate::process::output::Output;
+use crate::process::output::counted;
 use crate::report::Report;
 use crate::traces;
 
@@ -57,7 +57,7 @@ impl Report for PageFile<'_> {
 }
 
 /// Writes the page.
-pub fn run(call: &mut Call<'_>, args: &sim_args::Report) -> CommandResult {
+pub fn run(call: &mut Call<'_>, args: &crate::args::Report) -> CommandResult {
     if let Some(given) = &args.lab {
         let shelf = lab::find_lab(given)?;
         let number = shelf.lab().number;

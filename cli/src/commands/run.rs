@@ -5,8 +5,6 @@ use std::path::Path;
 use checker::narrate::ReplayedTrace;
 use models::config::TimeModel;
 use serde_json::{Value, json};
-use sim_args::Run;
-use sim_args::parse::Table;
 use sim_cluster::play::{
     AfterViolation, Ended as PlayEnded, Entry, Options, Played, Show, Table as ShellOutput, Until, play_and,
 };
@@ -23,13 +21,16 @@ use sim_tools::tools::pasted::{Table as Stored, differences, has_table};
 use super::Call;
 use super::history::History;
 use super::{page, shell};
+use crate::args::Run;
+use crate::args::parse::Table;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::expected::ExpectedVerdict;
 use crate::file_kind::{self, File};
-use crate::output::Output;
-use crate::output::{Format, counted};
+use crate::process::crash;
+use crate::process::output::Output;
+use crate::process::output::{Format, counted};
 use crate::report::{Report, each, sparse};
-use crate::{crash, input, overrides, pasted, traces};
+use crate::{input, overrides, pasted, traces};
 
 /// Plays a scenario.
 pub fn run(call: &mut Call<'_>, args: &Run) -> CommandResult {

@@ -5,9 +5,9 @@ use sim_search::engine::SearchReport;
 use sim_search::engine::{Counted, SearchVerdict};
 use sim_text::input::wrap;
 
-use crate::output::Output;
-use crate::output::counted;
-use crate::output::grouped;
+use crate::process::output::Output;
+use crate::process::output::counted;
+use crate::process::output::grouped;
 use crate::report::each;
 
 /// Describes the verdict of a property.

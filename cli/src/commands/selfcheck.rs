@@ -5,7 +5,6 @@ use models::config::TimeModel;
 use scenarios::builtin;
 use serde::Serialize;
 use serde_json::{Value, json};
-use sim_args::Selfcheck;
 use sim_cluster::play::{Options, Until, play};
 use sim_core::digest::{Digest, content};
 use sim_formats::build::build;
@@ -14,13 +13,14 @@ use sim_formats::trace::RULES_REVISION;
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 
 use super::Call;
+use crate::args::Selfcheck;
 use crate::exit::{CallError, CommandResult, Exit};
-use crate::jobs::in_parallel;
-use crate::output::Output;
-use crate::output::grouped;
-use crate::progress::Progress;
+use crate::process::jobs::in_parallel;
+use crate::process::output::Output;
+use crate::process::output::grouped;
+use crate::process::progress::Progress;
+use crate::process::{crash, interrupt};
 use crate::report::Report;
-use crate::{crash, interrupt};
 
 /// Maximum steps of a run. All kinds of events occur within them.
 const STEPS_MAX: usize = 1_000;

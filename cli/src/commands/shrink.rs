@@ -5,7 +5,6 @@ use checker::shrink::{Minimal, Shrinker, Shrunk};
 use checker::watch::Violation;
 use models::config::TimeModel;
 use serde_json::{Value, json};
-use sim_args::Shrink;
 use sim_cluster::play::{FailingPlay, Removable};
 use sim_formats::scenario::load::event_to_ron;
 use sim_formats::trace::{Replay, Run, TraceFile};
@@ -13,9 +12,10 @@ use sim_text::input::quote::quoted;
 
 use super::Call;
 use super::replay::{self, LoadedTrace};
+use crate::args::Shrink;
 use crate::exit::{CallError, CommandResult, Exit};
-use crate::output::Output;
-use crate::output::{counted, grouped};
+use crate::process::output::Output;
+use crate::process::output::{counted, grouped};
 use crate::report::{Report, each};
 use crate::traces;
 

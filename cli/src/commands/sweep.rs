@@ -1,7 +1,6 @@
 //! `sim sweep`: searches all small combinations of commands and faults, and says what a changed switch cures and what it breaks.
 
 use serde_json::{Value, json};
-use sim_args::Sweep as Args;
 use sim_diagnosis::sweep::{self, Changes, Effect, Sweep, Swept};
 use sim_formats::scenario::changes::{changed, is_switch, switch_of};
 use sim_formats::scenario::config_value::ConfigValue;
@@ -10,11 +9,13 @@ use sim_formats::scenario::schema::Scenario;
 use super::Call;
 use super::explore::refuse_ignored_fields;
 use super::known::SavedViolation;
+use crate::args::Sweep as Args;
 use crate::exit::{CallError, CommandResult, Exit};
-use crate::output::{Output, Tone, counted, grouped};
-use crate::progress::Progress;
+use crate::process::output::{Output, Tone, counted, grouped};
+use crate::process::progress::Progress;
+use crate::process::{crash, interrupt};
 use crate::report::{Report, each};
-use crate::{crash, input, interrupt, overrides, traces};
+use crate::{input, overrides, traces};
 
 /// Sweeps the built-in clusters, or a scenario.
 pub fn run(call: &mut Call<'_>, args: &Args) -> CommandResult {

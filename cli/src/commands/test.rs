@@ -4,20 +4,21 @@ use std::fmt::Write;
 use std::path::{Path, PathBuf};
 
 use serde_json::json;
-use sim_args::Test;
 use sim_core::words::{counted, grouped};
 use sim_formats::scenario::config_value::ConfigValue;
-use sim_judge::evidence::Flow;
-use sim_judge::verdict::{Finding, Kind as Damage, Verdict};
 use sim_text::input::diagnostic::Kind;
 use sim_text::input::quote::quoted;
-use sim_trial::{Confirmations, Fault, Input, Outcome, Trial};
+use wire::judge::evidence::Flow;
+use wire::judge::verdict::{Finding, Kind as Damage, Verdict};
+use wire::trial::{Confirmations, Fault, Input, Outcome, Trial};
 use wire::{Cluster, Options};
 
 use super::{Call, shell};
+use crate::args::Test;
 use crate::exit::{CallError, CommandResult, Exit};
-use crate::output::Format;
-use crate::{input, interrupt};
+use crate::input;
+use crate::process::interrupt;
+use crate::process::output::Format;
 
 /// Maximum size of a file of `--input` in bytes.
 const INPUT_BYTES_MAX: u64 = 16 << 20;
@@ -76,7 +77,7 @@ pub fn run(call: &mut Call<'_>, args: &Test) -> CommandResult {
         ahead_ms: times.unwrap_or(0),
     };
     interrupt::also_on_termination();
-    let outcome = sim_trial::run(&cluster, &trial, &interrupt::is_requested, |fault| {
+    let outcome = wire::trial::run(&cluster, &trial, &interrupt::is_requested, |fault| {
         call.out.hint(format_args!("playing {}", fault.name()))
     });
     cluster.stop();

@@ -5,7 +5,6 @@ use std::path::Path;
 
 use scenarios::bugs::{budget_problems, card_problems};
 use serde_json::{Value, json};
-use sim_args::Validate;
 use sim_formats::build::{build, names};
 use sim_formats::recording::Recording;
 use sim_formats::scenario::load::{self, FILE_BYTES_MAX};
@@ -16,11 +15,12 @@ use sim_text::input::quote::quoted;
 use sim_tools::groups;
 
 use super::{Call, conform, replay};
+use crate::args::Validate;
 use crate::exit::{CommandResult, Exit};
 use crate::file_kind::File;
-use crate::output::Output;
-use crate::output::counted;
 use crate::pasted::unread;
+use crate::process::output::Output;
+use crate::process::output::counted;
 use crate::report::{Report, each};
 use crate::{input, pasted, settings, traces};
 

@@ -5,16 +5,16 @@ use autopsy::world::Moment;
 use serde_json::{Value, json};
 use sim_advisor::import::Files;
 use sim_advisor::infer::{Cause, Inference, explain};
-use sim_args::Whence;
 use sim_text::input::diagnostic::Kind;
 use sim_text::input::quote::quoted;
 use sim_text::input::spelling::listed;
 use sim_tools::tools::view::TopicView;
 
 use super::Call;
+use crate::args::Whence;
 use crate::exit::{CallError, CommandResult, Exit};
-use crate::output::Output;
-use crate::output::counted;
+use crate::process::output::Output;
+use crate::process::output::counted;
 use crate::report::{Report, each, sparse};
 use crate::{evidence, input, pasted};
 

@@ -11,8 +11,8 @@ use sim_tools::tools::dump_log::TIME;
 
 use crate::guide::{Choices, Observer};
 use crate::notes::Notes;
-use crate::producer_state::{ProducerStateManager, ProducerStates};
 use crate::records::Records;
+use crate::records::producer_state::{ProducerStateManager, ProducerStates};
 use crate::settings::ClusterSettings;
 use crate::state::{Place, replica_log};
 
@@ -26,7 +26,7 @@ pub(crate) struct Core<'c> {
     pub(crate) ledger: Ledger,
     pub(crate) notes: Notes,
     /// `None` unless commands can ask for the logs of processes.
-    pub(crate) logs: Option<Box<sim_logs::Recorder>>,
+    pub(crate) logs: Option<Box<crate::server_logs::Recorder>>,
     producers: ProducerStates,
     begin: Instant,
 }

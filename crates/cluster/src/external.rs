@@ -17,8 +17,8 @@ use sim_formats::scenario::schema::{Acks, Client, PartitionIndex, Scenario};
 use crate::state::{client_state, replica_log};
 
 pub use crate::coordinators::{BatchTransaction, ExternalRequest, Reply, RequestNumber, Shard, TransactionalCommit};
-pub use crate::external_batch::{BatchKind, BatchProducer, ExternalBatch, KeyDigest, ProducerHeader};
-pub use crate::producer_state::{CompletedTxn, ProducerState, ProducerStateManager};
+pub use crate::records::external_batch::{BatchKind, BatchProducer, ExternalBatch, KeyDigest, ProducerHeader};
+pub use crate::records::producer_state::{CompletedTxn, ProducerState, ProducerStateManager};
 pub use sim_formats::internal_topics::RELAY;
 
 /// The topic with the offsets of consumer groups.

@@ -4,7 +4,6 @@ use checker::losses::Acknowledged;
 use models::Kafka;
 use models::terms::ids::{BrokerId, ClientId, RecordId};
 use sim_core::{Action, Instant, Offer, Span, Timed};
-use sim_fetches::Admission;
 use sim_formats::build::ClusterSetup;
 use sim_formats::scenario::extension::Extension;
 use sim_formats::scenario::schema::Scenario;
@@ -12,6 +11,7 @@ use sim_tools::tools::configs::ClusterConfigs;
 
 use crate::exchanges::{Exchange, Moment};
 use crate::execution::NotModelled;
+use crate::throttles::Admission;
 
 /// The reason why the cluster of a script refuses an extension.
 pub(crate) const CANNOT_GROW: &str = "this cluster has only the topics, partitions and clients that its events name";

@@ -9,7 +9,7 @@
 //! | [`play`] | plays the script of a scenario |
 //! | `cluster` | the facade: owns the parts, runs the event loop, dispatches commands |
 //! | `journal`, [`timeline`] | the observers: the choices of a seed, properties and a journal; a run as plain data over time |
-//! | `lost_records` | the acknowledged records that consumers cannot read |
+//! | `lost_records` | finds the acknowledged records that consumers cannot read |
 //! | [`admin`] | requests of admin clients outside the simulation |
 //! | `operator` | the admin tools |
 //! | `clients` | the workload of a scenario, producers, and the tools that write and read records |
@@ -23,6 +23,10 @@
 //! | [`external`] | the relay for clients outside the simulation |
 //! | `context` | the state that all parts share: the world, the clock, the settings, the records |
 //! | `guide` | the traits through which the owner of a cluster makes its choices and observes it |
+//! | `throttles`, `server_logs` | the bytes of followers' fetches, and the log files of the nodes |
+//! | `records` | the contents of records, and the state of their producers. The logs of the model have only their ids |
+//! | [`losses`], [`view`] | a loss with its reason in words, and the state as Kafka's tools show it |
+//! | `metadata`, [`state`] | the leaders and replicas of partitions, and single slots of a world |
 //! | `agenda`, `replies`, `settings`, `notes` | scheduled tasks, responses, settings, notes for a shell |
 //! | `execution`, `exchanges`, `intervention` | plain types of the others |
 
@@ -43,21 +47,25 @@ mod growth;
 mod guide;
 mod intervention;
 mod journal;
+pub mod losses;
 mod lost_records;
+mod metadata;
 mod notes;
 mod operator;
 pub mod play;
 mod processes;
 mod quiescence;
+mod records;
 mod replies;
+mod server_logs;
 mod settings;
+pub mod state;
+mod throttles;
 pub mod timeline;
+pub mod view;
 
-use sim_records::{external_batch, producer_state, records};
 pub use sim_tools::command::files::LogFile;
 pub use sim_tools::command::process::ProcessChange;
-use sim_view::metadata;
-pub use sim_view::{losses, state, view};
 
 #[doc(hidden)]
 pub use applications as groups;

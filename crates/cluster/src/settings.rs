@@ -13,7 +13,6 @@ use models::state::log::Batch;
 use models::terms::ids::{BrokerId, Partition};
 use models::terms::tiered::{RemoteStorage, TierSettings};
 use sim_core::Span;
-use sim_fetches::Sizes;
 use sim_formats::build::{NEVER, tier_settings, with_switches};
 use sim_formats::scenario::schema::Scenario;
 use sim_tools::command::Nodes;
@@ -22,6 +21,7 @@ use sim_tools::tools::KafkaRelease;
 use sim_tools::tools::configs::ClusterConfigs;
 
 use crate::execution::NotModelled;
+use crate::throttles::Sizes;
 
 /// The switches of [`Rules`] that act under a clock. The others concern the clients and the orders of steps of a search.
 pub const TIMED_SWITCHES: [&str; 16] = [

@@ -3,6 +3,7 @@
 //! | module | job |
 //! |---|---|
 //! | [`notes`] | finds the commands and their output in scripts, Markdown files and transcripts |
+//! | [`verify`] | compares the output of the commands with the output that the notes show |
 //! | `shown_processes` | takes the ids of processes from the output in notes |
 //! | `zookeeper_session` | runs ZooKeeper's shell without a command behind its address |
 //! | `placeholders` | finds the words that a reader has to replace |
@@ -54,6 +55,7 @@ mod stdin;
 mod store;
 pub mod terminal;
 mod text_tool;
+pub mod verify;
 mod volumes;
 mod wait_reasons;
 pub mod waits;

@@ -8,9 +8,9 @@ use kafka_protocol::protocol::StrBytes;
 use models::coordinator::TopicPartition;
 use models::coordinator::group::Committed;
 use models::terms::ids::{BrokerId, Partition};
-use sim_judge::history::Action;
 
 use super::convert::{error_name, text};
+use crate::judge::history::Action;
 use crate::listeners::{Endpoint, Endpoints};
 use crate::observer::{Notes, partition_name};
 use crate::simulation::{PartitionReplica, Simulation};

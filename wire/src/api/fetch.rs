@@ -14,11 +14,11 @@ use models::message::{Code, Msg, Relayed};
 use models::terms::ids::{BrokerId, LeaderEpoch, Offset};
 use sim_cluster::external::CompletedTxn;
 use sim_formats::scenario::settings::SELECTOR;
-use sim_judge::history::{Action, Delivery};
 
 use super::context::{Reply, RequestContext};
 use super::convert::{error_code, fill_topic_name, leader_epoch, node};
 use crate::fetch_sessions::FetchSessions;
+use crate::judge::history::{Action, Delivery};
 use crate::listeners::Endpoints;
 use crate::observer::partition_name;
 use crate::pending::Pending;

@@ -15,12 +15,12 @@ use models::coordinator::{Partitions, TopicPartition};
 use models::message::{Acks, Code, Msg};
 use models::terms::ids::{BrokerId, RecordId};
 use sim_cluster::external::{self, BatchTransaction, is_internal};
-use sim_judge::history::{Action, Content, Write};
 use uuid::Uuid;
 
 use super::context::{Reply, RequestContext};
 use super::convert::{error_code, error_name, fill_topic_name, node, reply_code, text};
 use crate::batch::Batch;
+use crate::judge::history::{Action, Content, Write};
 use crate::listeners::Endpoints;
 use crate::log_queue::LogQueue;
 use crate::observer::partition_name;

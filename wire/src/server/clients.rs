@@ -6,13 +6,13 @@
 use std::time::Instant;
 
 use models::message::Acks;
-use sim_judge::evidence::Claims;
-use sim_judge::verdict::{Finding, Kind, Verdict};
 
 use super::Server;
 use crate::batch::Batch;
 use crate::coordinators::Coordinators;
 use crate::evidence;
+use crate::judge::evidence::Claims;
+use crate::judge::verdict::{Finding, Kind, Verdict};
 use crate::network::Release;
 use crate::observer::{Observer, Traffic};
 use crate::replicas::ReplicaManager;

@@ -19,7 +19,7 @@ pub const HEADINGS: &[(&str, &[&str])] = &[
             "crates/cluster/src/files/",
         ],
     ),
-    ("Bytes and throttles", &["crates/fetches/"]),
+    ("Bytes and throttles", &["crates/cluster/src/throttles/"]),
     (
         "Tiered storage",
         &[
@@ -104,8 +104,8 @@ pub const HEADINGS: &[(&str, &[&str])] = &[
         &[
             "crates/tools/",
             "crates/shell/",
-            "crates/view/",
-            "crates/logs/",
+            "crates/cluster/src/view/",
+            "crates/cluster/src/server_logs/",
             "crates/cluster/src/admin.rs",
             "crates/cluster/src/growth.rs",
             "crates/cluster/src/operator/",

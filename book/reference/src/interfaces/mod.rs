@@ -61,11 +61,11 @@ pub fn real_clients(sources: &Sources) -> Result<String, String> {
         Section("wire/src/api/mod.rs", "Supported requests"),
         Generated("wire/src/api/mod.rs", tables::requests),
         Section("wire/src/server/mod.rs", "Limits of the server"),
-        Section("crates/trial/src/faults.rs", "Faults of `sim test`"),
-        Generated("crates/trial/src/faults.rs", tables::faults),
-        Section("crates/judge/src/verdict.rs", "Checks"),
-        Generated("crates/judge/src/verdict.rs", tables::findings),
-        Section("crates/trial/src/run.rs", "Limits of `sim test`"),
+        Section("wire/src/trial/faults.rs", "Faults of `sim test`"),
+        Generated("wire/src/trial/faults.rs", tables::faults),
+        Section("wire/src/judge/verdict.rs", "Checks"),
+        Generated("wire/src/judge/verdict.rs", tables::findings),
+        Section("wire/src/trial/run.rs", "Limits of `sim test`"),
     ];
     page(sources, &parts)
 }

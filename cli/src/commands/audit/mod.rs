@@ -13,19 +13,20 @@ use sim_advisor::audit::{
     Answer, Change, Condition, Effects, Group, Limits, OversizedScenario, Question, Release, Voters, answers, groups,
     large, single_failures_with, warnings,
 };
-use sim_args::Audit;
 use sim_cluster::view::{Seen, View, dialect};
 use sim_formats::build::build;
 use sim_formats::scenario::schema::Scenario;
 use sim_text::input::diagnostic::Kind;
 
 use super::{Call, shell};
+use crate::args::Audit;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::file_kind::File;
-use crate::jobs::in_parallel;
-use crate::output::Output;
+use crate::process::interrupt;
+use crate::process::jobs::in_parallel;
+use crate::process::output::Output;
 use crate::report::Report;
-use crate::{input, interrupt, live, pasted, traces};
+use crate::{input, live, pasted, traces};
 use results::{AuditReport, ChangeResult, GroupResult, Layout};
 
 pub fn run(call: &mut Call<'_>, args: &Audit) -> CommandResult {

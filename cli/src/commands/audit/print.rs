@@ -1,14 +1,14 @@
 //! Prints the results of `sim audit` as text.
 
 use sim_advisor::audit::{ALL_ORDERS_MAX, Answer, Condition, Impact, Question};
-use sim_args::Audit;
 use sim_text::input::quote::quoted;
 use sim_text::input::spelling::listed;
 use sim_tools::tools::view::{MIN_INSYNC_REPLICAS, TopicView};
 
 use super::{AuditReport, ChangeResult, GroupResult, Layout};
-use crate::output::Output;
-use crate::output::counted;
+use crate::args::Audit;
+use crate::process::output::Output;
+use crate::process::output::counted;
 
 /// Number of partitions that a heading lists.
 const NAMES_MAX: usize = 3;

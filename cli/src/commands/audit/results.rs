@@ -3,9 +3,10 @@
 use std::collections::BTreeMap;
 
 use sim_advisor::audit::{Answer, Change, Effects, Group, Release, SingleFailures};
-use sim_args::Audit;
 use sim_formats::scenario::schema::Scenario;
 use sim_tools::tools::view::TopicView;
+
+use crate::args::Audit;
 
 /// A cluster to audit.
 pub(super) struct Layout {

@@ -3,7 +3,6 @@
 use models::config::ClientKind;
 use models::terms::faults::Fault;
 use serde::Serialize;
-use sim_args::Check;
 use sim_core::Budget;
 use sim_formats::build::ClusterSetup;
 
@@ -11,6 +10,7 @@ use super::outcome::{Counterexample, SearchOutcome};
 use super::past_known::PastKnown;
 use super::subject::Subject;
 use super::verdict::Verdicts;
+use crate::args::Check;
 use crate::exit::Exit;
 use crate::expected::ExpectedVerdict;
 

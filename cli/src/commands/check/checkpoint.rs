@@ -5,9 +5,9 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 use std::{fs, io};
 
-use sim_args::Check;
 use sim_search::engine::Checkpointing;
 
+use crate::args::Check;
 use crate::commands::Call;
 use crate::exit::CallError;
 

@@ -5,7 +5,6 @@ use std::time::Duration;
 use checker::cluster;
 use checker::exact::{self, ExactOptions, Question};
 use models::Kafka;
-use sim_args::{Check, Order};
 use sim_core::Registered;
 use sim_core::trace::Decision;
 use sim_search::engine::{BfsOptions, SearchError, SearchReport, SearchVerdict, Stopped};
@@ -18,9 +17,10 @@ use super::outcome::{AcceptedLoss, SearchOutcome};
 use super::reductions::Reductions;
 use super::state_graph;
 use super::workers::processes;
+use crate::args::{Check, Order};
 use crate::commands::Call;
 use crate::exit::CallError;
-use crate::output::grouped;
+use crate::process::output::grouped;
 
 /// Maximum states of a search that keeps whole states in memory.
 const WHOLE_STATES_MAX: usize = 2_000_000;

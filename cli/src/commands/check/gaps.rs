@@ -10,7 +10,7 @@ use sim_text::input::quote::quoted;
 use super::answer::CheckReport;
 use super::outcome::AcceptedLoss;
 use crate::commands::search_report::print_wrapped;
-use crate::output::{Output, counted};
+use crate::process::output::{Output, counted};
 
 pub fn print(out: &mut Output, searched: &CheckReport<'_>) {
     print_decided(out, searched);

@@ -8,10 +8,10 @@ use sim_search::engine::{SearchVerdict, Stopped};
 use sim_search::search::Progress as SearchProgress;
 
 use crate::commands::search_report::progress_line;
-use crate::interrupt;
-use crate::memory::MemoryLimit;
-use crate::output::{counted, grouped};
-use crate::progress::Progress;
+use crate::process::interrupt;
+use crate::process::memory::MemoryLimit;
+use crate::process::output::{counted, grouped};
+use crate::process::progress::Progress;
 use crate::settings::Settings;
 
 /// Watches one search.

@@ -15,7 +15,7 @@ use crate::commands::Call;
 use crate::commands::known::SavedViolation;
 use crate::commands::search_report::print_wrapped;
 use crate::exit::CallError;
-use crate::output::{Output, grouped};
+use crate::process::output::{Output, grouped};
 use crate::report::each;
 
 /// The bounds of each search past a known defect. It takes some seconds.

@@ -4,9 +4,9 @@ use checker::cluster::answers_a_fetch;
 use checker::exact::Question;
 use checker::reduction::Steps;
 use models::Kafka;
-use sim_args::{Check, Reduce};
 use sim_search::interned::Interned;
 
+use crate::args::{Check, Reduce};
 use crate::settings::Settings;
 
 /// The reductions of a search.

@@ -6,7 +6,6 @@ use checker::witness;
 use models::rules::{Features, Truncation};
 use models::settle::settled;
 use serde_json::Value;
-use sim_args::{Check, Order};
 use sim_search::engine::{SearchVerdict, Stopped};
 use sim_search::search::Traces;
 use sim_text::input::quote::quoted;
@@ -15,11 +14,12 @@ use super::answer::{Bounds, CheckReport};
 use super::outcome::{Counterexample, Cycles, SearchOutcome, SymbolicExtent};
 use super::verdict::Verdict;
 use super::{gaps, json};
+use crate::args::{Check, Order};
 use crate::commands::search_report::{print_explored, print_property_lines, print_wrapped};
 use crate::commands::witnesses::RECORD_ACKED;
 use crate::exit::Exit;
-use crate::interrupt;
-use crate::output::{Output, Tone, Verbosity, counted, grouped};
+use crate::process::interrupt;
+use crate::process::output::{Output, Tone, Verbosity, counted, grouped};
 use crate::report::Report;
 
 /// Maximum steps of a counterexample that fit on the first screen.

@@ -5,7 +5,6 @@ use std::path::Path;
 use checker::cluster::{self, in_a_circle};
 use checker::exact::Question;
 use models::Kafka;
-use sim_args::Check;
 use sim_formats::trace::write_whole;
 use sim_search::engine::SearchVerdict;
 use sim_search::interned::{Graph, Interned, TooLarge};
@@ -14,10 +13,11 @@ use sim_search::search::Traces;
 use super::monitor::Monitor;
 use super::outcome::{Cycles, SearchOutcome};
 use super::reductions::unreduced_but_for_round_trips;
+use crate::args::Check;
 use crate::commands::Call;
 use crate::exit::CallError;
-use crate::memory::MemoryLimit;
-use crate::output::grouped;
+use crate::process::memory::MemoryLimit;
+use crate::process::output::grouped;
 use crate::report::object;
 
 /// Maximum states of a saved graph.

@@ -2,16 +2,16 @@
 
 use checker::exact::{self, ExactOptions, Question};
 use models::Kafka;
-use sim_args::{Check, Reduce};
 use sim_core::Registered;
 use sim_search::engine::SearchVerdict;
 use sim_search::search::Traces;
 
 use super::monitor::Monitor;
 use super::outcome::{AcceptedLoss, SearchOutcome, SymbolicExtent};
+use crate::args::{Check, Reduce};
 use crate::commands::Call;
 use crate::exit::CallError;
-use crate::output::grouped;
+use crate::process::output::grouped;
 use crate::settings::{Settings, Source};
 
 /// Whether the call asks for nothing that only a search of single states has: an order, a bound, a count, a reduction or a checkpoint.

@@ -9,7 +9,7 @@ use super::outcome::{Cycles, SearchOutcome};
 use crate::commands::witnesses::required_witnesses;
 use crate::exit::Exit;
 use crate::expected::ExpectedVerdict;
-use crate::interrupt;
+use crate::process::interrupt;
 
 /// Stands among the missing witnesses if a scenario has only its first state.
 const SECOND_STATE: &str = "a second state";

@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
-use sim_args::Check;
 use sim_search::engine::Processes;
 use sim_text::input::diagnostic::Kind;
 
+use crate::args::Check;
 use crate::exit::CallError;
 use crate::input;
 

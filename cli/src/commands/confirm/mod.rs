@@ -10,12 +10,13 @@ use std::time::Duration;
 use real::cluster::{Cluster, Runtime};
 use real::confirm::{Confirmation, LiveCluster, Plan, Timeouts, drive};
 use real::{Kafka, WaitLimit};
-use sim_args::Confirm;
 
 use self::report::{ConfirmReport, Run};
 use super::Call;
+use crate::args::Confirm;
 use crate::exit::{CallError, CommandResult, Exit, reason};
-use crate::{interrupt, traces};
+use crate::process::interrupt;
+use crate::traces;
 
 /// Maximum number of further runs in place of disturbed ones.
 const SPARE_RUNS: usize = 2;

@@ -4,7 +4,7 @@ use real::confirm::{Confirmation, Obstacle};
 use serde_json::{Value, json};
 
 use crate::exit::Exit;
-use crate::output::Output;
+use crate::process::output::Output;
 use crate::report::Report;
 
 /// One run on a new cluster.

@@ -15,7 +15,8 @@ use sim_text::input::quote::quoted;
 use crate::commands::{Call, replay};
 use crate::exit::CallError;
 use crate::file_kind::File;
-use crate::{input, interrupt, traces};
+use crate::process::interrupt;
+use crate::{input, traces};
 
 /// Returns the plan, or the step that no plan can force.
 pub fn plan(call: &mut Call<'_>, given: &str) -> Result<Result<Plan, Obstacle>, CallError> {

@@ -8,7 +8,6 @@ use real::plane::graph::Graph;
 use real::plane::groups::{self, Histories, Step};
 use real::plane::small_groups::SmallGroups;
 use real::plane::{Difference, Part, Processes, RunComparison, assignors, controller, worlds};
-use sim_args::Explore;
 use sim_core::trace::Decision;
 use sim_formats::build::{ClusterSetup, build};
 use sim_formats::scenario::schema::Scenario;
@@ -17,11 +16,13 @@ use sim_formats::trace::{Run, TraceFile};
 use super::control_plane_report::{Differences, FirstDifference, SearchExtent};
 use super::limits::{STEPS_MAX, apply_flags, sampler};
 use super::rules;
+use crate::args::Explore;
 use crate::commands::Call;
 use crate::exit::{CallError, CommandResult};
-use crate::output::{Verbosity, grouped};
-use crate::progress::Progress;
-use crate::{input, interrupt, traces};
+use crate::process::interrupt;
+use crate::process::output::{Verbosity, grouped};
+use crate::process::progress::Progress;
+use crate::{input, traces};
 
 /// The default number of seeds.
 const RUNS: u64 = 200;

@@ -7,8 +7,8 @@ use serde::Serialize;
 use serde_json::{Value, json};
 
 use crate::exit::Exit;
-use crate::interrupt;
-use crate::output::{Output, counted, grouped};
+use crate::process::interrupt;
+use crate::process::output::{Output, counted, grouped};
 use crate::report::Report;
 
 #[derive(Serialize)]

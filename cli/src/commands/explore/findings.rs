@@ -6,7 +6,6 @@ use checker::narrate::ReplayedTrace;
 use checker::properties::no_acked_loss;
 use checker::shrink::Minimal;
 use models::settle::settled;
-use sim_args::Explore;
 use sim_cluster::losses::Loss;
 use sim_cluster::play::{FailingPlay, Played, Removable, Script};
 use sim_diagnosis::case::Case;
@@ -16,6 +15,7 @@ use sim_formats::scenario::event::Event;
 use sim_formats::scenario::schema::{Faults, Scenario};
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 
+use crate::args::Explore;
 use crate::commands::Call;
 use crate::exit::CallError;
 use crate::traces;

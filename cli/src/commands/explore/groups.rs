@@ -10,7 +10,7 @@ use super::rules::RuleSet;
 use crate::commands::Call;
 use crate::commands::known::SavedViolation;
 use crate::exit::CallError;
-use crate::output::{Output, counted, grouped};
+use crate::process::output::{Output, counted, grouped};
 use crate::report::each;
 
 /// The seeds with the same known defect, or with an unknown violation of the same property.

@@ -1,10 +1,10 @@
 //! The threads, the seeds, the steps and the sampler of a call.
 
 use checker::explore::{SAMPLERS, SamplerKind};
-use sim_args::Explore;
 use sim_formats::scenario::schema::Scenario;
 
 use super::rules::{RuleSet, TOUR};
+use crate::args::Explore;
 use crate::commands::Call;
 use crate::exit::CallError;
 use crate::settings::{Settings, Source, samplers};

@@ -19,7 +19,6 @@ use std::time::{Duration, Instant};
 use checker::explore::{FromState, OnViolation, Part, Plan, Run, Source, Tried, explore_source};
 use models::config::TimeModel;
 use models::settle::settled;
-use sim_args::Explore;
 use sim_cluster::play::Script;
 use sim_diagnosis::triage::{Strategy, Triage, TriageLog};
 use sim_explorer::Explorer;
@@ -30,14 +29,16 @@ use sim_text::input::diagnostic::Diagnostic;
 use super::Call;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::expected::worst;
-use crate::output::grouped;
 use crate::parts::Parts;
-use crate::progress::Progress;
-use crate::{crash, input, interrupt, traces};
+use crate::process::output::grouped;
+use crate::process::progress::Progress;
+use crate::process::{crash, interrupt};
+use crate::{input, traces};
 
 use row::Row;
 use rules::RuleSet;
 
+use crate::args::Explore;
 use limits::apply_flags;
 use limits::{STEPS_MAX, refuse_explorer, sampler, seeds, uses_explorer};
 pub use rules::{TOUR, expected_on_tour, refuse_ignored_fields};

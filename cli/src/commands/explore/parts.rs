@@ -5,10 +5,10 @@ use std::fmt::Write;
 
 use checker::explore::Run;
 use checker::witness::Reached;
-use sim_args::Explore;
 
 use super::RuleSet;
 use super::row::Row;
+use crate::args::Explore;
 use crate::exit::CallError;
 use crate::parts::{Part, Parts, damaged};
 

@@ -3,12 +3,12 @@
 use models::config::TimeModel;
 use models::rules::Truncation;
 use scenarios::builtin;
-use sim_args::{Expect, Explore};
 use sim_formats::scenario::schema::{Expectation, Faults, Scenario, Start};
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 use sim_text::input::quote::quoted;
 
 use super::Call;
+use crate::args::{Expect, Explore};
 use crate::exit::CallError;
 use crate::expected::ExpectedVerdict;
 use crate::{input, overrides};

@@ -1,11 +1,11 @@
 //! `sim explore SESSION`: keeps the requests of real clients, and moves one fault in each run.
 
-use sim_args::Explore;
-
+use crate::args::Explore;
 use crate::commands::Call;
 use crate::exit::{CommandResult, Exit};
-use crate::output::counted;
-use crate::{interrupt, traces};
+use crate::process::interrupt;
+use crate::process::output::counted;
+use crate::traces;
 
 /// The default number of runs. Each one repeats the whole session.
 const RUNS: u64 = 30;

@@ -10,18 +10,18 @@ use scenarios::bugs::search::search;
 use scenarios::bugs::small::SmallWorld;
 use scenarios::bugs::trial::{TrialError, TrialLimits};
 use scenarios::bugs::{Bug, Catalogue};
-use sim_args::Explore;
 use sim_formats::build::build;
 use sim_formats::expect::Verdict;
 use sim_formats::scenario::schema::Scenario;
 use sim_search::engine::SearchVerdict;
 
 use super::{Call, RuleSet};
+use crate::args::Explore;
 use crate::commands::mutants::default_limits;
 use crate::exit::{CallError, Exit};
-use crate::interrupt;
-use crate::output::grouped;
-use crate::progress::Progress;
+use crate::process::interrupt;
+use crate::process::output::grouped;
+use crate::process::progress::Progress;
 
 /// Maximum number of states. It is enough for most bugs that the runs miss, and takes less than a minute.
 const STATES_MAX: u64 = 20_000_000;

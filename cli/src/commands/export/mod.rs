@@ -3,10 +3,10 @@
 mod rust_test;
 
 use page::report::export;
-use sim_args::{Export, Target};
 
 use super::replay::LoadedTrace;
 use super::{Call, replay, report};
+use crate::args::{Export, Target};
 use crate::exit::{CallError, CommandResult};
 
 /// Prints the trace to standard output.

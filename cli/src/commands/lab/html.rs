@@ -3,9 +3,9 @@
 use page::lesson::Lesson;
 use page::report::lab_html;
 use scenarios::lab::LabFiles;
-use sim_args::Lang;
 
 use super::{lab_error, localized};
+use crate::args::Lang;
 use crate::exit::CallError;
 
 /// Returns the page of a lab, and its number of steps.

@@ -2,9 +2,9 @@
 
 use ::page::lesson;
 use scenarios::lab::{LabError, Language, Level, Words};
-use sim_args::Lang;
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 
+use crate::args::Lang;
 use crate::exit::CallError;
 
 /// Returns the text in the language of the call.

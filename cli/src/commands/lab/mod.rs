@@ -11,16 +11,17 @@ use std::path::Path;
 use ::page::lesson::{self, Course};
 use scenarios::lab::{ALL, Lab as Lesson, LabFiles, LabReport, Plays, begin, check, find};
 use serde_json::{Value, json};
-use sim_args::{Lab, LabVerb, Lang};
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 use sim_text::input::quote::quoted;
 
 use super::Call;
+use crate::args::{Lab, LabVerb, Lang};
 use crate::exit::{CallError, CommandResult, Exit};
-use crate::output::Output;
-use crate::output::counted;
+use crate::input;
+use crate::process::output::Output;
+use crate::process::output::counted;
+use crate::process::{crash, interrupt};
 use crate::report::{Report, each};
-use crate::{crash, input, interrupt};
 use play::Answers;
 
 /// Maximum size of a file with answers in bytes.

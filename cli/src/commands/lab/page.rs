@@ -3,10 +3,10 @@
 use std::fmt::Write;
 
 use scenarios::lab::{Lab, LabError, Plays, Question, See, Step};
-use sim_args::Lang;
 use unicode_width::UnicodeWidthStr;
 
 use super::{level, localized};
+use crate::args::Lang;
 
 /// Maximum width of a line of prose in columns.
 const WIDTH: usize = 80;

@@ -4,14 +4,14 @@ use std::io::{self, BufRead, IsTerminal};
 use std::vec;
 
 use scenarios::lab::{Grade, Lab, LabError, Plays, Question, grade, items_as_shown};
-use sim_args::Lang;
 
 use super::language::language;
 use super::page::{head, prose, put_results, put_task};
 use super::{localized, progress};
+use crate::args::Lang;
 use crate::commands::Call;
 use crate::exit::Exit;
-use crate::output::Tone;
+use crate::process::output::Tone;
 
 /// Texts of the dialogue in one language.
 struct Labels {

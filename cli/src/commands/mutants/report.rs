@@ -14,8 +14,8 @@ use sim_text::input::quote::quoted;
 use super::Row;
 use super::default_search;
 use super::rule_tables;
-use crate::output::Output;
-use crate::output::{Tone, grouped};
+use crate::process::output::Output;
+use crate::process::output::{Tone, grouped};
 use crate::report::{Report, each, sparse};
 use crate::settings::Timing;
 

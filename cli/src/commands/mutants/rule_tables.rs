@@ -5,7 +5,7 @@ use scenarios::bugs::guard_trials::GuardTrial;
 use scenarios::bugs::quorum_trials::QuorumTrial;
 use serde_json::{Value, json};
 
-use crate::output::{Output, Tone, grouped};
+use crate::process::output::{Output, Tone, grouped};
 
 /// Prints the table of the rules of the metadata quorum.
 pub fn print_quorum(out: &mut Output, trials: &[QuorumTrial]) {

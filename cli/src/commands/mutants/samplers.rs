@@ -7,11 +7,11 @@ use serde_json::{Value, json};
 
 use super::{Call, report};
 use crate::exit::{CallError, CommandResult, Exit};
-use crate::output::Output;
-use crate::output::grouped;
-use crate::progress::Progress;
+use crate::process::output::Output;
+use crate::process::output::grouped;
+use crate::process::progress::Progress;
+use crate::process::{crash, interrupt};
 use crate::report::{Report, each};
-use crate::{crash, interrupt};
 
 /// Tries each bug with each sampler.
 pub fn run(call: &mut Call<'_>, bugs: &[&Bug], samplers: &[KnownSampler], limits: &TrialLimits) -> CommandResult {

@@ -5,15 +5,15 @@ use std::path::Path;
 use scenarios::bugs::draft::{Draft, DraftInput, draft_with};
 use scenarios::bugs::{BUDGETS, BUDGETS_FILE};
 use serde_json::{Value, json};
-use sim_args::New;
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_text::input::quote::quoted;
 
 use super::files::{check_name, refused, write_file};
+use crate::args::New;
 use crate::commands::{Call, mutants, replay};
 use crate::exit::{CallError, CommandResult, Exit};
-use crate::output::Output;
-use crate::output::counted;
+use crate::process::output::Output;
+use crate::process::output::counted;
 use crate::report::Report;
 use crate::traces;
 

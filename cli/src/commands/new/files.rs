@@ -2,9 +2,9 @@
 
 use std::path::Path;
 
-use sim_args::New;
 use sim_text::whole_file;
 
+use crate::args::New;
 use crate::exit::CallError;
 
 /// Refuses a name that has other letters than the files of this project.

@@ -4,9 +4,8 @@ mod bug;
 mod files;
 pub mod scenario;
 
-use sim_args::{New, NewKind};
-
 use super::Call;
+use crate::args::{New, NewKind};
 use crate::exit::CommandResult;
 
 pub fn run(call: &mut Call<'_>, args: &New) -> CommandResult {

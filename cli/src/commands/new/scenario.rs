@@ -4,7 +4,6 @@ use std::path::Path;
 
 use serde_json::{Value, json};
 use sim_advisor::import::{Files, Form, ImportResult};
-use sim_args::New;
 use sim_formats::build::names;
 use sim_formats::scenario::load::{self, to_ron};
 use sim_formats::scenario::schema::Scenario;
@@ -13,11 +12,12 @@ use sim_text::input::diagnostic::{Diagnostic, Kind, Severity};
 use sim_text::input::quote::quoted;
 
 use super::files::{check_name, write_file};
+use crate::args::New;
 use crate::commands::Call;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::file_kind::File;
-use crate::output::Output;
-use crate::output::counted;
+use crate::process::output::Output;
+use crate::process::output::counted;
 use crate::report::{Report, sparse};
 use crate::traces::has_folder;
 use crate::{input, pasted};

@@ -12,19 +12,19 @@ use flate2::Compression;
 use flate2::write::GzEncoder;
 use page::document::Page;
 use page::{PathLesson, Session, Simulator, Size, orders_topic};
-use sim_args::Lang;
 use sim_formats::scenario::schema::Scenario;
 use sim_text::whole_file;
 
 use super::report::{can_write, refused};
 use super::{Call, lab, shell};
+use crate::args::Lang;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::input;
-use crate::output::grouped;
+use crate::process::output::grouped;
 use crate::settings::Source;
 
 /// Writes the page.
-pub fn run(call: &mut Call<'_>, args: &sim_args::Page) -> CommandResult {
+pub fn run(call: &mut Call<'_>, args: &crate::args::Page) -> CommandResult {
     call.text_only("sim page")?;
     can_write(&args.out)?;
     let course = args.lab.as_deref().map(lab::course).transpose()?;

@@ -8,7 +8,7 @@ use sim_text::input::diagnostic::Kind;
 
 use crate::exit::CallError;
 use crate::input;
-use crate::output::Output;
+use crate::process::output::Output;
 
 const TARGET: &str = "wasm32-unknown-unknown";
 /// The arguments of `cargo`.

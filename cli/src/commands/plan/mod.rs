@@ -5,9 +5,8 @@ mod recover;
 mod restart;
 mod rollout;
 
-use sim_args::{Plan, PlanVerb};
-
 use super::Call;
+use crate::args::{Plan, PlanVerb};
 use crate::exit::CommandResult;
 
 pub fn run(call: &mut Call<'_>, args: &Plan) -> CommandResult {

@@ -8,16 +8,16 @@ use serde_json::{Value, json};
 use sim_advisor::import::{Files, ImportResult};
 use sim_advisor::plan::recover::{Case, Recovery, Start, recover, recover_by};
 use sim_advisor::rules::{copy_rules, untried};
-use sim_args::Recover;
 use sim_text::input::spelling::listed;
 use sim_tools::tools::view::TopicView;
 
 use super::cluster::read;
+use crate::args::Recover;
 use crate::commands::Call;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::file_kind::File;
-use crate::output::Output;
-use crate::output::{counted, grouped};
+use crate::process::output::Output;
+use crate::process::output::{counted, grouped};
 use crate::report::{Report, each};
 use crate::{input, live, pasted};
 

@@ -5,15 +5,15 @@ use std::collections::BTreeMap;
 use serde_json::{Value, json};
 use sim_advisor::plan::Layout;
 use sim_advisor::plan::restart::{Change, Plan, Proof, Reason, Request, defects, fewest_in_sync, plan, prove};
-use sim_args::Restart;
 use sim_text::input::spelling::listed;
 
 use super::cluster::{PlanInput, of_snapshot, read};
+use crate::args::Restart;
 use crate::commands::Call;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::live;
-use crate::output::Output;
-use crate::output::{counted, grouped};
+use crate::process::output::Output;
+use crate::process::output::{counted, grouped};
 use crate::report::{Report, each};
 
 /// Number of partitions that a line lists.

@@ -5,15 +5,15 @@ use std::path::Path;
 use serde_json::Value;
 use sim_advisor::import::{Files, Form, beside_notes};
 use sim_advisor::plan::rollout::{self, Evidence, Procedure, parse_release};
-use sim_args::{ClusterFiles, Upgrade};
 use sim_text::input::diagnostic::Kind;
 use sim_tools::tools::pasted::has_topics;
 
+use crate::args::{ClusterFiles, Upgrade};
 use crate::commands::Call;
 use crate::commands::new::scenario::text;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::file_kind::File;
-use crate::output::Output;
+use crate::process::output::Output;
 use crate::report::Report;
 use crate::{input, pasted};
 

@@ -5,7 +5,6 @@ mod recordings;
 use std::path::Path;
 
 use real::record::Recorder;
-use sim_args::Record;
 use sim_formats::scenario::schema::Control;
 use sim_shell::terminal::Pause;
 use sim_shell::{Shell, commands};
@@ -13,8 +12,10 @@ use sim_text::input::diagnostic::Kind;
 
 use super::confirm::{runtime, save_transcript, wait_limit};
 use super::{Call, shell};
+use crate::args::Record;
 use crate::exit::{CallError, CommandResult, Exit};
-use crate::{input, interrupt};
+use crate::input;
+use crate::process::interrupt;
 
 /// Maximum size of a file with commands in bytes.
 const NOTES_BYTES_MAX: u64 = 1 << 20;

@@ -14,8 +14,8 @@ use sim_formats::recording::Recording;
 use crate::commands::confirm::{runtime, save_transcript};
 use crate::commands::{Call, conform};
 use crate::exit::{CallError, CommandResult, Exit, reason};
-use crate::interrupt;
-use crate::output::Output;
+use crate::process::interrupt;
+use crate::process::output::Output;
 use crate::report::{Report, each};
 
 /// A recording with its text.

@@ -16,8 +16,9 @@ use super::LoadedTrace;
 use super::report::{self, StepSelection};
 use crate::commands::Call;
 use crate::exit::{CallError, CommandResult, Exit};
-use crate::output::counted;
-use crate::{interrupt, traces};
+use crate::process::interrupt;
+use crate::process::output::counted;
+use crate::traces;
 
 /// Maximum steps until the cluster must be quiescent.
 pub const QUIET_STEPS_MAX: usize = 10_000;

@@ -19,7 +19,8 @@ use wire::{Excerpt, Extent};
 
 use crate::commands::Call;
 use crate::exit::{CallError, Exit};
-use crate::{crash, traces};
+use crate::process::crash;
+use crate::traces;
 
 /// A trace with its cluster.
 pub struct LoadedTrace {

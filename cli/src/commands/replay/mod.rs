@@ -9,13 +9,13 @@ pub mod window;
 
 use checker::narrate::ReplayedTrace;
 use checker::narrate::{Diff, Glyphs, Layout, Messages};
-use sim_args::{Continuation, OnOff, Replay, WindowFlags};
 use sim_formats::trace::TraceFile;
 use wire::Purpose;
 
 use super::Call;
+use crate::args::{Continuation, OnOff, Replay, WindowFlags};
 use crate::exit::{CallError, CommandResult};
-use crate::output::Format;
+use crate::process::output::Format;
 use crate::settings::Source;
 use crate::{trace_position, traces};
 

@@ -11,8 +11,9 @@ use sim_text::input::quote::quoted;
 use super::LoadedTrace;
 use crate::commands::Call;
 use crate::exit::{CallError, CommandResult, Exit};
-use crate::output::counted;
-use crate::{input, interrupt, traces};
+use crate::process::interrupt;
+use crate::process::output::counted;
+use crate::{input, traces};
 
 /// Runs from each place.
 const RUNS: u64 = 2_000;

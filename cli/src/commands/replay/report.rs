@@ -12,8 +12,8 @@ use sim_formats::trace::{Parting, TraceStep};
 use super::LoadedTrace;
 use super::filter::StepFilter;
 use crate::commands::history::History;
-use crate::output::Output;
-use crate::output::{Tone, counted};
+use crate::process::output::Output;
+use crate::process::output::{Tone, counted};
 use crate::report::{Report, sparse};
 
 /// Selects the steps to show, and their layout.

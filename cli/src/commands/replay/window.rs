@@ -1,14 +1,14 @@
 //! Opens a trace, or a window of the session of `sim serve --kafka`.
 
-use sim_args::WindowFlags;
 use sim_core::Span;
 use sim_text::input::time_span::TimeSpan;
 use wire::{Extent, Purpose, Session, Window};
 
 use super::loaded::{self, LoadedTrace};
+use crate::args::WindowFlags;
 use crate::commands::Call;
 use crate::exit::CallError;
-use crate::output::grouped;
+use crate::process::output::grouped;
 use crate::traces;
 
 /// Opens a trace, or as much of a session as the purpose allows.

@@ -10,12 +10,12 @@ use std::net::TcpListener;
 use std::sync::mpsc::RecvTimeoutError;
 
 use page::{Session, Simulator};
-use sim_args::Serve;
 
 use super::page::{first_session, language};
 use super::{Call, shell};
+use crate::args::Serve;
 use crate::exit::{CallError, CommandResult, Exit};
-use crate::interrupt;
+use crate::process::interrupt;
 use http::{foreign, refused};
 use simulated::PATIENCE;
 use simulated::SimulatedPage;

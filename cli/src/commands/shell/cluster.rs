@@ -3,12 +3,12 @@
 use scenarios::bugs::releases::plane;
 use sim_advisor::import::DescribedFeatures;
 use sim_advisor::import::beside_notes::need_zookeeper;
-use sim_args::Run;
-use sim_args::parse::Brokers;
 use sim_formats::scenario::schema::{Control, Scenario};
 use sim_shell::notes::Notes;
 
 use super::{files, verify};
+use crate::args::Run;
+use crate::args::parse::Brokers;
 use crate::commands::Call;
 use crate::exit::CallError;
 use crate::input;

@@ -21,12 +21,13 @@ mod verify;
 use std::io::IsTerminal;
 use std::path::Path;
 
-use sim_args::{Run, Shell};
 use sim_shell::commands;
 use sim_shell::notes::{Notes, NotesFormat};
 use sim_shell::terminal::Pause;
 use sim_text::input::diagnostic::Kind;
 use sim_tools::tools::pasted::parse_with_coverage;
+
+use crate::args::{Run, Shell};
 
 pub use self::cluster::{for_table, scenario};
 use self::lines::{Prompt, Source};

@@ -14,8 +14,8 @@ use super::history::{History, Undo};
 use super::lines::Source;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::input::{self};
-use crate::interrupt;
-use crate::output::{Output, counted};
+use crate::process::interrupt;
+use crate::process::output::{Output, counted};
 
 /// A cluster, and the lines that are left for it.
 pub struct Session {

@@ -1,19 +1,19 @@
 //! `sim run NOTES --verify`: compares the output of the commands with the notes, also under other releases.
 
 use serde_json::Value;
-use sim_args::Run;
-use sim_args::parse::Brokers;
 use sim_formats::scenario::schema::Scenario;
 use sim_shell::notes::Notes;
 use sim_shell::terminal::Pause;
-use sim_verify::{Setup, Verdict, Verification, shown_brokers, verify};
+use sim_shell::verify::{Setup, Verdict, Verification, shown_brokers, verify};
 
 use super::session::file;
+use crate::args::Run;
+use crate::args::parse::Brokers;
 use crate::commands::Call;
 use crate::exit::{CommandResult, Exit};
-use crate::interrupt;
-use crate::jobs::in_parallel;
-use crate::output::Output;
+use crate::process::interrupt;
+use crate::process::jobs::in_parallel;
+use crate::process::output::Output;
 use crate::report::Report;
 
 /// Returns the brokers that the tables of the notes show, if they are not those of the default cluster.

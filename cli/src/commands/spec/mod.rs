@@ -9,17 +9,19 @@ use checker::spec::replication::Variant;
 use checker::spec::{BoundsError, Specification, Symmetry, isr_negotiation, replication, run_spec_on};
 use scenarios::small_models;
 
-use super::Call;
-use crate::exit::{CallError, CommandResult, Exit};
-use crate::output::Output;
-use crate::output::grouped;
-use crate::progress::Progress;
-use crate::report::Report;
-use crate::{input, interrupt};
 use checker::spec::SpecReport;
 use flags::refuse_foreign;
 use serde_json::{Value, json};
-use sim_args::{OnOff, Spec};
+
+use super::Call;
+use crate::args::{OnOff, Spec};
+use crate::exit::{CallError, CommandResult, Exit};
+use crate::input;
+use crate::process::interrupt;
+use crate::process::output::Output;
+use crate::process::output::grouped;
+use crate::process::progress::Progress;
+use crate::report::Report;
 
 /// Name of the specification that is not a variant of replication.
 const NEGOTIATION: &str = "isr-negotiation";

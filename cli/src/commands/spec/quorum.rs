@@ -5,18 +5,18 @@ use models::consensus::net::{Faults, Kind, Layer};
 use models::consensus::raft::Flushing;
 use models::consensus::{raft, zab};
 use models::rules::{NotASwitch, Switch};
-use sim_args::{ReduceQuorum, Spec};
 use sim_search::engine::{BfsOptions, SearchReport, SearchVerdict};
 use sim_text::input::spelling::did_you_mean;
 
 use super::flags::refuse_foreign;
 use super::quorum_report::QuorumReport;
 use super::quorum_report::{Bounds, ChangedSwitches, properties};
+use crate::args::{ReduceQuorum, Spec};
 use crate::commands::Call;
 use crate::commands::search_report::progress_line;
 use crate::exit::{CallError, CommandResult, Exit};
-use crate::interrupt;
-use crate::progress::Progress;
+use crate::process::interrupt;
+use crate::process::progress::Progress;
 
 /// The models of a quorum with their descriptions.
 pub const ALL: [(&str, &str); 2] = [

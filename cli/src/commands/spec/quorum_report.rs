@@ -12,8 +12,8 @@ use sim_search::engine::{SearchReport, SearchVerdict, Stopped};
 use crate::commands::search_report::{
     print_explored, print_properties, print_wrapped, properties_json, verdict_word, witnesses_json,
 };
-use crate::output::Output;
-use crate::output::{Tone, counted, grouped};
+use crate::process::output::Output;
+use crate::process::output::{Tone, counted, grouped};
 use crate::report::{Report, each, sparse};
 
 /// The bounds of a search, for its report.

@@ -2,15 +2,15 @@
 
 use checker::spec::Guard;
 use scenarios::small_models::{BoundKind, Parameters, SmallModel};
-use sim_args::Spec;
 use sim_search::Verdict;
 
 use super::flags::refuse_foreign;
+use crate::args::Spec;
 use crate::commands::Call;
 use crate::exit::{CallError, CommandResult, Exit};
-use crate::interrupt;
-use crate::output::grouped;
-use crate::progress::Progress;
+use crate::process::interrupt;
+use crate::process::output::grouped;
+use crate::process::progress::Progress;
 
 /// Searches all states, and prints the report below the bounds.
 pub fn run(call: &mut Call<'_>, args: &Spec, model: &SmallModel) -> CommandResult {

@@ -277,7 +277,7 @@ impl<'c> Cluster<'c> {
             Control::Kraft { controllers: ids } | Control::KraftCombined { nodes: ids } => ids.first().copied(),
             Control::ZooKeeper { .. } => None,
         };
-        let logs = sim_logs::Recorder::new(cluster.world(), controller, cluster.time_of_day());
+        let logs = crate::server_logs::Recorder::new(cluster.world(), controller, cluster.time_of_day());
         cluster.simulation.core.logs = Some(Box::new(logs));
         cluster
     }

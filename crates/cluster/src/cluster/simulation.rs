@@ -6,7 +6,6 @@ use models::Kafka;
 use models::state::log::Batch;
 use models::terms::ids::{BrokerId, Node};
 use sim_core::{Action, Instant, Span};
-use sim_fetches::Fetchers;
 use sim_stream::{Clock, Recorder as StreamRecorder};
 
 use crate::agenda::{Agenda, Task};
@@ -21,6 +20,7 @@ use crate::processes::Processes;
 use crate::quiescence::Quiescence;
 use crate::replies::Replies;
 use crate::state::client_state;
+use crate::throttles::Fetchers;
 use crate::timeline::{Recorder, record_name};
 
 #[derive(Clone)]

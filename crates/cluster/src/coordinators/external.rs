@@ -15,7 +15,7 @@ use super::context::CoordinatorContext;
 use super::shards::{Coordinators, ExternalState, Shard};
 use crate::context::Core;
 use crate::external::is_internal;
-use crate::external_batch::ExternalBatch;
+use crate::records::external_batch::ExternalBatch;
 use crate::state::{Place, leadership, log_end};
 
 /// The number of records from which the contents of deleted ones are dropped.

@@ -13,8 +13,8 @@ use super::context::CoordinatorContext;
 use super::serve::{check_leader, refusal};
 use super::shards::Coordinators;
 use crate::context::Core;
-use crate::external_batch::BatchKind;
 use crate::metadata::partition_for;
+use crate::records::external_batch::BatchKind;
 use crate::state::{Place, image, leadership, log_end, replica_log};
 
 impl Coordinators {

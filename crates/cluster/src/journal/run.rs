@@ -14,7 +14,6 @@ use models::world::clock;
 use models::{Kafka, World};
 use sim_core::trace::Decision;
 use sim_core::{Action, Chooser, Instant, Offer, Purpose, Scratch, Seeded, Shared, Span, Stream, Timed};
-use sim_fetches::Admission;
 use sim_formats::build::{ClusterSetup, NEVER};
 use sim_formats::internal_topics::{GROUP_OFFSETS, TRANSACTION_STATE};
 use sim_formats::scenario::event::Event;
@@ -32,6 +31,7 @@ use super::stalls::Stalls;
 use crate::exchanges::{Exchange, Moment};
 use crate::execution::NotModelled;
 use crate::guide::{Admit, Choices, Observer};
+use crate::throttles::Admission;
 
 /// The number of different seeds of a placement. A trace has room for supplied values of nine digits.
 const PLACEMENT_SEEDS: u64 = 1_000_000;

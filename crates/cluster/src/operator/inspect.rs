@@ -62,14 +62,14 @@ pub(crate) fn print_logs(context: &dyn Context<'_>, query: &LogQuery) -> Result<
     let recorder = core.logs.as_ref();
     let recorder =
         recorder.ok_or_else(|| NotModelled("only the cluster of a shell or a server keeps logs".to_owned()))?;
-    let deployment = sim_logs::Deployment {
+    let deployment = crate::server_logs::Deployment {
         config: core.world().config(),
         version: core.settings.version(),
         cluster_id: CLUSTER_ID,
         address: &|id| context.choices().address(id),
         directory: &|id| core.settings.log_directory(id),
     };
-    let (lines, notes) = sim_logs::print(recorder, &deployment, query, core.time_of_day());
+    let (lines, notes) = crate::server_logs::print(recorder, &deployment, query, core.time_of_day());
     Ok(ToolOutput::success(lines).after(notes.iter().map(|note| format!("sim: {note}"))))
 }
 

@@ -9,20 +9,21 @@ use std::thread;
 
 use page::Simulator;
 use serde::Serialize;
-use sim_args::Serve;
 use sim_formats::scenario::schema::Scenario;
-use sim_judge::evidence::{Claims, Flow};
-use sim_judge::verdict::Verdict;
 use sim_text::input::diagnostic::Kind;
+use wire::judge::evidence::{Claims, Flow};
+use wire::judge::verdict::Verdict;
 use wire::{Cluster, Listener, Options};
 
 use super::http::{self, JSON, PendingRequest, Request, Response};
 use super::simulated::{API, answer_api};
 use super::{PATIENCE, foreign};
+use crate::args::Serve;
 use crate::commands::page::language;
 use crate::commands::{Call, test};
 use crate::exit::{CallError, CommandResult, Exit};
-use crate::{input, interrupt};
+use crate::input;
+use crate::process::interrupt;
 use live::LivePage;
 
 /// Maximum number of lines that wait for standard output. The cluster drops further ones, and so never waits for a reader.

@@ -1,0 +1,454 @@
+//! Arguments of the commands that search: `explore`, `sweep`, `check`, `graph`, `spec`.
+
+use clap::{Args, ValueEnum};
+
+use super::OnOff;
+use crate::args::parse;
+
+/// `sim explore`
+#[derive(Args, Debug)]
+#[command(after_long_help = "\
+Without a scenario, `explore` runs the built-in scenario `tour`: one partition on three brokers, under three versions of the \
+protocol. Two of them lose data there. Kafka 4.4 does not, although it has known defects that need other faults: see \
+`sim list defects`.
+
+Examples:
+  $ sim explore --seed 7
+  $ sim explore tour --preset kraft-4.4 --runs 200
+  $ sim explore tour --preset hw-truncation --expect violates
+
+The exit code is 0 if the outcome is the expected one. Random runs cannot prove a property, so a run without \
+a violation ends with `none found`, never with `holds`.
+
+By default, each seed starts many runs, and later runs continue from the rare states of earlier ones. With --runs, --shard or \
+--save, each seed is a single run of the strategy `swarm`, unless --sampler names another one. Without --runs, there are 63 seeds of the first kind, or 1000 of the second. -v prints how much the runs covered.
+
+A seed that meets a known defect of Kafka runs again with the fix of that defect, so that it cannot hide another one. The \
+output counts the known defects, and shows an unknown violation first. `sim list defects` has their names. A bug that a \
+release has fixed counts as unknown, and so does a violation in a timed run.
+
+If the runs miss a bug of the catalogue, `explore` checks a smaller version of its scenario exhaustively. That takes up to a minute.
+
+If the scenario has a script, `explore` runs it 200 times, each time with different faults at random times.
+
+The number of threads does not change the result of a seed.")]
+pub struct Explore {
+    /// Scenario file, or name of a built-in scenario.
+    pub scenario: Option<String>,
+    /// First seed.
+    #[arg(long, value_name = "N", allow_negative_numbers = true, value_parser = parse::seed, default_value = "0")]
+    pub seed: u64,
+    /// Number of seeds. Each seed is then a single run.
+    #[arg(long, value_name = "N", allow_negative_numbers = true, value_parser = parse::count)]
+    pub runs: Option<u64>,
+    /// Time limit, instead of a number of seeds.
+    #[arg(long, value_name = "TIME", allow_negative_numbers = true, value_parser = parse::time, conflicts_with = "runs")]
+    pub budget: Option<std::time::Duration>,
+    /// Maximum number of faults of each kind, such as kill=2,power=1.
+    ///
+    /// Replaces the numbers of the scenario. admin=2 keeps the first two operator commands of its list.
+    #[arg(long, value_name = "KIND=N,..", value_delimiter = ',')]
+    pub faults: Vec<String>,
+    /// Number of threads (default: one per core).
+    #[arg(long, value_name = "N", allow_negative_numbers = true, value_parser = parse::jobs, hide_short_help = true)]
+    pub jobs: Option<usize>,
+    /// Check only this property; repeatable.
+    #[arg(long, value_name = "NAME")]
+    pub property: Vec<String>,
+    /// Continue after an unknown violation, too, and count the seeds with one.
+    #[arg(long, hide_short_help = true)]
+    pub keep_going: bool,
+    /// Folder for traces (default: out).
+    #[arg(long, value_name = "DIR", hide_short_help = true)]
+    pub out: Option<String>,
+    /// Sampling strategy: see `sim list samplers` (default: explorer, or swarm with --runs).
+    #[arg(long, value_name = "NAME", hide_short_help = true)]
+    pub sampler: Option<String>,
+    /// Run only part I of N of the seeds, counted from 0.
+    #[arg(long, value_name = "I/N", value_parser = parse::shard, hide_short_help = true)]
+    pub shard: Option<(u64, u64)>,
+    /// Save the runs in this file for `sim merge`.
+    #[arg(long, value_name = "FILE", conflicts_with = "budget", hide_short_help = true)]
+    pub save: Option<String>,
+    /// Expected outcome, instead of the scenario's own.
+    #[arg(long, value_enum)]
+    pub expect: Option<Expect>,
+    /// Keep the trace as found. Known defects are then not recognised.
+    #[arg(long, hide_short_help = true)]
+    pub no_shrink: bool,
+    /// Compare decisions with Kafka's own classes, such as kafka-4.4.0.
+    ///
+    /// Takes a version or the folder of a release, and needs a JDK. Checks no properties. Without a scenario, it draws clusters, histories of groups, and subscriptions.
+    #[arg(long, value_name = "KAFKA", conflicts_with_all = ["save", "shard", "property", "expect", "jobs"], hide_short_help = true)]
+    pub control_plane: Option<String>,
+    /// Compare each different decision in all states, instead of random runs.
+    ///
+    /// Without a scenario, it searches six small clusters, and the histories of a group with two members.
+    #[arg(long, requires = "control_plane", conflicts_with_all = ["seed", "runs", "sampler"], hide_short_help = true)]
+    pub exhaustive: bool,
+    /// Steps in the histories of a group, from 1 to 20 (default: 3).
+    #[arg(long, value_name = "N", requires = "exhaustive", conflicts_with = "scenario", allow_negative_numbers = true, value_parser = history_steps, hide_short_help = true)]
+    pub steps: Option<u8>,
+}
+
+fn history_steps(text: &str) -> Result<u8, String> {
+    let steps = text.parse().ok().filter(|steps| (1..=20).contains(steps));
+    steps.ok_or_else(|| "a number from 1 to 20".to_owned())
+}
+
+/// `sim sweep`
+#[derive(Args, Debug)]
+#[command(after_long_help = "\
+`sweep` searches some thousand small scenarios, which its output calls cells. Each has two or three brokers, at most two \
+operator commands, and one or two faults. The search continues past known defects, and takes some minutes.
+
+With --change, it searches each scenario before and after the change. --preset and --set choose the protocol before the change.
+
+Examples:
+  $ sim sweep refused-expansion --change hw_recheck=answered --events 500
+  sim sweep --change min_isr_epoch=on
+  sim sweep --preset zk-3.9
+
+The exit code is 1 if the change breaks a property, or if a violation remains that is not a known defect. It is 3 if no run reads a \
+changed switch.")]
+pub struct Sweep {
+    /// A scenario whose cluster, commands and kinds of faults replace the built-in ones.
+    pub scenario: Option<String>,
+    /// Switches to change, such as elr_assigned=on.
+    #[arg(long, value_name = "SWITCH=VALUE,..", value_delimiter = ',')]
+    pub change: Vec<String>,
+    /// Number of simulated events for each small scenario.
+    #[arg(long, value_name = "N", allow_negative_numbers = true, value_parser = parse::count, default_value = "10000")]
+    pub events: u64,
+    /// First seed.
+    #[arg(long, value_name = "N", allow_negative_numbers = true, value_parser = parse::seed, default_value = "0")]
+    pub seed: u64,
+    /// Number of threads (default: one per core).
+    #[arg(long, value_name = "N", allow_negative_numbers = true, value_parser = parse::jobs)]
+    pub jobs: Option<usize>,
+    /// Folder for traces (default: out).
+    #[arg(long, value_name = "DIR")]
+    pub out: Option<String>,
+}
+
+/// `sim merge`
+#[derive(Args, Debug)]
+#[command(after_long_help = "\
+`merge` prints what one machine would have printed for all seeds. The order of the files does not matter. The first seed with a violation \
+runs again, and its trace is saved.
+
+Examples:
+  $ sim explore --runs 4000 --shard 0/2 --save part0
+  $ sim explore --runs 4000 --shard 1/2 --save part1
+  $ sim merge part0 part1
+
+All parts need the same build and the same arguments, apart from --shard, --save, --jobs and --out. `merge` needs the \
+scenario file, too.
+
+If parts are missing, they are named, and the exit code is 3 unless there is an unexpected violation. With `--expect any`, \
+the parts and the merge exit with 0 even after a violation.")]
+pub struct Merge {
+    /// Files that `sim explore`, `mutants` or `matrix` has written with `--save`.
+    #[arg(required = true, value_name = "PART")]
+    pub parts: Vec<String>,
+}
+
+/// The outcome that the user expects.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, ValueEnum)]
+pub enum Expect {
+    /// No property is violated.
+    Holds,
+    /// A property is violated.
+    Violates,
+    /// Any outcome.
+    Any,
+}
+
+/// `sim check`
+#[derive(Args, Debug)]
+#[command(after_long_help = "\
+Without a scenario, `check` searches a smaller version of the scenario `tour`: two brokers, one record, one kill with a \
+restart.
+
+The search is symbolic: it keeps sets of states as a decision diagram, and covers all of them. A short \
+breadth-first search beside it finds the shortest trace of a shallow defect. --search, --reduce, --max-depth, \
+--max-states, --keep-going, --exact, --checkpoint and --workers select the explicit engine, which visits single states. -v prints the statistics of the search.
+
+Examples:
+  $ sim check
+  $ sim check --preset hw-truncation
+  $ sim check --preset kraft-4.4 --max-depth 6
+
+The exit code is 0 only if everything that was asked is decided. A search is INCONCLUSIVE, with exit code 3, if \
+it reaches a limit, if the search for endless loops does not fit into memory, or if the result would be vacuous: no record is ever acknowledged, \
+or no run reaches a situation that the scenario requires in `witnesses`. Liveness needs more memory than safety, so safety \
+can hold while liveness stays undecided. To ask only about safety, name its properties with --property.
+
+The lines below the verdict say what it does not cover. `bounds` has the numbers of brokers, records and faults. `dropped` \
+lists the faults of the scenario that --faults has replaced, and `left out` the properties that apply but were not checked. \
+After a limit, `decided` has the largest fault budgets for which the check had finished. `loss` names a run that loses an \
+acknowledged record in a way that Kafka accepts, for example with acks=1.
+
+More brokers or records cost comparatively little, but each further fault multiplies the work. No check that kills a member \
+of a controller quorum has finished, so use `--faults broker-kill=1` there, which spares the controllers.
+
+With --workers, up to 16 processes pool their memory. Start the same build on all machines within a minute. Process 0 prints \
+the result. If one process dies or is silent for 30 seconds, all stop, and --resume continues from their checkpoints. --exact \
+and --save-graph need a single process. The connections are neither encrypted nor signed. --password-file admits only \
+processes that have the same password, which itself is never sent.")]
+pub struct Check {
+    /// Scenario file, or name of a built-in scenario.
+    pub scenario: Option<String>,
+    /// Visit single states in this order.
+    #[arg(long, value_enum, hide_short_help = true)]
+    pub search: Option<Order>,
+    /// Maximum number of steps from the start.
+    #[arg(long, value_name = "N", allow_negative_numbers = true, value_parser = parse::size)]
+    pub max_depth: Option<usize>,
+    /// Maximum number of states; the current round is completed.
+    #[arg(long, value_name = "N", allow_negative_numbers = true, value_parser = parse::size, hide_short_help = true)]
+    pub max_states: Option<usize>,
+    /// Check only this property; repeatable.
+    #[arg(long, value_name = "NAME")]
+    pub property: Vec<String>,
+    /// Continue after a violation, and count the violating states.
+    #[arg(long, hide_short_help = true)]
+    pub keep_going: bool,
+    /// Print the number of actions of each kind, the switches that were read, and the values of each variable.
+    #[arg(long, hide_short_help = true)]
+    pub coverage: bool,
+    /// Maximum number of faults of each kind, such as kill=2,power=1.
+    ///
+    /// Replaces the numbers of the scenario. admin=2 keeps the first two operator commands of its list. broker-kill=1 is a
+    /// kill that spares the controllers of a quorum and the servers of ZooKeeper.
+    #[arg(long, value_name = "KIND=N,..", value_delimiter = ',')]
+    pub faults: Vec<String>,
+    /// Search only what the stored trace of this bug uses.
+    ///
+    /// Its faults, commands and records remain. `sim mutants` searches the same scenario.
+    #[arg(long, requires = "scenario", hide_short_help = true)]
+    pub small: bool,
+    /// Memory limit of the process, such as 512MiB or 8GiB (default: half of the machine's).
+    #[arg(long, value_name = "SIZE", value_parser = parse::memory)]
+    pub max_mem: Option<u64>,
+    /// Compare whole states instead of 64-bit fingerprints.
+    #[arg(long, hide_short_help = true)]
+    pub exact: bool,
+    /// Reductions of the state space, separated by commas (default: auto).
+    #[arg(
+        long,
+        value_enum,
+        value_delimiter = ',',
+        value_name = "HOW,..",
+        hide_short_help = true
+    )]
+    pub reduce: Vec<Reduce>,
+    /// Save the search in this folder every minute and on interruption.
+    #[arg(long, value_name = "DIR", hide_short_help = true)]
+    pub checkpoint: Option<String>,
+    /// Continue the search that is saved in the checkpoint folder.
+    #[arg(long, requires = "checkpoint", hide_short_help = true)]
+    pub resume: bool,
+    /// Share the search with the processes of this file.
+    ///
+    /// Each line is the address of a process, such as 10.0.0.2:7000.
+    #[arg(long, value_name = "FILE", requires = "process", hide_short_help = true)]
+    pub workers: Option<String>,
+    /// Number of this process in the file of --workers, counted from 0.
+    #[arg(long, value_name = "I", requires = "workers", allow_negative_numbers = true, value_parser = parse::size, hide_short_help = true)]
+    pub process: Option<usize>,
+    /// File with a password that all processes of --workers must have.
+    #[arg(long, value_name = "FILE", requires = "workers", hide_short_help = true)]
+    pub password_file: Option<String>,
+    /// Write all states and steps to this file.
+    ///
+    /// The format is Graphviz if the name ends with .dot, and else the JSON of `sim graph --to json`.
+    #[arg(long, value_name = "FILE", hide_short_help = true)]
+    pub save_graph: Option<String>,
+    /// Number of threads (default: one per core).
+    #[arg(long, value_name = "N", allow_negative_numbers = true, value_parser = parse::jobs, hide_short_help = true)]
+    pub jobs: Option<usize>,
+    /// Folder for traces (default: out).
+    #[arg(long, value_name = "DIR", hide_short_help = true)]
+    pub out: Option<String>,
+    /// Expected outcome, instead of the scenario's own.
+    #[arg(long, value_enum)]
+    pub expect: Option<Expect>,
+}
+
+/// A reduction of the state space of a cluster.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, ValueEnum)]
+pub enum Reduce {
+    /// No reduction in the symbolic search, and eager in the explicit engine.
+    Auto,
+    /// No reduction. Traces are the shortest.
+    None,
+    /// Partial-order reduction: a step that commutes with all others runs immediately.
+    Eager,
+    /// The same as auto, for calls that were written for release 0.2.0.
+    #[value(hide = true)]
+    First,
+    /// Deliver an immediate fetch response together with its request.
+    ///
+    /// The published specifications do the same. A result that holds is then limited to such round trips.
+    Coarse,
+}
+
+/// A reduction of the state space of a quorum.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, ValueEnum)]
+pub enum ReduceQuorum {
+    /// No reduction.
+    None,
+    /// Deliver an immediate response together with its request.
+    Coarse,
+    /// Let a raft leader flush its appended entries before its next step, as Kafka does.
+    Flush,
+    /// Treat two raft voters in the same situation as interchangeable.
+    Alike,
+}
+
+/// The order of a search.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, ValueEnum)]
+pub enum Order {
+    /// Breadth-first, with the shortest traces.
+    Bfs,
+    /// Depth-first, with deep states early.
+    Dfs,
+    /// Depth-first with a growing limit: the shortest traces with less memory.
+    Iterative,
+}
+
+/// `sim graph`
+#[derive(Args, Debug)]
+#[command(after_long_help = "\
+Without a scenario, `graph` draws a smaller version of the scenario `tour`: two brokers, one record, one kill with a \
+restart. Initial states have a double frame, violating states are red, and dead ends are grey. The number of \
+omitted states is printed to stderr.
+
+Examples:
+  $ sim graph --max-nodes 20
+  $ sim graph tour --preset hw-truncation --max-nodes 50 --to json")]
+pub struct Graph {
+    /// Scenario file, or name of a built-in scenario.
+    pub scenario: Option<String>,
+    /// Subject of the drawing.
+    #[arg(long, value_enum, default_value = "states")]
+    pub what: GraphKind,
+    /// Format of the drawing.
+    #[arg(long, value_enum, default_value = "dot")]
+    pub to: GraphFormat,
+    /// Maximum number of states, nearest to the start first.
+    #[arg(long, value_name = "N", default_value = "2000", value_parser = parse::size)]
+    pub max_nodes: usize,
+    /// Check only this property; repeatable.
+    #[arg(long, value_name = "NAME")]
+    pub property: Vec<String>,
+    /// Maximum number of faults of each kind, such as kill=2,power=1.
+    ///
+    /// Replaces the numbers of the scenario. admin=2 keeps the first two operator commands of its list.
+    #[arg(long, value_name = "KIND=N,..", value_delimiter = ',')]
+    pub faults: Vec<String>,
+}
+
+/// The subject of `sim graph`.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, ValueEnum)]
+pub enum GraphKind {
+    /// States and the steps between them.
+    States,
+}
+
+/// The format of `sim graph`.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, ValueEnum)]
+pub enum GraphFormat {
+    /// Text for Graphviz.
+    Dot,
+    /// JSON with the schema sim.graph/1.
+    Json,
+}
+
+/// `sim spec`
+#[derive(Args, Debug)]
+#[command(after_long_help = "\
+Examples:
+  $ sim spec kip-320
+  $ sim spec trunc-hw --replicas 2 --log-size 2 --records 2 --max-leader-epoch 1
+  $ sim spec isr-negotiation --replicas 3 --max-offset 2 --max-version 2
+  $ sim spec raft --entries 1 --faults election=1,power=1 --off flush_before_ack
+  $ sim spec zab --voters 3 --entries 2 --faults election=1,power=1
+  $ sim spec groups --faults expiry=1
+  $ sim spec handover --off revocation
+  $ sim spec compaction --off tombstone_delay
+  $ sim spec transactions --faults change=1,late=1
+
+For a published specification, exit code 0 means that all states were counted, whether or not the invariants \
+hold. For the other models the exit codes are those of `sim check`: 0 holds, 1 violated, 3 inconclusive.")]
+pub struct Spec {
+    /// Name of a specification or model: see `sim list specs`.
+    pub variant: String,
+    /// Number of replicas, or of group members (default: 2, and 3 for isr-negotiation).
+    #[arg(long, value_name = "R", allow_negative_numbers = true, value_parser = parse::size)]
+    pub replicas: Option<usize>,
+    /// Maximum number of records in a log (default: 2).
+    #[arg(long, value_name = "L", allow_negative_numbers = true, value_parser = parse::size, hide_short_help = true)]
+    pub log_size: Option<usize>,
+    /// Maximum number of records in total (default: 2).
+    #[arg(long, value_name = "M", allow_negative_numbers = true, value_parser = parse::size)]
+    pub records: Option<usize>,
+    /// Maximum leader epoch (default: 1).
+    #[arg(long, value_name = "E", allow_negative_numbers = true, value_parser = parse::size, hide_short_help = true)]
+    pub max_leader_epoch: Option<usize>,
+    /// Maximum offset in isr-negotiation (default: 2).
+    #[arg(long, value_name = "B", allow_negative_numbers = true, value_parser = parse::size, hide_short_help = true)]
+    pub max_offset: Option<usize>,
+    /// Maximum ISR version in isr-negotiation (default: 2).
+    #[arg(long, value_name = "V", allow_negative_numbers = true, value_parser = parse::size, hide_short_help = true)]
+    pub max_version: Option<usize>,
+    /// Count states that differ only in replica names as one.
+    #[arg(
+        long,
+        value_enum,
+        value_name = "on|off",
+        default_value = "off",
+        hide_short_help = true
+    )]
+    pub symmetry: OnOff,
+    /// Number of voters of a quorum (default: 3).
+    #[arg(long, value_name = "N", allow_negative_numbers = true, value_parser = parse::size)]
+    pub voters: Option<usize>,
+    /// Number of raft observers (default: 0).
+    #[arg(long, value_name = "N", allow_negative_numbers = true, value_parser = parse::size, hide_short_help = true)]
+    pub observers: Option<usize>,
+    /// Number of entries that are written to a quorum (default: 1).
+    #[arg(long, value_name = "N", allow_negative_numbers = true, value_parser = parse::size)]
+    pub entries: Option<usize>,
+    /// Maximum number of faults of a quorum, such as election=2,power=1.
+    #[arg(long, value_name = "KIND=N,..", value_delimiter = ',')]
+    pub faults: Vec<String>,
+    /// Switch off a rule of a quorum, or set it with NAME=VALUE; repeatable.
+    #[arg(long, value_name = "SWITCH", value_delimiter = ',')]
+    pub off: Vec<String>,
+    /// Run a controller on each raft member.
+    #[arg(long, hide_short_help = true)]
+    pub controllers: bool,
+    /// Add a zab client that reads, writes and changes servers.
+    #[arg(long, hide_short_help = true)]
+    pub client: bool,
+    /// Check only this property of a quorum.
+    #[arg(long, value_name = "NAME")]
+    pub property: Option<String>,
+    /// Reductions of the state space of a quorum, separated by commas.
+    #[arg(
+        long,
+        value_enum,
+        value_delimiter = ',',
+        value_name = "HOW,..",
+        hide_short_help = true
+    )]
+    pub reduce: Vec<ReduceQuorum>,
+    /// Number of threads (default: one per core).
+    #[arg(long, value_name = "N", allow_negative_numbers = true, value_parser = parse::jobs, hide_short_help = true)]
+    pub jobs: Option<usize>,
+    /// Maximum number of states of a quorum.
+    #[arg(long, value_name = "N", allow_negative_numbers = true, value_parser = parse::size, hide_short_help = true)]
+    pub max_states: Option<usize>,
+}

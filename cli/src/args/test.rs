@@ -1,0 +1,60 @@
+//! Arguments of `sim test`.
+
+use clap::Args;
+
+use crate::args::parse;
+
+/// `sim test`
+#[derive(Args, Debug)]
+#[command(after_long_help = "\
+`test` starts a cluster and your program, injects each fault at the moment at which it hurts most, and checks what the program has written and read. The program finds the \
+brokers in KAFKA_BOOTSTRAP_SERVERS, or where an argument has {bootstrap}. `test` writes records to the topics that the program only reads.
+
+The faults: lose-ack, refuse-write, isolate-leader, move-coordinator, pause-member, kill-after-commit, kill-before-commit and \
+kill-during-write.
+
+Examples:
+  $ sim test -- ./my-service
+  $ sim test --flow orders:shipments --junit sim.xml -- java -jar shipping.jar
+  $ sim test --confirmed - --fault isolate-leader -- python3 shop.py {bootstrap}
+
+`test` restarts a program that exits, and stops it with SIGTERM at the end. It saves the output of the program in out/test-N. \
+Faults that do not apply, such as those at a commit for a pure producer, are listed as `not played`. --junit writes one test \
+case for each fault.
+
+Topics are created on first use. To create one with other settings, add \
+`--setup 'kafka-topics --create --topic orders --partitions 3'`.
+
+With --flow, a second output after a crash is only a note, because at-least-once delivery allows it. With transactions, or \
+with :once, it is a failure. A short session.timeout.ms makes the test of a consumer quicker, because one fault pauses the \
+program until its session expires.
+
+The exit code is 0 if no mistake was found, 1 for a mistake, and 3 if the test is inconclusive, for example without traffic.")]
+pub struct Test {
+    /// Scenario file, or name of a built-in scenario. Default: three brokers with min.insync.replicas=2.
+    pub scenario: Option<String>,
+    /// Seed of the cluster.
+    #[arg(long, value_name = "N", allow_negative_numbers = true, value_parser = parse::seed, default_value = "0", hide_short_help = true)]
+    pub seed: u64,
+    /// Inject only this fault. Repeatable.
+    #[arg(long, value_name = "NAME")]
+    pub fault: Vec<String>,
+    /// Each record of IN must lead to one in OUT; with :once to exactly one. Repeatable.
+    #[arg(long, value_name = "IN:OUT")]
+    pub flow: Vec<String>,
+    /// File to which the program adds each value that it has promised to store; - is its standard output.
+    #[arg(long, value_name = "FILE")]
+    pub confirmed: Option<String>,
+    /// Feed a topic with the lines of a file, in which `n` in braces is a new number. Repeatable.
+    #[arg(long, value_name = "TOPIC=FILE", hide_short_help = true)]
+    pub input: Vec<String>,
+    /// Commands of `sim ctl` that run first, such as kafka-topics --create. Repeatable.
+    #[arg(long, value_name = "COMMANDS", hide_short_help = true)]
+    pub setup: Vec<String>,
+    /// Write the result as JUnit XML.
+    #[arg(long, value_name = "FILE")]
+    pub junit: Option<String>,
+    /// The program and its arguments.
+    #[arg(last = true, required = true, value_name = "PROGRAM")]
+    pub program: Vec<String>,
+}

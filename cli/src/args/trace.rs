@@ -1,0 +1,388 @@
+//! Arguments of the commands that run scenarios and read traces.
+
+use clap::{Args, ValueEnum};
+
+use super::OnOff;
+use crate::args::parse;
+
+/// `sim run`
+#[derive(Args, Debug)]
+#[command(after_long_help = "\
+Examples:
+  $ sim run tour --show describe
+  $ sim run tour --until 10s
+  $ sim run tour --history
+  $ sim run notes.sh --brokers 3
+
+The seed determines latencies and all choices that the script leaves open.
+
+A file with commands of Kafka's tools (.sh, .bat, or the code blocks of .md) runs as in `sim shell`.")]
+pub struct Run {
+    /// Scenario file, name of a built-in scenario, or file with commands.
+    pub scenario: String,
+    /// Brokers of the cluster for a file with commands: a number, or ids such as 0,1,2. Default: 3.
+    #[arg(long, value_name = "N", value_parser = parse::brokers)]
+    pub brokers: Option<parse::Brokers>,
+    /// Cluster for a file with commands: a compose file, properties files, manifests, their folder, or a scenario; repeatable.
+    #[arg(long, value_name = "FILE", conflicts_with = "brokers")]
+    pub from: Vec<String>,
+    /// Seed of the run.
+    #[arg(long, value_name = "N", allow_negative_numbers = true, value_parser = parse::seed, default_value = "0")]
+    pub seed: u64,
+    /// Stop at a virtual time (12.5s), after a number of steps, or when the cluster is quiescent (quiet).
+    #[arg(long, value_name = "TIME|STEP|quiet")]
+    pub until: Option<String>,
+    /// Check only this property; repeatable.
+    #[arg(long, value_name = "NAME", hide_short_help = true)]
+    pub property: Vec<String>,
+    /// Run this command afterwards, and print its effect on clients; repeatable.
+    #[arg(long, value_name = "COMMAND")]
+    pub then: Vec<String>,
+    /// With a file of commands: do not wait after each one until the cluster has settled.
+    #[arg(long, hide_short_help = true)]
+    pub no_wait: bool,
+    /// With a file of commands: compare their output with the output that the file shows.
+    #[arg(long, conflicts_with = "then")]
+    pub verify: bool,
+    /// Print every step, not only changes of partitions.
+    #[arg(long, hide_short_help = true)]
+    pub watch: bool,
+    /// Stop at the first violation instead of completing the script.
+    #[arg(long, hide_short_help = true)]
+    pub stop_at_violation: bool,
+    /// Write the trace to this file.
+    #[arg(long, value_name = "FILE")]
+    pub save: Option<String>,
+    /// Print requests and responses of the clients, with anomalies.
+    #[arg(long, hide_short_help = true)]
+    pub history: bool,
+    /// Print these tables at the end, separated by commas.
+    #[arg(long, value_name = "TABLES", value_delimiter = ',')]
+    pub show: Vec<parse::Table>,
+    /// Compare the tables with this file; the exit code is 1 if a field differs.
+    #[arg(long, value_name = "FILE", requires = "show", hide_short_help = true)]
+    pub expect_file: Option<String>,
+    /// Write the tables to this file, for `--expect-file`.
+    #[arg(
+        long,
+        value_name = "FILE",
+        requires = "show",
+        conflicts_with = "expect_file",
+        hide_short_help = true
+    )]
+    pub write_expected: Option<String>,
+}
+
+/// `sim replay`
+#[derive(Args, Debug)]
+#[command(after_long_help = "\
+A PLACE is a step (42), a virtual time (12.5s) in a run that `sim serve --kafka` has saved, end, violation, or a label of the \
+script (label:after-stop).
+
+Examples:
+  $ sim replay out/hw-truncation-7.trace.ron --diff
+  $ sim replay out/hw-truncation-7.trace.ron --from 3 --to 5 --messages
+  $ sim replay out/hw-truncation-7.trace.ron --history --continue quiet
+
+If this build does not reproduce a trace, `replay` prints the recorded steps from the first difference on. The \
+exit code is then 5. `--renew` searches for the same violation with this build, and writes a new trace.")]
+pub struct Replay {
+    /// Trace file, or - for standard input.
+    pub trace: String,
+    /// Stop at this place.
+    #[arg(long, value_name = "PLACE", conflicts_with_all = ["from", "to"])]
+    pub at: Option<String>,
+    /// First place to print.
+    #[arg(long, value_name = "PLACE")]
+    pub from: Option<String>,
+    /// Last place to print.
+    #[arg(long, value_name = "PLACE")]
+    pub to: Option<String>,
+    /// Follow this record of a run with real clients: m17, or orders-0@4.
+    #[arg(long, value_name = "RECORD", conflicts_with = "renew", hide_short_help = true)]
+    pub record: Option<String>,
+    /// Print the state changes of each step.
+    #[arg(long)]
+    pub diff: bool,
+    /// Print only steps about broker:2, partition:t-0, message:m1 or client:shop, separated by commas.
+    #[arg(long, value_name = "WHAT", value_delimiter = ',')]
+    pub only: Vec<String>,
+    /// Print the messages that each step sends.
+    #[arg(long)]
+    pub messages: bool,
+    /// Print requests and responses of the clients, with anomalies.
+    #[arg(long)]
+    pub history: bool,
+    /// Compare recorded digests.
+    #[arg(long, value_name = "on|off", value_enum, default_value = "on", num_args = 0..=1, default_missing_value = "on", hide_short_help = true)]
+    pub verify: OnOff,
+    /// Continue after the end of the trace.
+    #[arg(long = "continue", value_enum, value_name = "HOW")]
+    pub onward: Option<Continuation>,
+    /// Search for the violation of a trace that this build does not reproduce.
+    #[arg(long, conflicts_with_all = ["at", "from", "to", "diff", "only", "messages", "history", "verify", "onward"], hide_short_help = true)]
+    pub renew: bool,
+}
+
+/// How a replay continues after the end of the trace.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, ValueEnum)]
+pub enum Continuation {
+    /// Search random runs from here for a violation.
+    Explore,
+    /// Run without further faults until the cluster is quiescent.
+    Quiet,
+}
+
+/// `sim shrink`
+#[derive(Args, Debug)]
+#[command(after_long_help = "\
+Each candidate must violate the same property of the same kind of object, so that shrinking does not switch to \
+another bug.
+
+Examples:
+  $ sim shrink out/hw-truncation-7.trace.ron --out out/smaller.trace.ron")]
+pub struct Shrink {
+    /// Trace file, or - for standard input.
+    pub trace: String,
+    /// Output file (default: the trace file with .min in its name).
+    #[arg(long, value_name = "FILE")]
+    pub out: Option<String>,
+    /// Maximum number of candidates (default: 20000).
+    #[arg(long, value_name = "N", allow_negative_numbers = true, value_parser = parse::count)]
+    pub max_tries: Option<u64>,
+}
+
+/// `sim explain`
+#[derive(Args, Debug)]
+#[command(after_long_help = "\
+Examples:
+  $ sim explain out/hw-truncation-7.trace.ron
+  $ sim explain out/hw-truncation-7.trace.ron --counterfactuals
+  $ sim explain out/hw-truncation-7.trace.ron --why controller.t-0.leader
+
+For a lost record, `sealed` marks the step that makes the loss final. `here` and `otherwise` show the decisive step without \
+and with the changed rule.
+
+To find a cause, `explain` replays the trace with one rule changed at a time. It then searches with the changed rule, using \
+the faults and records of the trace. `cause` and `also` name a rule with which neither the trace nor that search has the \
+violation. `searched` says whether the search covered all states, or was random and is no proof. `maybe` means that the \
+search was too short to find the violation even with the original rule. `no cause` means that the change only prevents this \
+particular trace, or violates another property.")]
+pub struct Explain {
+    /// Trace file, or - for standard input.
+    pub trace: String,
+    /// Explain a value: broker2.t-0.isr, controller.t-0.leader, broker1.life, p1.leader.
+    #[arg(long, value_name = "PATH")]
+    pub why: Option<String>,
+    /// Print only the steps about this record, such as m1.
+    #[arg(long, value_name = "RECORD")]
+    pub message: Option<String>,
+    /// Print the causes of this step.
+    #[arg(long, value_name = "N", allow_negative_numbers = true, value_parser = parse::size)]
+    pub step: Option<usize>,
+    /// Print the outcome without each fault, and under other versions of the protocol.
+    #[arg(long)]
+    pub counterfactuals: bool,
+    /// Print the graph of causes for Graphviz.
+    #[arg(long, conflicts_with_all = ["why", "message", "step", "counterfactuals"])]
+    pub dot: bool,
+    #[command(flatten)]
+    pub window: WindowFlags,
+}
+
+/// The part of a session of `sim serve --kafka` that a command reads.
+#[derive(Args, Debug)]
+pub struct WindowFlags {
+    /// Start of the part to read of a run with real clients: a time (12.5s), or a step.
+    #[arg(long, value_name = "PLACE", hide_short_help = true)]
+    pub from: Option<String>,
+    /// End of that part (default: a loss, or the first violation).
+    #[arg(long, value_name = "PLACE", hide_short_help = true)]
+    pub to: Option<String>,
+    /// Follow this record of a run with real clients: m17, or orders-0@4.
+    #[arg(long, value_name = "RECORD", hide_short_help = true)]
+    pub record: Option<String>,
+}
+
+/// `sim report`
+#[derive(Args, Debug)]
+#[command(after_long_help = "\
+The page needs no network. It shows the messages between the nodes, the changes and causes of each step, the tables \
+of the cluster, and the outcome if one step had been different.
+
+Examples:
+  $ sim report out/hw-truncation-7.trace.ron --out lost.html
+  $ sim report out/hw-truncation-7.trace.ron
+  $ sim report --lab 7 --out lab.html")]
+pub struct Report {
+    /// Trace files, or - for standard input.
+    #[arg(required_unless_present = "lab", value_name = "TRACE")]
+    pub traces: Vec<String>,
+    /// Write this lab as an interactive page, instead of traces.
+    #[arg(long, value_name = "N", conflicts_with_all = ["traces", "title"])]
+    pub lab: Option<String>,
+    /// Output file (default: the first trace file, with .html as its extension, or lab-N.html).
+    #[arg(long, value_name = "FILE")]
+    pub out: Option<String>,
+    /// Title of the page (default: the names of the traces).
+    #[arg(long, value_name = "TEXT")]
+    pub title: Option<String>,
+    #[command(flatten)]
+    pub window: WindowFlags,
+}
+
+/// `sim describe`
+#[derive(Args, Debug)]
+#[command(after_long_help = "\
+Examples:
+  $ sim describe tour
+  $ sim describe out/hw-truncation-7.trace.ron --at 4 --logs")]
+pub struct Describe {
+    /// Scenario file, name of a built-in scenario, or trace file.
+    pub input: String,
+    /// Place in the run, such as 42, 12.5s or label:NAME (default: end).
+    #[arg(long, value_name = "PLACE")]
+    pub at: Option<String>,
+    /// Print only this topic.
+    #[arg(long, value_name = "NAME")]
+    pub topic: Option<String>,
+    /// Print only partitions with replicas outside the ISR.
+    #[arg(long, group = "filter", hide_short_help = true)]
+    pub under_replicated_partitions: bool,
+    /// Print only partitions without a leader.
+    #[arg(long, group = "filter", hide_short_help = true)]
+    pub unavailable_partitions: bool,
+    /// Print only partitions with fewer in-sync replicas than min.insync.replicas.
+    #[arg(long, group = "filter", hide_short_help = true)]
+    pub under_min_isr_partitions: bool,
+    /// Print only partitions with exactly min.insync.replicas in-sync replicas.
+    #[arg(long, group = "filter", hide_short_help = true)]
+    pub at_min_isr_partitions: bool,
+    /// Print the logs of all replicas side by side.
+    #[arg(long, conflicts_with = "filter")]
+    pub logs: bool,
+    /// Print the controller quorum as `kafka-metadata-quorum describe` does.
+    #[arg(long, conflicts_with_all = ["filter", "logs"])]
+    pub quorum: bool,
+    /// Print the metadata of this broker, which may be stale.
+    #[arg(long, value_name = "broker:N", hide_short_help = true)]
+    pub view: Option<String>,
+    /// Use the table format of this Kafka release.
+    #[arg(long, value_name = "DIALECT", hide_short_help = true)]
+    pub kafka: Option<String>,
+    /// Print the fields that differ from another place or file; a difference from a file exits with 1.
+    #[arg(long, value_name = "PLACE|FILE")]
+    pub against: Option<String>,
+    /// Seed of a scenario (default: 0).
+    #[arg(long, value_name = "N", allow_negative_numbers = true, value_parser = parse::seed)]
+    pub seed: Option<u64>,
+}
+
+/// A control plane.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, ValueEnum)]
+pub enum ControlPlane {
+    /// Three ZooKeeper servers, with the controller on a broker.
+    Zk,
+    /// KRaft with the scenario's controllers, or one.
+    Kraft,
+    /// KRaft with three separate controllers.
+    KraftQuorum,
+    /// KRaft with a controller on each broker.
+    KraftCombined,
+}
+
+/// `sim compare`
+#[derive(Args, Debug)]
+#[command(
+    override_usage = "sim compare [OPTIONS] <--presets|--vary|--control> <VALUES> <INPUT>",
+    group = clap::ArgGroup::new("rules").required(true),
+    after_long_help = "\
+For a trace, each side repeats the recorded steps as far as its version of the protocol allows. For a scenario, each side runs the \
+script with the same seed. The output has the steps that differ, then the verdicts. Differences in time alone \
+do not count, and neither do broker sessions, registrations and fencing under several control planes.
+
+Examples:
+  $ sim compare out/hw-truncation-7.trace.ron --presets hw-truncation,kip-101
+  $ sim compare 08-preferred-leaders --vary min.insync.replicas=1,2
+  $ sim compare 23-separate --control zk,kraft,kraft-combined"
+)]
+pub struct Compare {
+    /// Scenario file, name of a built-in scenario, or trace file.
+    pub input: String,
+    /// Presets to compare, separated by commas.
+    #[arg(long, value_name = "NAME,..", value_delimiter = ',', group = "rules")]
+    pub presets: Vec<String>,
+    /// Setting, switch or field with its values, such as min.insync.replicas=1,2.
+    #[arg(long, value_name = "KEY=VALUE,..", group = "rules")]
+    pub vary: Option<String>,
+    /// Control planes to compare, separated by commas; scenarios only.
+    #[arg(long, value_name = "PLANE,..", value_enum, value_delimiter = ',', group = "rules")]
+    pub control: Vec<ControlPlane>,
+    /// Seed of a scenario (default: 0).
+    #[arg(long, value_name = "N", allow_negative_numbers = true, value_parser = parse::seed)]
+    pub seed: Option<u64>,
+    /// Maximum number of differences, and of rows for each side of a difference.
+    #[arg(long, value_name = "N", value_parser = parse::size, default_value = "8")]
+    pub rows: usize,
+}
+
+/// `sim branch`
+#[derive(Args, Debug)]
+#[command(after_long_help = "\
+Without an action, `branch` lists all that are possible. The later steps of the trace follow as far as they are still \
+possible, then the cluster settles.
+
+Examples:
+  $ sim branch out/hw-truncation-7.trace.ron --at 4
+  $ sim branch out/hw-truncation-7.trace.ron --at 4 kill 2
+  $ sim branch out/hw-truncation-7.trace.ron --at 4 nothing
+
+`nothing` leaves out the next step. The trace of a script branches at a label: `--at label:NAME start 2, elect unclean`. \
+A saved run of `sim serve --kafka` takes a command of the shell: `--at 12.5s docker kill kafka2`.
+
+A trace of `sim autopsy --save` has a label before each stop and start, and the label `question` at its end. It accepts the \
+actions `start 2`, `stop 2`, `kill 2`, `elect unclean` and `nothing`.")]
+pub struct Branch {
+    /// Trace file, or - for standard input.
+    pub trace: String,
+    /// The place after which the branch begins.
+    #[arg(long, value_name = "PLACE")]
+    pub at: String,
+    /// Number or words of the action.
+    pub action: Vec<String>,
+}
+
+/// `sim export`
+#[derive(Args, Debug)]
+#[command(after_long_help = "\
+Examples:
+  $ sim export out/hw-truncation-7.trace.ron --to mermaid
+  $ sim export out/hw-truncation-7.trace.ron --to kafka-cli
+
+An animation has the last 60 pictures of the trace.")]
+pub struct Export {
+    /// Trace file, or - for standard input.
+    pub trace: String,
+    /// The format.
+    #[arg(long, value_enum, value_name = "FORM")]
+    pub to: Target,
+}
+
+/// Formats of `sim export`.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, ValueEnum)]
+pub enum Target {
+    /// Shell script that repeats the trace on a disposable cluster in containers.
+    KafkaCli,
+    /// Sequence diagram.
+    Mermaid,
+    /// Table with one row for each step.
+    Csv,
+    /// Test for `cargo test`.
+    RustTest,
+    /// Log with vector clocks.
+    Shiviz,
+    /// Trace events for ui.perfetto.dev or chrome://tracing.
+    Perfetto,
+    /// Animated picture for a README, a ticket or a slide.
+    Svg,
+}

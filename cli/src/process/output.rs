@@ -1,0 +1,417 @@
+//! Writes the answer to stdout and messages to stderr. Applies colours, `--ascii` and the width of the terminal. In pipes and
+//! files, the same input gives the same bytes.
+
+use std::collections::BTreeSet;
+use std::fmt::{self, Display};
+use std::io::{self, BufWriter, IsTerminal, Write};
+use std::path::Path;
+use std::sync::atomic::{AtomicBool, Ordering};
+
+pub use crate::args::{ColorMode, Format};
+use anstyle::{AnsiColor, Style};
+use serde::Serialize;
+use sim_text::input::diagnostic::{Diagnostic, reason};
+use sim_text::input::render::{Color, render_all};
+use sim_text::terminal::{stacked, wrap};
+use sim_tools::coverage::{Gap, first_line};
+use terminal_size::{Width, terminal_size};
+use unicode_width::UnicodeWidthStr;
+
+use crate::process::program_name::as_called;
+pub use sim_text::input::numbers::{counted, grouped};
+
+/// Whether stdout was closed at the start of the program.
+static STDOUT_CLOSED: AtomicBool = AtomicBool::new(false);
+
+/// Looks for stdout before Rust's runtime opens `/dev/null` in its place.
+#[ctor::ctor]
+fn look_for_stdout() {
+    let exists = |path: &str| Path::new(path).symlink_metadata().is_ok();
+    STDOUT_CLOSED.store(exists("/dev/fd") && !exists("/dev/fd/1"), Ordering::Relaxed);
+}
+
+/// Minimum width of a terminal for which text is wrapped.
+const WIDTH_MIN: usize = 40;
+
+/// The characters that the output may use.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Characters {
+    /// All of them.
+    Unicode,
+    /// No box drawing, arrows or block elements.
+    Ascii,
+}
+
+/// How much is printed to stderr.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum Verbosity {
+    /// Errors and warnings only.
+    Quiet,
+    /// Also hints and progress.
+    Normal,
+    /// Also the current action.
+    Verbose,
+    /// Also details of the current action.
+    Detailed,
+}
+
+/// The meaning of a colour. The text always has the same information.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Tone {
+    /// A violation, an error or a loss.
+    Bad,
+    /// The property holds.
+    Good,
+    /// No verdict.
+    Open,
+    /// An emphasised name.
+    Strong,
+}
+
+impl Tone {
+    fn style(self) -> Style {
+        match self {
+            Tone::Bad => AnsiColor::Red.on_default().bold(),
+            Tone::Good => AnsiColor::Green.on_default().bold(),
+            Tone::Open => AnsiColor::Yellow.on_default().bold(),
+            Tone::Strong => Style::new().bold(),
+        }
+    }
+}
+
+/// The output of a call.
+pub struct Output {
+    stdout: BufWriter<io::Stdout>,
+    /// The format of the answer.
+    pub format: Format,
+    stdout_color: Color,
+    stderr_color: Color,
+    characters: Characters,
+    /// The width of the terminal. `None` for pipes and files.
+    width: Option<usize>,
+    /// How much is printed to stderr.
+    pub verbosity: Verbosity,
+    /// The parts of the inputs that are not modelled, and that can change the answer.
+    pub gaps: BTreeSet<Gap>,
+    /// The answer so far, while its first line is still open.
+    held: Option<String>,
+    /// The messages that [`Self::new_problems`] has printed.
+    reported: BTreeSet<String>,
+    closed: Closed,
+}
+
+/// Whether stdout still accepts the answer.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum Closed {
+    No,
+    /// The reader closed the pipe, as `head` does.
+    ByReader,
+    /// The answer is incomplete, for this reason.
+    Failed(&'static str),
+}
+
+/// Writes to stderr and ignores errors, because no other stream could report them.
+pub fn to_stderr(text: impl Display) {
+    let _ = write!(io::stderr().lock(), "{text}");
+}
+
+impl Output {
+    /// Creates the output in this form.
+    pub fn new(format: Format, when: ColorMode, characters: Characters, verbosity: Verbosity) -> Output {
+        Output {
+            stdout: BufWriter::new(io::stdout()),
+            format,
+            stdout_color: color(when, &io::stdout()),
+            stderr_color: color(when, &io::stderr()),
+            characters,
+            width: width(&io::stdout()),
+            verbosity,
+            gaps: BTreeSet::new(),
+            held: None,
+            reported: BTreeSet::new(),
+            closed: Closed::No,
+        }
+    }
+
+    /// Holds the answer back until [`name_gaps`](Self::name_gaps).
+    pub fn hold(&mut self) {
+        self.held = Some(String::new());
+    }
+
+    /// Writes the line that names the gaps, if there are any, and then the answer that was held back.
+    pub fn name_gaps(&mut self, prefix: &str) {
+        let held = self.held.take();
+        if let Some(line) = first_line(&std::mem::take(&mut self.gaps)) {
+            self.line(format_args!("{prefix}{line}"));
+        }
+        held.into_iter().for_each(|text| self.verbatim(text));
+    }
+
+    /// Writes text of the answer. On a terminal, wraps its lines.
+    pub fn text(&mut self, text: impl Display) {
+        let text = text.to_string();
+        let text = as_called(&text);
+        match self.width {
+            Some(width) if self.format == Format::Human => self.verbatim(wrap(&text, width)),
+            Some(_) | None => self.verbatim(text),
+        }
+    }
+
+    /// Writes text with its own line ends, such as a file or a script.
+    pub fn verbatim(&mut self, text: impl Display) {
+        if let Some(held) = &mut self.held {
+            return held.push_str(&text.to_string());
+        }
+        let text = without_controls(text.to_string(), self.stdout_color);
+        let text = match self.characters {
+            Characters::Unicode => text,
+            Characters::Ascii => ascii(&text),
+        };
+        if STDOUT_CLOSED.load(Ordering::Relaxed) && !text.is_empty() {
+            self.closed = Closed::Failed("stdout is closed");
+        }
+        if self.closed == Closed::No {
+            let written = self.stdout.write_all(text.as_bytes());
+            self.check(written);
+        }
+    }
+
+    /// Stores the first error.
+    fn check(&mut self, written: io::Result<()>) {
+        match written {
+            Err(why) if self.closed == Closed::No => {
+                self.closed = match why.kind() {
+                    io::ErrorKind::BrokenPipe => Closed::ByReader,
+                    _ => Closed::Failed(reason(&why)),
+                };
+            }
+            Ok(()) | Err(_) => {}
+        }
+    }
+
+    /// Returns why the answer is incomplete, if it is. A reader that closes the pipe is no error.
+    pub fn failure(&self) -> Option<&'static str> {
+        match self.closed {
+            Closed::No | Closed::ByReader => None,
+            Closed::Failed(reason) => Some(reason),
+        }
+    }
+
+    /// Writes a line of the answer without spaces at its end.
+    pub fn line(&mut self, text: impl Display) {
+        let text = text.to_string();
+        self.text(text.trim_end());
+        self.text("\n");
+    }
+
+    /// Lets `write!` stand for [`text`](Self::text), and `writeln!` for [`line`](Self::line).
+    pub fn write_fmt(&mut self, text: fmt::Arguments<'_>) {
+        let text = text.to_string();
+        if text.ends_with('\n') {
+            self.line(text)
+        } else {
+            self.text(text)
+        }
+    }
+
+    /// Whether lines are wrapped to the width of a terminal.
+    pub fn wraps(&self) -> bool {
+        self.width.is_some()
+    }
+
+    /// Writes rows with aligned columns, two spaces apart.
+    pub fn columns(&mut self, rows: &[Vec<String>]) {
+        let count = rows.iter().map(Vec::len).max().unwrap_or(0);
+        let width = |at: usize| {
+            rows.iter()
+                .filter_map(|row| row.get(at))
+                .map(|cell| cell.width())
+                .max()
+                .unwrap_or(0)
+        };
+        let widths: Vec<usize> = (0..count).map(width).collect();
+        for row in rows {
+            let mut line = String::new();
+            for (cell, width) in row.iter().zip(&widths) {
+                line.push_str(cell);
+                line.push_str(&" ".repeat(width - cell.width() + 2));
+            }
+            self.line(line);
+        }
+    }
+
+    /// Writes aligned columns below a head.
+    pub fn table(&mut self, head: &[&str], rows: impl IntoIterator<Item = Vec<String>>) {
+        let head = head.iter().map(|word| (*word).to_owned()).collect();
+        self.columns(&std::iter::once(head).chain(rows).collect::<Vec<_>>());
+    }
+
+    /// Writes a list whose rows end with a sentence. On a terminal that is too narrow, sentences have lines of their own.
+    pub fn list(&mut self, rows: &[Vec<String>]) {
+        let others = |row: &Vec<String>| row.iter().rev().skip(1).map(|cell| cell.width() + 2).sum();
+        let start: usize = rows.iter().map(others).max().unwrap_or(0);
+        match self.width {
+            Some(width) if start > width / 2 => rows.iter().for_each(|row| self.line(stacked(row, width))),
+            Some(_) | None => self.columns(rows),
+        }
+    }
+
+    /// Writes the answer as one object on one line.
+    pub fn json(&mut self, object: &impl Serialize) {
+        let text = serde_json::to_string(object).expect("numbers, texts and lists are always JSON");
+        // `--ascii` only replaces drawing characters, and not those in JSON.
+        let was = std::mem::replace(&mut self.characters, Characters::Unicode);
+        self.verbatim(text + "\n");
+        self.characters = was;
+    }
+
+    /// Returns the text in the colour of its meaning, if stdout has colours.
+    pub fn paint(&self, tone: Tone, text: &str) -> String {
+        match self.stdout_color {
+            Color::Plain => text.to_owned(),
+            Color::Ansi => format!("{}{text}{}", tone.style().render(), tone.style().render_reset()),
+        }
+    }
+
+    /// Flushes the answer.
+    pub fn flush(&mut self) {
+        let written = self.stdout.flush();
+        self.check(written);
+    }
+
+    /// Prints a hint to stderr, unless the call is quiet.
+    pub fn hint(&mut self, text: impl Display) {
+        self.say(Verbosity::Normal, text);
+    }
+
+    /// Prints the current action to stderr, if the call is verbose.
+    pub fn note(&mut self, text: impl Display) {
+        self.say(Verbosity::Verbose, text);
+    }
+
+    fn say(&mut self, from: Verbosity, text: impl Display) {
+        if self.verbosity >= from {
+            self.flush();
+            to_stderr(for_terminal(&as_called(&text.to_string())) + "\n");
+        }
+    }
+
+    /// Prints warnings and errors, even if the call is quiet.
+    pub fn problems(&mut self, problems: &[Diagnostic]) {
+        self.flush();
+        if problems.is_empty() {
+            return;
+        }
+        match self.format {
+            Format::Human => to_stderr(for_terminal(&as_called(&render_all(problems, self.stderr_color)))),
+            Format::Json | Format::Jsonl => {
+                for problem in problems {
+                    let text = serde_json::to_string(&problem.to_json()).expect("texts are always JSON");
+                    to_stderr(text + "\n");
+                }
+            }
+        }
+    }
+
+    /// Prints those problems that no earlier call has printed, because a command may validate several variants of one scenario.
+    pub fn new_problems(&mut self, problems: &[Diagnostic]) {
+        let mut new = problems.to_vec();
+        new.retain(|problem| !self.reported.contains(&problem.message.to_string()));
+        self.reported
+            .extend(new.iter().map(|problem| problem.message.to_string()));
+        self.problems(&new);
+    }
+}
+
+/// Returns the columns of a terminal, or `None` for pipes and files. `COLUMNS` overrides the size of the terminal.
+pub fn width(stream: &impl IsTerminal) -> Option<usize> {
+    if !stream.is_terminal() {
+        return None;
+    }
+    let set = std::env::var("COLUMNS").ok().and_then(|columns| columns.parse().ok());
+    let own = || terminal_size().map(|(Width(columns), _)| usize::from(columns));
+    set.or_else(own).filter(|columns| *columns >= WIDTH_MIN)
+}
+
+/// Wraps text for stderr, if that is a terminal.
+fn for_terminal(text: &str) -> String {
+    match width(&io::stderr()) {
+        Some(width) => wrap(text, width),
+        None => text.to_owned(),
+    }
+}
+
+/// Returns whether a stream has colours.
+fn color(when: ColorMode, stream: &impl IsTerminal) -> Color {
+    let refused = std::env::var_os("NO_COLOR").is_some_and(|value| !value.is_empty());
+    match when {
+        ColorMode::Always => Color::Ansi,
+        ColorMode::Never => Color::Plain,
+        ColorMode::Auto if stream.is_terminal() && !refused => Color::Ansi,
+        ColorMode::Auto => Color::Plain,
+    }
+}
+
+/// Replaces control characters, which a description in a scenario file may contain. Colour codes stay if colours are on.
+fn without_controls(text: String, color: Color) -> String {
+    let refused = |letter: char| letter.is_control() && !matches!(letter, '\n' | '\t');
+    if !text.contains(refused) {
+        return text;
+    }
+    let mut out = String::with_capacity(text.len());
+    let mut rest = text.as_str();
+    while let Some(at) = rest.find(refused) {
+        out.push_str(&rest[..at]);
+        rest = &rest[at..];
+        let code = color_code(rest).filter(|_| color == Color::Ansi);
+        out.push_str(code.unwrap_or("?"));
+        rest = &rest[code.map_or_else(|| rest.chars().next().map_or(0, char::len_utf8), str::len)..];
+    }
+    out + rest
+}
+
+/// Returns the colour code at the start of a text, such as `ESC[1;31m`.
+fn color_code(text: &str) -> Option<&str> {
+    let parameters = text.strip_prefix("\u{1b}[")?;
+    let end = parameters.trim_start_matches(|letter: char| letter.is_ascii_digit() || letter == ';');
+    end.starts_with('m').then(|| &text[..=text.len() - end.len()])
+}
+
+/// Replaces box drawing, arrows and block elements by ASCII characters.
+fn ascii(text: &str) -> String {
+    let mut out = String::with_capacity(text.len());
+    for letter in text.chars() {
+        match letter {
+            '→' | '⇒' => out.push_str("->"),
+            '←' => out.push_str("<-"),
+            '⇝' => out.push_str("~>"),
+            '\u{2500}' | '\u{2501}' | '\u{2504}' | '\u{2505}' => out.push('-'),
+            '\u{2502}' | '\u{2503}' => out.push('|'),
+            '\u{2506}'..='\u{257f}' => out.push('+'),
+            '\u{2580}'..='\u{259f}' => out.push('#'),
+            '\u{2190}'..='\u{21ff}' => out.push('>'),
+            letter => out.push(letter),
+        }
+    }
+    out
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn drawings_become_plain_letters_and_other_languages_stay() {
+        assert_eq!(ascii("a → b │ ─ █ ┼ 리더"), "a -> b | - # + 리더");
+    }
+
+    #[test]
+    fn a_description_cannot_steer_the_terminal() {
+        let text = || "\u{1b}[1;31mred\u{1b}[0m\t\u{1b}]0;title\u{7}\r\n".to_owned();
+        assert_eq!(without_controls(text(), Color::Plain), "?[1;31mred?[0m\t?]0;title??\n");
+        assert_eq!(
+            without_controls(text(), Color::Ansi),
+            "\u{1b}[1;31mred\u{1b}[0m\t?]0;title??\n"
+        );
+    }
+}

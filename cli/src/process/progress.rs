@@ -1,0 +1,66 @@
+//! Shows the progress of long commands on stderr: a spinner on a terminal, otherwise a line every ten seconds.
+
+use std::io::IsTerminal;
+use std::time::{Duration, Instant};
+
+use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
+
+use crate::process::output::{Verbosity, to_stderr};
+
+/// Maximum redraws per second on a terminal.
+const UPDATES_PER_SECOND: u8 = 4;
+/// Interval between two lines if stderr is no terminal.
+const BETWEEN_LINES: Duration = Duration::from_secs(10);
+
+/// The progress of one command. Dropping it erases the bar.
+pub struct Progress {
+    bar: ProgressBar,
+    start: Instant,
+    next_line: Option<Duration>,
+}
+
+impl Progress {
+    /// Starts the clock. `Verbosity::Quiet` hides the display.
+    pub fn new(verbosity: Verbosity) -> Progress {
+        let on_terminal = std::io::stderr().is_terminal();
+        let target = match verbosity {
+            Verbosity::Quiet => ProgressDrawTarget::hidden(),
+            _ if on_terminal => ProgressDrawTarget::stderr_with_hz(UPDATES_PER_SECOND),
+            Verbosity::Normal | Verbosity::Verbose | Verbosity::Detailed => ProgressDrawTarget::hidden(),
+        };
+        let bar = ProgressBar::with_draw_target(None, target);
+        let style = ProgressStyle::with_template("{spinner} {elapsed_precise}  {msg}");
+        bar.set_style(style.expect("the template names known fields"));
+        let next_line = (verbosity != Verbosity::Quiet && !on_terminal).then_some(BETWEEN_LINES);
+        Progress {
+            bar,
+            start: Instant::now(),
+            next_line,
+        }
+    }
+
+    /// Updates the display. `message` gets the elapsed seconds, at least 1.
+    pub fn tick(&mut self, message: impl FnOnce(u64) -> String) {
+        let passed = self.start.elapsed();
+        let seconds = passed.as_secs().max(1);
+        if let Some(next) = self.next_line {
+            if passed >= next {
+                to_stderr(format_args!("{:>5}s  {}\n", passed.as_secs(), message(seconds)));
+                self.next_line = Some(passed + BETWEEN_LINES);
+            }
+        } else if !self.bar.is_hidden() {
+            self.bar.set_message(message(seconds));
+            self.bar.tick();
+        }
+    }
+
+    pub fn elapsed(&self) -> Duration {
+        self.start.elapsed()
+    }
+}
+
+impl Drop for Progress {
+    fn drop(&mut self) {
+        self.bar.finish_and_clear();
+    }
+}

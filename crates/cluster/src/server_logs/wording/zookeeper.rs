@@ -1,0 +1,112 @@
+//! The lines of the controller of a cluster with ZooKeeper.
+
+use models::metadata::PartitionState;
+use models::terms::ids::{BrokerId, Partition};
+use sim_core::words::joined;
+
+use super::writer::{STATE_CHANGES, Writer, leader_id, log, recovery, tight};
+use crate::server_logs::event::ZooKeeperEvent;
+
+const CONTROLLER: &str = "kafka.controller.KafkaController";
+
+impl Writer<'_> {
+    pub(super) fn zookeeper(&mut self, epoch: u16, event: &ZooKeeperEvent) {
+        let id = self.node;
+        match event {
+            ZooKeeperEvent::Elected => log!(
+                self,
+                INFO,
+                CONTROLLER,
+                "[Controller id={id}] {id} successfully elected as the controller. \
+                 Epoch incremented to {epoch} and epoch zk version is now {epoch}"
+            ),
+            ZooKeeperEvent::Resigned => log!(self, INFO, CONTROLLER, "[Controller id={id}] Resigned"),
+            ZooKeeperEvent::BrokersChanged { added, deleted, live } => {
+                let [added, deleted, live] = [added, deleted, live].map(|ids| tight(ids));
+                log!(
+                    self,
+                    INFO,
+                    CONTROLLER,
+                    "[Controller id={id}] Newly added brokers: {added}, deleted brokers: {deleted}, bounced brokers: , \
+                     all live brokers: {live}"
+                );
+                for (callback, ids) in [("New broker startup", added), ("Broker failure", deleted)] {
+                    if !ids.is_empty() {
+                        log!(
+                            self,
+                            INFO,
+                            CONTROLLER,
+                            "[Controller id={id}] {callback} callback for {ids}"
+                        );
+                    }
+                }
+            }
+            ZooKeeperEvent::PartitionCreated(partition, state) => {
+                log!(
+                    self,
+                    INFO,
+                    STATE_CHANGES,
+                    "[Controller id={id} epoch={epoch}] Changed partition {} state from NonExistentPartition to \
+                     NewPartition with assigned replicas {}",
+                    self.name(*partition),
+                    tight(&state.replicas)
+                );
+                self.online(epoch, *partition, "NewPartition", state);
+            }
+            ZooKeeperEvent::PartitionChanged(partition, states) => self.changed(epoch, *partition, states),
+        }
+    }
+
+    fn changed(&mut self, epoch: u16, partition: Partition, [old, new]: &[PartitionState; 2]) {
+        let removed = old.isr.iter().find(|id| !new.isr.contains(id)).or(old.leader.as_ref());
+        let is_removal = new.leader.is_none() || new.leader == old.leader && new.isr.len() < old.isr.len();
+        let Some(removed) = removed.filter(|_| is_removal) else {
+            let from = if old.leader.is_none() {
+                "OfflinePartition"
+            } else {
+                "OnlinePartition"
+            };
+            return self.online(epoch, partition, from, new);
+        };
+        log!(
+            self,
+            INFO,
+            STATE_CHANGES,
+            "[Controller id={} epoch={epoch}] Partition {} state changed to (Leader:{},ISR:{},{}LeaderEpoch:{},\
+             ZkVersion:{},ControllerEpoch:{epoch}) after removing replica {removed} from the ISR as part of transition \
+             to OfflineReplica",
+            self.node,
+            self.name(partition),
+            leader_id(new.leader),
+            tight(&new.isr),
+            self.since((3, 2), format!("LeaderRecoveryState:{},", recovery(new)), String::new()),
+            new.leader_epoch.0,
+            new.partition_epoch.0
+        );
+    }
+
+    fn online(&mut self, epoch: u16, partition: Partition, from: &str, state: &PartitionState) {
+        let with_epoch = |id: &BrokerId| format!("BrokerState(brokerId={id}, brokerEpoch=-1)");
+        let with_epochs: Vec<String> = state.isr.iter().map(with_epoch).collect();
+        let isr = match self.is_from(3, 5) {
+            true => format!("isrWithBrokerEpoch=List({})", with_epochs.join(", ")),
+            false => format!("isr=List({})", joined(&state.isr, ", ")),
+        };
+        let version = match self.is_from(3, 2) {
+            true => format!("leaderRecoveryState={}, partitionEpoch", recovery(state)),
+            false => "zkVersion".to_owned(),
+        };
+        log!(
+            self,
+            INFO,
+            STATE_CHANGES,
+            "[Controller id={} epoch={epoch}] Changed partition {} from {from} to OnlinePartition with state \
+             LeaderAndIsr(leader={}, leaderEpoch={}, {isr}, {version}={})",
+            self.node,
+            self.name(partition),
+            leader_id(state.leader),
+            state.leader_epoch.0,
+            state.partition_epoch.0
+        );
+    }
+}

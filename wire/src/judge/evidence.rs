@@ -1,0 +1,124 @@
+//! The input of the judges: the history, the final logs and groups, and the claims of the user.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::str::FromStr;
+
+use crate::judge::history::{Event, Partition};
+
+/// The state of a cluster at the end of a run, with the history of its clients.
+#[derive(Clone, Debug, Default)]
+pub struct Evidence<'h> {
+    pub history: &'h [Event],
+    /// True if the history has reached its limit, and lacks the later events.
+    pub is_history_cut: bool,
+    pub logs: BTreeMap<Partition, FinalLog>,
+    /// The partitions without a leader.
+    pub offline: Vec<Partition>,
+    pub groups: BTreeMap<String, FinalGroup>,
+    /// The last request of each client apart from heartbeats, fetches and metadata, with its time.
+    pub last_requests: BTreeMap<String, (String, u64)>,
+    /// The connections that clients still have.
+    pub connections: BTreeSet<u64>,
+    pub now_ms: u64,
+    /// The time since which the cluster has had no fault.
+    pub healthy_since_ms: Option<u64>,
+}
+
+/// The log of a leader.
+#[derive(Clone, Debug, Default)]
+pub struct FinalLog {
+    /// The log start offset.
+    pub start: i64,
+    /// In the order of their offsets, without the markers of transactions.
+    pub records: Vec<FinalRecord>,
+    /// The reason why the acknowledged record at an offset is gone.
+    pub losses: BTreeMap<i64, String>,
+}
+
+/// A record of a [`FinalLog`].
+#[derive(Clone, Debug)]
+pub struct FinalRecord {
+    pub offset: i64,
+    pub id: u32,
+    /// See [`Content`](crate::judge::history::Content).
+    pub digest: u64,
+    pub key: String,
+    pub value: String,
+    pub state: RecordState,
+    /// The time at which its broker has got it.
+    pub time_ms: u64,
+}
+
+/// Whether a consumer with `read_committed` gets a record.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RecordState {
+    Plain,
+    /// Its transaction is committed.
+    Committed,
+    Aborted,
+    /// It is not replicated yet, or its transaction has not ended.
+    Undecided,
+}
+
+impl FinalLog {
+    pub(crate) fn at(&self, offset: i64) -> Option<&FinalRecord> {
+        let place = self.records.binary_search_by_key(&offset, |record| record.offset);
+        place.ok().map(|place| &self.records[place])
+    }
+
+    pub(crate) fn visible(&self) -> impl Iterator<Item = &FinalRecord> {
+        self.records.iter().filter(|record| record.is_visible())
+    }
+}
+
+impl FinalRecord {
+    pub(crate) fn is_visible(&self) -> bool {
+        matches!(self.state, RecordState::Plain | RecordState::Committed)
+    }
+}
+
+/// A group at its coordinator.
+#[derive(Clone, Debug, Default)]
+pub struct FinalGroup {
+    pub committed: BTreeMap<Partition, i64>,
+    pub members: usize,
+    /// The time since which the group has had no rebalance and no silent member.
+    pub calm_since_ms: Option<u64>,
+}
+
+/// The statements of a user about the program.
+#[derive(Clone, Debug, Default)]
+pub struct Claims {
+    pub flows: Vec<Flow>,
+    /// The values that the program has promised to store, each with the time of the promise.
+    pub confirmed: Option<Vec<(String, u64)>>,
+    /// The time from which the program must work. `None` if its clients may come and go.
+    pub running_since_ms: Option<u64>,
+}
+
+/// Each record of one topic must lead to a record in another one.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Flow {
+    pub input: String,
+    pub output: String,
+    /// Whether a record that Kafka delivers again must not be processed again. Transactions imply that.
+    pub is_once: bool,
+}
+
+impl FromStr for Flow {
+    type Err = String;
+
+    fn from_str(text: &str) -> Result<Self, String> {
+        let parts: Vec<&str> = text.split(':').collect();
+        match parts[..] {
+            [input, output] | [input, output, "once"] if !input.is_empty() && !output.is_empty() && input != output => {
+                Ok(Self {
+                    input: input.to_owned(),
+                    output: output.to_owned(),
+                    is_once: parts.len() == 3,
+                })
+            }
+            _ => Err("a flow names two topics, such as orders:shipments or orders:shipments:once".to_owned()),
+        }
+    }
+}

@@ -1,0 +1,275 @@
+//! The judges of consumers: skipped, read and then truncated, and stalled.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use sim_core::words::prose_list;
+
+use super::attempts::{Attempt, damage};
+use crate::judge::evidence::{Claims, Evidence, FinalRecord};
+use crate::judge::history::{Action, Delivery, Event, Partition};
+use crate::judge::verdict::{Damage, Kind, Verdict, seconds};
+
+/// The time for which a calm group may leave records unread.
+pub(super) const PATIENCE_MS: u64 = 15_000;
+/// The same for a group in a rebalance, which waits for the sessions of dead members.
+const REBALANCE_PATIENCE_MS: u64 = 90_000;
+
+/// The reads and commits of a group.
+#[derive(Default)]
+pub(super) struct Group<'h> {
+    clients: BTreeSet<&'h String>,
+    /// The connections to its coordinators.
+    connections: BTreeSet<u64>,
+    pub(super) partitions: BTreeMap<&'h Partition, Progress<'h>>,
+    /// The error of its last commit, if that has failed.
+    commit_error: Option<&'h String>,
+}
+
+/// The reads and commits of a group in one partition.
+#[derive(Default)]
+pub(super) struct Progress<'h> {
+    pub(super) reads: Vec<(u64, &'h Delivery)>,
+    /// The commits that have raised the offset, with their times.
+    pub(super) commits: Vec<(u64, i64)>,
+}
+
+impl Group<'_> {
+    pub(super) fn subject(&self, name: &str) -> String {
+        let clients = self.clients.iter().map(|client| format!("`{client}`"));
+        format!("group `{name}` (client {})", prose_list(clients, "and"))
+    }
+}
+
+impl Progress<'_> {
+    /// Returns the time of the first commit behind an offset.
+    pub(super) fn committed_at(&self, offset: i64) -> Option<u64> {
+        let place = self.commits.partition_point(|(_, committed)| *committed <= offset);
+        self.commits.get(place).map(|(time, _)| *time)
+    }
+}
+
+/// Returns the groups by name. A fetch does not name its group, so it counts for each group of its process and client id.
+pub(super) fn progress(history: &[Event]) -> BTreeMap<&String, Group<'_>> {
+    let mut groups: BTreeMap<&String, Group<'_>> = BTreeMap::new();
+    let mut memberships: BTreeMap<(&String, u32), BTreeSet<&String>> = BTreeMap::new();
+    for event in history {
+        if let Action::Member(group) | Action::Commit { group, .. } = &event.action {
+            memberships
+                .entry((&event.client, event.life))
+                .or_default()
+                .insert(group);
+            let group = groups.entry(group).or_default();
+            group.clients.insert(&event.client);
+            group.connections.insert(event.connection);
+        }
+    }
+    for event in history {
+        match &event.action {
+            Action::Read(delivery) => {
+                for name in memberships.get(&(&event.client, event.life)).into_iter().flatten() {
+                    let progress = groups.entry(name).or_default().partitions.entry(&delivery.partition);
+                    progress.or_default().reads.push((event.time_ms, delivery));
+                }
+            }
+            Action::Commit {
+                group,
+                partition,
+                offset,
+                error,
+            } => {
+                let group = groups.entry(group).or_default();
+                group.commit_error = error.as_ref();
+                let commits = &mut group.partitions.entry(partition).or_default().commits;
+                if error.is_none() && commits.last().is_none_or(|(_, last)| offset > last) {
+                    commits.push((event.time_ms, *offset));
+                }
+            }
+            Action::Write(_) | Action::Acknowledged { .. } | Action::Refused { .. } | Action::Member(_) => {}
+        }
+    }
+    groups
+}
+
+/// Finds the records that a consumer has got, and that the log no longer has.
+pub(super) fn read_then_truncated(
+    evidence: &Evidence<'_>,
+    attempts: &BTreeMap<u32, Attempt<'_>>,
+    verdict: &mut Verdict,
+) {
+    let mut reported = BTreeSet::new();
+    for event in evidence.history {
+        let Action::Read(delivery) = &event.action else {
+            continue;
+        };
+        let Some(log) = evidence.logs.get(&delivery.partition) else {
+            continue;
+        };
+        for (base, first) in &delivery.batches {
+            let base = i64::from(*base);
+            let Some(attempt) = attempts.get(first) else { continue };
+            if base < log.start
+                || log.at(base).is_some_and(|record| record.id == *first)
+                || !reported.insert((&event.client, first))
+            {
+                continue;
+            }
+            let reason = log.losses.get(&base).map_or("the log was truncated", String::as_str);
+            let cause = format!("the consumer has got them, and then {reason}");
+            for (at, content) in (0_u32..).zip(&attempt.write.records) {
+                let damage = Damage {
+                    name: format!("{} ({}@{})", content.label, delivery.partition, base + i64::from(at)),
+                    id: Some(first + at),
+                    time_ms: event.time_ms,
+                };
+                verdict.add(
+                    Kind::ReadThenTruncated,
+                    &format!("client `{}`", event.client),
+                    &cause,
+                    damage,
+                );
+            }
+        }
+    }
+}
+
+/// Finds the records between the first and the last fetch of a group that none of its members has got.
+pub(super) fn skipped(evidence: &Evidence<'_>, groups: &BTreeMap<&String, Group<'_>>, verdict: &mut Verdict) {
+    let cause = "the group has gone on behind them without a fetch: auto.offset.reset=latest without a committed offset, a seek, \
+                 or the commit of a wrong offset";
+    for (name, group) in groups {
+        for (partition, progress) in &group.partitions {
+            let (Some(log), Some((_, first))) = (evidence.logs.get(partition), progress.reads.first()) else {
+                continue;
+            };
+            let mut reads: Vec<_> = progress
+                .reads
+                .iter()
+                .map(|(time, read)| (read.from, read.until, *time))
+                .collect();
+            reads.sort_unstable();
+            let mut covered = first.from;
+            for (from, until, time_ms) in reads {
+                let gap = &log.records[log.records.partition_point(|record| record.offset < covered)..];
+                for record in gap
+                    .iter()
+                    .take_while(|record| record.offset < from)
+                    .filter(|record| record.is_visible())
+                {
+                    verdict.add(
+                        Kind::Skipped,
+                        &group.subject(name),
+                        cause,
+                        damage(partition, record, time_ms),
+                    );
+                }
+                covered = covered.max(until);
+            }
+        }
+    }
+}
+
+fn median(mut numbers: Vec<u64>) -> u64 {
+    numbers.sort_unstable();
+    numbers.get(numbers.len() / 2).copied().unwrap_or(0)
+}
+
+/// Returns the records that a group should have handled by now, with the time of its last progress and the usual pause between two.
+fn backlog<'r>(
+    records: impl Iterator<Item = &'r FinalRecord>,
+    progress: &Progress<'_>,
+    committed: Option<i64>,
+) -> (Vec<&'r FinalRecord>, u64, u64) {
+    let reads = progress.reads.iter().filter(|(_, read)| read.until > read.from);
+    let delivered = progress.reads.iter().map(|(_, read)| read.until).max().unwrap_or(0);
+    let position = committed.unwrap_or(delivered);
+    let mut waiting: Vec<_> = records.filter(|record| record.offset >= position).collect();
+    let steps = progress.commits.windows(2);
+    let usual_step = median(steps.clone().map(|pair| pair[1].1.abs_diff(pair[0].1)).collect());
+    let usual_pause = median(steps.map(|pair| pair[1].0 - pair[0].0).collect());
+    // A program that commits after every hundredth record always leaves some.
+    if waiting.len() as u64 <= usual_step && waiting.iter().all(|record| record.offset < delivered) {
+        waiting.clear();
+    }
+    let last_progress = match committed {
+        Some(_) => progress.commits.last().map(|(time, _)| *time),
+        None => reads.map(|(time, _)| *time).max(),
+    };
+    (waiting, last_progress.unwrap_or(0), usual_pause)
+}
+
+/// Finds the groups that leave records unread in a healthy cluster.
+pub(super) fn stalled(
+    evidence: &Evidence<'_>,
+    claims: &Claims,
+    groups: &BTreeMap<&String, Group<'_>>,
+    verdict: &mut Verdict,
+) {
+    let Some(healthy_since) = evidence.healthy_since_ms else {
+        return;
+    };
+    for (name, group) in groups {
+        let Some(state) = evidence.groups.get(*name) else {
+            continue;
+        };
+        for (partition, progress) in group
+            .partitions
+            .iter()
+            .filter(|(_, progress)| !progress.reads.is_empty())
+        {
+            // A program may go on under another group id.
+            let is_read = |(name, group): (&&String, &Group<'_>)| {
+                group.partitions.contains_key(partition)
+                    && evidence.groups.get(*name).is_some_and(|state| state.members > 0)
+            };
+            // A consumer whose thread has ended loses its membership, but keeps its connections.
+            let is_there = state.members > 0 || !group.connections.is_disjoint(&evidence.connections);
+            let is_expected =
+                (is_there || claims.running_since_ms.is_some()) && (state.members > 0 || !groups.iter().any(is_read));
+            let Some(log) = evidence.logs.get(partition).filter(|_| is_expected) else {
+                continue;
+            };
+            let (waiting, last_progress, usual_pause) =
+                backlog(log.visible(), progress, state.committed.get(partition).copied());
+            let Some(oldest) = waiting.first() else { continue };
+            let since = healthy_since
+                .max(last_progress)
+                .max(oldest.time_ms)
+                .max(claims.running_since_ms.unwrap_or(0));
+            let patience = PATIENCE_MS.max(3 * usual_pause);
+            let is_calm = state
+                .calm_since_ms
+                .is_some_and(|calm| evidence.now_ms >= calm.max(since) + patience);
+            if !is_calm && evidence.now_ms < since + REBALANCE_PATIENCE_MS.max(patience) {
+                continue;
+            }
+            let cause = format!(
+                "its lag in {partition} is {}, and the cluster is healthy. {}",
+                waiting.len(),
+                last_request(evidence, group)
+            );
+            for record in waiting {
+                verdict.add(
+                    Kind::Stalled,
+                    &group.subject(name),
+                    &cause,
+                    damage(partition, record, since),
+                );
+            }
+        }
+    }
+}
+
+fn last_request(evidence: &Evidence<'_>, group: &Group<'_>) -> String {
+    let requests = group
+        .clients
+        .iter()
+        .filter_map(|client| evidence.last_requests.get(*client));
+    let last = requests.max_by_key(|(_, time)| *time);
+    let request = last.map_or("none".to_owned(), |(name, time)| {
+        format!("{name} at {}", seconds(*time))
+    });
+    let error = group
+        .commit_error
+        .map_or(String::new(), |error| format!("; its last commit got {error}"));
+    format!("Its last request apart from heartbeats and fetches: {request}{error}")
+}

@@ -1,0 +1,253 @@
+//! The judges of producers: lost, stored twice, reordered within a key, given up and stalled.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::attempts::Attempt;
+use super::consumers::PATIENCE_MS;
+use crate::judge::evidence::{Claims, Evidence, FinalLog, RecordState};
+use crate::judge::history::{Action, Content, Partition};
+use crate::judge::verdict::{Damage, Kind, Verdict, seconds};
+
+type Attempts<'h> = BTreeMap<u32, Attempt<'h>>;
+
+/// All attempts of one process to write one content to a partition.
+struct Copies<'h> {
+    first: &'h Attempt<'h>,
+    last: &'h Attempt<'h>,
+    content: &'h Content,
+    id: u32,
+    acknowledgements: usize,
+    /// The offsets at which consumers can read it.
+    offsets: Vec<i64>,
+    is_in_log: bool,
+}
+
+impl Copies<'_> {
+    fn damage(&self, place: &str) -> Damage {
+        Damage {
+            name: format!("{} ({}{place})", self.content.label, self.first.write.partition),
+            id: Some(self.id),
+            // The first attempt may have been in flight before its fault began.
+            time_ms: self.last.event.time_ms,
+        }
+    }
+}
+
+/// Finds the records whose clients have got an acknowledgement, or have asked for none, and that the log lacks.
+pub(super) fn lost(evidence: &Evidence<'_>, attempts: &Attempts<'_>, verdict: &mut Verdict) {
+    let mut stored: BTreeMap<&Partition, BTreeSet<u64>> = BTreeMap::new();
+    for attempt in attempts.values() {
+        let write = attempt.write;
+        let Some(log) = evidence.logs.get(&write.partition) else {
+            continue;
+        };
+        for (at, content) in (0_u32..).zip(&write.records) {
+            let (place, cause) = match attempt.response {
+                Some(Action::Acknowledged { offset, .. }) => {
+                    let offset = offset + i64::from(at);
+                    if offset < log.start || log.at(offset).is_some_and(|record| record.digest == content.digest) {
+                        continue;
+                    }
+                    (format!("@{offset}"), cause_of_loss(write.acks, log, offset))
+                }
+                None if write.acks == 0 && log.start == 0 => {
+                    let digests = || log.records.iter().map(|record| record.digest).collect();
+                    if stored
+                        .entry(&write.partition)
+                        .or_insert_with(digests)
+                        .contains(&content.digest)
+                    {
+                        continue;
+                    }
+                    let cause = "acks=0: the client gets no response, so it cannot retry. Set acks=all";
+                    (String::new(), cause.to_owned())
+                }
+                Some(_) | None => continue,
+            };
+            let damage = Damage {
+                name: format!("{} ({}{place})", content.label, write.partition),
+                id: Some(write.first + at),
+                time_ms: attempt.event.time_ms,
+            };
+            verdict.add(Kind::Lost, &attempt.subject(), &cause, damage);
+        }
+    }
+}
+
+fn cause_of_loss(acks: i16, log: &FinalLog, offset: i64) -> String {
+    if acks == 1 {
+        return "acks=1: the leader has acknowledged them before a follower had a copy, and then it has failed. Set acks=all".to_owned();
+    }
+    let reason = log.losses.get(&offset).map_or("the log was truncated", String::as_str);
+    format!("the client has used acks=all, but {reason}. See min.insync.replicas and unclean.leader.election.enable")
+}
+
+/// Returns the contents that each process has tried to write, in the order of their first attempts.
+fn copies<'h>(evidence: &Evidence<'_>, attempts: &'h Attempts<'h>) -> Vec<Copies<'h>> {
+    let all = evidence.logs.values().flat_map(|log| &log.records);
+    let stored: BTreeMap<u32, _> = all.map(|record| (record.id, record)).collect();
+    let mut copies: Vec<Copies<'h>> = Vec::new();
+    let mut places = BTreeMap::new();
+    for attempt in attempts.values() {
+        let (event, write) = (attempt.event, attempt.write);
+        for (id, content) in (write.first..).zip(&write.records) {
+            let key = (content.digest, event.life, &event.client, &write.partition);
+            let place = *places.entry(key).or_insert(copies.len());
+            if place == copies.len() {
+                copies.push(Copies {
+                    first: attempt,
+                    last: attempt,
+                    content,
+                    id,
+                    acknowledgements: 0,
+                    offsets: Vec::new(),
+                    is_in_log: false,
+                });
+            }
+            let known = &mut copies[place];
+            known.last = attempt;
+            known.acknowledgements += usize::from(attempt.is_acknowledged() || write.acks == 0);
+            if let Some(record) = stored.get(&id) {
+                known.is_in_log |= record.state != RecordState::Aborted;
+                known.offsets.extend(record.is_visible().then_some(record.offset));
+            }
+        }
+    }
+    copies
+}
+
+/// Runs the judges of retries.
+pub(super) fn retries(evidence: &Evidence<'_>, claims: &Claims, attempts: &Attempts<'_>, verdict: &mut Verdict) {
+    let all = copies(evidence, attempts);
+    stored_twice(&all, verdict);
+    reordered(&all, verdict);
+    // A program that says what it has confirmed may report a failure to its caller.
+    if claims.confirmed.is_none() {
+        given_up(evidence, claims, attempts, &all, verdict);
+    }
+}
+
+fn stored_twice(all: &[Copies<'_>], verdict: &mut Verdict) {
+    // Then a second copy behind a failed attempt is no coincidence. A consumer repeats its output after a rebalance, which a flow judges.
+    let are_values_unique = verdict.read == 0 && all.iter().filter(|one| one.offsets.len() > 1).count() * 4 < all.len();
+    for copies in all {
+        let first = copies.first;
+        if let [one, other, ..] = copies.offsets[..]
+            && (copies.acknowledgements <= 1 || are_values_unique && !first.is_acknowledged())
+        {
+            let cause = match first.write.is_idempotent {
+                false => {
+                    "enable.idempotence=false: a retry after a lost response has stored them again. Set enable.idempotence=true"
+                }
+                true => {
+                    "the program has sent them again after a timeout or an error. Idempotence covers only the client's own retries"
+                }
+            };
+            verdict.add(
+                Kind::StoredTwice,
+                &first.subject(),
+                cause,
+                copies.damage(&format!("@{one} and @{other}")),
+            );
+        }
+    }
+}
+
+/// Compares each record with the one before it that has the same key and connection. Other connections may be other producers.
+fn reordered(all: &[Copies<'_>], verdict: &mut Verdict) {
+    let mut latest = BTreeMap::new();
+    for copies in all {
+        let (event, write) = (copies.first.event, copies.first.write);
+        let (Some(key), Some(offset)) = (copies.content.key, copies.offsets.iter().min()) else {
+            continue;
+        };
+        if let Some((earlier_offset, earlier)) =
+            latest.insert((key, event.connection, &write.partition), (offset, copies))
+            && earlier_offset > offset
+            && !earlier.first.is_acknowledged()
+        {
+            let cause = match write.is_idempotent {
+                false => {
+                    "a retry was stored behind a later record of the same key. Set enable.idempotence=true, and leave retries to the client"
+                }
+                true => "the program has sent them again after an error, behind later records of the same key",
+            };
+            let place = format!("@{earlier_offset}, behind {}", copies.content.label);
+            verdict.add(Kind::Reordered, &copies.first.subject(), cause, earlier.damage(&place));
+        }
+    }
+}
+
+fn given_up(
+    evidence: &Evidence<'_>,
+    claims: &Claims,
+    attempts: &Attempts<'_>,
+    all: &[Copies<'_>],
+    verdict: &mut Verdict,
+) {
+    let mut last_success = BTreeMap::new();
+    for Attempt { event, write, .. } in attempts.values().filter(|attempt| attempt.is_acknowledged()) {
+        last_success.insert((&event.client, event.life, &write.partition), write.first);
+    }
+    for copies in all
+        .iter()
+        .filter(|copies| copies.acknowledgements == 0 && !copies.is_in_log)
+    {
+        let (event, write) = (copies.last.event, copies.last.write);
+        let has_gone_on = last_success
+            .get(&(&event.client, event.life, &write.partition))
+            .is_some_and(|id| *id > write.first);
+        let is_whole = evidence.logs.get(&write.partition).is_some_and(|log| log.start == 0);
+        let is_output = claims.flows.iter().any(|flow| flow.output == write.partition.topic);
+        if let Some(failure) =
+            failure(copies.last).filter(|_| has_gone_on && is_whole && !is_output && !write.is_transactional)
+        {
+            let cause = format!(
+                "the last attempt got {failure}, and the client has gone on without them. Raise retries and delivery.timeout.ms, \
+                 or show with --confirmed that the program reports the failure"
+            );
+            verdict.add(Kind::GivenUp, &copies.last.subject(), &cause, copies.damage(""));
+        }
+    }
+}
+
+/// Describes the failure of an attempt that a retry could have overcome.
+fn failure<'h>(attempt: &Attempt<'h>) -> Option<&'h str> {
+    match attempt.response {
+        Some(Action::Refused {
+            error, is_retriable, ..
+        }) => is_retriable.then_some(error),
+        Some(_) => None,
+        None => (attempt.write.acks != 0).then_some("no response"),
+    }
+}
+
+/// Finds the clients of a running program that have written nothing since a failure, although the cluster is healthy.
+pub(super) fn stalled(evidence: &Evidence<'_>, claims: &Claims, attempts: &Attempts<'_>, verdict: &mut Verdict) {
+    let (Some(running), Some(healthy)) = (claims.running_since_ms, evidence.healthy_since_ms) else {
+        return;
+    };
+    let Some(last) = attempts
+        .values()
+        .next_back()
+        .filter(|last| !last.is_acknowledged() && last.event.time_ms >= running)
+    else {
+        return;
+    };
+    if let Some(failure) = failure(last)
+        && evidence.now_ms >= healthy.max(last.event.time_ms) + 3 * PATIENCE_MS
+    {
+        let cause = format!(
+            "its write at {} got {failure}, and it has sent none since",
+            seconds(last.event.time_ms)
+        );
+        for (id, content) in (last.write.first..).zip(&last.write.records) {
+            let damage = Damage {
+                name: format!("{} ({})", content.label, last.write.partition),
+                id: Some(id),
+                time_ms: last.event.time_ms,
+            };
+            verdict.add(Kind::Stalled, &last.subject(), &cause, damage);
+        }
+    }
+}
