@@ -7,19 +7,19 @@ use models::decisions::isr::Candidate;
 use models::decisions::partition_change::{PartitionChangeBuilder, default_election, without};
 use models::decisions::reassignment::difference;
 use models::metadata::{Assignment, PartitionState, Registration};
-use models::rules::{Features, Reads, Rules};
+use models::rules::defects::{Defect, EMPTIED_ELR, KAFKA_15665, KAFKA_19522, KIP_841, KIP_966_CLEAR, MOVED_ELR};
+use models::rules::{Features, Reads, Rules, RulesInForce};
 use models::terms::ids::{BrokerId, Brokers};
 use models::terms::{Choice, Election, UncleanElection};
 
-/// Known defects of the controller. A row has the switch, its values without and with the defect, and the name in the
-/// catalogue.
-const MENDS: [(&str, &str, &str, &str); 6] = [
-    ("elr_assigned", "on", "off", "moved-elr"),
-    ("elr_kept_by_report", "on", "off", "emptied-elr"),
-    ("last_known_acceptable", "on", "off", "kafka-19522"),
-    ("reassignment_completion", "enough-targets", "any-target", "kafka-15665"),
-    ("isr_eligible", "on", "off", "kip-841"),
-    ("elr_cleared", "on", "off", "kip-966-clear"),
+/// The defects that show in a single decision of the controller.
+const OF_DECISIONS: [&Defect; 6] = [
+    &MOVED_ELR,
+    &EMPTIED_ELR,
+    &KAFKA_19522,
+    &KAFKA_15665,
+    &KIP_841,
+    &KIP_966_CLEAR,
 ];
 
 /// An input of the controller that can change a partition.
@@ -46,7 +46,7 @@ pub(crate) enum Input {
 #[derive(Clone, Copy)]
 pub(crate) struct DecisionContext<'c> {
     pub state: &'c PartitionState,
-    pub features: &'c Features,
+    pub rules: &'c RulesInForce,
     pub min_isr: usize,
     pub unclean: UncleanElection,
     /// Whether a broker can become the leader.
@@ -67,7 +67,7 @@ impl DecisionContext<'_> {
     /// Returns the state after an input and how its leader was chosen, or `None` if the controller refuses the input.
     pub fn decide(&self, input: &Input) -> Option<(PartitionState, Choice)> {
         let (state, reads) = (self.state, Reads::default());
-        let rules = Rules::new(self.features, &reads);
+        let rules = Rules::new(&self.rules.features, &reads);
         let unclean = match rules.unclean_setting().is_on() {
             true => self.unclean,
             false => UncleanElection::Refused,
@@ -132,23 +132,20 @@ impl DecisionContext<'_> {
     /// Returns the first of the inputs that leads to `next`, and the known defect that this decision has.
     pub fn judge(&self, inputs: &[Input], next: &PartitionState) -> Option<DecisionCheck> {
         let (input, choice) = self.find(inputs, next)?;
-        let present = MENDS.iter().filter_map(|(switch, mended, faulty, defect)| {
-            let has_defect = with(self.features, switch, faulty) == *self.features;
-            has_defect.then(|| (with(self.features, switch, mended), *defect))
-        });
+        let present = OF_DECISIONS.iter().filter(|defect| defect.is_unfixed(self.rules));
         // All known defects concern eligible leaders or reassignments.
         let is_plain = |state: &PartitionState| {
             state.elr.is_empty() && state.last_known_elr.is_empty() && !Assignment::of(state).is_moving()
         };
         let may_differ = !is_plain(self.state) || !is_plain(next) || self.state.replicas != next.replicas;
         let mut present = may_differ.then_some(present).into_iter().flatten();
-        let defect = present.find_map(|(features, defect)| {
+        let defect = present.find_map(|defect| {
             let mended = DecisionContext {
-                features: &features,
+                rules: &defect.fixed_in(self.rules),
                 ..*self
             };
             let other = mended.decide(input).map(|(state, _)| state);
-            (!other.as_ref().is_some_and(|other| is_same(other, next))).then_some((defect, other))
+            (!other.as_ref().is_some_and(|other| is_same(other, next))).then_some((defect.name, other))
         });
         let input = input.clone();
         Some(DecisionCheck { input, choice, defect })
@@ -156,13 +153,12 @@ impl DecisionContext<'_> {
 
     /// Returns the defect of the catalogue with which a controller would make a change that these rules do not allow.
     pub fn fitting_defect(&self, inputs: &[Input], next: &PartitionState) -> Option<&'static str> {
-        MENDS.iter().find_map(|(switch, _, faulty, defect)| {
-            let features = with(self.features, switch, faulty);
+        OF_DECISIONS.iter().find_map(|defect| {
             let faulty = DecisionContext {
-                features: &features,
+                rules: &defect.unfixed_in(self.rules),
                 ..*self
             };
-            faulty.find(inputs, next).map(|_| *defect)
+            faulty.find(inputs, next).map(|_| defect.name)
         })
     }
 
@@ -172,14 +168,6 @@ impl DecisionContext<'_> {
             is_same(&state, next).then_some((input, choice))
         })
     }
-}
-
-fn with(features: &Features, switch: &str, value: &str) -> Features {
-    let mut changed = *features;
-    changed
-        .set(switch, value)
-        .expect("the table names switches of the model");
-    changed
 }
 
 /// Applies a change. The epochs of the model stay 0, because those of a real cluster can exceed their types.
@@ -256,31 +244,4 @@ pub(crate) fn never_completes(state: &PartitionState, features: &Features) -> bo
         && assignment
             .completed(features.reassignment_completion, &state.replicas)
             .is_none()
-}
-
-#[cfg(test)]
-mod tests {
-    use scenarios::bugs::Catalogue;
-
-    use super::*;
-
-    #[test]
-    fn each_defect_is_in_the_catalogue_with_this_safeguard() {
-        let catalogue = Catalogue::embedded().expect("the catalogue is valid");
-        for (switch, mended, faulty, defect) in MENDS {
-            assert!(
-                catalogue
-                    .find(defect)
-                    .expect(defect)
-                    .card
-                    .safeguard
-                    .contains_key(switch),
-                "{defect}"
-            );
-            assert_ne!(
-                with(&Features::KRAFT_4_4, switch, mended),
-                with(&Features::KRAFT_4_4, switch, faulty)
-            );
-        }
-    }
 }

@@ -1,27 +1,14 @@
 //! Determines the release of a cluster, and with it the rules of its controller.
 
-use models::rules::{self, Features, PRESETS, Preset, Switch};
-
-/// The lowest `metadata.version` of each release that has a preset, the newest first. Kafka: `MetadataVersion`.
-const LEVELS: [(i64, &str); 11] = [
-    (31, "kraft-4.4"),
-    (30, "kraft-4.3"),
-    (28, "kraft-4.2"),
-    (26, "kraft-4.1"),
-    (22, "kraft-4.0"),
-    (21, "kraft-3.9"),
-    (20, "kraft-3.8"),
-    (15, "kraft-3.7"),
-    (12, "kraft-3.6"),
-    (9, "kraft-3.5"),
-    (0, "kraft-3.3"),
-];
+use models::rules::{self, ControlPlane, FeatureRelease, Preset, RulesInForce, Switch};
 
 /// The signs of a release, the most reliable first.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Release {
     /// The preset that the user has named.
     pub given: Option<&'static Preset>,
+    /// The rules that another source than the files has shown.
+    pub given_rules: Option<RulesInForce>,
     /// The highest `metadata.version` that the latest controller supports.
     pub of_controller: Option<i64>,
     pub of_broker: Option<i64>,
@@ -38,61 +25,55 @@ pub(crate) struct Release {
 impl Release {
     /// Returns the preset, if a file or the user names one.
     pub fn known(&self) -> Option<&'static Preset> {
-        let of_level = |level: i64| rules::preset(LEVELS.iter().find(|(first, _)| level >= *first)?.1);
-        let supported = self.of_controller.or(self.of_broker).and_then(of_level);
-        self.given
-            .or(supported)
-            .or(self.logged)
-            .or(self.level.and_then(of_level))
+        let of_level = |level: i64| &of_metadata_version(level).preset;
+        let supported = self.of_controller.or(self.of_broker).map(of_level);
+        self.given.or(supported).or(self.logged).or(self.level.map(of_level))
     }
 
     /// Returns the preset whose rules judge.
     pub fn preset(&self) -> &'static Preset {
-        let newest = || rules::preset(rules::NEWEST).expect("the newest preset exists");
-        self.known().unwrap_or_else(newest)
+        let newest = &FeatureRelease::newest(ControlPlane::Kraft).preset;
+        self.known().unwrap_or(newest)
     }
 
-    /// Returns the rules of the controller.
-    pub fn features(&self) -> Features {
-        self.features_of(self.preset())
+    /// Returns the rules of the cluster.
+    pub fn rules(&self) -> RulesInForce {
+        self.given_rules.unwrap_or_else(|| self.rules_of(self.preset()))
     }
 
     /// Returns the rules of a release with the features that this cluster has turned on.
-    pub fn features_of(&self, preset: &Preset) -> Features {
-        match self.has_elr {
-            None => preset.features,
-            Some(has_elr) => Features {
-                elr: if has_elr { Switch::On } else { Switch::Off },
-                ..preset.features
-            },
+    pub fn rules_of(&self, preset: &Preset) -> RulesInForce {
+        let mut rules = RulesInForce::of_preset(preset);
+        if let Some(has_elr) = self.has_elr {
+            rules.features.elr = if has_elr { Switch::On } else { Switch::Off };
         }
+        rules
     }
 
-    /// Returns the other releases that the active controller may run during an upgrade.
+    /// Returns the other releases that the active controller may run during an upgrade, the newest first.
     pub fn others(&self) -> impl Iterator<Item = &'static Preset> + '_ {
-        let oldest = self.level.unwrap_or(0);
-        let first = LEVELS.iter().position(|(first, _)| oldest >= *first).unwrap_or(0);
-        let possible = LEVELS[..=first].iter().filter(|_| self.given.is_none());
-        possible.filter_map(|(_, name)| rules::preset(name))
+        let oldest = of_metadata_version(self.level.unwrap_or(0)).version;
+        let newest_first = FeatureRelease::all(ControlPlane::Kraft).iter().rev();
+        let possible = newest_first.filter(move |release| self.given.is_none() && release.version >= oldest);
+        possible.map(|release| &release.preset)
     }
 
     /// Takes note of a version such as `3.9.1`.
     pub fn observe_version(&mut self, version: &str) {
-        let line = |text: &str| -> Option<(u32, u32)> {
-            let mut numbers = text.split('.').map(str::parse);
-            Some((numbers.next()?.ok()?, numbers.next()?.ok()?))
+        let mut numbers = version.split('.').map(str::parse::<u32>);
+        let (Some(Ok(major)), Some(Ok(minor))) = (numbers.next(), numbers.next()) else {
+            return;
         };
         // Confluent Platform 7 has Kafka 3, and 8 has Kafka 4.
-        let seen = line(version).map(|(major, minor)| (if major >= 7 { major - 4 } else { major }, minor));
-        let newest = |family: &str| {
-            let fits = |preset: &&Preset| preset.name.strip_prefix(family).is_some_and(|name| line(name) <= seen);
-            PRESETS
-                .iter()
-                .filter(fits)
-                .max_by_key(|preset| line(&preset.name[family.len()..]))
+        let version = (if major >= 7 { major - 4 } else { major }, minor);
+        let preset = |control_plane| {
+            let own = FeatureRelease::of_version(control_plane, version);
+            &own.unwrap_or(FeatureRelease::newest(control_plane)).preset
         };
-        self.logged = newest("kraft-").or(self.logged);
-        self.logged_with_zookeeper = newest("zk-").or(self.logged_with_zookeeper);
+        if version >= FeatureRelease::all(ControlPlane::Kraft)[0].version {
+            self.logged = Some(preset(ControlPlane::Kraft));
+        }
+        self.logged_with_zookeeper = Some(preset(ControlPlane::ZooKeeper));
     }
 
     /// Takes note that the cluster has ZooKeeper, which has no eligible leader replicas.
@@ -112,5 +93,71 @@ impl Release {
             "eligible.leader.replicas.version" => self.has_elr = Some(level > 0),
             _ => {}
         }
+    }
+}
+
+/// Returns the oldest release with this level. A later level than all known ones has the newest release.
+fn of_metadata_version(level: i64) -> &'static FeatureRelease {
+    let known = u16::try_from(level.max(0))
+        .ok()
+        .and_then(FeatureRelease::of_metadata_version);
+    known.unwrap_or(FeatureRelease::newest(ControlPlane::Kraft))
+}
+
+#[cfg(test)]
+mod tests {
+    use models::rules::RELEASES;
+
+    use super::*;
+
+    fn of_log(control_plane: ControlPlane, version: &str) -> &'static str {
+        let mut release = Release::default();
+        release.observe_version(version);
+        if control_plane == ControlPlane::ZooKeeper {
+            release.observe_zookeeper();
+        }
+        release.preset().name
+    }
+
+    fn of_level(level: i64) -> Release {
+        let mut release = Release::default();
+        release.observe_feature("metadata.version", level);
+        release
+    }
+
+    #[test]
+    fn each_release_is_recognised_by_its_version_and_by_each_of_its_levels() {
+        // A log of 0.8 is taken for one of 0.8.2, so the first row has no version of its own.
+        for row in &RELEASES[1..] {
+            let (major, minor) = row.version;
+            assert_eq!(
+                of_log(row.control_plane, &format!("{major}.{minor}.0")),
+                row.preset.name
+            );
+        }
+        for row in FeatureRelease::all(ControlPlane::Kraft) {
+            for level in row.first_metadata_version..=row.last_metadata_version() {
+                let release = of_level(level.into());
+                assert_eq!(release.known(), Some(&row.preset));
+                assert_eq!(release.others().next().map(|newest| newest.name), Some(rules::NEWEST));
+                assert_eq!(release.others().last(), Some(&row.preset));
+            }
+        }
+    }
+
+    #[test]
+    fn a_version_without_a_preset_gets_the_same_one_as_in_other_commands() {
+        assert_eq!(of_log(ControlPlane::ZooKeeper, "2.7.2"), "zk-2.8");
+        assert_eq!(of_log(ControlPlane::ZooKeeper, "3.6.2"), "zk-3.9");
+        assert_eq!(of_log(ControlPlane::ZooKeeper, "7.6.1-ccs"), "zk-3.9");
+    }
+
+    #[test]
+    fn a_later_release_has_the_newest_rules() {
+        assert_eq!(of_log(ControlPlane::Kraft, "6.99.0"), rules::NEWEST);
+        assert_eq!(
+            of_level(i64::MAX).known().map(|preset| preset.name),
+            Some(rules::NEWEST)
+        );
     }
 }

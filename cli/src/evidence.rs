@@ -69,11 +69,21 @@ fn inputs(verb: &Verb) -> Vec<&String> {
     }
 }
 
-/// Makes the release of such files the preset of the command, unless the user has named one.
+/// Gives the command the release of such files, and ELR as their cluster has it, unless the user has named a preset.
 pub fn adopt_release(verb: &Verb, settings: &mut Settings) {
-    if settings.preset().is_none() {
-        let preset = inputs(verb).iter().find_map(|given| history(given).ok()??.preset());
-        settings.flag("preset", preset.map(str::to_owned));
+    if settings.preset().is_some() {
+        return;
+    }
+    let shown = inputs(verb).iter().find_map(|given| {
+        let history = history(given).ok()??;
+        Some((models::rules::preset(history.preset()?)?, history.rules()))
+    });
+    let Some((preset, rules)) = shown else { return };
+    settings.flag("preset", Some(preset.name.to_owned()));
+    if rules.features.elr != preset.features.elr {
+        // It stands first, so that the user's `--set` wins.
+        let value = if rules.has_elr() { "on" } else { "off" };
+        settings.overrides.insert(0, format!("elr={value}"));
     }
 }
 

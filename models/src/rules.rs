@@ -1,8 +1,10 @@
 //! Protocol rules as switches: one field per rule that Kafka has changed, with its KIP or ticket.
 
 pub mod coordination;
-pub mod gates;
+pub mod defects;
+mod in_force;
 mod presets;
+mod releases;
 pub(crate) mod values;
 
 use alloc::vec::Vec;
@@ -12,7 +14,12 @@ use serde::{Deserialize, Serialize};
 
 use crate::terms::Control;
 
-pub use presets::{NEWEST, NEWEST_WITH_ZOOKEEPER, PRESETS, Preset, plane, preset, releases};
+pub use in_force::RulesInForce;
+pub use presets::Preset;
+pub use releases::{
+    ControlPlane, FeatureRelease, NEWEST, NEWEST_WITH_ZOOKEEPER, PRESETS, RELEASES, plane, preset, release_named,
+    releases,
+};
 pub use values::{
     BounceDetection, ExpiredController, FollowerEnds, FollowerState, HwRecheck, IsrAuthority, IsrCasFailure,
     IsrEligible, IsrOrder, LongerFollower, MaximalIsr, MigrationClaim, NotASwitch, Race, ReadBounds,
@@ -20,6 +27,10 @@ pub use values::{
     TopicIdentity, TruncateOn, Truncation, UncleanShutdown, UnfenceAt, ZkWriteFencing,
 };
 pub(crate) use values::{meanings_of, put, switch_values, word};
+
+// Names of earlier releases.
+#[doc(hidden)]
+pub use crate::levels::gates;
 
 /// The switches that handlers have read: one bit each, in the order of [`Features::TABLE`]. Used for statistics only.
 #[derive(Debug, Default)]

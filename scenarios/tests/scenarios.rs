@@ -22,6 +22,7 @@ mod player;
 mod recorded;
 mod recordings;
 mod regressions;
+mod releases;
 mod scenario;
 mod session;
 mod start_state;

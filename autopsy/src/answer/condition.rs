@@ -82,7 +82,7 @@ impl<'h> PartitionHealth<'h> {
             return all;
         }
         let waited_for = self.down(&state.adding);
-        if judge::never_completes(state, &self.entry.history.release.features()) {
+        if judge::never_completes(state, &self.entry.history.release.rules().features) {
             all.push(Condition::Endless);
         } else if !waited_for.is_empty() {
             all.push(Condition::Waiting(waited_for));

@@ -1,5 +1,6 @@
 //! Describes the records that are gone, and the decisions of the controller that break a rule.
 
+use models::rules::defects::{Defect, MIN_ISR, MOVED_ELR, REPLACED_TARGET};
 use models::terms::ids::{BrokerId, Brokers};
 use serde::Serialize;
 use sim_core::words::prose_list;
@@ -8,15 +9,6 @@ use super::words::{self, brokers, capital, ids, offsets};
 use crate::history::{ElectionRisk, Finding, PartitionEntry, Step};
 use crate::offsets::{Cause, Certainty, LogEnd, Loss};
 use crate::time::Time;
-
-/// The defects that have a page in `docs/findings/`. The others have a card in the catalogue.
-const FINDINGS: [&str; 5] = [
-    "moved-elr",
-    "min-isr",
-    "replaced-target",
-    "missed-deposition",
-    "moved-directory",
-];
 
 /// Records of a partition that one election has replaced.
 #[derive(Clone, Debug, Serialize)]
@@ -64,10 +56,8 @@ pub struct Decision {
 
 /// Returns the words that name a defect and the place of its description.
 pub(crate) fn defect_name(defect: &str) -> String {
-    match FINDINGS.contains(&defect) {
-        true => format!("the defect {defect} of Kafka (docs/findings/{defect}.md)"),
-        false => format!("the defect {defect} of Kafka (scenarios/bugs/{defect}/story.md)"),
-    }
+    let page = Defect::named(defect).expect("findings have the names in the list").page;
+    format!("the defect {defect} of Kafka ({page})")
 }
 
 /// Describes the unclean elections of a partition that have no loss.
@@ -242,15 +232,15 @@ impl Decision {
             .filter(|id| !after.replicas.contains(id))
             .collect();
         let does = match (finding.defect, &finding.expected) {
-            (Some("moved-elr"), _) => format!(
+            (Some(name), _) if name == MOVED_ELR.name => format!(
                 "keeps {} in the ELR of {label} although the replica is removed",
                 brokers(&strays)
             ),
-            (Some("min-isr"), _) => format!(
+            (Some(name), _) if name == MIN_ISR.name => format!(
                 "clears the ELR {} of {label} because min.insync.replicas was set while it had no leader",
                 ids(&before.elr)
             ),
-            (Some("replaced-target"), _) => format!(
+            (Some(name), _) if name == REPLACED_TARGET.name => format!(
                 "gives {label} the replicas {} to add and {} to remove",
                 ids(&after.adding),
                 ids(&after.removing)

@@ -1,5 +1,6 @@
 //! Judges each partition, and collects its losses, its advice and its open questions.
 
+use models::rules::defects::{MIN_ISR, MOVED_ELR, REPLACED_TARGET};
 use models::terms::ids::{BrokerId, Brokers};
 use serde::Serialize;
 use sim_core::words::prose_list;
@@ -142,13 +143,14 @@ impl Parts {
         let mut sentence = health.sentence(worst);
         // Without the metadata log, the state alone shows these defects.
         let defect = match worst {
-            Condition::Endless => Some("replaced-target"),
-            Condition::NoneEligible if health.entry.history.release.features().elr.is_on() => Some("min-isr"),
-            Condition::EligibleButIncomplete(_, Some(EmptyLogCause::Removed)) => Some("moved-elr"),
+            Condition::Endless => Some(&REPLACED_TARGET),
+            Condition::NoneEligible => Some(&MIN_ISR),
+            Condition::EligibleButIncomplete(_, Some(EmptyLogCause::Removed)) => Some(&MOVED_ELR),
             _ => None,
         };
+        let defect = defect.filter(|defect| defect.is_unfixed(&health.entry.history.rules()));
         if let Some(defect) = defect.filter(|_| health.entry.partition.findings.is_empty()) {
-            sentence += &format!(", which fits {}", lost::defect_name(defect));
+            sentence += &format!(", which fits {}", lost::defect_name(defect.name));
         }
         (
             Some((worst.verdict(), sentence)),

@@ -264,10 +264,9 @@ impl Partition {
         let acceptable = |id: BrokerId| {
             leader.is_some() && (leader == Some(id) || fields.isr.iter().flatten().any(|other| *other == id))
         };
-        let features = release.features();
         let decision_context = DecisionContext {
             state: &before,
-            features: &features,
+            rules: &release.rules(),
             min_isr,
             unclean: models::terms::UncleanElection::Refused,
             acceptable: &acceptable,

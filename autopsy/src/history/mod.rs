@@ -12,6 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use models::metadata::PartitionState;
+use models::rules::RulesInForce;
 use models::terms::UncleanElection;
 use models::terms::ids::BrokerId;
 use sim_tools::coverage::{self, Gap, Owner};
@@ -173,6 +174,17 @@ impl History {
         self.release.known().map(|preset| preset.name)
     }
 
+    /// Returns the rules of the release, with the features that the files show to be on or off.
+    pub fn rules(&self) -> RulesInForce {
+        self.release.rules()
+    }
+
+    /// Makes an answer judge the present state by these rules. That is for a table of topics, which does not show them. The records
+    /// of a metadata log were judged when they were read.
+    pub fn set_rules(&mut self, rules: RulesInForce) {
+        self.release.given_rules = Some(rules);
+    }
+
     /// Whether the files include a part of the metadata log, or a log of a process.
     pub fn has_logs(&self) -> bool {
         self.count(&METADATA) + self.count(&[FileKind::Log]) > 0
@@ -318,7 +330,7 @@ impl PartitionEntry<'_> {
     pub fn with_decision_context<T>(&self, state: &PartitionState, ask: impl FnOnce(DecisionContext<'_>) -> T) -> T {
         ask(DecisionContext {
             state,
-            features: &self.history.release.features(),
+            rules: &self.history.release.rules(),
             min_isr: self.min_isr(),
             unclean: self.unclean(),
             acceptable: &|id| self.is_acceptable(id),

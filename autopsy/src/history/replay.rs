@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use models::metadata::{BrokerState, PartitionState, Recovery};
+use models::rules::defects::{MIN_ISR, MOVED_ELR, REPLACED_TARGET};
 use models::terms::ids::BrokerId;
 use models::terms::{Choice, UncleanElection};
 use sim_tools::tools::TopicId;
@@ -271,7 +272,7 @@ impl History {
                 partition.find(Finding {
                     time: context.time,
                     record: context.record,
-                    defect: Some("min-isr"),
+                    defect: Some(MIN_ISR.name),
                     expected: Some(before.clone()),
                     before,
                     after,
@@ -443,12 +444,16 @@ impl PartitionEntry<'_> {
             step.doubt = is_unclean.then_some(ElectionRisk::Unclean);
             return Some(found);
         };
-        let features = self.history.release.features();
+        let features = self.history.release.rules().features;
         let is_endless = judge::never_completes(after, &features) && !judge::never_completes(before, &features);
         let found = match defect {
-            _ if is_endless => Some(finding(Some("replaced-target"), None)),
+            _ if is_endless => Some(finding(Some(REPLACED_TARGET.name), None)),
             // A stale member of the ELR is reported once, when it gets there.
-            Some(("moved-elr", _)) if before.elr.iter().any(|id| !before.replicas.contains(id)) => None,
+            Some((defect, _))
+                if defect == MOVED_ELR.name && before.elr.iter().any(|id| !before.replicas.contains(id)) =>
+            {
+                None
+            }
             Some((defect, expected)) => Some(finding(Some(defect), expected)),
             None => None,
         };
@@ -488,7 +493,7 @@ impl PartitionEntry<'_> {
         let of_other_release = || {
             let under = |preset| {
                 DecisionContext {
-                    features: &release.features_of(preset),
+                    rules: &release.rules_of(preset),
                     ..allowed
                 }
                 .judge(inputs, after)

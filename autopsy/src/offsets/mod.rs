@@ -7,6 +7,7 @@ mod replica;
 
 use std::collections::BTreeMap;
 
+use models::rules::defects::{MISSED_DEPOSITION, MOVED_DIRECTORY, MOVED_ELR};
 use models::terms::ids::BrokerId;
 use serde::Serialize;
 
@@ -48,9 +49,9 @@ impl Cause {
     /// Returns the name of the defect of Kafka, if it is one.
     pub fn defect(self) -> Option<&'static str> {
         match self {
-            Self::MovedElr => Some("moved-elr"),
-            Self::MovedDirectory => Some("moved-directory"),
-            Self::MissedDeposition => Some("missed-deposition"),
+            Self::MovedElr => Some(MOVED_ELR.name),
+            Self::MovedDirectory => Some(MOVED_DIRECTORY.name),
+            Self::MissedDeposition => Some(MISSED_DEPOSITION.name),
             Self::UncleanBySetting | Self::UncleanByCommand | Self::Unclean => None,
             Self::EmptyDisk | Self::ShorterLog | Self::CleanElection | Self::Unknown => None,
         }

@@ -8,6 +8,7 @@ mod script;
 use std::collections::{BTreeMap, BTreeSet};
 
 use models::metadata::{Assignment, PartitionState};
+use models::rules::defects;
 use models::terms::ids::BrokerId;
 use sim_cluster::play::{Options, Played, play};
 use sim_formats::scenario::config_value::ConfigValue;
@@ -164,7 +165,7 @@ impl Incident {
         let has_lost = losses.iter().any(|loss| loss.certainty != Certainty::Uncommitted);
         let property = match &entry.partition.findings[..] {
             _ if has_lost => Some("no-acked-loss"),
-            [.., finding] if finding.defect == Some("min-isr") => Some("complete-replica-leads"),
+            [.., finding] if finding.defect == Some(defects::MIN_ISR.name) => Some("complete-replica-leads"),
             _ => None,
         };
         let scenario = Scenario {
@@ -234,7 +235,7 @@ fn cluster(entry: PartitionEntry<'_>, steps: &[Step]) -> Scenario {
     let mut scenario = Scenario::new("before", control, brokers.iter().copied());
     let preset = entry.history.release.preset();
     preset.name.clone_into(&mut scenario.preset);
-    let features = entry.history.release.features();
+    let features = entry.history.release.rules().features;
     if features.elr != preset.features.elr {
         scenario.switches.insert(
             "elr".to_owned(),

@@ -3,8 +3,8 @@
 use checker::explore::SAMPLERS;
 use checker::{properties, witness};
 use models::consensus::{raft, zab};
+use models::levels::gates::follows;
 use models::rules::coordination;
-use models::rules::gates::follows;
 use models::rules::{Features, PRESETS, Preset};
 use models::terms::faults::Fault;
 use scenarios::builtin::{self, Builtin};

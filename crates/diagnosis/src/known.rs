@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
 use models::config::Control;
+use models::rules::defects::Defect;
 use models::rules::{NEWEST, NEWEST_WITH_ZOOKEEPER};
 use models::terms::Fault;
 use serde::{Deserialize, Serialize};
@@ -16,8 +17,7 @@ use sim_formats::scenario::schema::{Omission, Scenario};
 use crate::case::Case;
 use crate::mark::{Mark, marks};
 
-static KNOWN: LazyLock<Vec<Known>> =
-    LazyLock::new(|| ron::from_str(include_str!("../known.ron")).expect("a test reads the same file"));
+static KNOWN: LazyLock<Vec<Known>> = LazyLock::new(|| entries().into_iter().map(with_page_and_fix).collect());
 
 /// A known defect or an accepted risk. All commands use its name.
 #[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -28,6 +28,7 @@ pub struct Known {
     pub kind: KnownKind,
     pub title: String,
     /// The path of its description in the repository.
+    #[serde(default)]
     pub page: String,
     #[serde(default, skip_serializing)]
     pub signature: Option<Signature>,
@@ -49,10 +50,27 @@ pub struct Signature {
     /// Any property fits if the list is empty.
     pub properties: Vec<String>,
     pub marks: BTreeSet<Mark>,
-    /// The switches that cure the defect, with their values.
+    /// The switches that cure the defect, with their values. They come from [`Defect::fix`], so `known.ron` cannot name any.
+    #[serde(skip)]
     pub fix: BTreeMap<String, String>,
     /// The faults that a search leaves out to go on, if there is no fix.
     pub without: Vec<Fault>,
+}
+
+fn entries() -> Vec<Known> {
+    ron::from_str(include_str!("../known.ron")).expect("a test reads the same file")
+}
+
+/// Completes an entry from the list of defects in `models`.
+fn with_page_and_fix(mut known: Known) -> Known {
+    if let Some(defect) = Defect::named(&known.name) {
+        defect.page.clone_into(&mut known.page);
+        if let Some(signature) = &mut known.signature {
+            let fix = defect.fix.iter().copied();
+            signature.fix = fix.map(|(switch, value)| (switch.into(), value.into())).collect();
+        }
+    }
+    known
 }
 
 /// Returns all entries, in the order in which their signatures are tried.
@@ -161,5 +179,37 @@ pub(crate) fn newest_preset(control: Control) -> &'static str {
     match control {
         Control::Kraft | Control::Quorum => NEWEST,
         Control::ZooKeeper { .. } => NEWEST_WITH_ZOOKEEPER,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use models::rules::defects::DEFECTS;
+    use models::rules::{RulesInForce, preset};
+
+    use super::*;
+
+    #[test]
+    fn an_entry_has_its_page_in_one_place() {
+        for entry in entries() {
+            let is_in_models = Defect::named(&entry.name).is_some();
+            assert_eq!(entry.page.is_empty(), is_in_models, "{}", entry.name);
+        }
+    }
+
+    #[test]
+    fn a_defect_has_an_entry_as_long_as_a_newest_release_lacks_its_fix() {
+        let newest = [NEWEST, NEWEST_WITH_ZOOKEEPER].map(|name| RulesInForce::of_preset(preset(name).unwrap()));
+        for defect in DEFECTS {
+            let entry = all().iter().find(|known| known.name == defect.name);
+            let is_open = newest.iter().any(|rules| defect.is_unfixed(rules));
+            assert_eq!(entry.is_some(), is_open, "{}", defect.name);
+            // Without a signature, a search would not apply the fix.
+            assert!(
+                entry.is_none_or(|known| known.fix().len() == defect.fix.len()),
+                "{}",
+                defect.name
+            );
+        }
     }
 }

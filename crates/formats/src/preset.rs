@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use models::rules::{FeatureRelease, RELEASES};
 use sim_tools::tools::{ControlPlane, KafkaRelease};
 
 use crate::recording::{Head, Mode};
@@ -29,33 +30,20 @@ fn control_plane(mode: Mode) -> ControlPlane {
 /// Returns the preset of a feature release such as `(3, 9)`: its own, or the next newer one. Returns `None` if the release is
 /// newer than every preset.
 pub fn preset_of(control_plane: ControlPlane, line: (u32, u32)) -> Option<&'static str> {
-    Some(match (control_plane, line) {
-        (ControlPlane::ZooKeeper, (0, 0..=10)) => "zk-0.10",
-        (ControlPlane::ZooKeeper, (0, _) | (1, 0)) => "zk-0.11",
-        (ControlPlane::ZooKeeper, (1, _)) => "zk-1.1",
-        (ControlPlane::ZooKeeper, (2, 0)) => "zk-2.0",
-        (ControlPlane::ZooKeeper, (2, 1)) => "zk-2.1",
-        (ControlPlane::ZooKeeper, (2, 2..=3)) => "zk-2.3",
-        (ControlPlane::ZooKeeper, (2, 4..=5)) => "zk-2.5",
-        (ControlPlane::ZooKeeper, (2, _)) => "zk-2.8",
-        (ControlPlane::ZooKeeper, (3, 0..=9)) => "zk-3.9",
-        (ControlPlane::Kraft, (0..=2, _) | (3, 0..=4)) => "kraft-3.3",
-        (ControlPlane::Kraft, (3, 5)) => "kraft-3.5",
-        (ControlPlane::Kraft, (3, 6)) => "kraft-3.6",
-        (ControlPlane::Kraft, (3, 7)) => "kraft-3.7",
-        (ControlPlane::Kraft, (3, 8)) => "kraft-3.8",
-        (ControlPlane::Kraft, (3, _)) => "kraft-3.9",
-        (ControlPlane::Kraft, (4, 0)) => "kraft-4.0",
-        (ControlPlane::Kraft, (4, 1)) => "kraft-4.1",
-        (ControlPlane::Kraft, (4, 2)) => "kraft-4.2",
-        (ControlPlane::Kraft, (4, 3)) => "kraft-4.3",
-        (ControlPlane::Kraft, (4, 4)) => "kraft-4.4",
-        (_, (3.., _)) => return None,
-    })
+    FeatureRelease::of_version(control_plane, line).map(|release| release.preset.name)
 }
 
-/// The first and the last minor number of each major release of Kafka, except the newest ones.
-const MINORS: [(u32, u32); 4] = [(8, 11), (0, 1), (0, 8), (0, 9)];
+/// Returns the minor numbers of a major release. The table of releases has a row for the last one of each.
+fn minors(major: u32) -> impl Iterator<Item = u32> {
+    let rows = RELEASES.iter().filter(|release| release.version.0 == major);
+    let last = rows.map(|release| release.version.1).max();
+    // Replication came with 0.8.
+    let first = if major == 0 { 8 } else { 0 };
+    last.into_iter().flat_map(move |last| first..=last)
+}
+
+/// The version of the newest release.
+const NEWEST: (u32, u32) = FeatureRelease::newest(ControlPlane::Kraft).version;
 /// The first release with KRaft, and the first one in which it is ready for production (KIP-833).
 const FIRST_KRAFT: (u32, u32) = (2, 8);
 const USUAL_KRAFT: (u32, u32) = (3, 3);
@@ -77,17 +65,13 @@ pub fn of_release(name: &str, wanted: Option<ControlPlane>) -> Result<Option<&'s
         return Ok(None);
     };
     let line = (*major, *minor);
-    let newest = KafkaRelease::version_of_preset(models::rules::NEWEST).unwrap_or(line);
-    if line > newest {
+    if line > NEWEST {
         return Err(format!(
             "the newest release that is modelled is Kafka {}.{}",
-            newest.0, newest.1
+            NEWEST.0, NEWEST.1
         ));
     }
-    if MINORS
-        .get(*major as usize)
-        .is_some_and(|(first, last)| !(first..=last).contains(&minor))
-    {
+    if !minors(*major).any(|known| known == *minor) {
         return Err(format!("there is no Kafka {major}.{minor}"));
     }
     let has = |plane: &ControlPlane| match plane {
@@ -114,12 +98,10 @@ pub fn of_release(name: &str, wanted: Option<ControlPlane>) -> Result<Option<&'s
 /// Returns the releases for which [`of_release`] selects a preset, such as `2.6 to 2.8`. A preset with the rules of a KIP has none.
 pub fn releases_of(preset: &str) -> Option<String> {
     let (plane, _) = preset.split_once('-')?;
-    let newest = KafkaRelease::version_of_preset(models::rules::NEWEST)?;
     // Before 0.9, the third number counted the feature releases.
     let mut releases: Vec<String> = (0..=2).map(|patch| format!("0.8.{patch}")).collect();
-    for major in 0..=newest.0 {
-        let (first, last) = MINORS.get(major as usize).copied().unwrap_or((0, newest.1));
-        let minors = (first..=last).filter(|minor| (major, *minor) != (0, 8));
+    for major in 0..=NEWEST.0 {
+        let minors = minors(major).filter(|minor| (major, *minor) != (0, 8));
         releases.extend(minors.map(|minor| format!("{major}.{minor}")));
     }
     releases.retain(|release| of_release(&format!("{plane}-{release}"), None) == Ok(Some(preset)));
@@ -253,6 +235,6 @@ mod tests {
         check(&format!("{old}0.10.2"), "zk-2.5 that cuts to the high watermark");
         check(&format!("{old}1.1-IV0"), "zk-2.5 that names no epoch to its followers");
         check(&format!("{old}2.4"), "zk-2.5");
-        check("5.0.0 · kraft · brokers 1 · controllers 10", "none");
+        check("99.0.0 · kraft · brokers 1 · controllers 10", "none");
     }
 }

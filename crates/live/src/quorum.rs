@@ -52,7 +52,7 @@ pub(crate) fn read(client: &mut Client<'_>, cluster_id: &str) -> Result<QuorumTa
     // Before 3.9 the response has neither addresses nor directories, and the tool prints only ids.
     let edition = match response.nodes.is_empty() {
         true => KafkaRelease::Kraft3_8,
-        false => KafkaRelease::Kraft4_4,
+        false => KafkaRelease::NEWEST,
     };
     Ok(QuorumTables {
         leader: state.leader_id.0,

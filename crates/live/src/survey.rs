@@ -17,11 +17,12 @@ use std::sync::{Mutex, PoisonError};
 use std::time::Instant;
 
 use kafka_protocol::messages::{ApiKey, ApiVersionsResponse, DescribeQuorumRequest, ListPartitionReassignmentsRequest};
+use models::rules::FeatureRelease;
 use sim_formats::preset::{INTER_BROKER_PROTOCOL, preset_of};
 use sim_text::input::spelling::listed;
 use sim_tools::ids::BrokerId;
-use sim_tools::tools::features::{METADATA_VERSION, supported_features};
-use sim_tools::tools::{ControlPlane, KafkaRelease};
+use sim_tools::tools::ControlPlane;
+use sim_tools::tools::features::METADATA_VERSION;
 
 use crate::brokers::{self, Brokers};
 use crate::client::Client;
@@ -295,16 +296,8 @@ impl Snapshot {
 
 /// Returns the preset of the release whose highest `metadata.version` is this one.
 fn preset_of_level(level: i16) -> Option<&'static str> {
-    let supports = |edition: &KafkaRelease| {
-        let mut features = supported_features(edition.release()).iter();
-        features.any(|one| one.name == METADATA_VERSION && i32::from(one.max_version) >= i32::from(level))
-    };
-    let oldest = KafkaRelease::ALL
-        .into_iter()
-        .filter(supports)
-        .map(KafkaRelease::release)
-        .min()?;
-    preset_of(ControlPlane::Kraft, oldest.version())
+    let release = FeatureRelease::of_metadata_version(level.try_into().ok()?)?;
+    Some(release.preset.name)
 }
 
 /// Returns the result for each item, in their order.

@@ -4,8 +4,8 @@ use alloc::collections::BTreeMap;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
+use crate::levels::gates::{ByGates, by_gates, open_gates};
 use crate::levels::{Feature, Levels, Release};
-use crate::rules::gates::{ByGates, by_gates, open_gates};
 use crate::rules::{Features, Switch, preset};
 use crate::terms::{BrokerId, ControllerId, TopicIndex};
 

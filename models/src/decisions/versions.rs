@@ -1,10 +1,10 @@
 //! The levels, releases and rules according to the metadata that a node has applied.
 
 use crate::config::Config;
+use crate::levels::gates::open_gates;
 use crate::levels::{Feature, Levels, Members, Release, metadata_version};
 use crate::metadata::Cluster;
 use crate::rules::Rules;
-use crate::rules::gates::open_gates;
 use crate::terms::{BrokerEpoch, BrokerId, ControllerId};
 
 impl Cluster {

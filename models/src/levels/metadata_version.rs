@@ -1,5 +1,7 @@
 //! The levels of `metadata.version`. Kafka: `MetadataVersion`.
 
+use crate::rules::RELEASES;
+
 /// 3.3-IV3, the lowest level of the releases from 4.0 on.
 pub const MINIMUM: u16 = 7;
 /// 3.5-IV1: fetches carry the broker epoch (KIP-903).
@@ -15,45 +17,17 @@ pub const ELR_RECORDS: u16 = 23;
 /// 4.4-IV2: controllers can be unregistered.
 pub const CONTROLLER_UNREGISTRATION: u16 = 33;
 
-/// The name of each level from 1 on, and whether it has changed the records of the metadata log.
-const VERSIONS: [(&str, bool); 33] = [
-    ("3.0-IV1", true),
-    ("3.1-IV0", false),
-    ("3.2-IV0", true),
-    ("3.3-IV0", false),
-    ("3.3-IV1", true),
-    ("3.3-IV2", true),
-    ("3.3-IV3", true),
-    ("3.4-IV0", true),
-    ("3.5-IV0", false),
-    ("3.5-IV1", false),
-    ("3.5-IV2", true),
-    ("3.6-IV0", false),
-    ("3.6-IV1", true),
-    ("3.6-IV2", true),
-    ("3.7-IV0", true),
-    ("3.7-IV1", false),
-    ("3.7-IV2", true),
-    ("3.7-IV3", false),
-    ("3.7-IV4", false),
-    ("3.8-IV0", false),
-    ("3.9-IV0", false),
-    ("4.0-IV0", false),
-    ("4.0-IV1", true),
-    ("4.0-IV2", false),
-    ("4.0-IV3", false),
-    ("4.1-IV0", false),
-    ("4.1-IV1", false),
-    ("4.2-IV0", false),
-    ("4.2-IV1", false),
-    ("4.3-IV0", true),
-    ("4.4-IV0", false),
-    ("4.4-IV1", true),
-    ("4.4-IV2", true),
-];
+/// The levels from before KRaft was ready for production. The later ones are in [`RELEASES`].
+const EARLY: [(&str, bool); 3] = [("3.0-IV1", true), ("3.1-IV0", false), ("3.2-IV0", true)];
+
+/// Returns the name of each level from 1 on, and whether it has changed the records of the metadata log.
+fn rows() -> impl Iterator<Item = (&'static str, bool)> {
+    let of_releases = RELEASES.iter().flat_map(|release| release.metadata_versions);
+    EARLY.iter().chain(of_releases).copied()
+}
 
 fn row(level: u16) -> Option<(&'static str, bool)> {
-    VERSIONS.get(usize::from(level).checked_sub(1)?).copied()
+    rows().nth(usize::from(level).checked_sub(1)?)
 }
 
 /// Returns the name of a level, such as `3.9-IV0`.
@@ -68,8 +42,9 @@ pub fn parse(text: &str) -> Option<u16> {
         .rsplit_once('.')
         .filter(is_patch)
         .map_or(text, |(release, _)| release);
-    let is_meant = |(name, _): &(&str, bool)| *name == text || name.split('-').next() == Some(text);
-    VERSIONS.iter().rposition(is_meant).map(|at| at as u16 + 1)
+    let is_meant = |name: &str| name == text || name.split('-').next() == Some(text);
+    let meant = (1..).zip(rows()).filter(|(_, (name, _))| is_meant(name));
+    meant.map(|(level, _)| level).last()
 }
 
 /// Returns true if the level has changed the records, so that a cluster cannot return to a lower one.

@@ -10,6 +10,7 @@
 //! ```
 
 mod feature;
+pub mod gates;
 pub mod metadata_version;
 mod release;
 mod update;

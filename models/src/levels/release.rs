@@ -10,6 +10,10 @@ pub use crate::terms::migration::Mode;
 
 use super::feature::{Feature, Levels, Range};
 use super::metadata_version;
+use crate::rules::{ControlPlane, FeatureRelease};
+
+/// The rows of the table of releases that [`Release::ALL`] stands for.
+const ROWS: &[FeatureRelease] = FeatureRelease::all(ControlPlane::Kraft);
 
 /// A release of Kafka. It stands for the last patch release of its line.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
@@ -20,20 +24,15 @@ pub struct Release {
 
 impl Release {
     /// The releases in which KRaft is ready for production, oldest first.
-    pub const ALL: [Self; 12] = [
-        Self::new(3, 3),
-        Self::new(3, 4),
-        Self::new(3, 5),
-        Self::new(3, 6),
-        Self::new(3, 7),
-        Self::new(3, 8),
-        Self::new(3, 9),
-        Self::new(4, 0),
-        Self::new(4, 1),
-        Self::new(4, 2),
-        Self::new(4, 3),
-        Self::new(4, 4),
-    ];
+    pub const ALL: [Self; ROWS.len()] = {
+        let mut all = [Self::new(0, 0); ROWS.len()];
+        let mut row = 0;
+        while row < ROWS.len() {
+            all[row] = Self::new(ROWS[row].version.0 as u8, ROWS[row].version.1 as u8);
+            row += 1;
+        }
+        all
+    };
 
     /// The last of [`Self::ALL`].
     pub const NEWEST: Self = Self::ALL[Self::ALL.len() - 1];
@@ -53,28 +52,28 @@ impl Release {
         (numbers.all(|patch| patch.is_ok()) && Self::ALL.contains(&release)).then_some(release)
     }
 
+    /// Returns the major and the minor number.
+    pub const fn version(self) -> (u32, u32) {
+        (self.major as u32, self.minor as u32)
+    }
+
     /// Returns the name of the preset with the rules of this release. 3.4 has those of 3.3.
     pub fn preset(self) -> String {
-        format!("kraft-{}", if self == Self::new(3, 4) { Self::new(3, 3) } else { self })
+        let own = ROWS.iter().find(|row| row.version == self.version());
+        own.map_or_else(|| format!("kraft-{self}"), |row| row.preset.name.into())
     }
 
     /// Returns the highest stable level of `metadata.version`, or 0 before 3.3.
     pub const fn metadata_version(self) -> u16 {
-        match (self.major, self.minor) {
-            (..=2, _) | (3, ..=2) => 0,
-            (3, 3) => 7,
-            (3, 4) => 8,
-            (3, 5) => 11,
-            (3, 6) => 14,
-            (3, 7) => 19,
-            (3, 8) => 20,
-            (3, _) => 21,
-            (4, 0) => 25,
-            (4, 1) => 27,
-            (4, 2) => 29,
-            (4, 3) => 30,
-            _ => 33,
+        let mut rows = ROWS;
+        while let [older @ .., row] = rows {
+            let (major, minor) = self.version();
+            if row.version.0 < major || row.version.0 == major && row.version.1 <= minor {
+                return row.last_metadata_version();
+            }
+            rows = older;
         }
+        0
     }
 
     /// Returns the supported levels of a feature, or `None` if the release does not have it.

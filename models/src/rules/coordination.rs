@@ -4,6 +4,7 @@ use alloc::vec::Vec;
 
 use serde::{Deserialize, Serialize};
 
+use super::releases::release_named;
 use super::switch_table;
 use super::values::{Switch, switch_values};
 
@@ -193,12 +194,7 @@ impl Rules {
 
     /// Returns the rules of the release that a preset names, or those of 3.9 if it names none.
     pub fn of_preset(name: &str) -> Self {
-        let release = name.strip_prefix("kraft-").or(name.strip_prefix("zk-"));
-        let mut numbers = release
-            .unwrap_or("3.9")
-            .split('.')
-            .map(|part| part.parse::<u8>().unwrap_or(0));
-        let release = (numbers.next().unwrap_or(0), numbers.next().unwrap_or(0));
+        let release = release_named(name).map_or((3, 9), |(_, version)| version);
         let since = |first| if release >= first { Switch::On } else { Switch::Off };
         Self {
             offset_expiry: match release {

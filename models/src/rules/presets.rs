@@ -277,154 +277,17 @@ pub struct Preset {
     pub features: Features,
 }
 
-/// All presets: proposals, releases with ZooKeeper, releases with KRaft. Each group starts with the oldest.
+impl Preset {
+    pub(super) const fn new(name: &'static str, about: &'static str, features: Features) -> Self {
+        Self { name, about, features }
+    }
+}
+
+/// The presets that are no release, the oldest first.
 /// The published specifications of `sim spec` have the names of the proposals, but are models of their own.
-pub const PRESETS: &[Preset] = &[
-    Preset {
-        name: "hw-truncation",
-        about: "rules before KIP-101",
-        features: Features::HW_TRUNCATION,
-    },
-    Preset {
-        name: "kip-101",
-        about: "rules of KIP-101, before KIP-279",
-        features: Features::KIP_101,
-    },
-    Preset {
-        name: "kip-279",
-        about: "rules of KIP-279, before KIP-320",
-        features: Features::KIP_279,
-    },
-    Preset {
-        name: "kip-320",
-        about: "rules of KIP-320",
-        features: Features::KIP_320,
-    },
-    Preset {
-        name: "zk-0.8.1",
-        about: "Kafka 0.8.1 with ZooKeeper",
-        features: Features::ZK_0_8_1,
-    },
-    Preset {
-        name: "zk-0.10",
-        about: "Kafka 0.8.2 to 0.10.2 with ZooKeeper",
-        features: Features::ZK_0_10,
-    },
-    Preset {
-        name: "zk-0.11",
-        about: "Kafka 0.11 and 1.0 with ZooKeeper",
-        features: Features::ZK_0_11,
-    },
-    Preset {
-        name: "zk-1.1",
-        about: "Kafka 1.1 with ZooKeeper",
-        features: Features::ZK_1_1,
-    },
-    Preset {
-        name: "zk-2.0",
-        about: "Kafka 2.0 with ZooKeeper",
-        features: Features::ZK_2_0,
-    },
-    Preset {
-        name: "zk-2.1",
-        about: "Kafka 2.1 with ZooKeeper",
-        features: Features::ZK_2_1,
-    },
-    Preset {
-        name: "zk-2.3",
-        about: "Kafka 2.3 with ZooKeeper",
-        features: Features::ZK_2_3,
-    },
-    Preset {
-        name: "zk-2.5",
-        about: "Kafka 2.5 with ZooKeeper",
-        features: Features::ZK_2_5,
-    },
-    Preset {
-        name: "zk-2.8",
-        about: "Kafka 2.8 with ZooKeeper",
-        features: Features::ZK_2_8,
-    },
-    Preset {
-        name: "zk-3.9",
-        about: "Kafka 3.9 with ZooKeeper",
-        features: Features::ZK_3_9,
-    },
-    Preset {
-        name: "kraft-3.3",
-        about: "Kafka 3.3 with KRaft",
-        features: Features::KRAFT_3_3,
-    },
-    Preset {
-        name: "kraft-3.5",
-        about: "Kafka 3.5 with KRaft",
-        features: Features::KRAFT_3_5,
-    },
-    Preset {
-        name: "kraft-3.6",
-        about: "Kafka 3.6 with KRaft",
-        features: Features::KRAFT_3_6,
-    },
-    Preset {
-        name: "kraft-3.7",
-        about: "Kafka 3.7 with KRaft",
-        features: Features::KRAFT_3_7,
-    },
-    Preset {
-        name: "kraft-3.8",
-        about: "Kafka 3.8 with KRaft",
-        features: Features::KRAFT_3_8,
-    },
-    Preset {
-        name: "kraft-3.9",
-        about: "Kafka 3.9 with KRaft",
-        features: Features::KRAFT_3_9,
-    },
-    Preset {
-        name: "kraft-4.0",
-        about: "Kafka 4.0 with KRaft",
-        features: Features::KRAFT_4_0,
-    },
-    Preset {
-        name: "kraft-4.1",
-        about: "Kafka 4.1 with KRaft",
-        features: Features::KRAFT_4_1,
-    },
-    Preset {
-        name: "kraft-4.2",
-        about: "Kafka 4.2 with KRaft",
-        features: Features::KRAFT_4_2,
-    },
-    Preset {
-        name: "kraft-4.3",
-        about: "Kafka 4.3 with KRaft",
-        features: Features::KRAFT_4_3,
-    },
-    Preset {
-        name: "kraft-4.4",
-        about: "Kafka 4.4, the newest",
-        features: Features::KRAFT_4_4,
-    },
+pub(super) const PROPOSALS: &[Preset] = &[
+    Preset::new("hw-truncation", "rules before KIP-101", Features::HW_TRUNCATION),
+    Preset::new("kip-101", "rules of KIP-101, before KIP-279", Features::KIP_101),
+    Preset::new("kip-279", "rules of KIP-279, before KIP-320", Features::KIP_279),
+    Preset::new("kip-320", "rules of KIP-320", Features::KIP_320),
 ];
-
-/// The name of the newest preset.
-pub const NEWEST: &str = "kraft-4.4";
-
-/// The name of the newest preset with ZooKeeper.
-pub const NEWEST_WITH_ZOOKEEPER: &str = "zk-3.9";
-
-/// Returns the preset with this name.
-pub fn preset(name: &str) -> Option<&'static Preset> {
-    PRESETS.iter().find(|preset| preset.name == name)
-}
-
-/// Returns the presets that are releases: `ZooKeeper` first, older releases before newer ones.
-pub fn releases() -> impl Iterator<Item = &'static Preset> {
-    PRESETS.iter().filter(|preset| plane(preset.name).is_some())
-}
-
-/// Returns `zk` or `kraft` if a preset is a release.
-pub fn plane(preset: &str) -> Option<&str> {
-    let (plane, _) = preset.split_once('-')?;
-    ["zk", "kraft"].contains(&plane).then_some(plane)
-}

@@ -187,7 +187,11 @@ mod tests {
     #[test]
     fn releases_end_with_their_control_plane() {
         assert_eq!(of("zk-2.5", None), "zk-2.5 zk-2.8 zk-3.9");
-        assert_eq!(of("kraft-4.2", None), "kraft-4.2 kraft-4.3 kraft-4.4");
+        let open = of("kraft-4.2", None);
+        assert!(
+            open.starts_with("kraft-4.2 kraft-4.3 ") && open.ends_with(models::rules::NEWEST),
+            "{open}"
+        );
         assert_eq!(of("zk-2.0", Some("zk-2.3")), "zk-2.0 zk-2.1 zk-2.3");
         assert_eq!(of("zk-2.3", Some("zk-2.0")), "");
         assert_eq!(of("zk-3.9", Some("kraft-3.3")), "");

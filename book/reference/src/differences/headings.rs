@@ -55,7 +55,6 @@ pub const HEADINGS: &[(&str, &[&str])] = &[
         &[
             "models/src/upgrade/",
             "models/src/levels/",
-            "models/src/rules/gates.rs",
             "models/src/metadata/versions.rs",
         ],
     ),

@@ -248,12 +248,21 @@ fn print_expectation(out: &mut Output, args: &Check, searched: &CheckReport<'_>)
         let claim = searched.expected.claim();
         writeln!(out, "           NOT expected: the expected result is {claim}");
     }
-    let rules = models::rules::preset(&searched.subject.scenario.preset).map(|preset| preset.features.truncation);
+    let scenario = &searched.subject.scenario;
+    let rules = scenario.rules_in_force().ok().map(|rules| rules.features.truncation);
     let holds = matches!(searched.answer.report.verdict, SearchVerdict::Holds);
     if args.scenario.is_none() && args.faults.is_empty() && holds && rules == Some(Truncation::HighWatermark) {
         out.line("\nThese rules lose records only in a larger cluster: a loss needs three brokers and two kills.\n");
-        let preset = &searched.subject.scenario.preset;
-        writeln!(out, "  see a loss  sim explore tour --preset {preset}");
+        let switches = scenario
+            .switches
+            .iter()
+            .map(|(switch, value)| format!(" --set {switch}={value}"));
+        let switches: String = switches.collect();
+        writeln!(
+            out,
+            "  see a loss  sim explore tour --preset {}{switches}",
+            scenario.preset
+        );
     } else if args.scenario.is_none() && searched.verdicts.overall() == Some(Verdict::Holds) {
         out.line("\nHOLDS means that no run within the bounds violates a property that was checked.");
         out.line("`sim list properties` explains each property, and --property selects others.");

@@ -92,7 +92,7 @@ fn preset(call: &Call<'_>, (major, minor): (u32, u32)) -> Result<String, CallErr
         true => Ok(name),
         false => Err(
             CallError::usage(format!("`{name}` is no preset of a release with KRaft"))
-                .help("name one, such as --preset kraft-4.4"),
+                .help(format!("name one, such as --preset {}", models::rules::NEWEST)),
         ),
     }
 }

@@ -2,9 +2,12 @@
 
 use std::collections::BTreeMap;
 
+use models::rules::release_named;
 use serde_json::{Value, json};
 use sim_advisor::plan::Layout;
-use sim_advisor::plan::restart::{Change, Plan, Proof, Reason, Request, defects, fewest_in_sync, plan, prove};
+use sim_advisor::plan::restart::{
+    Change, Plan, Proof, Reason, Request, fewest_in_sync, plan, prove, triggered_defects,
+};
 use sim_text::input::spelling::listed;
 
 use super::cluster::{PlanInput, of_snapshot, read};
@@ -30,11 +33,11 @@ struct Commands {
 impl Commands {
     /// Returns the commands of a release. Kafka 2.2 replaced `--zookeeper`, and 2.4 the tool for elections.
     fn of(preset: &str) -> Self {
-        let (server, elect) = match preset {
-            "zk-0.8.1" | "zk-0.10" | "zk-0.11" | "zk-1.1" | "zk-2.0" | "zk-2.1" => {
-                ("--zookeeper HOST:PORT", "kafka-preferred-replica-election.sh")
+        let (server, elect) = match release_named(preset) {
+            Some((_, version)) if version < (2, 2) => ("--zookeeper HOST:PORT", "kafka-preferred-replica-election.sh"),
+            Some((_, version)) if version < (2, 4) => {
+                ("--bootstrap-server HOST:PORT", "kafka-preferred-replica-election.sh")
             }
-            "zk-2.3" => ("--bootstrap-server HOST:PORT", "kafka-preferred-replica-election.sh"),
             _ => ("--bootstrap-server HOST:PORT", "kafka-leader-election.sh"),
         };
         let which = match elect {
@@ -97,7 +100,7 @@ pub fn run(call: &mut Call<'_>, args: &Restart) -> CommandResult {
     let planned = RestartReport {
         preset: given.base.preset.clone(),
         assumed: assumptions(args, &given, &layout),
-        warnings: warnings(&given, &layout, &plan),
+        warnings: warnings(&given, &layout, &plan)?,
         risks: risks(&layout, &plan),
         layout,
         plan,
@@ -170,7 +173,7 @@ fn risks(layout: &Layout, plan: &Plan) -> Vec<String> {
     risks
 }
 
-fn warnings(given: &PlanInput, layout: &Layout, plan: &Plan) -> Vec<String> {
+fn warnings(given: &PlanInput, layout: &Layout, plan: &Plan) -> Result<Vec<String>, CallError> {
     let mut warnings = Vec::new();
     if plan.is_quorum_too_small {
         warnings.push(
@@ -184,9 +187,9 @@ fn warnings(given: &PlanInput, layout: &Layout, plan: &Plan) -> Vec<String> {
                 .to_owned(),
         );
     }
-    let defects = defects(&given.base.preset, layout, plan).into_iter();
-    warnings.extend(defects.map(|(advice, page)| format!("{advice} (docs/findings/{page})")));
-    warnings
+    let defects = triggered_defects(&given.base.rules_in_force()?, layout, plan).into_iter();
+    warnings.extend(defects.map(|(defect, advice)| format!("{advice} ({})", defect.page)));
+    Ok(warnings)
 }
 
 fn print(out: &mut Output, planned: &RestartReport) {

@@ -1,8 +1,7 @@
 //! The rules of a release that decide what a condition means.
 
-use models::config::TimeModel;
-use models::rules::ReassignmentCompletion;
-use sim_formats::build::{Refusal, build};
+use models::rules::defects::{MIN_ISR, MOVED_ELR, REPLACED_TARGET};
+use sim_formats::build::Refusal;
 use sim_formats::scenario::schema::{Control, Scenario};
 
 /// The rules of a release that decide what a condition means.
@@ -26,18 +25,13 @@ impl Release {
     /// # Errors
     /// If the preset or a switch is unknown.
     pub fn of(base: &Scenario) -> Result<Self, Refusal> {
-        let mut smallest = Scenario::new("audit", control(base, 2), [1]);
-        crate::rules::copy_rules(base, &mut smallest);
-        let built = build(&smallest, Some(TimeModel::Clock))?;
-        let rules = built.config.controller_rules();
-        let is_kraft = !built.config.has_zookeeper();
-        let has_elr = is_kraft && rules.elr().is_on();
+        let rules = base.rules_in_force()?;
         Ok(Self {
-            is_min_isr_capped: rules.effective_min_isr().is_on(),
-            has_elr,
-            loses_elr_with_min_isr: has_elr && !rules.elr_leaderless().is_on(),
-            keeps_removed_in_elr: has_elr && !rules.elr_assigned().is_on(),
-            sticks_after_rollback: is_kraft && rules.reassignment_completion() != ReassignmentCompletion::AllTargets,
+            is_min_isr_capped: rules.features.effective_min_isr.is_on(),
+            has_elr: rules.has_elr(),
+            loses_elr_with_min_isr: MIN_ISR.is_unfixed(&rules),
+            keeps_removed_in_elr: MOVED_ELR.is_unfixed(&rules),
+            sticks_after_rollback: REPLACED_TARGET.is_unfixed(&rules),
         })
     }
 

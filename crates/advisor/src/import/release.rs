@@ -1,5 +1,6 @@
 //! The Kafka release of a container image, of a setting, or of a version number.
 
+use models::rules::FeatureRelease;
 use sim_formats::preset::preset_of;
 use sim_formats::scenario::settings::{Setting, Unit};
 use sim_tools::tools::ControlPlane;
@@ -120,10 +121,7 @@ pub(super) fn known_format(setting: &Setting, version: &str) -> Option<&'static 
 /// Returns the preset with the rules of a release. A release without a preset has that of the next newer one, and a release
 /// that is newer than all presets has the newest one.
 pub(super) fn preset(plane: ControlPlane, line: (u32, u32)) -> &'static str {
-    preset_of(plane, line).unwrap_or(match plane {
-        ControlPlane::ZooKeeper => "zk-3.9",
-        ControlPlane::Kraft => models::rules::NEWEST,
-    })
+    preset_of(plane, line).unwrap_or(FeatureRelease::newest(plane).preset.name)
 }
 
 #[cfg(test)]

@@ -19,7 +19,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use models::rules::preset;
 use sim_formats::scenario::schema::{Control, NodeId, PartitionIndex, Scenario, Topic};
 use sim_formats::scenario::start_state::PartitionStart;
 use sim_text::input::spelling::listed;
@@ -190,11 +189,13 @@ impl OfflineBrokers {
     }
 }
 
-/// Returns true if the controller of this release reads `unclean.leader.election.enable`.
+/// Returns true if the controller of this cluster reads `unclean.leader.election.enable`.
 fn elects_uncleanly(scenario: &Scenario) -> bool {
-    let known = preset(&scenario.preset);
     let is_zookeeper = matches!(scenario.control, Control::ZooKeeper { .. });
-    is_zookeeper || known.is_some_and(|preset| preset.features.unclean_setting.is_on())
+    is_zookeeper
+        || scenario
+            .rules_in_force()
+            .is_ok_and(|rules| rules.features.unclean_setting.is_on())
 }
 
 fn is_unclean(config: &ConfigEntry) -> bool {

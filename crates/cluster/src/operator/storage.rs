@@ -69,9 +69,11 @@ pub(crate) fn run_storage(
         true => AlreadyFormatted::Ignore,
         false => AlreadyFormatted::Refuse,
     };
+    let is_newer = super::upgrade::is_newer_than_tools(context);
+    let default = is_newer.then(|| config.releases.release.metadata_version());
     Ok(storage::format_at(
         context.settings().release(),
-        version,
+        version.or(default),
         &[directory],
         already,
     ))

@@ -7,7 +7,7 @@ use models::terms::ids::{BrokerId, ControllerId, TopicIndex};
 use sim_formats::build::MIN_ISR;
 use sim_tools::command::tools::features::{FeatureVerb, Features};
 use sim_tools::tools::configs::Entity;
-use sim_tools::tools::{ToolOutput, features};
+use sim_tools::tools::{KafkaRelease, ToolOutput, features};
 
 use super::quorum::metadata_offset;
 use super::session::OperatorContext;
@@ -47,13 +47,19 @@ pub(crate) fn run_features(context: &mut dyn OperatorContext<'_>, flags: &Featur
     })
 }
 
+/// Whether the brokers run a later release than the last one whose tools were recorded. The recorded feature levels are then outdated.
+pub(super) fn is_newer_than_tools(context: &dyn OperatorContext<'_>) -> bool {
+    context.settings().version() > KafkaRelease::NEWEST.release().version()
+}
+
 /// Prints the ranges of the broker that responds, and the levels of the cluster.
 fn describe(context: &dyn OperatorContext<'_>, asked: BrokerId) -> ToolOutput {
     let (config, cluster) = (context.world().config(), controlled(context.world()));
     let (release, levels) = (cluster.release_of(config, asked), cluster.levels(config));
     let epoch = metadata_offset(context.world());
     // A new cluster has the release of its tools, which need not be that of a preset.
-    if release == config.releases.release && levels.with(Feature::Kraft, 0) == release.default_levels() {
+    let is_new = release == config.releases.release && levels.with(Feature::Kraft, 0) == release.default_levels();
+    if is_new && !is_newer_than_tools(context) {
         return features::describe_with(context.settings().release(), epoch, levels.get(Feature::Kraft));
     }
     features::describe_levels(release, &levels, epoch)

@@ -1,14 +1,35 @@
 //! The switches of each node: its preset with the changes of the scenario.
 
 use models::levels::Feature;
-use models::rules::{ExpiredController, Features, NotASwitch, Switch, ZkWriteFencing, coordination, preset};
+use models::rules::{
+    ControlPlane, ExpiredController, Features, NotASwitch, RulesInForce, Switch, ZkWriteFencing, coordination, preset,
+};
 use models::terms::ids::BrokerId;
 
 use super::ensemble::is_of_ensemble;
 use super::quorum::is_of_quorum;
 use super::{Refusal, refuse};
 use crate::scenario::names::switch_value;
-use crate::scenario::schema::Scenario;
+use crate::scenario::schema::{Control, Scenario};
+
+impl Scenario {
+    /// Returns the rules at the start: the preset under the feature levels, with the switches of this scenario.
+    ///
+    /// # Errors
+    /// If the preset, a switch or the value of a switch is unknown.
+    pub fn rules_in_force(&self) -> Result<RulesInForce, Refusal> {
+        let control_plane = match self.control {
+            Control::ZooKeeper { .. } => ControlPlane::ZooKeeper,
+            Control::Kraft { .. } | Control::KraftCombined { .. } => ControlPlane::Kraft,
+        };
+        let features = at_start(self, &self.preset, "preset")?;
+        Ok(RulesInForce::new(
+            control_plane,
+            features,
+            super::coordination::rules(self)?,
+        ))
+    }
+}
 
 /// The controller's switches, and those of each broker in order of ids.
 pub(super) fn of_nodes(scenario: &Scenario) -> Result<(Features, Vec<(BrokerId, Features)>), Refusal> {

@@ -3,7 +3,7 @@
 //! If an output differs, the other releases from 2.5 on are tried. Only five of them are tried if the notes take more
 //! than 100,000 steps of the cluster.
 
-use models::rules::{plane, releases};
+use models::rules::{NEWEST, plane, releases};
 use sim_cluster::compare::Plane;
 use sim_formats::scenario::schema::{Control, Scenario};
 use sim_tools::tools::release::KafkaRelease;
@@ -14,7 +14,7 @@ const OLDEST: (u32, u32) = (2, 5);
 /// The number of actions of a run up to which all releases repeat it.
 const ACTIONS_MAX: usize = 100_000;
 /// The releases for a longer run: one for each form of the table of topics.
-const FEW: [&str; 5] = ["zk-2.5", "zk-3.9", "kraft-3.7", "kraft-3.9", "kraft-4.4"];
+const FEW: [&str; 5] = ["zk-2.5", "zk-3.9", "kraft-3.7", "kraft-3.9", NEWEST];
 
 /// Returns the same cluster with the other releases whose tools were recorded, the oldest first.
 pub(crate) fn others(scenario: &Scenario, actions: usize) -> Vec<Scenario> {

@@ -57,10 +57,16 @@ static TABLE: [([Feature; levels::Feature::ALL.len()], usize); levels::Release::
 /// Recorded: all features of 4.3, and the finalized levels of all releases. The ranges of 3.3 to 4.2 and of 4.4 are from
 /// Kafka's source.
 pub const fn supported_features(release: Release) -> &'static [Feature] {
-    match (release as usize).checked_sub(Release::V3_3 as usize) {
-        Some(row) => TABLE[row].0.split_at(TABLE[row].1).0,
-        None => &[],
+    // Not every release needs an edition of the tools, so the position in the enum does not give the row.
+    let mut row = 0;
+    while row < TABLE.len() {
+        let (major, minor) = levels::Release::ALL[row].version();
+        if major == release.version().0 && minor == release.version().1 {
+            return TABLE[row].0.split_at(TABLE[row].1).0;
+        }
+        row += 1;
     }
+    &[]
 }
 
 /// Returns the names and levels in the first records of a new metadata log: `metadata.version`, then all other levels above

@@ -331,7 +331,7 @@ pub fn adjusted(edition: KafkaRelease, partition: &TopicPartition, asked: i64, s
     };
     let stop = if edition.release() >= Release::V4_4 { "." } else { "" };
     let class = match edition.release() {
-        Release::V4_4 => "org.apache.kafka.tools.GroupOffsetsResetter",
+        release if release >= Release::V4_4 => "org.apache.kafka.tools.GroupOffsetsResetter",
         Release::V4_2 | Release::V4_3 => "org.apache.kafka.tools.OffsetsUtils",
         release if release >= Release::V3_8 => "org.apache.kafka.tools.consumer.group.ConsumerGroupCommand",
         _ => "kafka.admin.ConsumerGroupCommand$",

@@ -1,12 +1,16 @@
 //! The Kafka release of a tool, the control plane of its cluster, and the format of its tables.
 
+use models::rules::{FeatureRelease, release_named};
+
 use crate::tools::java_hash::IsrSet;
+
+pub use models::rules::ControlPlane;
 
 // Names of earlier releases.
 #[doc(hidden)]
 pub use self::KafkaRelease as Edition;
 
-/// Feature releases whose tools were recorded, oldest first.
+/// Feature releases whose tools were recorded, oldest first. The last one also stands for all later releases.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Release {
     /// 2.5.1
@@ -59,15 +63,6 @@ impl Release {
             Release::V4_4 => (4, 4),
         }
     }
-}
-
-/// The control plane of a cluster.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum ControlPlane {
-    /// A ZooKeeper ensemble and one elected broker.
-    ZooKeeper,
-    /// A Raft quorum of controllers.
-    Kraft,
 }
 
 /// A release with its control plane. Has only recorded combinations.
@@ -139,7 +134,11 @@ impl KafkaRelease {
         KafkaRelease::Kraft4_4,
     ];
 
-    /// Returns the edition for a `major.minor` version: its own, or else the next newer one.
+    /// The edition of the newest release.
+    pub const NEWEST: KafkaRelease =
+        KafkaRelease::of(ControlPlane::Kraft, FeatureRelease::newest(ControlPlane::Kraft).version);
+
+    /// Returns the edition for a `major.minor` version: its own, or else the next newer one, or else the newest.
     pub const fn of(control_plane: ControlPlane, line: (u32, u32)) -> KafkaRelease {
         match (control_plane, line) {
             (ControlPlane::ZooKeeper, (..=1, _) | (2, ..=5)) => KafkaRelease::Zk2_5,
@@ -162,18 +161,12 @@ impl KafkaRelease {
 
     /// Returns the edition of a preset for a release, such as `kraft-3.7` or `zk-2.5`.
     pub fn of_preset(name: &str) -> Option<KafkaRelease> {
-        let control_plane = match name.split_once('-')?.0 {
-            "zk" => ControlPlane::ZooKeeper,
-            _ => ControlPlane::Kraft,
-        };
-        Some(KafkaRelease::of(control_plane, KafkaRelease::version_of_preset(name)?))
+        release_named(name).map(|(control_plane, version)| KafkaRelease::of(control_plane, version))
     }
 
     /// Returns the major and the minor number of a preset for a release.
     pub fn version_of_preset(name: &str) -> Option<(u32, u32)> {
-        let version = name.strip_prefix("zk-").or_else(|| name.strip_prefix("kraft-"))?;
-        let mut numbers = version.split('.').map(str::parse);
-        Some((numbers.next()?.ok()?, numbers.next()?.ok()?))
+        release_named(name).map(|(_, version)| version)
     }
 
     /// Returns the release of this edition.

@@ -5,7 +5,7 @@ use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
 
 use crate::message::raft::VoterKey;
-use crate::rules::{Switch, switch_table, switch_values};
+use crate::rules::{ControlPlane, Switch, release_named, switch_table, switch_values};
 
 switch_values! {
     /// Whether a member collects pre-votes before it increments the epoch (KIP-996).
@@ -111,9 +111,10 @@ impl Rules {
 
     /// Returns the rules of the release that a preset names, or those of 3.9 if it names none.
     pub fn of_preset(name: &str) -> Rules {
-        let release = name.strip_prefix("kraft-").and_then(|release| release.split_once('.'));
-        let number = |part: &str| part.parse::<u8>().unwrap_or(0);
-        let release = release.map_or((3, 9), |(major, minor)| (number(major), number(minor)));
+        let release = match release_named(name) {
+            Some((ControlPlane::Kraft, version)) => version,
+            Some((ControlPlane::ZooKeeper, _)) | None => (3, 9),
+        };
         Rules {
             check_quorum: if release >= (3, 7) { Switch::On } else { Switch::Off },
             pre_vote: if release >= (4, 0) {

@@ -1,5 +1,7 @@
 //! The rules of a group coordinator that differ between releases of Kafka.
 
+use crate::rules::{ControlPlane, FeatureRelease};
+
 /// The rules that a release has. Each names the first such release, and the place in Kafka's source.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Release {
@@ -36,10 +38,10 @@ pub struct Release {
 }
 
 impl Release {
-    /// The rules of 4.4.
-    pub const LATEST: Self = Self::of((4, 4));
+    /// The rules of the newest release.
+    pub const LATEST: Self = Self::of(FeatureRelease::newest(ControlPlane::Kraft).version);
 
-    /// The rules of 4.4 for a search. It omits the entry of a new group, which adds states and changes only error codes.
+    /// The newest rules for a search. It omits the entry of a new group, which adds states and changes only error codes.
     /// A member has the `client.id` of its current process, because a search finds the sessions of a client by it.
     ///
     /// Differs from Kafka: in a search, a new classic group has no record in `__consumer_offsets` before its first

@@ -3,16 +3,15 @@
 use models::decisions::partition_change::{Choice, PartitionChangeBuilder, default_election, without};
 use models::decisions::zk_election;
 use models::metadata::{Assignment, PartitionState, Recovery};
-use models::rules::{Features, Reads, Rules, UncleanShutdown};
+use models::rules::{ControlPlane, Reads, Rules, RulesInForce, UncleanShutdown};
 use models::terms::ids::{BrokerId, Brokers, LeaderEpoch, PartitionEpoch};
 use models::terms::{Election, UncleanElection};
 
 use super::outage::{LeaderlessPartition, ShutdownKind};
 
-/// The controller of a release.
+/// The controller of a cluster.
 pub(super) struct Controller {
-    pub(super) features: Features,
-    pub(super) has_zookeeper: bool,
+    pub(super) rules: RulesInForce,
 }
 
 /// An election, or none.
@@ -29,11 +28,11 @@ impl Controller {
         let started = BrokerId(broker);
         let is_live = |id: BrokerId| id == started || !partition.down.contains(&id.0);
         let mut state = state(partition);
-        if self.has_zookeeper {
+        if self.rules.control_plane == ControlPlane::ZooKeeper {
             let outcome = zk_election::offline(&state, is_live, partition.unclean);
             return outcome.and_then(|(next, choice)| Some((next.leader?.0, choice)));
         }
-        let leaves = self.features.elr.is_on() && self.features.unclean_shutdown == UncleanShutdown::LeavesElr;
+        let leaves = self.rules.has_elr() && self.rules.features.unclean_shutdown == UncleanShutdown::LeavesElr;
         if ended == ShutdownKind::Crash && leaves {
             let isr = without(&state.isr, started);
             let others = |id: BrokerId| id != started && is_live(id);
@@ -50,7 +49,7 @@ impl Controller {
     pub(super) fn after_unclean(&self, partition: &LeaderlessPartition) -> ElectedLeader {
         let state = state(partition);
         let is_live = |id: BrokerId| !partition.down.contains(&id.0);
-        if self.has_zookeeper {
+        if self.rules.control_plane == ControlPlane::ZooKeeper {
             let outcome = zk_election::offline(&state, is_live, UncleanElection::Allowed);
             return outcome.and_then(|(next, choice)| Some((next.leader?.0, choice)));
         }
@@ -61,7 +60,7 @@ impl Controller {
 
     /// Returns the election of a change that no operator has ordered. Up to 3.8, KRaft ignores the setting of the topic.
     fn default(&self, partition: &LeaderlessPartition) -> Election {
-        match self.features.unclean_setting.is_on() {
+        match self.rules.features.unclean_setting.is_on() {
             true => default_election(partition.unclean),
             false => Election::Online,
         }
@@ -79,7 +78,7 @@ impl Controller {
         let reads = Reads::default();
         let (change, choice) = PartitionChangeBuilder {
             state,
-            features: Rules::new(&self.features, &reads),
+            features: Rules::new(&self.rules.features, &reads),
             acceptable,
             target_isr: isr,
             assignment: Assignment::of(state),

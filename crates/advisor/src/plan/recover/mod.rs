@@ -14,10 +14,10 @@ use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 
 use models::decisions::partition_change::Choice;
-use models::rules::{Features, preset};
+use models::rules::defects::MIN_ISR;
 use models::terms::UncleanElection;
 use sim_formats::build::Refusal;
-use sim_formats::scenario::schema::{Control, Scenario};
+use sim_formats::scenario::schema::Scenario;
 use sim_tools::tools::BrokerId;
 use sim_tools::tools::view::{PartitionView, TopicView};
 
@@ -79,13 +79,16 @@ pub struct Recovery {
 /// # Errors
 /// If a partition cannot be simulated.
 pub fn recover(topics: &[TopicView], scenario: &Scenario) -> Result<Recovery, Refusal> {
-    let mut plan = by_rules(topics, scenario);
+    let controller = Controller {
+        rules: scenario.rules_in_force()?,
+    };
+    let mut plan = by_rules(topics, scenario, &controller);
     let mut known: BTreeMap<LeaderlessPartition, bool> = BTreeMap::new();
     for case in &mut plan.cases {
         case.is_confirmed = match known.entry(shape(&case.state)) {
             Entry::Occupied(entry) => *entry.get(),
             Entry::Vacant(entry) => {
-                let is_confirmed = trial::confirms(scenario, &controller(scenario), entry.key())?;
+                let is_confirmed = trial::confirms(scenario, &controller, entry.key())?;
                 *entry.insert(is_confirmed)
             }
         };
@@ -96,8 +99,12 @@ pub fn recover(topics: &[TopicView], scenario: &Scenario) -> Result<Recovery, Re
 /// Returns the partitions without a leader, with the starts of these brokers only and without any election.
 ///
 /// It is for an outage in which other evidence overrules the table, so that a simulation of the table would mislead.
+///
+/// # Panics
+/// If the scenario has an unknown preset or switch.
 pub fn recover_by(topics: &[TopicView], scenario: &Scenario, brokers: &[BrokerId]) -> Recovery {
-    let mut plan = by_rules(topics, scenario);
+    let rules = scenario.rules_in_force().expect("a valid scenario has rules");
+    let mut plan = by_rules(topics, scenario, &Controller { rules });
     for case in &mut plan.cases {
         case.starts.retain(|start| brokers.contains(&BrokerId(start.broker)));
         case.unclean = None;
@@ -111,16 +118,8 @@ pub fn recover_by(topics: &[TopicView], scenario: &Scenario, brokers: &[BrokerId
     plan
 }
 
-fn controller(scenario: &Scenario) -> Controller {
-    Controller {
-        features: features(scenario),
-        has_zookeeper: matches!(scenario.control, Control::ZooKeeper { .. }),
-    }
-}
-
 /// Returns the plan before any simulation.
-fn by_rules(topics: &[TopicView], scenario: &Scenario) -> Recovery {
-    let controller = controller(scenario);
+fn by_rules(topics: &[TopicView], scenario: &Scenario, controller: &Controller) -> Recovery {
     let down: BTreeSet<u32> = scenario.state.offline().map(|id| id.0).collect();
     let mut groups: BTreeMap<LeaderlessPartition, Vec<String>> = BTreeMap::new();
     for topic in topics {
@@ -131,17 +130,16 @@ fn by_rules(topics: &[TopicView], scenario: &Scenario) -> Recovery {
     }
     let cases = groups
         .into_iter()
-        .map(|(state, partitions)| case(&controller, state, partitions));
+        .map(|(state, partitions)| case(controller, state, partitions));
     let cases: Vec<Case> = cases.collect();
     let order = order(&cases);
     let needed: BTreeSet<u32> = order.iter().map(|(id, _)| *id).collect();
-    let rules = &controller.features;
     Recovery {
         partitions: topics.iter().map(|topic| topic.partitions.len()).sum(),
         order,
         later: down.difference(&needed).copied().collect(),
         below_min_isr: topics.iter().flat_map(below_min_isr).collect(),
-        forgets_elr: !controller.has_zookeeper && rules.elr.is_on() && !rules.elr_leaderless.is_on(),
+        forgets_elr: MIN_ISR.is_unfixed(&controller.rules),
         cases,
     }
 }
@@ -151,12 +149,6 @@ fn below_min_isr(topic: &TopicView) -> impl Iterator<Item = String> + '_ {
     let is_below = move |row: &&PartitionView| row.leader.is_some() && row.isr.len() < min_isr.min(row.replicas.len());
     let below = topic.partitions.iter().filter(is_below);
     below.map(|row| format!("{}-{}", topic.name, row.partition))
-}
-
-/// Returns the switches of the scenario's release.
-fn features(scenario: &Scenario) -> Features {
-    let known = preset(&scenario.preset).expect("the preset of a valid scenario exists");
-    known.features
 }
 
 fn leaderless(topic: &TopicView, row: &PartitionView, down: &BTreeSet<u32>) -> LeaderlessPartition {

@@ -2,9 +2,11 @@
 
 use std::fmt;
 
+use models::rules::{ControlPlane, release_named};
+
 use crate::scenario::config_value::ConfigValue;
 
-/// A release with known defaults.
+/// A release with known defaults. The last one also stands for all later releases.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Release {
     /// Kafka 2.3 with ZooKeeper, before KIP-537 raised two timeouts.
@@ -50,13 +52,16 @@ impl Release {
 
     /// Returns the release whose defaults a preset has: its own release, or another one with the same defaults.
     pub fn of_preset(preset: &str) -> Release {
-        let own = Release::ALL.into_iter().find(|release| release.name() == preset);
-        own.unwrap_or(match preset {
-            "zk-2.8" => Release::Zk25,
-            _ if preset.starts_with("zk-") => Release::Zk23,
-            _ if preset.starts_with("kraft-3") => Release::Kraft38,
-            _ => Release::Kraft43,
-        })
+        match release_named(preset) {
+            Some((ControlPlane::ZooKeeper, version)) if version < (2, 5) => Release::Zk23,
+            Some((ControlPlane::ZooKeeper, version)) if version < (3, 9) => Release::Zk25,
+            Some((ControlPlane::ZooKeeper, _)) => Release::Zk39,
+            Some((ControlPlane::Kraft, version)) if version < (3, 9) => Release::Kraft38,
+            Some((ControlPlane::Kraft, version)) if version < (4, 0) => Release::Kraft39,
+            Some((ControlPlane::Kraft, version)) if version < (4, 4) => Release::Kraft43,
+            Some((ControlPlane::Kraft, _)) => Release::Kraft44,
+            None => Release::Kraft43,
+        }
     }
 }
 

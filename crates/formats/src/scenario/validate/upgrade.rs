@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use models::levels::gates::open_gates;
 use models::levels::{Feature, Release, metadata_version};
-use models::rules::gates::open_gates;
 use sim_text::input::path::Path;
 use sim_text::input::spelling::{Listing, listed};
 

@@ -10,6 +10,8 @@ use crate::tools::release::Release;
 /// The settings of brokers, recorded for 3.7, 4.0, 4.2 and 4.4. Each line has a name, two releases, and the default.
 const BROKERS: &str = include_str!("brokers.txt");
 
+/// The last release of a setting that the newest release still has.
+const NOT_REMOVED: &str = "-";
 /// The value of settings without a default.
 const NONE: &str = "null";
 /// The default in the list that marks a password.
@@ -104,12 +106,15 @@ fn of_brokers(release: Release) -> Vec<BrokerSetting> {
         (Release::V4_2, "4.2"),
         (Release::V4_4, "4.4"),
     ];
-    let place = |name: &str| recorded.iter().position(|(_, known)| *known == name).unwrap_or(0);
+    let place = |name: &str| {
+        let place = recorded.iter().position(|(_, known)| *known == name);
+        place.expect("the list names only recorded releases")
+    };
     let now = recorded.iter().rposition(|(since, _)| *since <= release).unwrap_or(0);
     let has = |since: &str, until: &str| {
         // Settings that 3.7 has last were removed in 4.0.
         let until = if until == "3.7" { "3.8" } else { until };
-        (place(since)..=place(until)).contains(&now)
+        place(since) <= now && (until == NOT_REMOVED || now <= place(until))
     };
     let comes_later = |name: &str| {
         LATER

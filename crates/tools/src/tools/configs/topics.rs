@@ -30,7 +30,8 @@ pub(super) struct TopicSetting {
     pub(super) is_listed: bool,
     pub(super) kind: Kind,
     since: Release,
-    until: Release,
+    /// The last release with the setting, if Kafka has removed it.
+    until: Option<Release>,
 }
 
 /// The maximum of Java's `long`.
@@ -48,7 +49,7 @@ const fn listed(name: &'static str, on_brokers: &'static str, default: &'static 
         is_listed: true,
         kind,
         since: Release::V2_5,
-        until: Release::V4_4,
+        until: None,
     }
 }
 
@@ -66,11 +67,16 @@ const fn unlisted(
     }
 }
 
-/// Limits a setting to some releases.
+/// Limits a setting to a release and all later ones.
+const fn since(since: Release, setting: TopicSetting) -> TopicSetting {
+    TopicSetting { since, ..setting }
+}
+
+/// Limits a setting that Kafka has removed to some releases.
 const fn between(since: Release, until: Release, setting: TopicSetting) -> TopicSetting {
     TopicSetting {
         since,
-        until,
+        until: Some(until),
         ..setting
     }
 }
@@ -82,40 +88,40 @@ use Release::{V2_5, V3_6, V3_8, V3_9, V4_0, V4_4};
 #[rustfmt::skip]
 pub(super) const TOPIC_SETTINGS: [TopicSetting; 41] = [
     listed("cleanup.policy", "log.cleanup.policy", "delete", List(&["compact", "delete"])),
-    between(V3_8, V4_4, listed("compression.gzip.level", "compression.gzip.level", "-1", Int(-1))),
-    between(V3_8, V4_4, listed("compression.lz4.level", "compression.lz4.level", "9", Int(1))),
+    since(V3_8, listed("compression.gzip.level", "compression.gzip.level", "-1", Int(-1))),
+    since(V3_8, listed("compression.lz4.level", "compression.lz4.level", "9", Int(1))),
     listed("compression.type", "compression.type", "producer",
         Word(&["uncompressed", "zstd", "lz4", "snappy", "gzip", "producer"])),
-    between(V3_8, V4_4, listed("compression.zstd.level", "compression.zstd.level", "3", Int(-131_072))),
+    since(V3_8, listed("compression.zstd.level", "compression.zstd.level", "3", Int(-131_072))),
     listed("delete.retention.ms", "log.cleaner.delete.retention.ms", "86400000", Long(0)),
-    between(V4_4, V4_4, unlisted("errors.deadletterqueue.group.enable", None, "false", Flag)),
+    since(V4_4, unlisted("errors.deadletterqueue.group.enable", None, "false", Flag)),
     listed("file.delete.delay.ms", "log.segment.delete.delay.ms", "60000", Long(0)),
     listed("flush.messages", "log.flush.interval.messages", LONGEST, Long(1)),
     unlisted("flush.ms", Some("log.flush.interval.ms"), LONGEST, Long(0)),
     unlisted("follower.replication.throttled.replicas", None, "", Text),
     listed("index.interval.bytes", "log.index.interval.bytes", "4096", Int(0)),
     unlisted("leader.replication.throttled.replicas", None, "", Text),
-    between(V3_6, V4_4, listed("local.retention.bytes", "log.local.retention.bytes", "-2", Long(-2))),
-    between(V3_6, V4_4, listed("local.retention.ms", "log.local.retention.ms", "-2", Long(-2))),
+    since(V3_6, listed("local.retention.bytes", "log.local.retention.bytes", "-2", Long(-2))),
+    since(V3_6, listed("local.retention.ms", "log.local.retention.ms", "-2", Long(-2))),
     listed("max.compaction.lag.ms", "log.cleaner.max.compaction.lag.ms", LONGEST, Long(1)),
-    between(V4_4, V4_4, listed("max.decompressed.message.bytes", "max.decompressed.message.bytes", "2147483639", Int(0))),
+    since(V4_4, listed("max.decompressed.message.bytes", "max.decompressed.message.bytes", "2147483639", Int(0))),
     listed("max.message.bytes", "message.max.bytes", "1048588", Int(0)),
     between(V2_5, V3_9, listed("message.downconversion.enable", "log.message.downconversion.enable", "true", Flag)),
     between(V2_5, V3_9, listed("message.format.version", "log.message.format.version", "3.0-IV1", Text)),
     between(V3_6, V3_9, listed("message.timestamp.after.max.ms", "log.message.timestamp.after.max.ms", LONGEST, Long(0))),
-    between(V4_0, V4_4, listed("message.timestamp.after.max.ms", "log.message.timestamp.after.max.ms", "3600000", Long(0))),
-    between(V3_6, V4_4, listed("message.timestamp.before.max.ms", "log.message.timestamp.before.max.ms", LONGEST, Long(0))),
+    since(V4_0, listed("message.timestamp.after.max.ms", "log.message.timestamp.after.max.ms", "3600000", Long(0))),
+    since(V3_6, listed("message.timestamp.before.max.ms", "log.message.timestamp.before.max.ms", LONGEST, Long(0))),
     between(V2_5, V3_9, listed("message.timestamp.difference.max.ms", "log.message.timestamp.difference.max.ms", LONGEST, Long(0))),
     listed("message.timestamp.type", "log.message.timestamp.type", "CreateTime", Word(&["CreateTime", "LogAppendTime"])),
     listed("min.cleanable.dirty.ratio", "log.cleaner.min.cleanable.ratio", "0.5", Share),
     listed("min.compaction.lag.ms", "log.cleaner.min.compaction.lag.ms", "0", Long(0)),
     listed("min.insync.replicas", "min.insync.replicas", "1", Int(1)),
     listed("preallocate", "log.preallocate", "false", Flag),
-    between(V4_4, V4_4, listed("remote.copy.lag.bytes", "log.remote.copy.lag.bytes", "-1", Long(-2))),
-    between(V4_4, V4_4, listed("remote.copy.lag.ms", "log.remote.copy.lag.ms", "0", Long(-2))),
-    between(V3_9, V4_4, unlisted("remote.log.copy.disable", None, "false", Flag)),
-    between(V3_9, V4_4, unlisted("remote.log.delete.on.disable", None, "false", Flag)),
-    between(V3_6, V4_4, unlisted("remote.storage.enable", None, "false", Flag)),
+    since(V4_4, listed("remote.copy.lag.bytes", "log.remote.copy.lag.bytes", "-1", Long(-2))),
+    since(V4_4, listed("remote.copy.lag.ms", "log.remote.copy.lag.ms", "0", Long(-2))),
+    since(V3_9, unlisted("remote.log.copy.disable", None, "false", Flag)),
+    since(V3_9, unlisted("remote.log.delete.on.disable", None, "false", Flag)),
+    since(V3_6, unlisted("remote.storage.enable", None, "false", Flag)),
     listed("retention.bytes", "log.retention.bytes", "-1", Long(i64::MIN)),
     unlisted("retention.ms", Some("log.retention.ms"), WEEK, Long(-1)),
     listed("segment.bytes", "log.segment.bytes", "1073741824", Int(14)),
@@ -127,7 +133,8 @@ pub(super) const TOPIC_SETTINGS: [TopicSetting; 41] = [
 
 /// Returns the settings that topics of a release have, by name.
 pub(super) fn of_release(release: Release) -> impl Iterator<Item = &'static TopicSetting> {
-    let has = move |setting: &&TopicSetting| (setting.since..=setting.until).contains(&release);
+    let has =
+        move |setting: &&TopicSetting| setting.since <= release && setting.until.is_none_or(|last| release <= last);
     TOPIC_SETTINGS.iter().filter(has)
 }
 

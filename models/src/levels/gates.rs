@@ -3,8 +3,9 @@
 use alloc::format;
 use alloc::string::String;
 
-use super::{Features, Switch, coordination};
-use crate::levels::{Feature, Levels, metadata_version};
+use super::feature::{Feature, Levels};
+use super::metadata_version;
+use crate::rules::{Features, Switch, coordination};
 
 /// The source of the value of a switch during an upgrade.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
