@@ -1,10 +1,13 @@
-//! Follower handlers: fetches, appends and the leader's high watermark. Kafka: `AbstractFetcherThread`.
+//! Follower handlers: fetches, appends and the leader's high watermark. Kafka: `AbstractFetcherThread`, `ReplicaFetcherThread`.
+//!
+//! The fetcher's loop is a chain of steps: each response leads to the next request, to a backoff, or to a failed
+//! partition. `Following::fetch` says which, like `PartitionFetchState` and `FailedPartitions` in Kafka.
 
 use alloc::sync::Arc;
 
 use sim_core::Since;
 
-use super::truncation::truncation_point;
+use super::truncation::offset_truncation_state;
 use super::{PartitionSide, append};
 use crate::Context;
 use crate::config::Flush;
@@ -16,23 +19,22 @@ use crate::state::replica::{FetchState, Role};
 use crate::terms::{Batch, BrokerId, LeaderEpoch, Node, Offset, Thread, Timer, UncleanElection, supplied};
 
 /// Handles a fetch response. Kafka: `AbstractFetcherThread.processFetchRequest`.
-///
-/// Ignores a response from a former leader, or to a fetch from another offset than the current log end. Since
-/// KAFKA-18991 it also ignores a response to a fetch from another leader epoch.
 pub fn on_fetch_response(mut at: PartitionSide<'_>, cx: &mut Context<'_>, from: BrokerId, fetched: &Fetched) {
-    let epoch = at.replica.leader_epoch;
-    let position = at.fetch_position().offset;
+    let current_leader_epoch = at.replica.leader_epoch;
+    let fetch_offset = at.fetch_position().offset;
     let rules = at.rules(cx);
     let Role::Follower(following) = &mut at.replica.role else {
         return;
     };
-    let of_another_epoch = fetched.epoch.is_some_and(|asked| asked != epoch);
-    if of_another_epoch && rules.fetched_epoch().is_on() {
+    // The same broker can lead again with another log, so an equal leader and offset prove nothing (KAFKA-18991).
+    let is_of_other_epoch = fetched.epoch.is_some_and(|epoch| epoch != current_leader_epoch);
+    if is_of_other_epoch && rules.fetched_epoch().is_on() {
         return;
     }
+    // The partition has moved to another fetcher, or its log was truncated, while the request was in flight.
     if following.leader != Some(from)
         || following.fetch != FetchState::InFlight(fetched.from)
-        || position != fetched.from
+        || fetch_offset != fetched.from
     {
         return;
     }
@@ -40,41 +42,44 @@ pub fn on_fetch_response(mut at: PartitionSide<'_>, cx: &mut Context<'_>, from: 
     //
     // Differs from Kafka: a new replica without a leader epoch can append records fetched for an earlier topic of the
     // same name. Kafka truncates its log first, and drops the response.
-    let other_topic = fetched.topic != at.log.topic();
-    if other_topic && rules.fetched_topic_id().is_on() {
+    let is_of_other_topic = fetched.topic != at.log.topic();
+    if is_of_other_topic && rules.fetched_topic_id().is_on() {
         return;
-    }
-    if let FetchResult::OutOfRange { start, end } = fetched.result {
-        return at.be_out_of_range(cx, start, end);
     }
     match &fetched.result {
         FetchResult::Records {
             batches,
             high_watermark,
             start,
-        } => at.append_fetched(cx, batches, *high_watermark, *start),
-        FetchResult::Diverging { epoch, end } => at.diverge(cx, *epoch, *end, fetched.diverging_high_watermark),
+        } => at.process_partition_data(cx, batches, *high_watermark, *start),
+        FetchResult::Diverging { epoch, end } => {
+            at.handle_diverging_epoch(cx, *epoch, *end, fetched.diverging_high_watermark);
+        }
+        FetchResult::OutOfRange { start, end } => at.handle_out_of_range(cx, *start, *end),
+        // Kafka: `AbstractFetcherThread.handleOffsetsMovedToTieredStorage`.
         FetchResult::MovedToTier(moved) => at.start_rebuild(cx, *moved),
-        FetchResult::Fenced(epoch) if *epoch == at.replica.leader_epoch => following.fetch = FetchState::Failed,
-        // Response to a fetch from an older epoch. A fetch in the new epoch is in flight. Kafka:
+        // The leader has a newer epoch, so no retry can succeed before this broker gets new metadata. Kafka:
         // `AbstractFetcherThread.onPartitionFenced`.
+        FetchResult::Fenced(epoch) if *epoch == current_leader_epoch => following.fetch = FetchState::Failed,
+        // The fetch was of an older epoch, and the follower has sent another one when it applied the new epoch.
         FetchResult::Fenced(_) if rules.truncate_on() == TruncateOn::EveryEpoch => {}
-        FetchResult::Fenced(_) => at.back_off(cx),
-        FetchResult::Error(_) | FetchResult::OutOfRange { .. } => at.back_off(cx),
+        // Before KAFKA-7164 a new epoch of the same leader does not restart the fetcher, so it has to retry. So it does
+        // after any other error, which usually means that one of the two brokers is behind in its metadata.
+        FetchResult::Fenced(_) | FetchResult::Error(_) => at.back_off(cx),
     }
 }
 
-/// Returns true if the append of a response fails, because it is larger than a segment. The partition then counts as failed
-/// until the next leader epoch. Kafka: `UnifiedLog.append`.
+/// Whether the append of a response fails because it is larger than a segment (KAFKA-17375). Kafka: `UnifiedLog.append`.
 fn exceeds_segment(cx: &mut Context<'_>, rules: Rules<'_>) -> bool {
     cx.supplied(supplied::LARGER_THAN_SEGMENT).is_some() && !rules.large_follower_append().is_on()
 }
 
+/// Whether a follower skips batches of a later leader epoch than its own. Only the race of KAFKA-18723 makes that matter.
 fn skips_later_epochs(rules: Rules<'_>) -> bool {
     rules.send_race().is_open() && rules.fetched_batch_epoch().is_on()
 }
 
-/// Retries after the backoff.
+/// Repeats the request that failed, after `replica.fetch.backoff.ms`.
 pub fn on_fetch_backoff(mut at: PartitionSide<'_>, cx: &mut Context<'_>) {
     at.replica.timers.cancel(Timer::FetchBackoff(at.partition));
     let Role::Follower(following) = &at.replica.role else {
@@ -82,67 +87,94 @@ pub fn on_fetch_backoff(mut at: PartitionSide<'_>, cx: &mut Context<'_>) {
     };
     match following.fetch {
         FetchState::BackingOff => at.fetch(cx),
-        FetchState::BackingOffToAsk => at.ask_epoch_end(cx),
+        FetchState::BackingOffToAsk => at.request_epoch_end_offset(cx),
         FetchState::Idle | FetchState::InFlight(_) | FetchState::Asking(_) | FetchState::Failed => {}
     }
 }
 
 /// Retries a request whose connection closed before the response.
 pub fn on_fetch_response_lost(mut at: PartitionSide<'_>, cx: &mut Context<'_>, from: BrokerId) {
+    // The connection to a former leader has no request that the follower still waits for.
     if let Role::Follower(following) = &at.replica.role
         && following.leader == Some(from)
     {
-        at.answer_lost(cx);
+        at.retry_request_in_flight(cx);
     }
 }
 
 impl PartitionSide<'_> {
     /// Appends the records of a response, and adopts the leader's offsets. Kafka: `ReplicaFetcherThread.processPartitionData`.
     #[inline]
-    fn append_fetched(&mut self, cx: &mut Context<'_>, batches: &[Batch], high_watermark: Offset, start: Offset) {
-        if let Some(first) = batches.first() {
+    fn process_partition_data(
+        &mut self,
+        cx: &mut Context<'_>,
+        batches: &[Batch],
+        leader_high_watermark: Offset,
+        leader_log_start_offset: Offset,
+    ) {
+        if let Some(first_batch) = batches.first() {
+            // Both throw an exception in Kafka. The fetch offset is not the log end offset after a failed rebuild from
+            // the remote store.
             if exceeds_segment(cx, self.rules(cx)) || self.fetch_position().offset != self.log.end() {
-                return self.stop_fetching();
+                return self.mark_partition_failed();
             }
-            self.make_room(cx, first.base);
+            self.align_log_end_with(cx, first_batch.base);
         }
         for batch in batches {
-            if let Some(own) = &cx.config().coordination
-                && producers::follower_refuses(self.log.batches(), batch, &own.rules)
+            // Before KAFKA-6003, a follower checks sequence numbers as a leader does, and can refuse a replicated batch.
+            //
+            // Differs from Kafka: a follower that refuses a batch for its sequence number keeps the earlier batches of
+            // the same response. Kafka checks all batches before it appends any.
+            if let Some(coordination) = &cx.config().coordination
+                && producers::follower_refuses(self.log.batches(), batch, &coordination.rules)
             {
-                return self.stop_fetching();
+                return self.mark_partition_failed();
             }
-            // Only a former leader that has truncated its log can have sent it, so the records before it may differ (KAFKA-18723).
+            // Only a former leader that has truncated its log can have sent this batch, so the records before it may
+            // differ from the follower's (KAFKA-18723). Kafka: `UnifiedLog.hasHigherPartitionLeaderEpoch`.
             if batch.epoch > self.replica.leader_epoch && skips_later_epochs(self.rules(cx)) {
                 break;
             }
             append(self.log, cx, self.partition, batch.clone());
         }
+        // By default nothing is flushed, so the next fetch confirms records that a power loss can still remove.
         if cx.config().flush == Flush::EveryAppend && !batches.is_empty() {
             self.log.flush();
         }
-        self.log.set_high_watermark(high_watermark);
-        self.log.delete_below(start);
-        self.note_log_change(cx);
+        // This is clamped to the follower's log, and it can decrease, because a new leader may have an older value.
+        self.log.set_high_watermark(leader_high_watermark);
+        // This comes second, because the log start offset must not pass the high watermark.
+        self.log.delete_below(leader_log_start_offset);
+        debug_assert!((self.log.start()..=self.log.end()).contains(&self.log.high_watermark()));
+        self.schedule_log_tasks(cx);
         self.fetch(cx);
     }
 
-    /// Handles a diverging epoch. The fetcher truncates only after it has handled all partitions of the response.
-    fn diverge(&mut self, cx: &mut Context<'_>, epoch: LeaderEpoch, end: Offset, high_watermark: Option<Offset>) {
-        let Some(high_watermark) = high_watermark else {
-            return self.truncate_and_fetch(cx, epoch, end);
+    /// Handles a response with a diverging epoch. It has a high watermark only if `truncation_race` is open.
+    fn handle_diverging_epoch(
+        &mut self,
+        cx: &mut Context<'_>,
+        epoch: LeaderEpoch,
+        end_offset: Offset,
+        leader_high_watermark: Option<Offset>,
+    ) {
+        let Some(leader_high_watermark) = leader_high_watermark else {
+            return self.truncate_on_fetch_response(cx, epoch, end_offset);
         };
         // Until the truncation, this exposes the diverged records to consumers (KAFKA-14704).
         if !self.rules(cx).truncate_before_hw().is_on() {
-            self.log.set_high_watermark(high_watermark);
+            self.log.set_high_watermark(leader_high_watermark);
         }
-        self.interrupt_fetcher(cx, NextStep::Truncate(epoch, end));
+        // Kafka truncates only after it has handled all partitions of the response, and has released its lock.
+        self.interrupt_fetcher(cx, NextStep::Truncate(epoch, end_offset));
     }
 
-    pub(super) fn truncate_and_fetch(&mut self, cx: &mut Context<'_>, epoch: LeaderEpoch, end: Offset) {
-        let (to, _) = truncation_point(self.log, epoch, end);
+    /// Truncates to the leader's end of a diverging epoch. Kafka: `AbstractFetcherThread.truncateOnFetchResponse`.
+    pub(super) fn truncate_on_fetch_response(&mut self, cx: &mut Context<'_>, epoch: LeaderEpoch, end_offset: Offset) {
+        // An incomplete truncation needs no request of its own, because the leader checks the next fetch again.
+        let (truncation_offset, _) = offset_truncation_state(self.log, epoch, end_offset);
         self.reset_fetch_position();
-        self.truncate(cx, to);
+        self.truncate(cx, truncation_offset);
         self.fetch(cx);
     }
 
@@ -154,93 +186,98 @@ impl PartitionSide<'_> {
         self.continue_later(cx, Thread::Fetcher, self.me, next);
     }
 
-    /// Makes the log end where the first batch of a response begins. The batch begins earlier if the leader's log
-    /// start offset is inside it. The follower stores the whole batch, too. Kafka:
-    /// `Partition.appendRecordsToFollowerOrFutureReplica` (KAFKA-6975).
+    /// Makes the log end where the first batch of a response begins. A leader sends whole batches, so the first one begins
+    /// before the fetch offset if that is inside it. Kafka: `Partition.appendRecordsToFollowerOrFutureReplica`.
     ///
     /// Differs from Kafka: if the leader's first batch begins before the end of a follower's log, the follower
     /// truncates and stores the whole batch. Kafka does so only if the log is empty (KAFKA-6975), and otherwise fails
     /// the replica until the next leader epoch.
-    fn make_room(&mut self, cx: &mut Context<'_>, base: Offset) {
-        if base >= self.log.end() {
+    fn align_log_end_with(&mut self, cx: &mut Context<'_>, base_offset: Offset) {
+        if base_offset >= self.log.end() {
             return;
         }
         if self.log.end() == self.log.start() {
-            self.log.begin_at(base);
+            // The empty log starts at the leader's log start offset, which `DeleteRecords` can put inside a batch.
+            self.log.begin_at(base_offset);
         } else {
-            self.truncate_to_leader(cx, base);
+            self.truncate_to_leader(cx, base_offset);
         }
     }
 
-    /// Handles an out-of-range response: the log ends before the leader's log starts, or beyond its end. Kafka:
-    /// `AbstractFetcherThread.fetchOffsetAndTruncate`.
-    pub(super) fn be_out_of_range(&mut self, cx: &mut Context<'_>, start: Offset, end: Offset) {
+    /// Handles `OFFSET_OUT_OF_RANGE`. Kafka: `AbstractFetcherThread.fetchOffsetAndTruncate`.
+    pub(super) fn handle_out_of_range(
+        &mut self,
+        cx: &mut Context<'_>,
+        leader_start_offset: Offset,
+        leader_end_offset: Offset,
+    ) {
         self.reset_fetch_position();
-        if self.log.end() < start {
-            self.log.begin_at(start);
-            self.note_log_change(cx);
+        // The leader has deleted the records that the follower needs next. A log has no gaps, so the follower starts anew.
+        if self.log.end() < leader_start_offset {
+            self.log.begin_at(leader_start_offset);
+            self.schedule_log_tasks(cx);
             return self.fetch(cx);
         }
         // A moved leader lacks the follower's last epoch. The follower truncates nothing, so its next fetch fails too (KAFKA-20961).
         //
         // Differs from Kafka: a follower backs off if its leader has moved to another log directory and lacks the
         // follower's last epoch (KAFKA-20961). Kafka repeats the fetch without a backoff.
-        if end == self.log.end() && cx.supplied(supplied::LEADER_MOVED).is_some() {
+        if leader_end_offset == self.log.end() && cx.supplied(supplied::LEADER_MOVED).is_some() {
             return self.back_off(cx);
         }
         // Up to 2.0.0, a follower ahead of its leader halts the whole broker: without unclean elections it suggests a
-        // loss of committed records.
-        if end < self.log.end()
+        // loss of committed records, and the follower may have their last copy.
+        if leader_end_offset < self.log.end()
             && self.rules(cx).longer_follower() == LongerFollower::Halt
             && self.cluster().unclean(cx.config(), self.partition) == UncleanElection::Refused
         {
-            self.stop_fetching();
+            self.mark_partition_failed();
             return cx.arm(&mut self.replica.timers, Timer::Exit(self.partition), Since::Now);
         }
-        self.truncate_to_leader(cx, end);
+        // This compares no epochs, so the two logs can still differ below the leader's log end offset.
+        self.truncate_to_leader(cx, leader_end_offset);
         self.fetch(cx);
     }
 
-    fn stop_fetching(&mut self) {
+    /// Stops fetching until the next leader epoch. Kafka: `AbstractFetcherThread.markPartitionFailed`.
+    fn mark_partition_failed(&mut self) {
         if let Role::Follower(following) = &mut self.replica.role {
             following.fetch = FetchState::Failed;
         }
     }
 
-    /// Fetches from the log end offset.
+    /// Sends the next fetch, whose offset also confirms all earlier records. Kafka: `RemoteLeaderEndPoint.buildFetch`.
     pub(super) fn fetch(&mut self, cx: &mut Context<'_>) {
-        let features = self.rules(cx);
-        let own = self.cluster().last_broker_epoch(self.me);
+        let rules = self.rules(cx);
+        let broker_epoch = self.cluster().last_broker_epoch(self.me);
         let position = self.fetch_position();
-        let from = position.offset;
         let Role::Follower(following) = &mut self.replica.role else {
             return;
         };
         let Some(leader) = following.leader else { return };
-        let looks_for_divergence = features.truncation() == Truncation::DivergingFetch;
-        following.fetch = FetchState::InFlight(from);
+        let truncates_on_fetch = rules.truncation() == Truncation::DivergingFetch;
+        following.fetch = FetchState::InFlight(position.offset);
+        // Older versions of the request lack the leader epoch (KIP-320), the last fetched epoch (KIP-595) and the broker
+        // epoch (KIP-903).
         let fetch = Fetch {
             topic: self.log.topic(),
             partition: self.partition,
-            epoch: features.fetch_epoch().is_on().then_some(self.replica.leader_epoch),
-            broker_epoch: own.filter(|_| features.isr_broker_epoch().is_on()),
-            from,
-            last_epoch: position.last_epoch.filter(|_| looks_for_divergence),
+            epoch: rules.fetch_epoch().is_on().then_some(self.replica.leader_epoch),
+            broker_epoch: broker_epoch.filter(|_| rules.isr_broker_epoch().is_on()),
+            from: position.offset,
+            last_epoch: position.last_epoch.filter(|_| truncates_on_fetch),
             known: cx.config().has_redirects().then(|| self.log.high_watermark()),
             start: self.log.start(),
         };
         cx.send(Node::Broker(leader), Msg::Fetch(Arc::new(fetch)));
     }
 
-    /// Fetches again after the backoff.
+    /// Fetches again after the backoff. Kafka: `AbstractFetcherThread.delayPartitions`.
     pub(super) fn back_off(&mut self, cx: &mut Context<'_>) {
         if let Role::Follower(following) = &mut self.replica.role {
             following.fetch = FetchState::BackingOff;
-            cx.arm(
-                &mut self.replica.timers,
-                Timer::FetchBackoff(self.partition),
-                Since::Now,
-            );
+            let timer = Timer::FetchBackoff(self.partition);
+            cx.arm(&mut self.replica.timers, timer, Since::Now);
         }
     }
 }

@@ -38,7 +38,7 @@ impl PartitionSide<'_> {
     pub(super) fn resume(&mut self, cx: &mut Context<'_>, thread: Thread, peer: BrokerId) {
         match self.replica.take_next_step(thread, peer) {
             None => {}
-            Some(NextStep::Truncate(epoch, end)) => self.truncate_and_fetch(cx, epoch, end),
+            Some(NextStep::Truncate(epoch, end)) => self.truncate_on_fetch_response(cx, epoch, end),
             Some(NextStep::SendRecords(response)) => self.send_from_file(cx, peer, response),
             Some(NextStep::Remote(step)) => panic!("{step:?} needs the footprint with the remote store"),
         }

@@ -1,100 +1,138 @@
-//! Leader handlers: appends, follower fetches, the high watermark, and responses to producers.
+//! Leader handlers: appends, follower fetches and the high watermark. Kafka: `Partition`, `ReplicaManager`.
+//!
+//! Each handler is one atomic step, so there is no `leaderIsrUpdateLock`. `isr.rs` has the changes of the ISR, and
+//! `purgatory.rs` has the requests that wait. A test of `rules` selects the behaviour of a release, and a [`Fact`] only
+//! informs the checker. A search runs without a clock ([`TimeModel::Free`]), so any armed timer can fire next.
+//!
+//! | State | In Kafka |
+//! |---|---|
+//! | `Leading::isr` | `partitionState.isr` |
+//! | `Leading::pending` | the ISR of a `PendingExpandIsr` or a `PendingShrinkIsr` |
+//! | `Leading::asked` | the partition is in `AlterPartitionManager.unsentIsrUpdates` |
+//! | `Leading::peers` | `remoteReplicasMap` |
+//! | `Leading::waiting` | the `DelayedProduce` operations |
+//! | `Peer::end`, `start`, `epoch` | `ReplicaState.logEndOffset`, `logStartOffset`, `brokerEpoch` |
+//! | `Peer::leader_end` | `ReplicaState.lastFetchLeaderLogEndOffset` |
+//! | `Moment::CaughtUp`, `LastFetch` | `ReplicaState.lastCaughtUpTimeMs`, `lastFetchTimeMs` |
+//! | `Peer::parked` | the fetch offset of the follower's `DelayedFetch` |
+//! | `Peer::told` | nothing: it is the last high watermark sent, by which a search skips useless responses |
 
 use alloc::boxed::Box;
 use alloc::sync::Arc;
 
 use sim_core::{Arrival, Since, SmallVec};
 
-use super::isr::counts_for_high_watermark;
+use super::isr::maximal_isr;
 use super::{PartitionSide, append, reader};
 use crate::Context;
 use crate::config::{Config, Flush, TimeModel};
 use crate::fact::{Fact, Stored};
-use crate::message::{Altered, Fetch, FetchResult, Fetched, Msg, ProposalId};
-use crate::metadata::{PartitionState, Recovery};
-use crate::rules::{HwRecheck, IsrAuthority, Rules, TopicIdentity, Truncation};
+use crate::message::{Fetch, FetchResult, Fetched, Msg};
+use crate::metadata::PartitionState;
+use crate::rules::{TopicIdentity, Truncation};
 use crate::state::Slot;
 use crate::state::log::Log;
-use crate::state::replica::{Leading, Role, Waiting};
+use crate::state::replica::{Peer, Role, Waiting};
 use crate::terms::{
-    Acks, Batch, BrokerEpoch, BrokerId, Brokers, ClientId, Code, Header, LeaderEpoch, Mark, Moment, Node, Offset,
-    Partition, PartitionResult, RecordId, Records, Thread, Timer, TopicId, supplied,
+    Acks, Batch, BrokerId, Brokers, ClientId, Code, Header, LeaderEpoch, Mark, Moment, Node, Offset, Partition,
+    PartitionResult, RecordId, Records, Timer, supplied,
 };
 
-/// Appends a producer's batch. Kafka: `Partition.appendRecordsToLeader`, `ReplicaManager.appendRecords`.
+/// Handles the batch of a plain producer, which has no sequence numbers. Kafka: `ReplicaManager.appendRecords`.
 pub fn on_produce(mut at: PartitionSide<'_>, cx: &mut Context<'_>, client: ClientId, records: &Records, acks: Acks) {
-    let (config, me) = (cx.config(), at.me);
-    let stored = |log: &Log| stored_before(log, config, me, (client, records[0]));
-    produce(&mut at, cx, client, (records, None, acks), stored);
+    let config = cx.config();
+    let broker = at.me;
+    let find_duplicate = |log: &Log| find_duplicate_batch(log, config, broker, (client, records[0]));
+    produce(&mut at, cx, client, (records, None, acks), find_duplicate);
 }
 
-/// Appends a batch, unless `stored` finds it in the log or refuses it.
+/// Appends a batch, and responds as `acks` demands. Kafka: `Partition.appendRecordsToLeader`.
+///
+/// `find_duplicate` checks the producer's state. It returns the base offset of the batch if the log already has it.
 pub(super) fn produce(
     at: &mut PartitionSide<'_>,
     cx: &mut Context<'_>,
     client: ClientId,
     (records, header, acks): (&Records, Option<Box<Header>>, Acks),
-    stored: impl FnOnce(&Log) -> Result<Option<Offset>, Code>,
+    find_duplicate: impl FnOnce(&Log) -> Result<Option<Offset>, Code>,
 ) {
-    let (partition, first) = (at.partition, records[0]);
-    let leader = match at.replica.role {
+    let partition = at.partition;
+    let first_record = records[0];
+    let current_leader = match at.replica.role {
         Role::Leader(_) => None,
-        Role::Follower(_) | Role::Offline => at.new_leader(cx, at.cluster().partition(partition)),
+        Role::Follower(_) | Role::Offline => at.current_leader(cx, at.cluster().partition(partition)),
     };
-    let answer = |cx: &mut Context<'_>, result| {
+    let respond = |cx: &mut Context<'_>, result| {
+        // An overdue request has outlived its connection, so it has an effect but no response.
         if acks != Acks::None && cx.arrival() == Arrival::InOrder {
-            respond(cx, client, (partition, first), result, leader);
+            send_produce_response(cx, client, (partition, first_record), result, current_leader);
         }
     };
-    let (min_isr, replaced) = (at.min_isr(cx), at.replaced_in(cx));
+    let min_isr = at.effective_min_isr(cx);
     let Role::Leader(leading) = &mut at.replica.role else {
-        return answer(cx, Err(at.why_not_leader()));
+        return respond(cx, Err(at.why_not_leader()));
     };
+    // Only the committed ISR counts here, because the controller may still refuse a proposed member.
     if acks == Acks::All && leading.isr.len() < min_isr {
-        return answer(cx, Err(Code::NotEnoughReplicas));
+        return respond(cx, Err(Code::NotEnoughReplicas));
     }
-    let stored = match stored(at.log) {
-        Ok(stored) => stored,
-        Err(code) => return answer(cx, Err(code)),
+    let duplicate_offset = match find_duplicate(at.log) {
+        Ok(offset) => offset,
+        Err(code) => return respond(cx, Err(code)),
     };
-    let (epoch, records) = (at.replica.leader_epoch, records.clone());
-    let base = stored.unwrap_or(at.log.end());
-    let until = base.plus(records.len());
-    if stored.is_none() {
-        append(at.log, cx, partition, Batch::new(base, epoch, records, header));
+    let base_offset = duplicate_offset.unwrap_or(at.log.end());
+    let required_offset = base_offset.plus(records.len());
+    // A duplicate is not appended, but it waits for the original, which may not be committed yet.
+    if duplicate_offset.is_none() {
+        let batch = Batch::new(base_offset, at.replica.leader_epoch, records.clone(), header);
+        append(at.log, cx, partition, batch);
     }
-    if let Some(newest) = replaced {
-        cx.announce(Fact::TookLate {
-            partition,
-            epoch,
-            newest,
-        });
-    }
+    announce_if_deposed(at.image.0.partition(partition), cx, partition, at.replica.leader_epoch);
     if cx.config().flush == Flush::EveryAppend {
         at.log.flush();
     }
     match (acks, cx.arrival()) {
         (Acks::All, Arrival::InOrder) => {
-            leading.waiting.push(Waiting::new(client, first, base..until));
+            let delayed_produce = Waiting::new(client, first_record, base_offset..required_offset);
+            leading.waiting.push(delayed_produce);
+            // A search needs no timer here, because the request can time out at the producer.
             if cx.config().pace == TimeModel::Clock {
-                let timer = Timer::ProduceWait(partition, client);
-                cx.arm(&mut at.replica.timers, timer, Since::Now);
+                let timeout = Timer::ProduceWait(partition, client);
+                cx.arm(&mut at.replica.timers, timeout, Since::Now);
             }
         }
         (Acks::All, Arrival::Overdue) | (Acks::None, _) => {}
-        (Acks::Leader, _) => answer(cx, Ok(base)),
+        (Acks::Leader, _) => respond(cx, Ok(base_offset)),
     }
-    at.watch_lag(cx);
-    at.advance_high_watermark(cx);
-    if stored.is_some() {
-        at.complete_waiting(cx, min_isr);
+    // Followers that were at the log end are behind now.
+    at.arm_lag_timers(cx);
+    // If the leader is alone in the ISR, no fetch will commit the batch.
+    at.maybe_increment_high_watermark(cx);
+    // The original of a duplicate may be committed already, and then the high watermark has no reason to move.
+    if duplicate_offset.is_some() {
+        at.complete_delayed_produces(cx, min_isr);
     }
-    at.answer_parked(cx);
+    at.complete_delayed_fetches(cx);
     at.schedule_remote_tasks(cx);
 }
 
-/// Sends the result of a batch. For a request with several partitions, the connection collects it.
-fn respond(
+/// Reports to the checker that a leader has accepted a batch although its broker's metadata has a newer leader epoch.
+fn announce_if_deposed(state: Option<&PartitionState>, cx: &mut Context<'_>, partition: Partition, epoch: LeaderEpoch) {
+    // With ZooKeeper this is normal, because `UpdateMetadata` and `LeaderAndIsr` are separate requests.
+    if let Some(state) = state
+        && !cx.config().has_zookeeper()
+        && state.leader_epoch > epoch
+    {
+        cx.announce(Fact::TookLate {
+            partition,
+            epoch,
+            newest: state.leader_epoch,
+        });
+    }
+}
+
+/// Sends the result of a batch, which its partition and its first record identify.
+pub(super) fn send_produce_response(
     cx: &mut Context<'_>,
     client: ClientId,
     (partition, first): (Partition, RecordId),
@@ -102,15 +140,16 @@ fn respond(
     leader: Option<(BrokerId, LeaderEpoch)>,
 ) {
     match cx.me() {
-        me @ Node::Broker(id) if cx.config().senders.contains_key(&client) => {
-            let own = PartitionResult {
+        // A `KafkaProducer` puts several partitions into one request, so its connection collects their results.
+        node @ Node::Broker(id) if cx.config().senders.contains_key(&client) => {
+            let partition_result = PartitionResult {
                 partition,
                 first,
                 result,
                 leader,
             };
-            cx.mark(Slot::Connection(id, client), Mark::Produced(own));
-            cx.adopt(alloc::vec![(me, Timer::Respond(client), Since::Now)]);
+            cx.mark(Slot::Connection(id, client), Mark::Produced(partition_result));
+            cx.adopt(alloc::vec![(node, Timer::Respond(client), Since::Now)]);
         }
         _ => cx.send(
             Node::Client(client),
@@ -124,61 +163,54 @@ fn respond(
     }
 }
 
-/// Returns the offset of a batch that an idempotent producer sends again (KIP-98). Refuses a batch that the producer has given up, if
-/// the log has a later one. Kafka: `ProducerStateManager`.
+/// Returns the base offset of a batch that an idempotent producer has sent before (KIP-98). Kafka:
+/// `UnifiedLog.analyzeAndValidateProducerState`.
 ///
 /// Differs from Kafka: a leader recognises the retry of an idempotent plain `Producer` by its first record, anywhere in
 /// the log. Kafka compares sequence numbers with the last five batches.
-fn stored_before(
+fn find_duplicate_batch(
     log: &Log,
     config: &Config,
-    me: BrokerId,
-    (client, first): (ClientId, RecordId),
+    broker: BrokerId,
+    (client, first_record): (ClientId, RecordId),
 ) -> Result<Option<Offset>, Code> {
-    if !config.idempotent.contains(&client) || !config.rules(me).producer_state().is_on() {
+    if !config.idempotent.contains(&client) || !config.rules(broker).producer_state().is_on() {
         return Ok(None);
     }
-    let workload = config.records_of(client);
-    let is_later = |record: &RecordId| workload.contains(&record.0) && record.0 > first.0;
-    let mut records = log.batches().iter().flat_map(|batch| &batch.records);
-    match log.base_of(first) {
-        None if workload.contains(&first.0) && records.any(is_later) => Err(Code::OutOfOrderSequence),
-        known => Ok(known),
+    // The ids of a producer's records rise, so they stand in for sequence numbers.
+    let producer_records = config.records_of(client);
+    let is_later = |record: &RecordId| producer_records.contains(&record.0) && record.0 > first_record.0;
+    let mut log_records = log.batches().iter().flat_map(|batch| &batch.records);
+    match log.base_of(first_record) {
+        // The producer gave this batch up and sent a later one. To append it now would reorder its records.
+        None if producer_records.contains(&first_record.0) && log_records.any(is_later) => {
+            Err(Code::OutOfOrderSequence)
+        }
+        duplicate_offset => Ok(duplicate_offset),
     }
 }
 
-/// Handles a follower's fetch. Kafka: `Partition.fetchRecords`, `Partition.updateFollowerFetchState`.
+/// Handles a follower's fetch. Kafka: `ReplicaManager.fetchMessages`, `Partition.fetchRecords`.
 pub fn on_fetch(mut at: PartitionSide<'_>, cx: &mut Context<'_>, follower: BrokerId, fetch: &Fetch) {
-    if let Err(result) = at.admit(cx, follower, fetch) {
-        let diverges = matches!(result, FetchResult::Diverging { .. });
-        if diverges && !at.rules(cx).diverging_fetch().is_on() {
-            at.count_fetch(cx, follower, fetch);
-        }
-        let mut response = fetched(fetch, result);
-        if diverges && at.rules(cx).truncation_race().is_open() {
-            response.diverging_high_watermark = Some(at.log.high_watermark());
-        }
-        return cx.reply(Node::Broker(follower), Msg::Fetched(Arc::new(response)));
+    if let Err(result) = at.validate_fetch(cx, follower, fetch) {
+        return at.refuse_fetch(cx, follower, fetch, result);
     }
-    let (told, start) = (at.log.high_watermark(), at.log.start());
-    let batches = match cx.supplied(supplied::FETCH_BATCHES) {
-        // Kafka returns the first batch even if it exceeds the limit (KIP-74).
-        Some(count) => at
-            .log
-            .read_from(fetch.from)
-            .iter()
-            .take(count.max(1) as usize)
-            .cloned()
-            .collect(),
-        None => at.log.read(fetch.from, cx.config().fetch_batches),
-    };
-    let is_late = cx.arrival() == Arrival::Overdue;
-    let of_another_life = is_late && at.life_of(follower) != fetch.broker_epoch;
-    at.count_fetch(cx, follower, fetch);
-    if is_late {
-        at.await_news(cx);
-        if of_another_life {
-            at.hear_again(cx, follower);
+    debug_assert!((at.log.start()..=at.log.end()).contains(&fetch.from));
+    // Read before this fetch is counted, so the response can carry an older value than the leader has afterwards. A
+    // follower's high watermark therefore lags, and a truncation to it can remove committed records (KIP-101).
+    let high_watermark_to_send = at.log.high_watermark();
+    let log_start_offset = at.log.start();
+    let batches = read_batches(at.log, cx, fetch.from);
+    let is_overdue = cx.arrival() == Arrival::Overdue;
+    let changes_broker_epoch =
+        is_overdue && at.follower_state(follower).and_then(|peer| peer.epoch) != fetch.broker_epoch;
+    at.update_follower_fetch_state(cx, follower, fetch);
+    if is_overdue {
+        // The connection is closed, so there is no response. But the fetch has overwritten the follower's state, and
+        // only its next fetch corrects that. The delayed fetch of the new connection must therefore be able to end.
+        at.arm_delayed_fetch_timeouts(cx);
+        if changes_broker_epoch {
+            at.force_delayed_fetch_timeout(cx, follower);
         }
         return;
     }
@@ -187,29 +219,48 @@ pub fn on_fetch(mut at: PartitionSide<'_>, cx: &mut Context<'_>, follower: Broke
     };
     let Some(peer) = leading.peer_mut(follower) else { return };
     if batches.is_empty() {
+        // `replica.fetch.min.bytes` is 1, so the fetch waits for an append or for `replica.fetch.wait.max.ms`.
         peer.parked = Some(fetch.from);
         peer.told = fetch.known.or(peer.told);
-        at.await_news(cx);
+        at.arm_delayed_fetch_timeouts(cx);
     } else {
+        // A follower waits only for its latest fetch, so this one replaces any that is still delayed.
         peer.parked = None;
-        peer.told = Some(told);
+        peer.told = Some(high_watermark_to_send);
         at.replica.timers.cancel(Timer::FetchWait(at.partition, follower));
         let result = FetchResult::Records {
             batches,
-            high_watermark: told,
-            start,
+            high_watermark: high_watermark_to_send,
+            start: log_start_offset,
         };
-        at.send_records(cx, follower, fetched(fetch, result));
+        at.send_records(cx, follower, fetch_response(fetch, result));
     }
 }
 
-/// Deletes records as an operator requested: raises the log start offset, which followers learn from their next fetch.
-/// Kafka: `ReplicaManager.deleteRecords`, `Partition.deleteRecordsOnLeader`.
+/// Returns the batches for one response. Followers read up to the log end offset, not up to the high watermark.
+fn read_batches(log: &Log, cx: &mut Context<'_>, fetch_offset: Offset) -> SmallVec<[Batch; 1]> {
+    // The model has no bytes, so a timed run supplies the number of batches that fit.
+    match cx.supplied(supplied::FETCH_BATCHES) {
+        Some(fitting) => {
+            // Kafka returns the first batch even if it exceeds the limit, so that the follower makes progress (KIP-74).
+            let count = fitting.max(1) as usize;
+            log.read_from(fetch_offset).iter().take(count).cloned().collect()
+        }
+        None => log.read(fetch_offset, cx.config().fetch_batches),
+    }
+}
+
+/// Raises the log start offset to `below`, or to the high watermark. Followers adopt it from a fetch response. Kafka:
+/// `ReplicaManager.deleteRecords`, `Partition.deleteRecordsOnLeader`.
+///
+/// Kafka responds only when all live replicas have done so (`DelayedDeleteRecords`). This handler does not wait for
+/// them, but the host of a real client does.
 pub fn on_delete_records(mut at: PartitionSide<'_>, cx: &mut Context<'_>, below: Option<Offset>) {
-    let committed = at.log.high_watermark();
-    let below = below.unwrap_or(committed);
+    let high_watermark = at.log.high_watermark();
+    let below = below.unwrap_or(high_watermark);
     let result = match &at.replica.role {
-        Role::Leader(_) if below > committed => Err(Code::OffsetOutOfRange),
+        // Followers in the ISR may still need the records above the high watermark.
+        Role::Leader(_) if below > high_watermark => Err(Code::OffsetOutOfRange),
         Role::Leader(_) => Ok(()),
         Role::Follower(_) | Role::Offline => Err(at.why_not_leader()),
     };
@@ -220,156 +271,32 @@ pub fn on_delete_records(mut at: PartitionSide<'_>, cx: &mut Context<'_>, below:
             topic: at.log.topic(),
             below,
         });
-        at.note_log_change(cx);
-        at.await_news(cx);
+        at.schedule_log_tasks(cx);
+        at.arm_delayed_fetch_timeouts(cx);
     }
     cx.announce(Fact::Ordered(result));
 }
 
-/// Replaces the log by its copy in another log directory. The copy has only the leader epochs of its records (KAFKA-20961).
-/// Kafka: `Partition.maybeReplaceCurrentWithFutureReplica`.
+/// Replaces the log by its copy in another log directory. Kafka: `Partition.maybeReplaceCurrentWithFutureReplica`.
 pub fn on_move_log(at: PartitionSide<'_>, cx: &mut Context<'_>) {
-    if at.replica.role != Role::Offline && !at.image.0.rules(cx.config(), at.me).moved_epochs().is_on() {
+    // The copy has built its epoch cache from the batches that it fetched, so it lacks epochs without records (KAFKA-20961).
+    if at.replica.role != Role::Offline && !at.rules(cx).moved_epochs().is_on() {
         at.log.drop_empty_epochs();
     }
-}
-
-/// Completes a delayed fetch without records. The response may carry a new high watermark.
-pub fn on_fetch_wait(mut at: PartitionSide<'_>, cx: &mut Context<'_>, follower: BrokerId) {
-    at.replica.timers.cancel(Timer::FetchWait(at.partition, follower));
-    at.answer(cx, follower);
-}
-
-/// A follower has not been caught up for `replica.lag.time.max.ms`. Without a clock, the leader proposes to remove it
-/// at once. With a clock, the next periodic ISR check does.
-pub fn on_lag(mut at: PartitionSide<'_>, cx: &mut Context<'_>, follower: BrokerId) {
-    at.replica.timers.cancel(Timer::Lag(at.partition, follower));
-    if at.forget_stopped_follower(cx, follower) {
-        return at.advance_high_watermark(cx);
-    }
-    if cx.config().pace == TimeModel::Free {
-        return at.try_shrink(cx, &[follower]);
-    }
-    if let Role::Leader(leading) = &mut at.replica.role
-        && let Some(peer) = leading.peer_mut(follower)
-    {
-        peer.lagging = true;
-    }
-}
-
-/// Sends an ISR proposal a moment after the decision (before KAFKA-15221).
-pub fn on_propose(mut at: PartitionSide<'_>, cx: &mut Context<'_>) {
-    at.replica.timers.cancel(Timer::Propose(at.partition));
-    at.write_proposal(cx);
-}
-
-/// Retries refused ISR expansions, and removes members without a replica.
-pub fn on_isr_retry(mut at: PartitionSide<'_>, cx: &mut Context<'_>) {
-    at.replica.timers.cancel(Timer::LookAgain(at.partition));
-    let unassigned = at.unassigned();
-    at.try_shrink(cx, &unassigned);
-    at.retry_expansions(cx);
-}
-
-/// Proposes to remove all lagging followers from the ISR at once. Kafka: `Partition.maybeShrinkIsr`.
-pub fn on_isr_check(mut at: PartitionSide<'_>, cx: &mut Context<'_>) {
-    if let Role::Leader(leading) = &at.replica.role {
-        let lagging = leading.peers.iter().filter(|(_, peer)| peer.lagging);
-        let lagging: Brokers = lagging.map(|(id, _)| *id).chain(at.unassigned()).collect();
-        at.try_shrink(cx, &lagging);
-    }
-}
-
-/// Handles the response to an `AlterPartition` request (KIP-497). Kafka: `Partition.submitAlterPartition`.
-pub fn on_alter_partition_response(mut at: PartitionSide<'_>, cx: &mut Context<'_>, altered: &Altered) {
-    let rules = at.rules(cx);
-    let Role::Leader(leading) = &mut at.replica.role else {
-        return;
-    };
-    if altered.to != ProposalId::new(at.log.topic(), at.replica.leader_epoch, leading.turn) {
-        return;
-    }
-    let skips = cx.config().has_zookeeper()
-        && cx.config().pace == TimeModel::Clock
-        && rules.isr_authority() == IsrAuthority::ZkCas;
-    leading.asked = false;
-    if leading.pending.is_none() {
-        return at.retry_expansions(cx);
-    }
-    match &altered.result {
-        Ok((isr, epoch)) if *epoch >= at.replica.partition_epoch => {
-            leading.isr.clone_from(isr);
-            leading.pending = None;
-            leading.recovery = Recovery::Recovered;
-            at.replica.partition_epoch = *epoch;
-            at.watch_lag(cx);
-            if rules.hw_recheck() != HwRecheck::Off {
-                at.advance_high_watermark(cx);
-            }
-            at.retry_expansions(cx);
-        }
-        // Kafka before 2.7: `cached zkVersion not equal to that in zookeeper, skip updating ISR`. Every ISR check
-        // repeats it.
-        Err(Code::InvalidUpdateVersion) if skips => leading.pending = None,
-        Err(Code::IneligibleReplica) => {
-            leading.pending = None;
-            at.watch_lag(cx);
-            if rules.hw_recheck() == HwRecheck::Answered {
-                at.advance_high_watermark(cx);
-            }
-            at.look_again(cx);
-        }
-        // The request goes to the next controller. Kafka: `DefaultAlterPartitionManager` keeps the proposal.
-        Err(Code::NotController | Code::StaleBrokerEpoch) => leading.asked = true,
-        // Only new metadata resolves it.
-        Ok(_) | Err(_) => {}
-    }
-}
-
-/// Sends an unanswered proposal and directory report again after a disconnect.
-pub fn on_alter_lane_lost(mut at: PartitionSide<'_>, cx: &mut Context<'_>) {
-    at.report_directory(cx);
-    at.propose_again(cx);
-}
-
-/// Drops a follower's delayed fetch, because its connection is closed.
-pub fn on_fetch_lane_lost(at: &mut PartitionSide<'_>, _cx: &mut Context<'_>, follower: BrokerId) {
-    at.replica.take_next_step(Thread::Network, follower);
-    at.replica.timers.cancel(Timer::FetchWait(at.partition, follower));
-    if let Role::Leader(leading) = &mut at.replica.role
-        && let Some(peer) = leading.peer_mut(follower)
-    {
-        peer.parked = None;
-        peer.told = None;
-    }
-}
-
-/// Fails a waiting produce request after its request timeout. Kafka: `DelayedProduce`.
-pub fn on_produce_wait(at: PartitionSide<'_>, cx: &mut Context<'_>, client: ClientId) {
-    let partition = at.partition;
-    at.replica.timers.cancel(Timer::ProduceWait(partition, client));
-    let Role::Leader(leading) = &mut at.replica.role else {
-        return;
-    };
-    leading.waiting.retain(|waiting| {
-        if waiting.client == client {
-            let result = Err(Code::RequestTimedOut);
-            respond(cx, client, (partition, waiting.first), result, None);
-        }
-        waiting.client != client
-    });
 }
 
 /// Writes the high watermark to its file. Kafka: `ReplicaManager.checkpointHighWatermarks`.
 pub fn on_checkpoint(at: PartitionSide<'_>, _cx: &mut Context<'_>) {
     at.replica.timers.cancel(Timer::Checkpoint(at.partition));
     match at.replica.role {
+        // The file is replaced as a whole, so a replica that is not loaded loses its entry (KAFKA-1647).
         Role::Offline => at.log.leave_out_of_checkpoint(),
         Role::Leader(_) | Role::Follower(_) => at.log.write_checkpoint(),
     }
 }
 
-fn fetched(fetch: &Fetch, result: FetchResult) -> Fetched {
+/// Returns a response that repeats the offset and the epoch of its request, so that the follower can detect a stale one.
+fn fetch_response(fetch: &Fetch, result: FetchResult) -> Fetched {
     Fetched {
         partition: fetch.partition,
         topic: fetch.topic,
@@ -380,34 +307,33 @@ fn fetched(fetch: &Fetch, result: FetchResult) -> Fetched {
     }
 }
 
-/// Compares the follower's last epoch with the epoch cache. Fails if the epoch ended earlier on the leader.
-fn divergence(log: &Log, last: LeaderEpoch, from: Offset) -> Result<(), FetchResult> {
-    match log.end_of_epoch(last) {
-        None => Err(FetchResult::OutOfRange {
+/// Fails if the follower's log is no prefix of the leader's, as far as the epoch cache shows. Kafka: `Partition.readRecords`.
+fn check_diverging_epoch(log: &Log, last_fetched_epoch: LeaderEpoch, fetch_offset: Offset) -> Result<(), FetchResult> {
+    let Some((epoch, end)) = log.end_of_epoch(last_fetched_epoch) else {
+        // The cache is empty or has only older epochs, so the leader cannot name an offset to truncate to.
+        return Err(FetchResult::OutOfRange {
             start: log.start(),
             end: log.end(),
-        }),
-        Some((epoch, end)) if epoch < last || end < from => Err(FetchResult::Diverging { epoch, end }),
-        Some(_) => Ok(()),
+        });
+    };
+    debug_assert!(epoch <= last_fetched_epoch);
+    // Either the leader never had the follower's last epoch, or the follower has more records of it.
+    if epoch < last_fetched_epoch || end < fetch_offset {
+        return Err(FetchResult::Diverging { epoch, end });
     }
+    Ok(())
 }
 
 impl PartitionSide<'_> {
     /// `min.insync.replicas`, capped at the number of replicas of this partition. Kafka: `Partition.effectiveMinIsr`.
-    pub(super) fn min_isr(&self, cx: &Context<'_>) -> usize {
-        let copies = match &self.replica.role {
+    fn effective_min_isr(&self, cx: &Context<'_>) -> usize {
+        let replica_count = match &self.replica.role {
             Role::Leader(leading) => Some(leading.peers.len() + 1),
             Role::Follower(_) | Role::Offline => None,
         };
         let rules = self.rules(cx);
-        self.cluster().min_isr(cx.config(), rules, self.partition, copies)
-    }
-
-    /// The leader epoch in this broker's metadata, if the replica is still in an older one. `None` with ZooKeeper,
-    /// where roles and metadata arrive in separate requests.
-    fn replaced_in(&self, cx: &Context<'_>) -> Option<LeaderEpoch> {
-        let newest = self.cluster().partition(self.partition)?.leader_epoch;
-        (!cx.config().has_zookeeper() && newest > self.replica.leader_epoch).then_some(newest)
+        self.cluster()
+            .min_isr(cx.config(), rules, self.partition, replica_count)
     }
 
     /// The current leader for an error response, so that the client retries there at once (KIP-951). Kafka:
@@ -415,7 +341,7 @@ impl PartitionSide<'_> {
     ///
     /// Differs from Kafka: in a search, an error does not name the new leader (KIP-951), because a client may ask any
     /// broker at any time.
-    pub(super) fn new_leader(
+    pub(super) fn current_leader(
         &self,
         cx: &Context<'_>,
         state: Option<&PartitionState>,
@@ -426,16 +352,20 @@ impl PartitionSide<'_> {
         Some((state?.leader?, state?.leader_epoch))
     }
 
+    /// The error for a request that only a leader serves. Kafka: `ReplicaManager.getPartitionOrError`.
     pub(super) fn why_not_leader(&self) -> Code {
         reader::why_not_leader(self.cluster(), self.partition)
     }
 
-    /// Validates a fetch: topic id, leader epoch, leadership, broker epoch, divergence and offset range.
-    fn admit(&self, cx: &Context<'_>, follower: BrokerId, fetch: &Fetch) -> Result<(), FetchResult> {
-        // Kafka: `ReplicaManager.hasConsistentTopicId`.
+    /// Returns the response to a fetch that gets no records, as an error.
+    fn validate_fetch(&self, cx: &Context<'_>, follower: BrokerId, fetch: &Fetch) -> Result<(), FetchResult> {
+        // The topic was deleted and created again, and only one of the two brokers has applied that (KIP-516). Kafka:
+        // `ReplicaManager.hasConsistentTopicId`.
         if fetch.topic != self.log.topic() && self.rules(cx).topic_identity() == TopicIdentity::Id {
             return Err(FetchResult::Error(Code::InconsistentTopicId));
         }
+        // A follower in another epoch has not reconciled its log with this leader's (KIP-320). Kafka:
+        // `Partition.checkCurrentLeaderEpoch`.
         match (reader::check_epoch(self.replica, fetch.epoch), fetch.epoch) {
             (Err(Code::FencedLeaderEpoch), Some(epoch)) => return Err(FetchResult::Fenced(epoch)),
             (Err(code), _) => return Err(FetchResult::Error(code)),
@@ -445,149 +375,170 @@ impl PartitionSide<'_> {
         let Role::Leader(leading) = &self.replica.role else {
             return Err(not_leader);
         };
+        // A reassignment can add a replica within a leader epoch, and the follower may apply that first. The error makes
+        // it retry. Kafka: `Partition.followerReplicaOrThrow`.
+        //
+        // Differs from Kafka: a fetch from a broker without a replica always gets `UNKNOWN_LEADER_EPOCH`. Kafka responds
+        // with `NOT_LEADER_OR_FOLLOWER` if the fetch has no leader epoch, but the follower retries after both.
         if leading.peer(follower).is_none() {
             return Err(FetchResult::Error(Code::UnknownLeaderEpoch));
         }
-        let registered = self.cluster().broker(follower).map(|registration| registration.epoch);
-        if self.rules(cx).isr_broker_epoch().is_on() && fetch.broker_epoch.is_some_and(|e| Some(e) < registered) {
+        // The fetch comes from an earlier process of the follower, whose records may have been lost in the restart.
+        // Kafka: `Replica.updateFetchStateOrThrow`.
+        //
+        // Differs from Kafka: a leader refuses every fetch whose broker epoch is older than the follower's registration.
+        // Kafka does so only from 3.7 on (KAFKA-15221), only while that registration is unfenced, and only after it
+        // has checked the fetch offset. Otherwise it counts the fetch as the follower's progress.
+        let registered_epoch = self.cluster().broker(follower).map(|registration| registration.epoch);
+        let is_stale = fetch.broker_epoch.is_some_and(|epoch| Some(epoch) < registered_epoch);
+        if self.rules(cx).isr_broker_epoch().is_on() && is_stale {
             return Err(not_leader);
         }
         let out_of_range = FetchResult::OutOfRange {
             start: self.log.start(),
             end: self.log.end(),
         };
+        // This comes before the divergence, because no truncation helps a follower whose next record is deleted.
         if fetch.from < self.log.start() {
             return Err(self.below_local_log(cx, follower, fetch.from).unwrap_or(out_of_range));
         }
-        if let (Truncation::DivergingFetch, Some(last)) = (self.rules(cx).truncation(), fetch.last_epoch) {
-            divergence(self.log, last, fetch.from)?;
+        if let (Truncation::DivergingFetch, Some(last_fetched_epoch)) = (self.rules(cx).truncation(), fetch.last_epoch)
+        {
+            check_diverging_epoch(self.log, last_fetched_epoch, fetch.from)?;
         }
+        // This comes after the divergence, because a longer log must be truncated by its epochs, not to the log end.
         if fetch.from > self.log.end() {
             return Err(out_of_range);
         }
+        // The records are only in the remote store (KIP-405). Kafka: `ReplicaManager.handleOffsetOutOfRangeError`.
         if fetch.from < self.log.local_base() {
             return Err(self.below_local_log(cx, follower, fetch.from).unwrap_or(out_of_range));
         }
         Ok(())
     }
 
-    /// Updates the follower's state. Advances the high watermark only if the follower's log end offset has changed.
-    /// Kafka: `Partition.updateFollowerFetchState` (2.4).
-    fn count_fetch(&mut self, cx: &mut Context<'_>, follower: BrokerId, fetch: &Fetch) {
-        let before = self.end_of(follower);
-        self.note_fetch(cx, follower, fetch);
-        self.try_expand(cx, follower);
-        if self.end_of(follower) != before {
-            self.advance_high_watermark(cx);
+    /// Responds with an error or a diverging epoch. Neither waits in the purgatory.
+    fn refuse_fetch(&mut self, cx: &mut Context<'_>, follower: BrokerId, fetch: &Fetch, result: FetchResult) {
+        let is_diverging = matches!(result, FetchResult::Diverging { .. });
+        // Before KAFKA-13141 this counted as progress, so the leader could commit records that the follower lacks.
+        if is_diverging && !self.rules(cx).diverging_fetch().is_on() {
+            self.update_follower_fetch_state(cx, follower, fetch);
+        }
+        let mut response = fetch_response(fetch, result);
+        // Kafka always sends the high watermark. It matters only if the follower truncates in a later step (KAFKA-14704).
+        if is_diverging && self.rules(cx).truncation_race().is_open() {
+            response.diverging_high_watermark = Some(self.log.high_watermark());
+        }
+        cx.reply(Node::Broker(follower), Msg::Fetched(Arc::new(response)));
+    }
+
+    /// Takes the fetch offset as the follower's log end offset, and acts on it. Kafka: `Partition.updateFollowerFetchState`.
+    fn update_follower_fetch_state(&mut self, cx: &mut Context<'_>, follower: BrokerId, fetch: &Fetch) {
+        let previous_end_offset = self.follower_state(follower).and_then(|peer| peer.end);
+        self.update_replica_state(cx, follower, fetch);
+        // The expansion comes first, so that the high watermark already waits for a proposed member.
+        self.maybe_expand_isr(cx, follower);
+        // As in Kafka, a repeated fetch offset triggers no check, even if the ISR has changed meanwhile (KAFKA-13091).
+        if self.follower_state(follower).and_then(|peer| peer.end) != previous_end_offset {
+            self.maybe_increment_high_watermark(cx);
         }
     }
 
-    /// A follower's log end offset, from its last fetch.
-    fn end_of(&self, follower: BrokerId) -> Option<Offset> {
+    /// The leader's view of a follower. Kafka: `Replica.stateSnapshot`.
+    fn follower_state(&self, follower: BrokerId) -> Option<&Peer> {
         match &self.replica.role {
-            Role::Leader(leading) => leading.peer(follower)?.end,
+            Role::Leader(leading) => leading.peer(follower),
             Role::Follower(_) | Role::Offline => None,
         }
     }
 
     /// Updates the leader's view of a follower. Kafka: `Replica.updateFetchStateOrThrow`.
-    fn note_fetch(&mut self, cx: &mut Context<'_>, follower: BrokerId, fetch: &Fetch) {
-        let (end, partition) = (self.log.end(), self.partition);
+    fn update_replica_state(&mut self, cx: &mut Context<'_>, follower: BrokerId, fetch: &Fetch) {
+        let leader_end_offset = self.log.end();
         let Role::Leader(leading) = &mut self.replica.role else {
             return;
         };
-        let in_isr = leading.isr.contains(&follower);
+        let is_in_isr = leading.isr.contains(&follower);
         let Some(peer) = leading.peer_mut(follower) else { return };
+        // The offset can also decrease: after a truncation, after a power loss, or by an overdue fetch.
         peer.end = Some(fetch.from);
-        // Of a migrating cluster, only the KRaft brokers have the epochs of others. Kafka: `Partition.addBrokerEpochToIsr`.
-        let has_epochs =
-            cx.config().migration.is_none() || self.image.0.broker(follower).is_some_and(|known| known.epoch.0 > 0);
-        peer.epoch = fetch.broker_epoch.filter(|_| has_epochs);
         peer.start = fetch.start;
-        let moment = Moment::CaughtUp(partition, follower);
+        // During a migration, only a KRaft broker has the epochs of the others in its metadata. A ZooKeeper-mode leader
+        // proposes its followers without one. Kafka 3.9: `Partition.addBrokerEpochToIsr`.
+        let registration = || self.image.0.broker(follower);
+        let has_broker_epochs = cx.config().migration.is_none() || registration().is_some_and(|it| it.epoch.0 > 0);
+        peer.epoch = fetch.broker_epoch.filter(|_| has_broker_epochs);
+        let last_caught_up_time = Moment::CaughtUp(self.partition, follower);
         if cx.config().pace == TimeModel::Clock {
-            if fetch.from >= end {
-                cx.stamp(moment);
+            let last_fetch_time = Moment::LastFetch(self.partition, follower);
+            if fetch.from >= leader_end_offset {
+                cx.stamp(last_caught_up_time);
             } else if fetch.from >= peer.leader_end {
-                cx.stamp_as(moment, Moment::LastFetch(partition, follower));
+                // Under steady appends a follower never reaches the log end. It has all that the leader had at its
+                // previous fetch, so it counts as caught up at that time.
+                cx.stamp_as(last_caught_up_time, last_fetch_time);
             }
-            cx.stamp(Moment::LastFetch(partition, follower));
-            peer.leader_end = peer.leader_end.max(end);
+            cx.stamp(last_fetch_time);
+            peer.leader_end = peer.leader_end.max(leader_end_offset);
+            // If the follower still lags, the timer below is overdue and sets this again.
             peer.lagging = false;
         }
-        let lag = Timer::Lag(partition, follower);
-        if fetch.from >= end || !in_isr {
-            self.replica.timers.cancel(lag);
+        // Kafka compares the times in each ISR check. Here a timer fires when that comparison begins to fail.
+        let lag_timer = Timer::Lag(self.partition, follower);
+        if fetch.from >= leader_end_offset || !is_in_isr {
+            self.replica.timers.cancel(lag_timer);
         } else {
-            cx.arm(&mut self.replica.timers, lag, Since::Moment(moment));
+            cx.arm(&mut self.replica.timers, lag_timer, Since::Moment(last_caught_up_time));
         }
     }
 
-    /// Arms the lag timers of ISR members that are behind, from the moment when they were last caught up.
-    pub(super) fn watch_lag(&mut self, cx: &mut Context<'_>) {
-        let (end, partition) = (self.log.end(), self.partition);
-        let Role::Leader(leading) = &mut self.replica.role else {
-            return;
-        };
-        for (id, peer) in &leading.peers {
-            let lag = Timer::Lag(partition, *id);
-            let behind = peer.end != Some(end) && leading.isr.contains(id);
-            if behind && !self.replica.timers.is_armed(lag) {
-                cx.arm(
-                    &mut self.replica.timers,
-                    lag,
-                    Since::Moment(Moment::CaughtUp(partition, *id)),
-                );
-            }
-        }
-        if cx.config().pace == TimeModel::Free && !self.unassigned().is_empty() {
-            let later = Timer::LookAgain(partition);
-            cx.arm(&mut self.replica.timers, later, Since::Now);
-        }
-    }
-
-    /// Advances the high watermark as far as all counted replicas have fetched. Kafka:
-    /// `Partition.maybeIncrementLeaderHW`.
+    /// Raises the high watermark to the smallest log end offset in the maximal ISR. Kafka: `Partition.maybeIncrementLeaderHW`.
     ///
     /// Differs from Kafka: only members of the ISR, including proposed ones, hold the high watermark back. In Kafka, so
     /// does a replica that has recently caught up.
-    pub(super) fn advance_high_watermark(&mut self, cx: &mut Context<'_>) {
+    pub(super) fn maybe_increment_high_watermark(&mut self, cx: &mut Context<'_>) {
+        // The exception to the difference above: an old leader under a newer controller (KAFKA-15021).
         if self.awaits_stopped_follower(cx) {
             return;
         }
-        let features = self.rules(cx);
-        let min_isr = self.min_isr(cx);
+        let rules = self.rules(cx);
+        let min_isr = self.effective_min_isr(cx);
         let Role::Leader(leading) = &self.replica.role else {
             return;
         };
-        if features.hw_min_isr().is_on() && leading.isr.len() < min_isr {
+        // The ELR relies on this: a replica that leaves an ISR below the minimum misses no committed record (KIP-966).
+        // It also holds back records with `acks=1`. Kafka: `Partition.isUnderMinIsr`.
+        if rules.hw_min_isr().is_on() && leading.isr.len() < min_isr {
             return;
         }
-        let counted = counts_for_high_watermark(features, leading);
-        let mut to = self.log.end();
-        for (id, peer) in leading.peers.iter().filter(|(id, _)| counted.contains(id)) {
-            let _ = id;
-            match peer.end {
-                Some(end) => to = to.min(end),
-                None => return,
-            }
+        let maximal_isr = maximal_isr(rules, leading);
+        let mut new_high_watermark = self.log.end();
+        for (_, peer) in leading.peers.iter().filter(|(id, _)| maximal_isr.contains(id)) {
+            // A member that has not fetched from this leader yet has the offset -1 in Kafka, and blocks any progress.
+            let Some(follower_end_offset) = peer.end else { return };
+            new_high_watermark = new_high_watermark.min(follower_end_offset);
         }
-        let from = self.log.high_watermark();
-        if to <= from {
+        let old_high_watermark = self.log.high_watermark();
+        // A follower's offset can decrease, but the leader's high watermark must not: consumers may have read up to it.
+        if new_high_watermark <= old_high_watermark {
             return;
         }
-        self.log.set_high_watermark(to);
-        self.announce_committed(cx, from, to, counted);
-        self.note_log_change(cx);
-        self.complete_waiting(cx, min_isr);
-        self.await_news(cx);
+        self.log.set_high_watermark(new_high_watermark);
+        debug_assert!(old_high_watermark < self.log.high_watermark() && self.log.high_watermark() <= self.log.end());
+        self.announce_committed(cx, old_high_watermark, new_high_watermark, maximal_isr);
+        self.schedule_log_tasks(cx);
+        self.complete_delayed_produces(cx, min_isr);
+        // As in Kafka, a new high watermark completes no delayed fetch of a follower. Its timeout does.
+        self.arm_delayed_fetch_timeouts(cx);
     }
 
+    /// Reports to the checker the records between two high watermarks, and the replicas that the leader has counted.
     fn announce_committed(&self, cx: &mut Context<'_>, from: Offset, to: Offset, mut quorum: Brokers) {
         if !quorum.contains(&self.me) {
             quorum.push(self.me);
         }
-        let unassigned = self.unassigned();
+        // The leader has no state for these members, so it has not waited for them.
+        let unassigned = self.unassigned_isr_members();
         quorum.retain(|id| !unassigned.contains(id));
         let records = self
             .log
@@ -596,197 +547,32 @@ impl PartitionSide<'_> {
         let Role::Leader(leading) = &self.replica.role else {
             return;
         };
-        let replicas = leading.peers.len() + 1;
+        let replica_count = leading.peers.len() + 1;
         cx.announce(Fact::Committed {
             partition: self.partition,
             topic: self.log.topic(),
             epoch: self.replica.leader_epoch,
             isr: leading.isr.len() as u8,
-            min_isr: self.min_isr(cx).min(replicas) as u8,
+            min_isr: self.effective_min_isr(cx).min(replica_count) as u8,
             quorum,
             high_watermark: to,
             records: records.collect(),
         });
     }
 
-    /// Schedules the work that follows a change of the log's offsets.
-    pub(super) fn note_log_change(&mut self, cx: &mut Context<'_>) {
+    /// Schedules the background tasks that follow a change of the log's offsets, on a leader or a follower.
+    pub(super) fn schedule_log_tasks(&mut self, cx: &mut Context<'_>) {
         self.arm_checkpoint(cx);
         self.schedule_remote_tasks(cx);
     }
 
-    /// Arms the timer that writes the high watermark file. Without a clock, the write is decided when the process ends.
+    /// Arms the timer that writes the high watermark file. A search has no such timer, because the file matters only
+    /// after a restart: it decides when the process ends whether the file was written.
     pub(super) fn arm_checkpoint(&mut self, cx: &mut Context<'_>) {
         let timer = Timer::Checkpoint(self.partition);
         if cx.config().pace == TimeModel::Clock && self.log.checkpoint_is_due() && !self.replica.timers.is_armed(timer)
         {
             cx.arm(&mut self.replica.timers, timer, Since::Now);
-        }
-    }
-
-    /// Responds to producers whose batch is below the high watermark. Kafka: `DelayedProduce`.
-    fn complete_waiting(&mut self, cx: &mut Context<'_>, min_isr: usize) {
-        let (to, partition) = (self.log.high_watermark(), self.partition);
-        let Role::Leader(leading) = &mut self.replica.role else {
-            return;
-        };
-        let isr = leading.maximal_isr();
-        let mut done: SmallVec<[Waiting; 1]> = SmallVec::new();
-        leading.waiting.retain(|waiting| {
-            let ready = waiting.until <= to;
-            if ready {
-                done.push(waiting.clone());
-            }
-            !ready
-        });
-        for waiting in done {
-            self.replica
-                .timers
-                .cancel(Timer::ProduceWait(partition, waiting.client));
-            let result = if isr.len() >= min_isr {
-                Ok(waiting.base)
-            } else {
-                Err(Code::NotEnoughReplicasAfterAppend)
-            };
-            if result.is_ok() {
-                cx.announce(Fact::Promised {
-                    partition,
-                    isr: isr.clone(),
-                    min_isr: min_isr as u8,
-                });
-            }
-            respond(cx, waiting.client, (partition, waiting.first), result, None);
-        }
-    }
-
-    /// Arms the timeouts of delayed fetches. Without a clock, only of those whose response would carry something new.
-    pub(super) fn await_news(&mut self, cx: &mut Context<'_>) {
-        let (partition, high_watermark) = (self.partition, self.log.high_watermark());
-        let start = self.log.start();
-        let Role::Leader(leading) = &self.replica.role else {
-            return;
-        };
-        for (id, peer) in leading.peers.iter().filter(|(_, peer)| peer.parked.is_some()) {
-            let timer = Timer::FetchWait(partition, *id);
-            let due = match cx.config().pace {
-                TimeModel::Clock => !self.replica.timers.is_armed(timer),
-                // An overdue fetch may have changed the leader's view of the follower. The next fetch corrects it.
-                TimeModel::Free => {
-                    let knows = peer.told.is_some_and(|told| told >= high_watermark) && peer.start >= start;
-                    peer.parked != peer.end || !knows
-                }
-            };
-            if due {
-                cx.arm(&mut self.replica.timers, timer, Since::Now);
-            }
-        }
-    }
-
-    /// The broker epoch of a follower's last fetch.
-    fn life_of(&self, follower: BrokerId) -> Option<BrokerEpoch> {
-        match &self.replica.role {
-            Role::Leader(leading) => leading.peer(follower)?.epoch,
-            Role::Follower(_) | Role::Offline => None,
-        }
-    }
-
-    /// Completes the follower's delayed fetch after an overdue fetch from an earlier broker epoch. The next fetch then
-    /// corrects the leader's view of the follower.
-    fn hear_again(&mut self, cx: &mut Context<'_>, follower: BrokerId) {
-        let Role::Leader(leading) = &self.replica.role else {
-            return;
-        };
-        let waits = leading.peer(follower).is_some_and(|peer| peer.parked.is_some());
-        if waits && cx.config().pace == TimeModel::Free {
-            let timer = Timer::FetchWait(self.partition, follower);
-            cx.arm(&mut self.replica.timers, timer, Since::Now);
-        }
-    }
-
-    /// Completes delayed fetches that new records satisfy.
-    pub(super) fn answer_parked(&mut self, cx: &mut Context<'_>) {
-        let Role::Leader(leading) = &self.replica.role else {
-            return;
-        };
-        let end = self.log.end();
-        let parked = leading
-            .peers
-            .iter()
-            .filter(|(_, peer)| peer.parked.is_some_and(|from| from < end));
-        let parked: Brokers = parked.map(|(id, _)| *id).collect();
-        for id in parked {
-            self.replica.timers.cancel(Timer::FetchWait(self.partition, id));
-            self.answer(cx, id);
-        }
-    }
-
-    fn answer(&mut self, cx: &mut Context<'_>, follower: BrokerId) {
-        let high_watermark = self.log.high_watermark();
-        // Delayed fetches of older epochs are dropped when the epoch changes, so this one is of the current epoch.
-        let epoch = self.rules(cx).fetch_epoch().is_on();
-        let epoch = epoch.then_some(self.replica.leader_epoch);
-        let Role::Leader(leading) = &mut self.replica.role else {
-            return;
-        };
-        let Some(peer) = leading.peer_mut(follower) else { return };
-        let Some(from) = peer.parked.take() else { return };
-        peer.told = Some(high_watermark);
-        let batches = self.log.read(from, cx.config().fetch_batches);
-        let result = FetchResult::Records {
-            batches,
-            high_watermark,
-            start: self.log.start(),
-        };
-        let fetched = Fetched {
-            partition: self.partition,
-            topic: self.log.topic(),
-            from,
-            epoch,
-            result,
-            diverging_high_watermark: None,
-        };
-        self.send_records(cx, follower, fetched);
-    }
-}
-
-/// Fails the produce requests that wait at a former leader. Kafka: `ReplicaManager.completeDelayedOperations`.
-pub(super) fn dismiss_waiting(
-    cx: &mut Context<'_>,
-    partition: Partition,
-    leader: Option<(BrokerId, LeaderEpoch)>,
-    leading: &Leading,
-) {
-    for waiting in &leading.waiting {
-        let result = Err(Code::NotLeaderOrFollower);
-        respond(cx, waiting.client, (partition, waiting.first), result, leader);
-    }
-}
-
-/// Fails the delayed fetches at a former leader. Kafka: `DelayedFetch`.
-///
-/// Differs from Kafka: a leader that steps down responds to a follower's waiting fetch only if that fetch has no leader
-/// epoch. Kafka responds to all, but the follower fetches again in the next epoch anyway.
-pub(super) fn dismiss_parked(
-    cx: &mut Context<'_>,
-    features: Rules<'_>,
-    (partition, topic): (Partition, TopicId),
-    leading: &Leading,
-) {
-    if features.fetch_epoch().is_on() {
-        return;
-    }
-    for (id, peer) in &leading.peers {
-        if let Some(from) = peer.parked {
-            let result = FetchResult::Error(Code::NotLeaderOrFollower);
-            let fetched = Fetched {
-                partition,
-                topic,
-                from,
-                epoch: None,
-                result,
-                diverging_high_watermark: None,
-            };
-            cx.send(Node::Broker(*id), Msg::Fetched(Arc::new(fetched)));
         }
     }
 }

@@ -8,6 +8,7 @@ mod later;
 mod leader;
 mod ordered;
 mod publish;
+mod purgatory;
 mod reader;
 mod reads;
 mod relayed;
@@ -28,13 +29,12 @@ use crate::state::{Slot, Value};
 use crate::terms::{Batch, BrokerId, Partition};
 
 pub use follower::{on_fetch_backoff, on_fetch_response, on_fetch_response_lost};
+pub use isr::{on_alter_lane_lost, on_alter_partition_response, on_isr_check, on_isr_retry, on_lag, on_propose};
 pub use later::on_continue;
-pub use leader::{
-    on_alter_lane_lost, on_alter_partition_response, on_checkpoint, on_delete_records, on_fetch, on_fetch_lane_lost,
-    on_fetch_wait, on_isr_check, on_isr_retry, on_lag, on_move_log, on_produce, on_produce_wait, on_propose,
-};
+pub use leader::{on_checkpoint, on_delete_records, on_fetch, on_move_log, on_produce};
 pub use ordered::{OrderedSide, on_leader_and_isr, on_metadata_updated, on_resend_isr_change, on_stop_replica};
 pub use publish::{StoppingSide, on_end, on_publish, on_publish_unless_stopping, on_wipe};
+pub use purgatory::{on_fetch_lane_lost, on_fetch_wait, on_produce_wait};
 pub use reader::{Reader, remote_store};
 pub use reads::{on_consumer_fetch, on_delayed_read, on_list_offsets};
 pub use relayed::on_relayed;

@@ -144,7 +144,7 @@ pub fn on_resend_isr_change(mut at: PartitionSide<'_>, cx: &mut Context<'_>) {
     match &at.replica.role {
         // A request of a KRaft controller can have resolved the proposal whose response is lost.
         Role::Leader(leading) if leading.asked && (leading.pending.is_some() || cx.config().migration.is_some()) => {
-            at.propose_again(cx)
+            at.resubmit_alter_partition(cx)
         }
         Role::Leader(_) | Role::Follower(_) | Role::Offline => at.retry_expansions(cx),
     }

@@ -2,7 +2,7 @@
 
 use sim_core::{Since, Tear, Trust};
 
-use super::leader::{dismiss_parked, dismiss_waiting};
+use super::purgatory::{fail_delayed_fetches, fail_delayed_produces};
 use super::{PartitionSide, ReplicaSide};
 use crate::Context;
 use crate::config::{MessageFormat, TimeModel};
@@ -275,8 +275,8 @@ impl PartitionSide<'_> {
                 self.begin_epoch(cx);
             }
         }
-        self.watch_lag(cx);
-        self.advance_high_watermark(cx);
+        self.arm_lag_timers(cx);
+        self.maybe_increment_high_watermark(cx);
         self.retry_expansions(cx);
     }
 
@@ -315,14 +315,14 @@ impl PartitionSide<'_> {
         self.replica.partition_epoch = state.partition_epoch;
         let notices = self.rules(cx).truncate_on() == TruncateOn::EveryEpoch;
         let leftover = self.leftover(cx, state);
-        let successor = self.new_leader(cx, Some(state));
+        let successor = self.current_leader(cx, Some(state));
         match &mut self.replica.role {
             Role::Follower(_) if !newer => return,
             // Kafka before KAFKA-7164: `Partition.makeFollower` returned false here. The leader may have restarted.
             // With KRaft the model does not report its disconnects, so the follower repeats the fetch.
             Role::Follower(following) if !notices && following.leader == state.leader => {
                 if !cx.config().has_zookeeper() {
-                    self.answer_lost(cx);
+                    self.retry_request_in_flight(cx);
                 }
                 return;
             }
@@ -343,7 +343,7 @@ impl PartitionSide<'_> {
     /// `ReplicaManager.stopPartitions` with deletion. A broker that was down meanwhile deletes the stray log when it
     /// starts.
     pub(super) fn drop_replica(&mut self, cx: &mut Context<'_>) {
-        let successor = self.new_leader(cx, self.cluster().partition(self.partition));
+        let successor = self.current_leader(cx, self.cluster().partition(self.partition));
         self.turn(cx, Role::Offline, successor);
         *self.replica = Replica::default();
         let had = !self.log.is_blank();
@@ -358,8 +358,8 @@ impl PartitionSide<'_> {
     pub(super) fn turn(&mut self, cx: &mut Context<'_>, next: Role, successor: Option<(BrokerId, LeaderEpoch)>) {
         if let Role::Leader(leading) = &self.replica.role {
             let (rules, partition) = (self.rules(cx), self.partition);
-            dismiss_waiting(cx, partition, successor, leading);
-            dismiss_parked(cx, rules, (partition, self.log.topic()), leading);
+            fail_delayed_produces(cx, partition, successor, leading);
+            fail_delayed_fetches(cx, rules, (partition, self.log.topic()), leading);
         }
         self.finish_reads(cx);
         if let Role::Leader(_) = self.replica.role {

@@ -4,7 +4,7 @@ use core::ops::Range;
 
 use super::PartitionSide;
 use super::remote_reads::{RemoteReadError, read_remote};
-use super::truncation::end_of;
+use super::truncation::end_offset_for_epoch;
 use crate::config::{Config, MessageFormat, TimeModel};
 use crate::message::{EpochEnd, Visible};
 use crate::metadata::Cluster;
@@ -133,7 +133,7 @@ impl<'a> Reader<'a> {
     pub fn epoch_end(&self, current: Option<LeaderEpoch>, asked: LeaderEpoch) -> Result<EpochEnd, Code> {
         check_epoch(self.replica, current)?;
         match self.replica.role {
-            Role::Leader(_) => Ok(end_of(
+            Role::Leader(_) => Ok(end_offset_for_epoch(
                 self.log,
                 self.cluster.rules(self.config, self.me).truncation(),
                 asked,

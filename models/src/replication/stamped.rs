@@ -114,9 +114,9 @@ impl PartitionSide<'_> {
         if cx.config().flush == Flush::EveryAppend {
             self.log.flush();
         }
-        self.watch_lag(cx);
-        self.advance_high_watermark(cx);
-        self.answer_parked(cx);
+        self.arm_lag_timers(cx);
+        self.maybe_increment_high_watermark(cx);
+        self.complete_delayed_fetches(cx);
         self.log.end()
     }
 }

@@ -18,7 +18,7 @@ impl PartitionSide<'_> {
         // After a failed rebuild, the fetch is still from offset 0, but the log no longer counts as empty.
         let first_pending = moved.first_pending.filter(|_| self.log.end() == Offset::ZERO);
         if let (None, Some(leader_end)) = (first_pending, moved.out_of_range) {
-            return self.be_out_of_range(cx, moved.start, leader_end);
+            return self.handle_out_of_range(cx, moved.start, leader_end);
         }
         let end = first_pending.unwrap_or(moved.local_start);
         let last_remote = Offset(end.offset.0 - 1);

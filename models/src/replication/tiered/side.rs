@@ -137,7 +137,7 @@ impl TieredSide<'_> {
             self.log.delete_below(offset);
             self.announce(cx, TierFact::RaisedLogStart(self.log.start()));
             self.side().arm_checkpoint(cx);
-            self.side().await_news(cx);
+            self.side().arm_delayed_fetch_timeouts(cx);
         }
     }
 }
