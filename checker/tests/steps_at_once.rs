@@ -87,20 +87,18 @@ fn steps_at_once_commute_with_coordinators_and_their_clients() {
 
 #[test]
 fn steps_at_once_commute_with_each_fault() {
-    for faults in [
-        &[(Fault::Power, 1)][..],
-        &[(Fault::Stop, 1)],
-        &[(Fault::Pause, 1)],
-        &[(Fault::Cut, 1)],
-        &[(Fault::CutOneWay, 1)],
-        &[(Fault::SlowDisk, 1)],
-        &[(Fault::DirFail, 1)],
-        &[(Fault::FullDisk, 1)],
-        &[(Fault::Kill, 1), (Fault::Wipe, 1)],
-        &[(Fault::Reset, 1), (Fault::Expiry, 1)],
-        &[(Fault::Late, 1), (Fault::Expiry, 1)],
-    ] {
-        covers(&world(rules("kraft-4.4"), faults), &format!("{faults:?}"));
+    for &fault in Fault::ALL {
+        let faults = match fault {
+            // A wipe needs a broker that is down, and a broken connection is checked together with a timeout.
+            Fault::Wipe => vec![(Fault::Kill, 1), (fault, 1)],
+            Fault::Reset | Fault::Late => vec![(fault, 1), (Fault::Expiry, 1)],
+            // These are part of the combinations above.
+            Fault::Kill | Fault::Expiry => continue,
+            // These need a world of their own.
+            Fault::PowerAll | Fault::Admin | Fault::Snapshot | Fault::Store => continue,
+            _ => vec![(fault, 1)],
+        };
+        covers(&world(rules("kraft-4.4"), &faults), &format!("{faults:?}"));
     }
 }
 

@@ -199,13 +199,15 @@ pub fn faults(most: Faults) -> impl Strategy<Value = Faults> {
     let admin = most.admin.clone();
     let count = admin.len();
     let commands = subsequence(admin, 0..=count);
-    let numbers: Vec<_> = Fault::ALL.iter().map(|fault| 0..=most.number(*fault)).collect();
-    (numbers, commands).prop_map(|(numbers, admin)| {
+    let is_drawn = |fault: &Fault| most.number(*fault) > 0 || fault.is_drawn_without_budget();
+    let kinds: Vec<Fault> = Fault::ALL.iter().copied().filter(is_drawn).collect();
+    let numbers: Vec<_> = kinds.iter().map(|fault| 0..=most.number(*fault)).collect();
+    (numbers, commands).prop_map(move |(numbers, admin)| {
         let mut faults = Faults {
             admin,
             ..Faults::default()
         };
-        for (fault, number) in Fault::ALL.iter().zip(numbers) {
+        for (fault, number) in kinds.iter().zip(numbers) {
             faults.number_mut(*fault).into_iter().for_each(|field| *field = number);
         }
         faults

@@ -7,15 +7,9 @@ use models::config::{ClientConfig, ClientKind, Config};
 use models::message::Command;
 use models::metadata::BrokerState;
 use models::rules::{Features, LongerFollower, ReadBounds};
-use models::terms::faults::{Fault, Faults};
+use models::terms::faults::{Fault, FaultTarget, Faults};
 use sim_core::Registered;
 use sim_search::interned::reduction::READS_MAX;
-
-/// Faults that delay all messages of a connection.
-const DELAYS: &[Fault] = &[Fault::Pause, Fault::Cut, Fault::CutOneWay, Fault::SlowDisk];
-
-/// Faults that break a connection between running processes.
-const BREAKS: &[Fault] = &[Fault::Reset, Fault::Late];
 
 /// Faults that end a process. They discard its queues and its volatile state, and so the effect of each step that is taken at once.
 const OF_PROCESSES: &[Fault] = &[Fault::Kill, Fault::Power, Fault::PowerAll, Fault::Wipe];
@@ -120,10 +114,14 @@ impl Class {
 
     /// Whether the steps commute with all faults that are left.
     pub(super) fn is_due(self, faults: &Faults) -> bool {
-        let none_left = |kinds: &[Fault]| !kinds.iter().any(|fault| faults.left(*fault).allows());
+        let none_left = |is_of_kind: fn(Fault) -> bool| {
+            !Fault::ALL
+                .iter()
+                .any(|fault| is_of_kind(*fault) && faults.left(*fault).allows())
+        };
         // The connection for metadata does not break.
         let is_metadata = self.changes_image() || self == Self::BeforeSnapshot;
-        none_left(DELAYS) && (is_metadata || none_left(BREAKS))
+        none_left(Fault::delays_messages) && (is_metadata || none_left(breaks_connection))
     }
 
     /// Switches and the values under which the steps commute.
@@ -173,7 +171,7 @@ impl Class {
             // After a lower minimum ISR, the high watermark advances with the next change of the ISR.
             Self::ProposedIsr if fault == Fault::Admin => !config.admin.iter().any(changes_min_isr),
             // An overdue request of an earlier process can arrive at any time.
-            Self::ToLeaderOfFenced | Self::Registration => !BREAKS.contains(&fault),
+            Self::ToLeaderOfFenced | Self::Registration => !breaks_connection(fault),
             // The process ends after the last fault.
             Self::RefusedFetch => fault != Fault::Stop,
             // A leader that is replaced while it runs still answers.
@@ -267,4 +265,8 @@ fn removes_replicas(command: &Command) -> bool {
         Command::Upgrade(_) => false,
         Command::AddController(_) | Command::RemoveController(_) | Command::Restore(_) => false,
     }
+}
+
+fn breaks_connection(fault: Fault) -> bool {
+    fault.target() == FaultTarget::Connection
 }

@@ -110,9 +110,17 @@ impl Case {
         for _ in 0..random.below(size) {
             extra[[0, 0, 1, 2][random.below(4) as usize]] += 1;
         }
-        let without_store = Fault::ALL.strip_suffix(&[Fault::Store]).expect("it is the last kind");
+        let without_store: Vec<Fault> = Fault::ALL
+            .iter()
+            .copied()
+            .filter(|kind| *kind != Fault::Store)
+            .collect();
         let mut fault = |_| {
-            let kinds = if random.below(2) == 0 { &COMMON } else { without_store };
+            let kinds = if random.below(2) == 0 {
+                &COMMON[..]
+            } else {
+                &without_store
+            };
             *random.pick(kinds).expect("there are faults")
         };
         let mut faults: Vec<Fault> = (0..=extra[0]).map(&mut fault).collect();

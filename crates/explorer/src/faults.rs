@@ -1,6 +1,7 @@
 //! Selects the next fault or operator's command: first its kind, and then one of that kind.
 
 use models::state::slots::Slot;
+use models::terms::faults::FaultTarget;
 use models::terms::{Event, Fault, Node, Timer};
 use models::{Kafka, World, authority};
 use sim_core::{Action, Candidate, Model, Offers};
@@ -30,7 +31,7 @@ impl FaultSites {
     pub fn inject(&self, simulation: &mut Simulation<'_>, scope: &Scope, random: &mut Random) -> bool {
         let mut kinds: [u32; Fault::ALL.len()] = std::array::from_fn(|index| {
             let fault = Fault::ALL[index];
-            u32::from(simulation.budget.left(fault).allows()) * weight(fault)
+            u32::from(simulation.budget.left(fault).allows()) * fault.weight()
         });
         while let Some(kind) = random.weighted(&kinds) {
             kinds[kind] = 0;
@@ -69,23 +70,10 @@ impl FaultSites {
     }
 }
 
-/// Returns how likely a kind of fault is. A timeout has the most variants.
-fn weight(fault: Fault) -> u32 {
-    match fault {
-        Fault::Expiry => 16,
-        Fault::Kill | Fault::Admin | Fault::Store => 8,
-        Fault::Power | Fault::Stop => 4,
-        Fault::Pause | Fault::Reset | Fault::Late | Fault::Wipe | Fault::Snapshot => 3,
-        Fault::PowerAll | Fault::DirFail | Fault::FullDisk => 2,
-        // Holding a connection back does nearly the same.
-        Fault::Cut | Fault::CutOneWay | Fault::SlowDisk => 1,
-    }
-}
-
 /// Whether a slot can ever offer this kind of fault. It saves the time to ask the others.
 fn can_offer(slot: Slot, fault: Fault) -> bool {
-    let is_of_connection = matches!(fault, Fault::Reset | Fault::Late);
-    let is_of_link = matches!(fault, Fault::Cut | Fault::CutOneWay);
+    let is_of_connection = fault.target() == FaultTarget::Connection;
+    let is_of_link = fault.target() == FaultTarget::Link;
     match slot {
         _ if !Kafka::can_offer(slot) => false,
         Slot::Queue(..) => is_of_connection,

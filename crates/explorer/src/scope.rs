@@ -86,7 +86,10 @@ impl Scope {
 
     /// Keeps some kinds of faults, and at most three of the operator's commands.
     fn reduce(&mut self, config: &Config, random: &mut Random) {
-        for (fault, _) in config.faults.iter() {
+        for (fault, budget) in config.faults.iter() {
+            if !budget.allows() && !fault.is_drawn_without_budget() {
+                continue;
+            }
             let keep_percent = match fault {
                 Fault::Expiry => 90,
                 // Without this exception, the draws of all other scenarios would move.

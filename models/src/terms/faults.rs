@@ -1,12 +1,31 @@
-//! The remaining fault budget. It is a slot, so that a search is finite.
+//! The table of the kinds of faults, and their remaining budget. The budget is a slot, so that a search is finite.
 
 use core::fmt;
 
 use serde::{Deserialize, Serialize};
 use sim_core::Budget;
 
+/// The part of a cluster that a kind of fault affects.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum FaultTarget {
+    /// A process, but not the data on its disk.
+    Process,
+    /// A disk, or data that is not flushed to it yet. The process may end too.
+    Disk,
+    /// One connection between running processes, which breaks.
+    Connection,
+    /// The network between two nodes, with all its connections.
+    Link,
+    /// Anything else, such as a timer or the remote store.
+    Other,
+}
+
 macro_rules! kinds {
-    ($($variant:ident $name:literal $about:literal;)*) => {
+    ($(
+        $variant:ident $name:literal { target: $target:ident, delays: $delays:literal, weight: $weight:literal }
+        $about:literal;
+    )*) => {
         /// Kinds of faults that a budget counts.
         #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
         pub enum Fault {
@@ -26,28 +45,70 @@ macro_rules! kinds {
             pub const fn about(self) -> &'static str {
                 match self { $(Fault::$variant => $about,)* }
             }
+
+            /// The part of a cluster that it affects.
+            pub const fn target(self) -> FaultTarget {
+                match self { $(Fault::$variant => FaultTarget::$target,)* }
+            }
+
+            /// Whether it holds all messages of a connection back while it lasts. The partial-order reduction relies on this.
+            pub const fn delays_messages(self) -> bool {
+                match self { $(Fault::$variant => $delays,)* }
+            }
+
+            /// How often `sim explore` picks it, relative to the other kinds.
+            pub const fn weight(self) -> u32 {
+                match self { $(Fault::$variant => $weight,)* }
+            }
         }
     };
 }
 
+// Append a new kind at the end, because seeds depend on the order. `Expiry` has the largest weight, because it has the
+// most variants. Faults that delay messages have small ones, because holding a connection back does nearly the same.
 kinds! {
-    Kill "kill" "A broker process is killed; written data stays in the page cache.";
-    Power "power" "A host loses power; each file keeps its flushed data, and possibly more.";
-    PowerAll "power-all" "All hosts lose power at the same moment.";
-    Wipe "wipe" "The data folder of a stopped broker is deleted and formatted again.";
-    Pause "pause" "A process is paused; its connections stay open.";
-    Stop "stop" "An operator stops a broker with a controlled shutdown.";
-    Reset "reset" "A connection breaks; each end detects it separately.";
-    Cut "cut" "Packets between two nodes are lost in both directions, without an error.";
-    CutOneWay "cut-one-way" "Packets from one node to another are lost, without an error.";
-    Late "late" "A request is handled after its connection has closed.";
-    SlowDisk "slow-disk" "A disk stalls: operations on the log wait, heartbeats continue.";
-    DirFail "dir-fail" "The log directory fails, and the broker halts.";
-    FullDisk "full-disk" "The disk is full: the next append fails and the broker halts.";
-    Expiry "expiry" "A timeout of a running node expires: session, lag, request.";
-    Admin "admin" "An operator runs one of the listed commands.";
-    Snapshot "snapshot" "A process replaces a committed prefix of its metadata log by a snapshot.";
-    Store "store" "One request to the remote store of a tiered topic fails.";
+    Kill "kill" { target: Process, delays: false, weight: 8 }
+        "A broker process is killed; written data stays in the page cache.";
+    Power "power" { target: Disk, delays: false, weight: 4 }
+        "A host loses power; each file keeps its flushed data, and possibly more.";
+    PowerAll "power-all" { target: Disk, delays: false, weight: 2 }
+        "All hosts lose power at the same moment.";
+    Wipe "wipe" { target: Disk, delays: false, weight: 3 }
+        "The data folder of a stopped broker is deleted and formatted again.";
+    Pause "pause" { target: Process, delays: true, weight: 3 }
+        "A process is paused; its connections stay open.";
+    Stop "stop" { target: Process, delays: false, weight: 4 }
+        "An operator stops a broker with a controlled shutdown.";
+    Reset "reset" { target: Connection, delays: false, weight: 3 }
+        "A connection breaks; each end detects it separately.";
+    Cut "cut" { target: Link, delays: true, weight: 1 }
+        "Packets between two nodes are lost in both directions, without an error.";
+    CutOneWay "cut-one-way" { target: Link, delays: true, weight: 1 }
+        "Packets from one node to another are lost, without an error.";
+    Late "late" { target: Connection, delays: false, weight: 3 }
+        "A request is handled after its connection has closed.";
+    SlowDisk "slow-disk" { target: Disk, delays: true, weight: 1 }
+        "A disk stalls: operations on the log wait, heartbeats continue.";
+    DirFail "dir-fail" { target: Disk, delays: false, weight: 2 }
+        "The log directory fails, and the broker halts.";
+    FullDisk "full-disk" { target: Disk, delays: false, weight: 2 }
+        "The disk is full: the next append fails and the broker halts.";
+    Expiry "expiry" { target: Other, delays: false, weight: 16 }
+        "A timeout of a running node expires: session, lag, request.";
+    Admin "admin" { target: Other, delays: false, weight: 8 }
+        "An operator runs one of the listed commands.";
+    Snapshot "snapshot" { target: Other, delays: false, weight: 3 }
+        "A process replaces a committed prefix of its metadata log by a snapshot.";
+    Store "store" { target: Other, delays: false, weight: 8 }
+        "One request to the remote store of a tiered topic fails.";
+}
+
+impl Fault {
+    /// Whether a random run draws numbers for this kind even if its budget is 0. A kind after `Store` must not, because the
+    /// additional draw would change the runs of all stored seeds.
+    pub const fn is_drawn_without_budget(self) -> bool {
+        self as usize <= Self::Store as usize
+    }
 }
 
 impl fmt::Display for Fault {

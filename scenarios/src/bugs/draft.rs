@@ -11,7 +11,7 @@ use checker::properties::find;
 use checker::shrink::Shrinker;
 use models::config::TimeModel;
 use models::settle::settled;
-use models::terms::faults::Fault;
+use models::terms::faults::{Fault, FaultTarget};
 use models::{Kafka, World};
 use sim_core::Scratch;
 use sim_core::trace::{Decision, perform};
@@ -162,15 +162,7 @@ fn refuse(sentence: &str, help: &str) -> Refusal {
 /// Derives the layer from the cluster, the faults and the property of a trace. Returns a second layer if the trace fits
 /// both.
 fn layer(scenario: &Scenario, spent: &[(Fault, u8)], property: &str) -> (Layer, Option<Layer>) {
-    const DISK: [Fault; 6] = [
-        Fault::Power,
-        Fault::PowerAll,
-        Fault::Wipe,
-        Fault::SlowDisk,
-        Fault::DirFail,
-        Fault::FullDisk,
-    ];
-    let has_spent = |faults: &[Fault]| spent.iter().any(|(fault, _)| faults.contains(fault));
+    let has_command = spent.iter().any(|(fault, _)| *fault == Fault::Admin);
     let moves = |command: &AdminCommand| matches!(command, AdminCommand::Reassign { .. });
     let needs = find(property).map_or(&[][..], |property| property.needs);
     if scenario.migration.is_some() {
@@ -187,11 +179,11 @@ fn layer(scenario: &Scenario, spent: &[(Fault, u8)], property: &str) -> (Layer, 
         (Layer::Coordinator, None)
     } else if has_quorum(scenario) {
         (Layer::Quorum, None)
-    } else if has_spent(&[Fault::Admin]) && scenario.faults.admin.iter().any(moves) {
+    } else if has_command && scenario.faults.admin.iter().any(moves) {
         (Layer::Reassign, None)
     } else if matches!(scenario.control, Control::ZooKeeper { .. }) {
         (Layer::ZooKeeper, None)
-    } else if has_spent(&DISK) {
+    } else if spent.iter().any(|(fault, _)| fault.target() == FaultTarget::Disk) {
         (Layer::Disk, None)
     } else if needs.contains(&Need::Consumer) || needs.contains(&Need::Reads) {
         (Layer::Consumer, None)

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use expect_test::expect;
+use models::terms::faults::Fault;
 use proptest::collection::{btree_map, vec};
 use proptest::option;
 use proptest::prelude::*;
@@ -321,26 +322,20 @@ fn control() -> impl Strategy<Value = Control> {
 }
 
 fn faults() -> impl Strategy<Value = Faults> {
-    (any::<[u8; 18]>(), vec(command(), 0..3)).prop_map(|(count, admin)| Faults {
-        kill: count[0],
-        power: count[1],
-        power_all: count[2],
-        wipe: count[3],
-        pause: count[4],
-        stop: count[5],
-        reset: count[6],
-        cut: count[7],
-        cut_one_way: count[8],
-        late: count[9],
-        slow_disk: count[10],
-        dir_fail: count[11],
-        full_disk: count[12],
-        expiry: count[13],
-        snapshot: count[14],
-        consumer_kill: count[15],
-        consumer_pause: count[16],
-        store: count[17],
-        admin,
+    let numbers = vec(any::<u8>(), Fault::ALL.len());
+    (numbers, any::<(u8, u8)>(), vec(command(), 0..3)).prop_map(|(numbers, (consumer_kill, consumer_pause), admin)| {
+        let mut faults = Faults {
+            consumer_kill,
+            consumer_pause,
+            admin,
+            ..Faults::default()
+        };
+        for (kind, number) in Fault::ALL.iter().zip(numbers) {
+            if let Some(field) = faults.number_mut(*kind) {
+                *field = number;
+            }
+        }
+        faults
     })
 }
 

@@ -6,22 +6,26 @@ use sim_formats::scenario::event::{ConsumerChange, Disk, Event, StopKind};
 use sim_formats::scenario::schema::{Client, Control, NodeId, Scenario};
 use sim_text::input::time_span::TimeSpan;
 
-/// Kinds of faults that need a world without a clock, or commands of their own.
-pub(super) const WITHOUT_CLOCK: [Fault; 5] = [Fault::Store, Fault::Late, Fault::Expiry, Fault::Snapshot, Fault::Admin];
-
 /// The event that begins a fault, and those that end it. None has a time yet.
 pub(super) type Offered = Vec<Event>;
 
 /// Returns the budget and the possible faults of each kind. The kinds of brokers come first, then those of consumers.
 pub(super) fn offers(scenario: &Scenario) -> Vec<(u8, Vec<Offered>)> {
     let budget = &scenario.faults;
-    let kinds = Fault::ALL.iter().filter(|kind| !WITHOUT_CLOCK.contains(kind));
-    let of_brokers = kinds.map(|kind| (budget.number(*kind), of_kind(scenario, *kind)));
+    let is_drawn = |kind: &&Fault| budget.number(**kind) > 0 || kind.is_drawn_without_budget();
+    let kinds = Fault::ALL.iter().filter(is_drawn);
+    let of_brokers = kinds.filter_map(|kind| Some((budget.number(*kind), of_kind(scenario, *kind)?)));
     let of_consumers = [
         (budget.consumer_kill, of_consumers(scenario, ConsumerChange::Kill)),
         (budget.consumer_pause, of_consumers(scenario, ConsumerChange::Pause)),
     ];
     of_brokers.chain(of_consumers).collect()
+}
+
+/// Returns a kind in the budget that a script cannot have.
+pub(super) fn unsupported(scenario: &Scenario) -> Option<Fault> {
+    let mut kinds = scenario.faults.listed().map(|(kind, _)| kind);
+    kinds.find(|kind| of_kind(scenario, *kind).is_none())
 }
 
 /// Gives the events of a fault the times of its plan.
@@ -55,7 +59,8 @@ pub(super) fn undoes(fault: &Event, later: &Event) -> bool {
     }
 }
 
-fn of_kind(scenario: &Scenario, kind: Fault) -> Vec<Offered> {
+/// Returns the possible faults of a kind. `None` if the kind needs a world without a clock, or commands of its own.
+fn of_kind(scenario: &Scenario, kind: Fault) -> Option<Vec<Offered>> {
     let at = None;
     let start = |broker, disk| Event::Start { broker, disk, at };
     let restart = |how, disk| move |broker| vec![Event::Stop { broker, how, at }, start(broker, disk)];
@@ -70,7 +75,7 @@ fn of_kind(scenario: &Scenario, kind: Fault) -> Vec<Offered> {
         .clone()
         .filter(|node| !scenario.script.iter().any(|event| stops(event, *node)));
     let halt = |event, broker| vec![event, start(broker, Disk::Kept)];
-    match kind {
+    Some(match kind {
         Fault::Kill => nodes.map(restart(StopKind::Kill, Disk::Kept)).collect(),
         Fault::Power => nodes.map(restart(StopKind::PowerLoss, Disk::Kept)).collect(),
         Fault::Stop => nodes.map(restart(StopKind::Clean, Disk::Kept)).collect(),
@@ -113,8 +118,8 @@ fn of_kind(scenario: &Scenario, kind: Fault) -> Vec<Offered> {
         Fault::FullDisk => running
             .map(|broker| halt(Event::FullDisk { broker, at }, broker))
             .collect(),
-        Fault::Late | Fault::Expiry | Fault::Snapshot | Fault::Store | Fault::Admin => Vec::new(),
-    }
+        Fault::Late | Fault::Expiry | Fault::Snapshot | Fault::Store | Fault::Admin => return None,
+    })
 }
 
 fn controllers(scenario: &Scenario) -> &[NodeId] {
@@ -162,4 +167,86 @@ fn of_consumers(scenario: &Scenario, change: ConsumerChange) -> Vec<Offered> {
         .chain(scenario.script.iter().cloned())
         .filter_map(offer)
         .collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use sim_formats::build::names;
+    use sim_formats::scenario::load::{load, to_ron};
+    use sim_tools::command::process::{DISKS, FAULTS, ProcessCommand};
+
+    use super::*;
+
+    fn scenario() -> Scenario {
+        let text = r#"(name: "a", brokers: [1, 2, 3], topics: [(name: "t", replication: 3)], script: [Settle()])"#;
+        let loaded = load("a.ron", text.as_bytes(), &names());
+        loaded.map_err(|problems| problems[0].to_string()).unwrap().scenario
+    }
+
+    /// Returns one fault of each kind that a script can have.
+    fn examples() -> Vec<(Fault, Offered)> {
+        let first = |kind: &Fault| Some((*kind, of_kind(&scenario(), *kind)?.remove(0)));
+        Fault::ALL.iter().filter_map(first).collect()
+    }
+
+    fn problems(scenario: &Scenario) -> Vec<String> {
+        let problems = match load("a.ron", to_ron(scenario).as_bytes(), &names()) {
+            Ok(loaded) => loaded.warnings,
+            Err(problems) => problems,
+        };
+        problems.iter().map(ToString::to_string).collect()
+    }
+
+    #[test]
+    fn each_event_of_a_fault_stands_for_a_command_that_the_shell_has_too() {
+        for (kind, events) in examples() {
+            assert!(events.iter().all(|event| !event.faults().is_empty()), "{kind}");
+            for command in events.iter().flat_map(Event::faults) {
+                let ProcessCommand::Disk(change, _) = command else {
+                    continue;
+                };
+                let (word, _) = DISKS
+                    .iter()
+                    .find(|(_, known)| *known == change)
+                    .expect("`.disk` has a word for it");
+                let (example, others) = FAULTS.iter().find(|(example, _)| example.starts_with(".disk")).unwrap();
+                assert!(
+                    example.contains(word) || others.contains(word),
+                    "the help lacks `{word}`"
+                );
+            }
+        }
+    }
+
+    #[test]
+    fn the_second_event_of_a_fault_undoes_the_first() {
+        // A power loss of all hosts has no single event that ends it.
+        for (kind, events) in examples().into_iter().filter(|(kind, _)| *kind != Fault::PowerAll) {
+            assert!(events[1..].iter().all(|end| undoes(&events[0], end)), "{kind}");
+        }
+    }
+
+    #[test]
+    fn each_fault_is_valid_in_a_script_and_meanwhile() {
+        for (kind, mut events) in examples() {
+            events
+                .iter_mut()
+                .for_each(|event| event.set_at(TimeSpan::from_micros(1_000_000)));
+            let mut in_script = scenario();
+            in_script.script.clone_from(&events);
+            assert_eq!(problems(&in_script), problems(&scenario()), "{kind}");
+            let mut meanwhile = scenario();
+            meanwhile.meanwhile = events;
+            assert_eq!(problems(&meanwhile), problems(&scenario()), "{kind}");
+        }
+    }
+
+    #[test]
+    fn a_kind_that_needs_a_search_is_named() {
+        let mut scenario = scenario();
+        scenario.faults.kill = 1;
+        assert_eq!(unsupported(&scenario), None);
+        scenario.faults.late = 1;
+        assert_eq!(unsupported(&scenario), Some(Fault::Late));
+    }
 }

@@ -13,7 +13,7 @@ use sim_formats::scenario::schema::{Expectation, Faults, Scenario};
 use sim_text::input::diagnostic::{Diagnostic, Kind, Severity};
 use sim_text::input::time_span::TimeSpan;
 
-use super::offers::{Offered, WITHOUT_CLOCK, offers, timed, undoes};
+use super::offers::{Offered, offers, timed, undoes, unsupported};
 use super::{Options, Played, Until, play_and};
 use crate::journal::{AfterViolation, Ended};
 use crate::losses::gone;
@@ -35,7 +35,7 @@ impl<'s> Script<'s> {
     /// # Errors
     /// If the scenario cannot be simulated with the faults of its budget.
     pub fn new(scenario: &'s Scenario, sampler: SamplerKind, first_seed: u64) -> Result<Self, Refusal> {
-        if let Some(kind) = WITHOUT_CLOCK.iter().find(|kind| scenario.faults.number(**kind) > 0) {
+        if let Some(kind) = unsupported(scenario) {
             let message = format!("a script cannot have random faults of the kind `{kind}`");
             let problem = Diagnostic::error(Kind::Scenario, message).about(format!("faults.{kind}"));
             let help = "remove the fault, or remove the script for a search without a clock";

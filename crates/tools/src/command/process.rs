@@ -103,7 +103,7 @@ const VERBS: [(&str, ProcessChange); 5] = [
     ("unpause", ProcessChange::Resume),
 ];
 /// The words of `.disk`.
-const DISKS: [(&str, DiskChange); 4] = [
+pub const DISKS: [(&str, DiskChange); 4] = [
     ("fail", DiskChange::Fail),
     ("full", DiskChange::Full),
     ("stall", DiskChange::Stall),

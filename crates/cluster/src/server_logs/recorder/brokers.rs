@@ -23,18 +23,57 @@ pub(super) fn is_logged(fact: &Fact) -> bool {
     )
 }
 
+/// How a fault ends a process without a controlled shutdown.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Halt {
+    /// The process writes no last line.
+    Abrupt,
+    /// The broker logs the failure of its directory.
+    FailedDisk,
+}
+
+/// All events are listed, because the end of a process by any other one is logged as a clean shutdown.
+fn halt(cause: Option<&Happening>) -> Option<Halt> {
+    match cause? {
+        Happening::Kill(_)
+        | Happening::Power(_)
+        | Happening::PowerAll
+        | Happening::KillController(_)
+        | Happening::PowerController(_) => Some(Halt::Abrupt),
+        Happening::FailDisk(_) | Happening::FillDisk(_) => Some(Halt::FailedDisk),
+        Happening::Start(..)
+        | Happening::Stop(..)
+        | Happening::Wipe(..)
+        | Happening::Pause(..)
+        | Happening::Resume(..)
+        | Happening::Stall(..)
+        | Happening::Unstall(..)
+        | Happening::Cut(..)
+        | Happening::CutOneWay(..)
+        | Happening::Heal(..)
+        | Happening::Reset(..)
+        | Happening::Late(..)
+        | Happening::Merge(..)
+        | Happening::KillServer(..)
+        | Happening::StartServer(..)
+        | Happening::KillZooKeeper(..)
+        | Happening::PowerZooKeeper(..)
+        | Happening::StartZooKeeper(..)
+        | Happening::StartController(..)
+        | Happening::WipeController(..)
+        | Happening::StopController(..)
+        | Happening::PauseController(..)
+        | Happening::ResumeController(..)
+        | Happening::Snapshot(..)
+        | Happening::AddReplica(..)
+        | Happening::AddClient(..)
+        | Happening::AddBroker(..) => None,
+    }
+}
+
 /// Returns true if this ends a process without a last line.
 pub(super) fn is_abrupt(cause: Option<&Happening>) -> bool {
-    matches!(
-        cause,
-        Some(
-            Happening::Kill(_)
-                | Happening::Power(_)
-                | Happening::PowerAll
-                | Happening::KillController(_)
-                | Happening::PowerController(_)
-        )
-    )
+    halt(cause) == Some(Halt::Abrupt)
 }
 
 fn log_of<'w>(world: &'w World<'_>, (id, partition): Place) -> &'w Log {
@@ -98,7 +137,7 @@ impl Recorder {
     }
 
     fn on_end(&mut self, world: &World<'_>, id: BrokerId, before: Stage, life: &Life, cause: Option<&Happening>) {
-        let has_failed_disk = matches!(cause, Some(Happening::FailDisk(_) | Happening::FillDisk(_)));
+        let has_failed_disk = halt(cause) == Some(Halt::FailedDisk);
         let is_clean = !(is_abrupt(cause) || has_failed_disk || life.gave_up);
         let broker = self.broker(id);
         (broker.was_clean, broker.image) = (is_clean, Cluster::default());

@@ -40,29 +40,17 @@ pub(super) fn check(judge: &Judge<'_>, findings: &mut Vec<Finding>) {
 
 /// Returns true if an event needs no operator and no response.
 fn is_possible(event: &Event) -> bool {
-    let is_simple = !matches!(
-        event,
+    match event {
+        Event::Consume { .. } | Event::ChangeConsumer { .. } => true,
         Event::Start {
             disk: Disk::OtherCluster,
             ..
-        } | Event::SlowDisk { delay: Some(_), .. }
-    );
-    is_simple
-        && matches!(
-            event,
-            Event::Stop { .. }
-                | Event::Start { .. }
-                | Event::Pause { .. }
-                | Event::Resume { .. }
-                | Event::Cut { .. }
-                | Event::CutOneWay { .. }
-                | Event::Heal { .. }
-                | Event::Reset { .. }
-                | Event::PowerAll { .. }
-                | Event::DirFail { .. }
-                | Event::FullDisk { .. }
-                | Event::SlowDisk { .. }
-                | Event::Consume { .. }
-                | Event::ChangeConsumer { .. }
-        )
+        }
+        | Event::SlowDisk { delay: Some(_), .. }
+        | Event::SlowLink { .. }
+        | Event::StopZooKeeper { .. }
+        | Event::StartZooKeeper { .. }
+        | Event::Snapshot { .. } => false,
+        _ => !event.faults().is_empty(),
+    }
 }
