@@ -256,7 +256,7 @@ impl Links {
 /// Values of slots, with one variant per kind of slot.
 ///
 /// Every step that borrows a value moves it. Large and rare values are therefore boxed.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
+#[derive(PartialEq, Eq, PartialOrd, Ord, Hash, Default, Serialize, Deserialize)]
 #[allow(missing_docs)]
 pub enum Value {
     /// Placeholder while a handler has borrowed the value.
@@ -289,6 +289,40 @@ pub enum Value {
     MigrationDriver(Box<MigrationDriver>),
     MigrationNodes(Box<MigrationNodes>),
     MigrationStatus(Box<MigrationStatus>),
+}
+
+/// Implements `Clone` and `Debug` of [`Value`] as a derive would, but without `#[inline]`.
+///
+/// These two functions reach every type of the state. Derived ones are compiled again in each crate that calls them, with all
+/// that they reach, even if the only caller is the message of a panic.
+macro_rules! compile_clone_and_debug_once {
+    ($($variant:ident)*) => {
+        impl Clone for Value {
+            #[inline(never)]
+            fn clone(&self) -> Self {
+                match self {
+                    Self::Lent => Self::Lent,
+                    $(Self::$variant(value) => Self::$variant(value.clone()),)*
+                }
+            }
+        }
+
+        impl fmt::Debug for Value {
+            #[inline(never)]
+            fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+                match self {
+                    Self::Lent => f.write_str("Lent"),
+                    $(Self::$variant(value) => f.debug_tuple(stringify!($variant)).field(value).finish(),)*
+                }
+            }
+        }
+    };
+}
+
+compile_clone_and_debug_once! {
+    Faults Links Controller Life Image Replica Log Client Queue Ledger ZooKeeper Allegiance KafkaController
+    RaftManager QuorumController Committed ZkServer ZkSession Agreed Coordinator Purgatory Connection RemoteStore
+    MigratingBroker MigrationDriver MigrationNodes MigrationStatus
 }
 
 /// All slots of a scenario with their initial values. All processes are down.
