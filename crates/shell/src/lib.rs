@@ -55,6 +55,7 @@ mod stdin;
 mod store;
 pub mod terminal;
 mod text_tool;
+#[doc(hidden)]
 pub mod verify;
 mod volumes;
 mod wait_reasons;
