@@ -8,9 +8,26 @@ use super::groups::{
 use super::unhandled::unexpected;
 use crate::control::zookeeper::ensemble::{ServerSide, SessionSide, server, session};
 use crate::message::Msg;
-use crate::state::Slot;
+use crate::state::broker::Life;
+use crate::state::ensemble::ZkSession;
+use crate::state::{Slot, Value};
 use crate::terms::{BrokerId, Lane, Local, Node, ServerId};
 use crate::{Kafka, Stage};
+
+sim_core::footprint! { Kafka, Slot, Value;
+    /// The ZooKeeper client of a broker, with its process. After a clean shutdown, the client remains to close its session.
+    pub struct ClientInProcess(me: BrokerId) {
+        session: write ZkSession(me),
+        life: read Life(me),
+    }
+}
+
+impl<'a> ClientInProcess<'a> {
+    fn client(self) -> SessionSide<'a> {
+        let Self { me, session, .. } = self;
+        SessionSide { me, session }
+    }
+}
 
 /// Dispatches an input of a ZooKeeper server.
 pub(super) fn at_server(me: ServerId, input: &Input<Kafka>, stage: &mut Stage<'_>) {
@@ -47,7 +64,10 @@ pub(super) fn asked(from: Node, msg: &Msg, stage: &mut Stage<'_>) {
     let Node::Broker(id) = from else {
         return unexpected(from, msg);
     };
-    stage.run::<SessionSide>((id,), |at, cx| session::on_request(at, cx, msg));
+    stage.run::<ClientInProcess>((id,), |at, cx| match at.life.is_up() {
+        true => session::on_request(at.client(), cx, msg),
+        false => session::on_last_request(at.client(), cx, msg),
+    });
 }
 
 /// Dispatches a message from a server to a broker's ZooKeeper client.
@@ -77,5 +97,8 @@ pub(super) fn loss_noticed(me: BrokerId, lane: Lane, stage: &mut Stage<'_>) {
 
 /// Connects to the next server.
 pub(super) fn retry(me: BrokerId, stage: &mut Stage<'_>) {
-    stage.run::<SessionSide>((me,), session::on_retry);
+    stage.run::<ClientInProcess>((me,), |at, cx| match at.life.is_up() {
+        true => session::on_retry(at.client(), cx),
+        false => session::on_retry_after_exit(at.client()),
+    });
 }

@@ -59,6 +59,11 @@ pub fn on_request(mut at: SessionSide<'_>, cx: &mut Context<'_>, msg: &Msg) {
 pub fn on_message(mut at: SessionSide<'_>, cx: &mut Context<'_>, from: ServerId, msg: &ZabMsg) {
     match msg {
         ZabMsg::Tree(tree) => {
+            debug_assert_eq!(
+                at.session.client.place.server(),
+                Some(NodeId(from.0)),
+                "a server accepts only the connection that the client has opened"
+            );
             at.run(cx, |side, inner| {
                 zab::client::on_read_response(side, inner, NodeId(from.0), tree)
             });
@@ -102,6 +107,21 @@ pub fn on_disconnect_received(at: SessionSide<'_>, _: &mut Context<'_>, lane: La
 pub fn on_retry(mut at: SessionSide<'_>, cx: &mut Context<'_>) {
     at.session.timers.cancel(Timer::Channel);
     at.go(cx);
+}
+
+/// Handles a request of a broker that has exited, which closes its session. Without a connection, the session is left to expire.
+///
+/// A client that is closing opens no connection, so the next process of the broker cannot take a server's response to it for its own.
+/// ZooKeeper: `ClientCnxn.SendThread.run`.
+pub(crate) fn on_last_request(at: SessionSide<'_>, cx: &mut Context<'_>, msg: &Msg) {
+    if at.session.client.place != Place::Nowhere {
+        on_request(at, cx, msg);
+    }
+}
+
+/// Gives up the next attempt to connect, because the broker has exited.
+pub(crate) fn on_retry_after_exit(at: SessionSide<'_>) {
+    at.session.timers.cancel(Timer::Channel);
 }
 
 impl SessionSide<'_> {
