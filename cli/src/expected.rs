@@ -26,6 +26,11 @@ impl ExpectedVerdict {
         }
     }
 
+    /// Whether every outcome is accepted.
+    pub fn is_any(&self) -> bool {
+        *self == ExpectedVerdict::Claim(Expectation::Any)
+    }
+
     /// Describes the claim, such as `no violation`.
     pub fn claim(&self) -> String {
         match self {

@@ -71,22 +71,9 @@ fn a_late_report_of_a_disk_is_named_and_the_search_goes_on() {
     answer(&folder, &format!("{line} --set report_elects=on"), 0);
 }
 
-/// A scenario in which a known defect hides an unknown violation. A cleared ELR needs fewer steps than a follower that enters the ISR too early.
-const HIDING: &str = r#"(
-    name: "hiding",
-    control: Kraft(controllers: [101]),
-    brokers: [1, 2],
-    topics: [(name: "t", assignment: [[1, 2]], config: {"min.insync.replicas": 2})],
-    clients: [Producer(id: "c1", topic: "t", records: 1, retries: 0)],
-    faults: (expiry: 2, admin: [AlterConfig(topic: "t", key: "min.insync.replicas", value: 1)]),
-    switches: {"isr_high_watermark": "off", "isr_epoch_start": "off"},
-    properties: ["partition-recovers", "isr-complete"],
-)"#;
-
 #[test]
 fn an_unknown_violation_behind_a_known_defect_comes_first() {
-    let folder = Folder::new();
-    folder.write("hiding.ron", HIDING);
+    let folder = folder_with("hiding.ron");
     let checked = answer(&folder, "check hiding.ron", 1);
     assert_eq!(names(&checked["known"]["violations"]), ["isr-complete", "min-isr"]);
     assert_eq!(checked["property"], "isr-complete");

@@ -151,7 +151,9 @@ fn row(
         .budget
         .and_then(|budget| Instant::now().checked_add(budget / set.of));
     let is_stopped = || interrupt::is_requested() || deadline.is_some_and(|deadline| Instant::now() >= deadline);
-    let is_expected = |property: &str| set.expected.judge(Verdict::Violated(property)) == Exit::Expected;
+    // A call that accepts any outcome does not wait for one violation. If it has a time limit, a known defect must not end it.
+    let is_hunt = args.budget.is_some() && set.expected.is_any();
+    let is_expected = |property: &str| !is_hunt && set.expected.judge(Verdict::Violated(property)) == Exit::Expected;
     let is_explored = uses_explorer(&call.settings, args, &set.scenario);
     // A signature describes a shrunk trace without a clock.
     let triage = (script.is_none() && !args.no_shrink).then(|| Triage {

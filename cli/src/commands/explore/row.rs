@@ -76,7 +76,7 @@ impl Row {
         }
         self.runs = if are_saved { runs } else { Vec::new() };
         self.exit = match &self.lost {
-            _ if !self.groups.is_empty() => Exit::Unexpected,
+            _ if !self.groups.is_empty() && !self.set.expected.is_any() => Exit::Unexpected,
             Some(lost) => self.set.expected.judge(Verdict::Violated(lost.property)),
             None if self.checks_nothing || self.hollow().is_some() => self.set.expected.judge(Verdict::Inconclusive),
             None => self.set.expected.judge(Verdict::NoneFound),
