@@ -81,11 +81,14 @@ pub(super) fn in_quiescent_states(search: &mut Saturation<'_>, root: &[Edge], wa
     let mut known: Vec<Vec<Option<bool>>> = (0..diagram.depth())
         .map(|level| vec![None; labels.count(level)])
         .collect();
+    // A level of many slots has far more labels than any of its slots has values, and listing the actions of a value is expensive.
+    let mut of_values: BTreeMap<(Place, u32), bool> = BTreeMap::new();
     let mut is_quiescent = |level: usize, label: u32| {
         let all_are = || {
-            labels
-                .values(level, label)
-                .all(|(place, value)| source.is_quiescent(place, value))
+            labels.values(level, label).all(|(place, value)| {
+                let known = of_values.entry((place, value));
+                *known.or_insert_with(|| source.is_quiescent(place, value))
+            })
         };
         *known[level][label as usize].get_or_insert_with(all_are)
     };
