@@ -1,5 +1,5 @@
 //! Compares searches that take steps at once with the whole graphs of worlds that are too large for the tests. Fails if
-//! a search misses a state or a step. `cargo run --release -p checker --example whole_graphs`
+//! a search misses a state or a step. `cargo run --release -p checker --example whole_graphs [MAX_STATES]`
 
 use std::process::ExitCode;
 
@@ -16,7 +16,7 @@ mod whole;
 use whole::{Difference, compare, reader};
 
 const PRESETS: [&str; 5] = ["kraft-4.4", "kraft-3.7", "kraft-3.3", "kip-320", "hw-truncation"];
-/// Larger worlds are skipped.
+/// By default, larger worlds are skipped.
 const STATES_MAX: usize = 3_000_000;
 
 /// The size of a cluster and its clients.
@@ -45,32 +45,43 @@ fn config(name: &str, size: Size, faults: &[Fault]) -> Config {
     config
 }
 
-/// Compares one world. Returns whether the search misses something.
-fn misses(name: &str, size: Size, faults: &[Fault]) -> bool {
+/// The numbers of worlds by their result.
+#[derive(Debug, Default)]
+struct Counts {
+    equal: u32,
+    different: u32,
+    too_large: u32,
+}
+
+fn compare_world(counts: &mut Counts, name: &str, size: Size, faults: &[Fault], states_max: usize) {
     let config = config(name, size, faults);
     let steps = Steps::new(&config, REGISTERED).expect("a KRaft cluster without a clock");
     let space = interned(&config, REGISTERED, STEP).with_steps_at_once(Box::new(steps));
-    let result = compare(&space, STATES_MAX);
+    let result = compare(&space, states_max);
     println!("{name} {size:?} {faults:?}: {result:?}");
-    !matches!(result, Ok(_) | Err(Difference::TooLarge))
+    match result {
+        Ok(_) => counts.equal += 1,
+        Err(Difference::TooLarge) => counts.too_large += 1,
+        Err(_) => counts.different += 1,
+    }
 }
 
 fn main() -> ExitCode {
-    let mut missed = 0;
+    let given = std::env::args().nth(1);
+    let states_max = given.map_or(STATES_MAX, |text| text.parse().expect("a number"));
+    let mut counts = Counts::default();
     for name in PRESETS {
         for size in [Size::Retry, Size::Consumer, Size::ThreeBrokers] {
-            missed += u32::from(misses(name, size, &[Fault::Kill]));
+            compare_world(&mut counts, name, size, &[Fault::Kill], states_max);
         }
         for fault in Fault::ALL {
-            missed += u32::from(misses(name, Size::Smallest, &[*fault]));
+            compare_world(&mut counts, name, Size::Smallest, &[*fault], states_max);
             if *fault != Fault::Kill {
-                missed += u32::from(misses(name, Size::Smallest, &[Fault::Kill, *fault]));
+                compare_world(&mut counts, name, Size::Smallest, &[Fault::Kill, *fault], states_max);
             }
         }
     }
-    if missed == 0 {
-        ExitCode::SUCCESS
-    } else {
-        ExitCode::FAILURE
-    }
+    println!("{counts:?}");
+    // If all worlds were too large, nothing was compared.
+    ExitCode::from(u8::from(counts.different > 0 || counts.equal == 0))
 }
