@@ -15,8 +15,11 @@ pub type Files = BTreeMap<String, Vec<u8>>;
 /// The files of each incident, and the truth about it.
 pub type Incidents = BTreeMap<String, (Files, Value)>;
 
-/// Incidents of partitions.
-pub static INCIDENTS: LazyLock<Incidents> = LazyLock::new(|| incidents(include_bytes!("incidents.tar.gz")));
+/// Incidents of partitions. `AUTOPSY_INCIDENTS` names another archive of them.
+pub static INCIDENTS: LazyLock<Incidents> = LazyLock::new(|| match std::env::var_os("AUTOPSY_INCIDENTS") {
+    Some(archive) => incidents(&std::fs::read(archive).unwrap()),
+    None => incidents(include_bytes!("incidents.tar.gz")),
+});
 /// Incidents of quorums, processes and disks. Their files include those of the log directories.
 pub static OUTAGES: LazyLock<Incidents> = LazyLock::new(|| incidents(include_bytes!("outages.tar.gz")));
 /// Folders and single files without a `what.json`.
