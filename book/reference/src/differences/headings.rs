@@ -103,6 +103,7 @@ pub const HEADINGS: &[(&str, &[&str])] = &[
         &[
             "crates/tools/",
             "crates/shell/",
+            "crates/cluster/src/state.rs",
             "crates/cluster/src/view/",
             "crates/cluster/src/server_logs/",
             "crates/cluster/src/admin.rs",
