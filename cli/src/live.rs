@@ -3,7 +3,9 @@
 use std::path::PathBuf;
 
 use autopsy::{Answer, History, Options};
+use models::rules::Switch;
 use sim_advisor::import::ImportResult;
+use sim_formats::scenario::schema::Scenario;
 use sim_live::{ClientConfig, Snapshot};
 use sim_text::encoding;
 use sim_text::input::diagnostic::Kind;
@@ -31,15 +33,29 @@ pub fn read(call: &mut Call<'_>, args: &Live) -> Result<Option<Snapshot>, CallEr
 /// Returns the topics, and the cluster as a scenario with its racks, voters and settings.
 pub fn import(call: &mut Call<'_>, snapshot: &Snapshot) -> Result<(Vec<PastedTopic>, ImportResult), CallError> {
     let topics = snapshot.topics()?;
-    call.autopsy = Some(Answer::of(&history(snapshot, &[], Options::default())?));
+    let mut history = history(snapshot, &[], Options::default())?;
     let views: Vec<_> = topics.iter().map(|topic| topic.view.clone()).collect();
     let mut imported = snapshot.import(&views, call.settings.preset())?;
-    // A changed scenario is validated, and a real cluster has more partitions than a simulation may have.
-    let mut base = imported.scenario;
-    let (placed, state) = (std::mem::take(&mut base.topics), std::mem::take(&mut base.state));
-    imported.scenario = input::apply_overrides(base, "the cluster", &call.settings, |_| Ok(()), call.out)?;
-    (imported.scenario.topics, imported.scenario.state) = (placed, state);
+    imported.scenario = apply_overrides_to_import(imported.scenario, "the cluster", call)?;
+    history.set_rules(imported.scenario.rules_in_force()?);
+    call.autopsy = Some(Answer::of(&history));
     Ok((topics, imported))
+}
+
+/// Applies the flags to the import of a real cluster, except to its topics.
+pub fn apply_overrides_to_import(
+    mut imported: Scenario,
+    given: &str,
+    call: &mut Call<'_>,
+) -> Result<Scenario, CallError> {
+    // A changed scenario is validated, and a real cluster has more partitions than a simulation may have.
+    let (topics, state) = (
+        std::mem::take(&mut imported.topics),
+        std::mem::take(&mut imported.state),
+    );
+    let mut changed = input::apply_overrides(imported, given, &call.settings, |_| Ok(()), call.out)?;
+    (changed.topics, changed.state) = (topics, state);
+    Ok(changed)
 }
 
 /// Returns the history that the cluster and these files show together.
@@ -48,13 +64,20 @@ pub fn history(snapshot: &Snapshot, paths: &[PathBuf], mut options: Options) -> 
     if paths.is_empty() && !snapshot.has_zookeeper {
         options.preset = options.preset.or(snapshot.preset.and_then(models::rules::preset));
     }
-    match (
+    let mut history = match (
         History::read_with_texts(paths, &snapshot.texts(), &options),
         snapshot.topics(),
     ) {
-        (Err(autopsy::Error::NoKnownFile(..)), Err(no_topic)) => Err(no_topic.into()),
-        (history, _) => Ok(history?),
+        (Err(autopsy::Error::NoKnownFile(..)), Err(no_topic)) => return Err(no_topic.into()),
+        (history, _) => history?,
+    };
+    // An upgraded cluster has ELR off, although a new cluster of its release has it on.
+    if let Some(has_elr) = snapshot.has_elr {
+        let mut rules = history.rules();
+        rules.features.elr = if has_elr { Switch::On } else { Switch::Off };
+        history.set_rules(rules);
     }
+    Ok(history)
 }
 
 fn config(file: &str) -> Result<ClientConfig, CallError> {

@@ -1,5 +1,7 @@
 //! Tests `sim plan` with tables as operators paste them.
 
+mod defects;
+
 use serde_json::Value;
 
 use crate::folder::Folder;

@@ -126,13 +126,16 @@ fn outage(call: &mut Call<'_>, given: &str) -> Result<(Vec<TopicView>, ImportRes
         return Ok((given.topics, imported));
     };
     let topics = pasted::topics(given, &text)?.topics.into_iter().map(|topic| topic.view);
-    let imported = input::imported(given, &text, &call.settings)?;
+    let mut imported = input::imported(given, &text, &call.settings)?;
+    imported.scenario = live::apply_overrides_to_import(imported.scenario, given, call)?;
     if call.autopsy.is_none() {
         let options = Options {
             preset: models::rules::preset(&imported.scenario.preset),
             ..Options::default()
         };
-        call.autopsy = Some(Answer::of(&History::of_table(given, &text, &options)?));
+        let mut history = History::of_table(given, &text, &options)?;
+        history.set_rules(imported.scenario.rules_in_force()?);
+        call.autopsy = Some(Answer::of(&history));
     }
     call.out.gaps.extend(imported.scenario.gaps());
     Ok((topics.collect(), imported))
