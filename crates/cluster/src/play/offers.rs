@@ -178,7 +178,10 @@ mod tests {
     use super::*;
 
     fn scenario() -> Scenario {
-        let text = r#"(name: "a", brokers: [1, 2, 3], topics: [(name: "t", replication: 3)], script: [Settle()])"#;
+        let text = r#"(
+            name: "a", control: Kraft(controllers: [101]), brokers: [1, 2, 3],
+            topics: [(name: "t", replication: 3)], script: [Settle()],
+        )"#;
         let loaded = load("a.ron", text.as_bytes(), &names());
         loaded.map_err(|problems| problems[0].to_string()).unwrap().scenario
     }
