@@ -16,6 +16,7 @@ import json
 import os
 import re
 import resource
+import signal
 import subprocess
 import sys
 import tempfile
@@ -24,12 +25,13 @@ from typing import TypedDict
 
 HERE = Path(__file__).resolve().parent
 LIMITS = (1, 5)
-# The known defects that no switch of these scenarios fixes, each with words of its replay. They count for no bug.
+# The known defects that no switch of these scenarios fixes. They count for no bug. `sim explain` takes seconds to name one, so it is
+# asked only if the replay has this error code, request or violated property.
 UNFIXED = {
     "late-proposal": "INELIGIBLE_REPLICA",
     "late-stop-replica": "StopReplica",
-    "unchecked-minimum": "VIOLATED write-answered",
-    "unfinished-removal": "VIOLATED reassignment-completes",
+    "unchecked-minimum": "write-answered",
+    "unfinished-removal": "reassignment-completes",
 }
 
 
@@ -69,13 +71,14 @@ def seconds_to_find(sim: Path, text: str, flags: list[str]) -> float | None:
         process = subprocess.Popen(command, cwd=folder, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
         resource.prlimit(process.pid, resource.RLIMIT_CPU, (LIMITS[-1], LIMITS[-1]))
         _, status, used = os.wait4(process.pid, 0)
-        if os.WIFSIGNALED(status):
+        # The limit ends the process with one of these signals. Any other one is a crash.
+        if os.WIFSIGNALED(status) and os.WTERMSIG(status) in (signal.SIGKILL, signal.SIGXCPU):
             return None
         traces = sorted(Path(folder).glob("out/*.trace.ron"))
         if os.waitstatus_to_exitcode(status) != 1 or not traces:
             sys.exit(f"{' '.join(command)} has failed with\n{text}")
-        replay = subprocess.run([sim, "replay", traces[0], "--no-config"], capture_output=True, text=True, check=False)
-        if "VIOLATED" not in replay.stdout:
+        replay = subprocess.run([sim, "replay", traces[0], "--no-config", "--format", "json"], capture_output=True, text=True, check=False)
+        if not replay.stdout or not json.loads(replay.stdout)["violated"]:
             sys.exit(f"the trace does not replay:\n{traces[0].read_text()}")
         if any(words in replay.stdout for words in UNFIXED.values()) and known_defect(sim, traces[0]) in UNFIXED:
             return None
@@ -83,13 +86,14 @@ def seconds_to_find(sim: Path, text: str, flags: list[str]) -> float | None:
 
 
 def main() -> None:
-    """Prints a line for each bug and the totals. With --fixed, the exit code is 1 if anything is found."""
+    """Prints a line for each bug and the totals. The exit code is 1 if --fixed finds anything, or if --at-least is missed."""
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("sim", type=Path)
     parser.add_argument("--table", type=Path, default=HERE / "bugs.jsonl")
     parser.add_argument("--samplers", default="explorer,swarm,pos,pct", help="the strategies, which take turns")
     parser.add_argument("--seed", default="0", help="the first seed")
     parser.add_argument("--fixed", action="store_true", help="search each scenario with the fix of the bug")
+    parser.add_argument("--at-least", type=int, default=0, metavar="N", help="fail if a strategy finds fewer bugs")
     given = parser.parse_args()
     bugs: list[Bug] = [json.loads(line) for line in given.table.read_text().splitlines()]
     times: dict[str, list[float]] = {sampler: [] for sampler in given.samplers.split(",")}
@@ -104,7 +108,7 @@ def main() -> None:
     for limit in LIMITS:
         counts = "".join(f"{sum(seconds <= limit for seconds in found):>10}" for found in times.values())
         print(f"{f'of {len(bugs)}, within {limit} s':22}{counts}")
-    sys.exit(given.fixed and any(times.values()))
+    sys.exit((given.fixed and any(times.values())) or any(len(found) < given.at_least for found in times.values()))
 
 
 if __name__ == "__main__":
