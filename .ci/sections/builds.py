@@ -1,0 +1,133 @@
+"""Parts of .ci/nightly that check the sources, their dependencies and their packages. They compile, also if `SIM` is set."""
+
+import re
+import shutil
+import subprocess
+import sys
+from pathlib import Path
+
+from run import ROOT, SKIPPED, Run, Word
+
+# ---- Earlier releases
+
+
+def hold_flags(run: Run, sim: Path, *words: Word) -> None:
+    run.check(sys.executable, ROOT / "compat" / "75492f9" / "hold.py", sim, "flags", *words)
+
+
+def flags(run: Run) -> None:
+    hold_flags(run, run.sim())
+
+
+def renamed_flag(run: Run) -> None:
+    hold_flags(run, run.changed_sim('set -- "${@/#--keep-going/--go-on}"'), "--keep-going")
+
+
+def api_user(run: Run) -> None:
+    run.need("need_toolchain")
+    run.check(ROOT / "compat" / "api-user" / "run.sh", ".", "path", "--quiet")
+
+
+# ---- Dependencies and documentation
+
+
+def deny(run: Run) -> None:
+    run.need("need_toolchain")
+    run.need("need_program", "cargo-deny", "0.19.0")
+    run.output("cargo", "fetch", "--locked")
+    # Unlike in .ci/run, the output has the warnings, such as crates that are built in two versions.
+    run.check("cargo-deny", "--offline", "check", "--hide-inclusion-graph", "licenses", "bans", "sources")
+
+
+def rustdoc(run: Run) -> None:
+    run.need("need_toolchain")
+    run.check("cargo", "doc", "--locked", "--workspace", "--no-deps", variables={"RUSTDOCFLAGS": "-D warnings"})
+
+
+# ---- Packages
+
+
+def unpack_packages(run: Run) -> Path:
+    """Returns a workspace whose members are the packages of all crates."""
+    run.need("need_toolchain")
+    run.need("unpack_packages")
+    workspace = run.work / "packages"
+    # No package is published, so each one replaces its name in the registry. Its folder is NAME-VERSION.
+    names = {re.sub(r"-\d+\.\d+\.\d+.*", "", folder.name): folder.name for folder in sorted(workspace.iterdir())}
+    patches = "".join(f'{name} = {{ path = "{folder}" }}\n' for name, folder in names.items() if name != "sim-cli")
+    # Optimisation would take most of the time, and the question is whether the compiler accepts the packages.
+    manifest = '[workspace]\nresolver = "3"\nmembers = ["*"]\n\n[profile.dev]\ndebug = false\n\n[patch.crates-io]\n'
+    (workspace / "Cargo.toml").write_text(manifest + patches)
+    shutil.copy(ROOT / "Cargo.lock", workspace)
+    # All files of a package have the same old date, so Cargo would take an earlier build for current.
+    for file in workspace.rglob("*"):
+        file.touch()
+    return workspace
+
+
+def use_oldest_rust(run: Run) -> None:
+    """Selects the oldest Rust that Cargo.toml allows. If it cannot be installed, the part goes on with the current one, as skipped."""
+    [version] = re.findall(r'^rust-version = "(.*)"$', (ROOT / "Cargo.toml").read_text(), re.MULTILINE)
+    toolchain = run.target() / "tools" / f"rust-{version}"
+    if (toolchain / "bin" / "rustc").exists() or run.has("conda_install", toolchain, f"rust={version}"):
+        run.environment["PATH"] = f"{toolchain / 'bin'}:{run.environment['PATH']}"
+    elif run.has("rustup", "toolchain", "install", version, "--profile", "minimal"):
+        run.environment["RUSTUP_TOOLCHAIN"] = version
+    else:
+        run.say(f"{SKIPPED}neither micromamba nor rustup can install Rust {version} here")
+        return
+    compiler = run.output("rustc", "--version").strip()
+    run.say(compiler)
+    run.require(compiler.startswith(f"rustc {version}"), f"`rustc` is not Rust {version}")
+
+
+def first_example(run: Run, program: Path, folder: Path) -> None:
+    """Writes the output and the traces of the first command of the README to a new folder."""
+    folder.mkdir()
+    # The suggested commands name the program as it was called, so it is called `sim`.
+    environment = run.environment | {"PATH": f"{program.parent}:{run.environment['PATH']}"}
+    with (folder / "stdout").open("w") as stdout:
+        done = subprocess.run(
+            ["sim", "explore", "--seed", "7"], executable=program, cwd=folder, env=environment, stdout=stdout, check=False
+        )
+    run.expect(done.returncode == 0, f"exit {done.returncode}: {program} explore --seed 7")
+
+
+def build_and_run(run: Run, workspace: Path) -> None:
+    sim = run.sim()
+    use_oldest_rust(run)
+    target = run.target() / "outside"
+    if not run.check(
+        "cargo", "build", "--package", "sim-cli", "--features", "scenarios/proptest", "--target-dir", target, folder=workspace
+    ):
+        return
+    # The program must not find its built-in files in the sources.
+    shutil.rmtree(workspace)
+    built, expected, actual = target / "debug" / "sim", run.work / "expected", run.work / "actual"
+    first_example(run, sim, expected)
+    first_example(run, built, actual)
+    run.check("diff", "-r", expected, actual)
+    run.check(built, "lab", "check", 7, folder=actual)
+    run.check(built, "conform", "placement-kraft-4.3", folder=actual)
+
+
+def packages(run: Run) -> None:
+    build_and_run(run, unpack_packages(run))
+
+
+def package_without_a_file(run: Run) -> None:
+    workspace = unpack_packages(run)
+    [module] = workspace.glob("sim-core-*/src/digest.rs")
+    module.unlink()
+    build_and_run(run, workspace)
+
+
+def installed(run: Run) -> None:
+    run.need("need_toolchain")
+    need_java(run)
+    run.check(ROOT / "packages" / "check")
+
+
+def need_java(run: Run) -> None:
+    run.need_debian("javac -version", "default-jdk-headless")
+    run.need_debian("mvn --version", "maven")

@@ -1,0 +1,141 @@
+"""Parts of .ci/nightly with real clients, real Kafka or a real browser. These have timeouts, so they need an idle machine."""
+
+from pathlib import Path
+
+from builds import need_java
+from larger_tests import need_tests
+from run import ROOT, Run, Word
+
+CLIENTS = ROOT / "wire" / "clients"
+BROWSER = ROOT / "page" / "browser"
+
+
+def need_venv(run: Run) -> None:
+    run.need_debian("python3 -m ensurepip --version", "python3-venv")
+
+
+def need_go(run: Run) -> None:
+    run.need_debian("go version", "golang-go")
+
+
+# ---- Real clients
+
+
+def client_suites(run: Run) -> None:
+    need_venv(run)
+    need_go(run)
+    for size_min, suite in ((1, "kafka-python"), (10, "franz-go"), (100, "sarama")):
+        if run.has_size(size_min, f"the tests of {suite}"):
+            run.check(CLIENTS / "suites", run.sim(), suite, variables={"KEEP": run.settings.out})
+
+
+def client_programs(run: Run) -> None:
+    need_venv(run)
+    need_java(run)
+    run.check(CLIENTS / "programs", run.sim())
+
+
+def services(run: Run) -> None:
+    need_java(run)
+    need_go(run)
+    run.need_debian("npm --version", "npm")
+    run.check(CLIENTS / "services" / "score", run.sim(), run.scaled(10))
+
+
+def client_bug(run: Run) -> None:
+    need_go(run)
+    run.check(CLIENTS / "known-bug" / "run", run.sim(), run.scaled(10, minimum=3))
+
+
+def soak(run: Run) -> None:
+    need_venv(run)
+    # The script compares the memory in the second and the last quarter of its time, so the logs must be full by the second.
+    run.check(CLIENTS / "soak", run.sim(), run.scaled(600, minimum=120))
+
+
+def soak_with_unstable_reads(run: Run) -> None:
+    need_venv(run)
+    run.check(CLIENTS / "soak", run.changed_sim('[ "$1" != serve ] || set -- "$@" --set last_stable_offset=off'), 20)
+
+
+def hours(run: Run) -> None:
+    need_venv(run)
+    run.check(CLIENTS / "hours", run.sim(), run.scaled(8, minimum=4))
+
+
+def other_clusters(run: Run) -> None:
+    need_venv(run)
+    need_go(run)
+    need_java(run)
+    run.check(CLIENTS / "compare" / "run", run.sim())
+
+
+# ---- Real Kafka
+
+
+def compare_decisions(run: Run, release: str, *flags: Word) -> None:
+    answer = run.ask("explore", "--control-plane", f"kafka-{release}", *flags, "--keep-going", "--out", run.settings.out)
+    if not answer.json:
+        return
+    decisions = answer.json["decisions"]
+    run.say(f"  decisions: {decisions}")
+    new = [difference["kind"] for difference in answer.json["differences"] if difference["cause"] is None]
+    for kind in new:
+        answer.expect(False, f"a new difference in {kind}")
+    answer.expect(answer.exit == 0 or bool(new), f"exit {answer.exit}")
+    answer.expect(sum(decisions.values()) > 0, "no decision was compared")
+
+
+def control_plane(run: Run) -> None:
+    need_java(run)
+    for release in ("3.9.1", "4.4.0"):
+        compare_decisions(run, release, "--runs", run.scaled(1_000))
+    if run.has_size(10, "the comparison in all states"):
+        compare_decisions(run, "4.4.0", "--exhaustive")
+
+
+def control_plane_without_a_rule(run: Run) -> None:
+    need_java(run)
+    compare_decisions(run, "4.4.0", "--runs", 20, "--set", "isr_eligible=off")
+
+
+def responses(run: Run) -> None:
+    need_java(run)
+    need_tests(run, "wire", "responses::")
+    run.check(CLIENTS / "responses", run.sim())
+
+
+def real_kafka(run: Run) -> None:
+    need_java(run)
+    run.check(ROOT / "real" / "check", run.sim())
+
+
+# ---- The page
+
+
+def write_page(run: Run) -> Path:
+    run.sim()
+    for function in ("need_toolchain", "need_browser", "need_page"):
+        run.need(function)
+    return run.work / "kafka.html"
+
+
+def visit(run: Run, file: Path, *flags: Word) -> None:
+    run.check("node", BROWSER / "visit.mjs", file, run.sim(), *flags)
+
+
+def page(run: Run) -> None:
+    file, screenshots = write_page(run), run.settings.out / "page"
+    screenshots.mkdir(exist_ok=True)
+    visit(run, file, "--timed")
+    looks = [] if run.has_size(100, "7 of the 8 looks") else ["390-dark-ko"]
+    for script in ("states.mjs", "lessons.mjs"):
+        run.check("node", BROWSER / script, file, screenshots, *looks)
+
+
+def picture_without_a_text(run: Run) -> None:
+    file = write_page(run)
+    # A browser puts an element behind the end of the document into its body.
+    with file.open("a") as html:
+        html.write('<img width="16" height="16">\n')
+    visit(run, file)

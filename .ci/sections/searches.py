@@ -1,0 +1,220 @@
+"""Parts of .ci/nightly that search scenarios for violations. They need only the program."""
+
+import re
+from collections.abc import Sequence
+from pathlib import Path
+
+from run import ROOT, Answer, Json, Run, Word
+
+# A safeguard that is off: followers truncate to their high watermark, as before KIP-101, which loses committed records.
+NO_EPOCHS = ("--set", "truncation=high-watermark")
+MECHANISMS = ROOT / "scenarios" / "mechanisms"
+# The fixes that this project proposes. `reassignment_isr` is none, because it fails the sweep: see docs/findings.md.
+FIXES = [
+    ("kraft-4.4", "elr_assigned=on"),
+    ("kraft-4.4", "elr_leaderless=on,elr_cleared_by_election=on"),
+    ("kraft-4.4", "min_isr_epoch=on"),
+    ("kraft-4.4", "follower_ends=forgotten-after-gap"),
+    ("kraft-4.4", "fetched_topic_id=on"),
+    ("kraft-4.4", "reassignment_completion=all-targets"),
+    ("kraft-4.4", "hw_recheck=answered"),
+    ("kraft-4.4", "report_elects=on"),
+    ("zk-3.9", "reassignment_in_sync=on"),
+    ("zk-3.9", "reassignment_leader=on"),
+    ("zk-3.9", "failover_trims_isr=on"),
+    ("zk-3.9", "removed_leader_stops=on"),
+]
+FIXES_OF_MECHANISMS = [
+    ("elr-level.ron", "elr_adopts_offline=on,elr_dissolved=on"),
+    ("tiered-bootstrap.ron", "remote_bootstrap_at_start=on"),
+]
+
+
+def search(run: Run, *arguments: Word) -> Answer:
+    return run.ask(*arguments, "--seed", run.settings.seed, "--out", run.settings.out)
+
+
+def describe(violation: Json) -> str:
+    return f"{violation['property']} ({violation['reason']}) in {violation['trace']}"
+
+
+# ---- Random runs
+
+
+def sample(run: Run, scenario: Path, runs: int, *flags: Word, may_miss: bool = False) -> None:
+    """The runs must end as the scenario expects. Without a violation, all of them must have run."""
+    answer = search(run, "explore", scenario, "--runs", runs, *flags)
+    if not answer.has_exit((0, 3) if may_miss else (0,)):
+        return
+    [result] = answer.json["results"]
+    run.say(f"  {result['verdict']} in {answer.json['runs']:,} runs with {answer.json['events']:,} events")
+    if result["verdict"] != "violated":
+        answer.expect(result["verdict"] == "none-found", f"the verdict is {result['verdict']}")
+        answer.expect(answer.json["runs"] == runs and answer.json["events"] >= runs, f"fewer than {runs} runs have done something")
+
+
+def scenario_files(*, with_script: bool) -> list[Path]:
+    files = sorted((ROOT / "scenarios").rglob("scenario.ron"))
+    return [file for file in files if bool(re.search(r"^ *script:", file.read_text(), re.MULTILINE)) == with_script]
+
+
+def explore(run: Run) -> None:
+    # The tour must show its losses, and 1,000 runs can miss one.
+    search(run, "explore", "--runs", max(run.settings.runs, 20_000)).has_exit()
+    for file in run.share(scenario_files(with_script=False), "scenarios without a script"):
+        # Some bugs need another sampler or millions of events, as their cards say. The part `mutants` fails if a bug is not found.
+        sample(run, file, run.settings.runs, may_miss=file.is_relative_to(ROOT / "scenarios" / "bugs"))
+
+
+def explore_without_epochs(run: Run) -> None:
+    sample(run, ROOT / "scenarios" / "tour" / "scenario.ron", 20_000, *NO_EPOCHS)
+
+
+def every_fault(run: Run) -> None:
+    for world in sorted((ROOT / "scenarios" / "worlds").glob("every-fault-*.ron")):
+        sample(run, world, run.scaled(1_600_000), "--sampler", "pct")
+
+
+def every_fault_without_epochs(run: Run) -> None:
+    sample(run, ROOT / "scenarios" / "worlds" / "every-fault-kraft.ron", 1_600_000, "--sampler", "pct", *NO_EPOCHS)
+
+
+# ---- Scripts
+
+
+def scripts(run: Run) -> None:
+    seeds = range(run.settings.seed, run.settings.seed + run.settings.runs // 500 + 1)
+    for file in scenario_files(with_script=True):
+        run.say(f"$ sim run {file.relative_to(ROOT)} --seed {seeds[0]}..{seeds[-1]}")
+        usual = run.ask("run", file, is_quiet=True)
+        # The exit code is 0, or 1 or 3 if the script is made to fail.
+        if not usual.has_exit((0, 1, 3)):
+            continue
+        for seed in seeds:
+            answer = run.ask("run", file, "--seed", seed, is_quiet=True)
+            if answer.exit == usual.exit or not answer.json:
+                continue
+            if has_spared_records(file, usual, answer):
+                run.say(f"  seed {seed}: the power loss has spared the records")
+            elif has_taken_an_epoch(run, file, answer):
+                run.say(f"  seed {seed}: the power loss has emptied a log, which Kafka 0.11 does not repair")
+            else:
+                answer.has_exit((usual.exit,))
+
+
+def has_power_loss(file: Path) -> bool:
+    return "how: PowerLoss" in file.read_text()
+
+
+def has_spared_records(file: Path, usual: Answer, answer: Answer) -> bool:
+    """The seed decides how much unflushed data survives a power loss. If all of it does, a script that expects a loss shows none."""
+    expects_loss = usual.exit == 0 and usual.json["property"] == "no-committed-loss"
+    shows_none = answer.exit == 3 and answer.json["property"] is None and "stopped" not in answer.json
+    return has_power_loss(file) and expects_loss and shows_none
+
+
+def has_taken_an_epoch(run: Run, file: Path, answer: Answer) -> bool:
+    """If nothing survives a power loss, a leader of Kafka 0.11 cannot say where the epoch of its follower ended.
+
+    The follower then diverges or halts (KAFKA-3410). The same seed must pass with a release that has the answer.
+    """
+    if not (has_power_loss(file) and answer.exit == 1 and answer.json["preset"] == "zk-0.11"):
+        return False
+    play: list[Word] = ["run", file, "--seed", answer.json["seed"]]
+    trace = run.work / f"{file.parent.name}-{answer.json['seed']}.trace.ron"
+    run.ask(*play, "--save", trace, is_quiet=True)
+    steps = run.ask("replay", trace, is_quiet=True).json["stream"]["steps"]
+    removals = [fact for step in steps for fact in step["facts"] if fact["fact"] == "removed"]
+    is_emptied = any(fact["cause"] == "power" and fact["record"]["offset"] == 0 for fact in removals)
+    return is_emptied and run.ask(*play, "--preset", "zk-2.5", is_quiet=True).exit == 0
+
+
+# ---- Exhaustive searches
+
+
+def check_holds(run: Run, *arguments: Word) -> None:
+    answer = run.ask("check", *arguments, "--out", run.settings.out)
+    if answer.has_exit():
+        run.say(f"  {answer.json['verdict']} in {answer.json['distinct_states']:,} states")
+        answer.expect(answer.json["verdict"] == "holds", f"the verdict is {answer.json['verdict']}")
+
+
+def presets(run: Run) -> None:
+    names = [item["name"] for item in run.ask("list", "presets").json["items"]]
+    run.require(bool(names), "`sim list presets` has no items")
+    for name in names:
+        # The default world of `sim check` has a KRaft controller.
+        world = [Path(__file__).with_name("smallest-zookeeper.ron")] if name.startswith("zk-") else []
+        answer = run.ask("check", *world, "--preset", name, "--out", run.settings.out)
+        # The default world expects a loss under the rules before KIP-101.
+        if answer.has_exit():
+            run.say(f"  {answer.json['verdict']} in {answer.json['distinct_states']:,} states")
+
+
+# ---- Sweeps
+
+
+def sweep(run: Run, *arguments: Word, events: int | None = None) -> None:
+    answer = search(run, "sweep", *arguments, "--events", events or run.scaled(10_000))
+    if not answer.json:
+        return
+    cells, searched, violations = answer.json["cells"], answer.json["searched"], answer.json["violations"]
+    known = sorted({one["known"]["name"] for one in violations if one["known"]})
+    run.say(f"  {answer.json['verdict']} in {searched:,} of {cells:,} cells; known: {' '.join(known) or '-'}")
+    wrong = [one for one in violations if one["effect"] == "breaks" or (one["effect"] == "stays" and not one["known"])]
+    for one in wrong:
+        answer.expect(False, f"{'the change breaks' if one['effect'] == 'breaks' else 'an unknown violation of'} {describe(one)}")
+    answer.expect(answer.exit == 0 or bool(wrong), f"exit {answer.exit}")
+    answer.expect(searched == cells > 0, f"only {searched} of {cells} cells were searched")
+
+
+def releases(run: Run) -> None:
+    for preset in ("kraft-4.4", "zk-3.9"):
+        sweep(run, "--preset", preset)
+
+
+def fixes(run: Run) -> None:
+    for preset, fix in FIXES:
+        sweep(run, "--preset", preset, "--change", fix)
+
+
+def half_a_fix(run: Run) -> None:
+    sweep(run, Path(__file__).with_name("kept-elr.ron"), "--change", "elr_leaderless=on", events=200_000)
+
+
+# ---- Tiered storage, upgrades and the migration
+
+
+def hunt_in(run: Run, file: Path, seconds: int, flags: Sequence[Word] = ()) -> None:
+    """Searches past known defects until the time is over. With `--expect any`, only the JSON says if a violation is unknown."""
+    answer = search(run, "explore", file, "--budget", f"{seconds}s", "--expect", "any", "--timing", *flags)
+    if not answer.has_exit():
+        return
+    [result] = answer.json["results"]
+    violations, spent = result.get("violations", []), answer.json["timing"]["milliseconds"] / 1000
+    known = [one["known"]["name"] for one in violations if one["known"]]
+    run.say(f"  {answer.json['events']:,} events in {spent:.1f} s; known: {' '.join(known) or '-'}")
+    unknown = [one for one in violations if not one["known"]]
+    for one in unknown:
+        answer.expect(False, f"an unknown violation of {describe(one)}")
+    if not unknown:
+        answer.expect(spent >= seconds, f"the search has ended after {spent:.1f} of {seconds} s")
+        answer.expect(result["verdict"] in ("violated", "none-found"), f"the verdict is {result['verdict']}")
+
+
+def hunt(run: Run) -> None:
+    for file in sorted(MECHANISMS.glob("*.ron")):
+        hunt_in(run, file, run.scaled(300, minimum=5))
+
+
+def hunt_without_epochs(run: Run) -> None:
+    # The hunt ends at the first unknown violation, so a slow machine needs no other limit.
+    hunt_in(run, MECHANISMS / "elr-level.ron", 300, NO_EPOCHS)
+
+
+def mechanism_sweeps(run: Run) -> None:
+    for file in sorted(MECHANISMS.glob("*.ron")):
+        sweep(run, file)
+    if run.has_size(10, "the sweeps of the proposed fixes"):
+        for name, fix in FIXES_OF_MECHANISMS:
+            sweep(run, MECHANISMS / name, "--change", fix)

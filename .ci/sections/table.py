@@ -1,0 +1,187 @@
+"""The sections of .ci/nightly, their parts, and their planted faults."""
+
+from collections.abc import Callable
+from dataclasses import dataclass
+
+import builds
+import catalogue
+import engines
+import larger_tests
+import real
+import searches
+from run import Run
+
+
+@dataclass(frozen=True)
+class Part:
+    name: str
+    # What it checks at the full size.
+    claim: str
+    function: Callable[[Run], None]
+    # A smaller size leaves the part out, because its work cannot be divided.
+    size_min: int = 1
+
+
+@dataclass(frozen=True)
+class Fault:
+    """A real fault that a section must catch."""
+
+    text: str
+    # Gives the fault to the same code that judges one of the parts.
+    plant: Callable[[Run], None]
+    # The log has these words if the section has failed because of the fault, and not because a tool is missing or broken.
+    evidence: str
+
+
+@dataclass(frozen=True)
+class Section:
+    name: str
+    parts: list[Part]
+    fault: Fault
+
+
+# Names that are no part any more, with the part that has their checks.
+OLD_NAMES = {"rust-version": "packages"}
+
+SECTIONS = [
+    Section(
+        "compat",
+        [
+            Part("flags", "each flag of release 75492f9 has its exit code", builds.flags),
+            Part("api-user", "a program outside the workspace compiles against the crates, and passes its tests", builds.api_user),
+        ],
+        Fault("the program has renamed `--keep-going`", builds.renamed_flag, "exit code 2, expected 0"),
+    ),
+    Section(
+        "builds",
+        [
+            Part("deny", "licences, bans and sources of the dependencies, with cargo-deny", builds.deny),
+            Part("rustdoc", "the documentation of all crates builds without a warning", builds.rustdoc),
+            Part("packages", "the oldest Rust builds `sim` from the packages of its crates, and it prints the same", builds.packages),
+            Part("installed", "the wheel and the JUnit extension work outside the checkout", builds.installed, size_min=10),
+        ],
+        Fault("the package of `sim-core` lacks a file", builds.package_without_a_file, "E0583"),
+    ),
+    Section(
+        "tests",
+        [
+            Part("damaged-files", "random damage causes no panic in `sim autopsy` or `sim validate`", larger_tests.damaged_files),
+            Part("subsets", "no subset of the files of an incident gives a false statement or harmful advice", larger_tests.subsets),
+            Part("full-tests", "all tests pass when they walk through whole catalogues", larger_tests.full_tests, size_min=10),
+        ],
+        Fault("an incident that has lost records has the files of a harmless one", larger_tests.hidden_loss, "faults in"),
+    ),
+    Section(
+        "engines",
+        [
+            Part("determinism", "2,000 seeds give the same run twice", engines.determinism),
+            Part("specs", "the published specifications and the two quorum models have their known numbers of states", engines.specs),
+            Part("plain-search", "the search without interning counts the states of two-phase commit and KIP-320", engines.plain_search),
+            Part("whole-graphs", "searches that take steps at once miss no state of the whole graph", engines.whole_graphs),
+            Part("random-worlds", "the symbolic search agrees with `--reduce none` in 1,000 random worlds", engines.random_worlds),
+        ],
+        Fault(
+            "a count of raft runs with a reduction that leaves out states",
+            engines.reduction_that_loses_states,
+            "distinct states instead of",
+        ),
+    ),
+    Section(
+        "scenarios",
+        [
+            Part("explore", "100,000 runs of each scenario without a script find no violation but the expected one", searches.explore),
+            Part("scripts", "each script has the same exit code with 200 other seeds", searches.scripts),
+        ],
+        Fault(
+            "followers truncate to their high watermark in the scenario of the tour",
+            searches.explore_without_epochs,
+            "with a violation of no-committed-loss",
+        ),
+    ),
+    Section(
+        "controls",
+        [
+            Part("every-fault", "the newest rules hold for 1,600,000 runs in each world with every fault", searches.every_fault),
+            Part("presets", "an exhaustive search of the smallest world under each preset", searches.presets),
+        ],
+        Fault(
+            "followers truncate to their high watermark in the world of KRaft", searches.every_fault_without_epochs, "with a violation of"
+        ),
+    ),
+    Section(
+        "catalogue",
+        [
+            Part("mutants", "each bug of the catalogue is found, and its control run is clean", catalogue.mutants),
+            Part("discovery", "the explorer finds bugs in the general scenarios, and nothing with their fixes", catalogue.discovery),
+            Part(
+                "shortest-traces", "each rule of coordinators and producers has the shortest trace of its table", catalogue.shortest_traces
+            ),
+            Part("quorum-rules", "each rule of the two quorum models is needed", catalogue.quorum_rules),
+        ],
+        Fault(
+            "the card of `kip-101` names a safeguard that does not cure it",
+            catalogue.safeguard_that_cures_nothing,
+            "safeguard on: ['kip-101']",
+        ),
+    ),
+    Section(
+        "sweep",
+        [
+            Part("releases", "the newest releases have only known defects in all small cells", searches.releases),
+            Part("fixes", "no proposed fix breaks a property in these cells", searches.fixes, size_min=10),
+        ],
+        Fault("half of the fix of `min-isr` is proposed", searches.half_a_fix, "the change breaks"),
+    ),
+    Section(
+        "mechanisms",
+        [
+            Part("hunt", "300 s in each scenario of tiered storage, upgrades and the migration find only known defects", searches.hunt),
+            Part(
+                "mechanism-sweeps", "so do the sweeps of these scenarios, and no proposed fix breaks a property", searches.mechanism_sweeps
+            ),
+        ],
+        Fault(
+            "followers truncate to their high watermark in a scenario that also has known defects",
+            searches.hunt_without_epochs,
+            "an unknown violation of",
+        ),
+    ),
+    Section(
+        "clients",
+        [
+            Part("client-suites", "the tests of kafka-python, franz-go and sarama pass against `sim serve`", real.client_suites),
+            Part("client-programs", "Kafka's tools, Kafka Streams, MirrorMaker 2 and kafkatop work against it", real.client_programs),
+            Part(
+                "services", "`sim test` finds the mistake of each example service, and none in its correct form", real.services, size_min=10
+            ),
+            Part(
+                "client-bug",
+                "random faults find a known bug of sarama, and none in the release that fixes it",
+                real.client_bug,
+                size_min=10,
+            ),
+            Part("soak", "ten minutes of producers and transactions under random faults, with bounded memory", real.soak),
+            Part("hours", "the memory of `sim serve` stops growing under clients and random faults", real.hours, size_min=10),
+            Part("other-clusters", "the measurement beside three other clusters for tests still runs", real.other_clusters, size_min=10),
+        ],
+        Fault(
+            "`sim serve` ignores the last stable offset, so that `read_committed` returns aborted records",
+            real.soak_with_unstable_reads,
+            "no other record is visible",
+        ),
+    ),
+    Section(
+        "kafka",
+        [
+            Part("control-plane", "the model decides as Kafka's own classes do", real.control_plane),
+            Part("responses", "`sim serve` and real Kafka give the same responses to the same requests", real.responses, size_min=10),
+            Part("real-kafka", "real brokers confirm the findings, and new recordings agree with the model", real.real_kafka, size_min=100),
+        ],
+        Fault("the model's controller admits fenced brokers to the ISR", real.control_plane_without_a_rule, "a new difference"),
+    ),
+    Section(
+        "page",
+        [Part("page", "the page keeps its time limits, and passes axe-core in each state and each look", real.page)],
+        Fault("the page has a picture without an alternative text", real.picture_without_a_text, "image-alt"),
+    ),
+]

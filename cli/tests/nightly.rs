@@ -1,0 +1,84 @@
+//! Tests that the hunt of `.ci/nightly mechanisms` can fail, and that a control of `.ci/nightly controls` is clean.
+
+use std::process::Command;
+
+use serde_json::Value;
+
+use crate::folder::{Folder, Ran, ran, root};
+
+/// Runs `sim explore` on a scenario of the repository, and returns its JSON. The exit code must be 0.
+#[track_caller]
+fn explore(scenario: &str, flags: &str) -> Value {
+    let folder = Folder::new();
+    folder.write("s.ron", std::fs::read(root().join(scenario)).unwrap());
+    let ran = folder.line(&format!("explore s.ron {flags} --format json"));
+    assert_eq!(ran.code, 0, "{}{}", ran.stdout, ran.stderr);
+    serde_json::from_str(&ran.stdout).unwrap()
+}
+
+/// Runs `.ci/nightly` with the program of the tests. Returns `None` without Python, which that script would try to install.
+fn nightly(arguments: &[&str]) -> Option<Ran> {
+    if Command::new("python3").arg("--version").output().is_err() {
+        eprintln!("skipped: no Python");
+        return None;
+    }
+    let out = Folder::new();
+    let mut command = Command::new(root().join(".ci/nightly"));
+    command.args(arguments).arg("--out").arg(out.path());
+    Some(ran(command.env("SIM", env!("CARGO_BIN_EXE_sim")).output().unwrap()))
+}
+
+#[test]
+fn a_hunt_uses_its_whole_time_although_it_meets_known_defects() {
+    let flags = "--budget 2s --expect any --seed 416300000 --jobs 1 --timing";
+    let answer = explore("scenarios/mechanisms/elr-level.ron", flags);
+    assert!(answer["timing"]["milliseconds"].as_u64().unwrap() >= 2_000, "{answer}");
+    // On a busy machine, the time can be over before the first defect.
+    let violations = answer["results"][0]["violations"].as_array();
+    assert!(
+        violations.into_iter().flatten().all(|one| one["known"].is_object()),
+        "{answer}"
+    );
+}
+
+#[test]
+fn a_hunt_finds_an_unknown_violation_behind_a_known_defect() {
+    let answer = explore("cli/tests/verdicts/hiding.ron", "--budget 10min --expect any --jobs 1");
+    let violations = answer["results"][0]["violations"].as_array().unwrap();
+    let found: Vec<_> = violations
+        .iter()
+        .map(|one| (one["property"].as_str().unwrap(), one["known"]["name"].as_str()))
+        .collect();
+    assert_eq!(found, [("isr-complete", None), ("partition-recovers", Some("min-isr"))]);
+}
+
+#[test]
+fn a_planted_violation_fails_the_section_of_the_hunt() {
+    let Some(ran) = nightly(&["--plant", "mechanisms", "--seed", "416300000"]) else {
+        return;
+    };
+    assert_eq!(ran.code, 1, "{}{}", ran.stdout, ran.stderr);
+    for words in ["FAILED: an unknown violation of ", "planted faults: 1 of 1 caught"] {
+        assert!(ran.stdout.contains(words), "{}", ran.stdout);
+    }
+}
+
+#[test]
+fn the_control_with_zookeeper_servers_is_clean_with_a_seed_that_restarts_a_broker() {
+    let flags = "--sampler pct --seed 416312204 --runs 1";
+    let answer = explore("scenarios/worlds/every-fault-zk-servers.ron", flags);
+    assert_eq!(answer["results"][0]["verdict"], "none-found");
+}
+
+/// In both traces, the ZooKeeper client of a broker that has exited connects to a server, and the next process takes the response for
+/// its own. It then sends its registration to a server that closes the connection, and stays outside the ISR.
+#[test]
+fn a_broker_that_has_exited_opens_no_connection_to_zookeeper() {
+    for (name, step) in [("stale-connection", 26), ("open-session", 23)] {
+        let folder = Folder::new();
+        let trace = std::fs::read(root().join(format!("cli/tests/verdicts/{name}.trace.ron"))).unwrap();
+        folder.write("t.trace.ron", trace);
+        let stderr = folder.line("replay t.trace.ron").stderr;
+        assert!(stderr.contains(&format!("step {step} no longer")), "{name}\n{stderr}");
+    }
+}
