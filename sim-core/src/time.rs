@@ -117,7 +117,10 @@ impl FromStr for Instant {
 /// # Ok::<(), sim_core::time::ParseTimeError>(())
 /// ```
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub struct Span(u64);
+pub struct Span(
+    /// The length in microseconds.
+    pub u64,
+);
 
 impl Span {
     /// The empty span.

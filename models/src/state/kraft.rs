@@ -28,7 +28,7 @@ pub struct Controller {
     /// With a clock: controlled shutdowns that other brokers have not confirmed yet.
     pub departures: ControlledShutdowns,
     /// Registrations in the event queue, each with the levels at its arrival (before KAFKA-18844).
-    pub(crate) registrations: Vec<(BrokerId, RegisterBroker, Levels)>,
+    pub registrations: Vec<(BrokerId, RegisterBroker, Levels)>,
 }
 
 impl Controller {

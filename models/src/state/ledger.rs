@@ -93,8 +93,10 @@ pub struct Promises {
     pub buried: BTreeSet<RecordId>,
     /// The offset below which an operator has deleted records. Promises about them have ended.
     pub purged: Offset,
-    #[serde(skip, default = "CommittedSum::unknown")]
-    sum: Derived<CommittedSum>,
+    /// A shortcut for [`Self::are_all_in`]. It is public only because a literal with `..Default::default()` needs that.
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub sum: Derived<CommittedSum>,
 }
 
 /// The promises about all partitions.
@@ -110,14 +112,14 @@ impl Ledger {
     /// A ledger without promises.
     pub fn new(config: &Config) -> Self {
         Self {
-            partitions: config.partitions.iter().map(|_| Promises::default()).collect(),
+            partitions: config.partitions.iter().map(|_| Promises::empty()).collect(),
             ..Self::default()
         }
     }
 
     /// Adds the partitions that a larger configuration appends.
     pub(crate) fn widen(&mut self, config: &Config) {
-        self.partitions.resize_with(config.partitions.len(), Promises::default);
+        self.partitions.resize_with(config.partitions.len(), Promises::empty);
     }
 
     /// The promises about a partition.
@@ -250,6 +252,14 @@ impl Ledger {
 }
 
 impl Promises {
+    /// No promises, with a sum that follows each commit. `Default` has no sum, because a literal can bring its own records.
+    fn empty() -> Self {
+        Self {
+            sum: CommittedSum::empty(),
+            ..Self::default()
+        }
+    }
+
     /// Records a successful produce response.
     fn acknowledged(&mut self, acks: Acks, base: Offset, records: &[RecordId]) {
         for (at, record) in records.iter().enumerate() {
@@ -286,7 +296,7 @@ impl Promises {
         *self = Self {
             topic: TopicId(self.topic.0 + 1),
             buried,
-            ..Self::default()
+            ..Self::empty()
         };
     }
 

@@ -11,7 +11,7 @@ use crate::terms::{Batch, LeaderEpoch, Offset, RecordId};
 
 /// A value that is derived from the rest of the state. It is ignored when states are compared or hashed.
 #[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct Derived<T>(pub T);
+pub struct Derived<T>(pub(crate) T);
 
 impl<T> PartialEq for Derived<T> {
     fn eq(&self, _: &Self) -> bool {
@@ -100,9 +100,9 @@ fn part(batch: &Batch, to: Offset) -> u64 {
     })
 }
 
-/// The sum over committed records.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct CommittedSum {
+/// The sum over committed records. The default does not apply, so the properties check each record.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct CommittedSum {
     /// The offset of the first record.
     pub start: Offset,
     /// The offset after the last record.
@@ -113,22 +113,11 @@ pub(crate) struct CommittedSum {
     pub is_plain: bool,
 }
 
-impl Default for CommittedSum {
-    fn default() -> Self {
-        Self {
-            start: Offset::ZERO,
-            end: Offset::ZERO,
-            sum: 0,
-            is_plain: true,
-        }
-    }
-}
-
 impl CommittedSum {
-    /// A sum that does not apply.
-    pub fn unknown() -> Derived<Self> {
+    /// The sum of a partition without committed records.
+    pub fn empty() -> Derived<Self> {
         Derived(Self {
-            is_plain: false,
+            is_plain: true,
             ..Self::default()
         })
     }
