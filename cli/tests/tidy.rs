@@ -129,6 +129,43 @@ fn each_dependency_has_its_line_in_the_decisions() {
     check(&violations);
 }
 
+/// A library without tests saves a test program with `test = false` or `doctest = false`. Cargo would skip a later test silently.
+#[test]
+fn no_library_turns_off_tests_that_it_has() {
+    let sources = files("rs");
+    let mut violations = Vec::new();
+    for path in files("toml") {
+        let manifest = read(&path);
+        let (Some(folder), Some((_, rest))) = (path.strip_suffix("Cargo.toml"), manifest.split_once("[lib]\n")) else {
+            continue;
+        };
+        let library: Vec<&str> = rest.lines().take_while(|line| !line.starts_with('[')).collect();
+        for source in sources
+            .iter()
+            .filter(|source| source.starts_with(&format!("{folder}src/")))
+        {
+            let text = read(source);
+            let has_example = ["/// ```", "//! ```"].iter().any(|fence| {
+                let languages = text.lines().filter_map(|line| line.trim_start().strip_prefix(fence));
+                languages
+                    .step_by(2)
+                    .any(|language| ["", "rust", "no_run"].contains(&language))
+            });
+            for (setting, is_needed) in [
+                ("test = false", text.contains("#[test]")),
+                ("doctest = false", has_example),
+            ] {
+                if is_needed && library.contains(&setting) {
+                    violations.push(format!(
+                        "{source}:1: its tests do not run, because {path} has `{setting}`"
+                    ));
+                }
+            }
+        }
+    }
+    check(&violations);
+}
+
 #[test]
 fn each_rule_catches_what_it_names() {
     #[track_caller]
