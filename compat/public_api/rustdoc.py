@@ -2,6 +2,7 @@
 
 import json
 import os
+import shutil
 import subprocess
 from collections.abc import Iterator
 from dataclasses import dataclass, field
@@ -11,6 +12,9 @@ from typing import Any
 # The format is unstable, and has no types for Python. This version is that of Rust 1.95.
 FORMAT_VERSION = 57
 Json = Any
+# The libraries at the top of the repository. Their paths are promised, and those of `crates/` are not.
+TOP_CRATES = ("sim_core", "models", "checker", "scenarios", "autopsy", "wire", "real", "page", "kafka_sim_test")
+REPOSITORY = Path(__file__).resolve().parent.parent.parent
 
 
 @dataclass(frozen=True)
@@ -37,6 +41,10 @@ class Item:
     def is_public(self) -> bool:
         return bool(self.json["visibility"] == "public")
 
+    @property
+    def is_non_exhaustive(self) -> bool:
+        return "non_exhaustive" in self.json["attrs"]
+
 
 @dataclass(frozen=True)
 class Export:
@@ -46,17 +54,30 @@ class Export:
     name: str
     item: Item | None
 
+    @property
+    def path(self) -> str:
+        return f"{self.module}::{self.name}"
 
-def document(checkout: Path, packages: list[str]) -> list[Path]:
-    """Runs rustdoc in a checkout, and returns the JSON file of each package."""
-    # Private items are needed to follow a re-export out of a private module.
-    flags = "-Z unstable-options --output-format json --document-hidden-items --document-private-items --cap-lints allow"
-    target = checkout / "target"
-    environment = {**os.environ, "RUSTC_BOOTSTRAP": "1", "RUSTDOCFLAGS": flags, "CARGO_TARGET_DIR": str(target)}
-    command = ["cargo", "doc", "--locked", "--no-deps", "--lib", "--all-features"]
-    command += [f"--package={package}" for package in packages]
-    subprocess.run(command, cwd=checkout, env=environment, check=True)
-    return [target / "doc" / f"{package.replace('-', '_')}.json" for package in packages]
+
+def document(release: str, work: Path) -> list[Path]:
+    """Returns the JSON file of each library of a release. Runs rustdoc on its source, unless `work` has the files already."""
+    kept = work / "json" / release
+    if not kept.exists():
+        source = work / release
+        source.mkdir(parents=True, exist_ok=True)
+        archive = subprocess.check_output(["git", "archive", release], cwd=REPOSITORY)
+        # With the times of the commit, Cargo would take the crates of the release before for up to date.
+        subprocess.run(["tar", "-xm"], cwd=source, input=archive, check=True)
+        packages = [name.replace("_", "-") for name in TOP_CRATES if (source / name.replace("_", "-")).is_dir()]
+        packages += [f"sim-{folder.name}" for folder in source.glob("crates/*")]
+        # Private items are needed to follow a re-export out of a private module.
+        flags = "-Z unstable-options --output-format json --document-hidden-items --document-private-items --cap-lints allow"
+        environment = {**os.environ, "RUSTC_BOOTSTRAP": "1", "RUSTDOCFLAGS": flags, "CARGO_TARGET_DIR": str(work / "target")}
+        command = ["cargo", "doc", "--locked", "--no-deps", "--lib", "--all-features"]
+        subprocess.run(command + [f"--package={package}" for package in packages], cwd=source, env=environment, check=True)
+        kept.parent.mkdir(exist_ok=True)
+        shutil.move(work / "target" / "doc", kept)
+    return sorted(kept.glob("*.json"))
 
 
 def definition_key(summary: Json) -> tuple[str, ...]:
@@ -76,7 +97,8 @@ class Workspace:
             for number, summary in crate["paths"].items():
                 if summary["crate_id"] == 0 and number in crate["index"]:
                     self.definitions[definition_key(summary)] = self.item(name, int(number))
-        self.exports = {name: list(self.walk(name, self.root(name), ())) for name in self.crates}
+        self.exports = {name: list(self.walk(name, self.root(name), ())) for name in TOP_CRATES if name in self.crates}
+        self.items = {export.path: export.item for exports in self.exports.values() for export in exports if export.item}
         self.public_paths = self.shortest_paths()
 
     def root(self, crate: str) -> Item:
@@ -87,6 +109,21 @@ class Workspace:
 
     def children(self, parent: Item, numbers: list[int]) -> list[Item]:
         return [self.item(parent.crate, number) for number in numbers]
+
+    def fields(self, owner: Item) -> list[Item]:
+        """Returns all fields of a struct or a variant."""
+        shape = owner.inner["kind"]
+        if isinstance(shape, str):
+            return []
+        inner = next(iter(shape.values()))
+        return self.children(owner, inner if isinstance(inner, list) else inner["fields"])
+
+    def item_at(self, path: str) -> Item | None:
+        """Returns the item with a public path. For a type alias, that is the type behind it, as after a type is renamed."""
+        item = self.items.get(path)
+        while item and item.kind == "type_alias" and (target := item.inner["type"].get("resolved_path")):
+            item = self.resolve(item.crate, target["id"])
+        return item
 
     def definition_path(self, crate: str, number: int) -> list[str]:
         return list(self.crates[crate]["paths"][str(number)]["path"])
@@ -119,7 +156,7 @@ class Workspace:
                 explicit.append((child.inner["name"], self.resolve(child.crate, child.inner["id"])))
             elif source := self.resolve(child.crate, child.inner["id"]):
                 from_globs += self.names(source)
-            else:
+            elif child.inner["source"] != "proptest::prelude":
                 raise SystemExit(f"cannot list `pub use {child.inner['source']}::*`, which is not from this workspace")
         # `pub use Trait as _` has no name to import.
         taken = {name for name, _ in explicit}
@@ -139,10 +176,31 @@ class Workspace:
                 yield from self.walk(f"{path}::{name}", item, (*ancestors, parent))
 
     def shortest_paths(self) -> dict[Item, str]:
-        """Returns one path for each public item: the shortest in the crate that defines it."""
+        """Returns one path for each public item: the shortest, in the crate that defines it if that one is at the top."""
         paths: dict[Item, str] = {}
-        for crate, exports in self.exports.items():
-            for export in sorted(exports, key=lambda export: export.module.count("::")):
-                if export.item is not None and export.item.crate == crate:
-                    paths.setdefault(export.item, f"{export.module}::{export.name}")
+        for path, item in sorted(self.items.items(), key=lambda entry: entry[0].count("::")):
+            if item.crate not in TOP_CRATES or path.startswith(f"{item.crate}::"):
+                paths.setdefault(item, path)
+        return paths
+
+    def prefer_paths_of(self, previous: "Workspace") -> None:
+        """Gives each item its path of the previous release, so that an unchanged member gets the same check in both."""
+        for earlier, path in previous.public_paths.items():
+            item = self.items[path] if earlier.kind == "type_alias" else self.item_at(path)
+            if item:
+                self.public_paths[item] = path
+
+    def documented_paths(self) -> dict[Item, str]:
+        """Returns the path that a reader knows for each public item. It has the item's own name and module, not an older alias."""
+
+        def rank(entry: tuple[str, Item]) -> tuple[bool, bool, int, int]:
+            path, item = entry
+            crate, *rest = path.split("::")
+            defined = self.crates[item.crate]["paths"].get(str(item.id), {"path": []})["path"]
+            is_foreign = item.crate in TOP_CRATES and crate != item.crate
+            return (rest[-1] != item.name, is_foreign, sum(name not in defined for name in rest), len(rest))
+
+        paths: dict[Item, str] = {}
+        for path, item in sorted(self.items.items(), key=rank):
+            paths.setdefault(item, path)
         return paths

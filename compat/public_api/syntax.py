@@ -94,6 +94,8 @@ class Syntax:
             if modules[0] in ("option", "vec", "string", "boxed", "result") and name.lower()[:3] == modules[0][:3]:
                 return name
             return f"std::{nested[0] if nested else modules[0]}::{name}"
+        if crate == "proptest":
+            return f"proptest::{modules[0]}::{name}"
         if crate in DEPENDENCIES:
             return "::".join([DEPENDENCIES[crate], *nested, name])
         raise UnnameableError(f"{crate}::{name}")
@@ -163,3 +165,14 @@ def parameter_names(generics: Json, *, with_lifetimes: bool) -> list[str]:
         for parameter in generics["params"]
         if (with_lifetimes if "lifetime" in parameter["kind"] else not parameter["kind"].get("type", {}).get("is_synthetic"))
     ]
+
+
+def angled(words: list[str]) -> str:
+    return f"<{', '.join(words)}>" if words else ""
+
+
+def function(name: str, parameters: list[str], predicates: list[str], inputs: list[str], body: str) -> str:
+    """Returns a function in one line. Nothing calls it, so the compiler checks its types and generates no code."""
+    lifetimes_first = sorted(parameters, key=lambda parameter: not parameter.startswith("'"))
+    where = f" where {', '.join(predicates)}" if predicates else ""
+    return f"fn _{name.lower()}{angled(lifetimes_first)}({', '.join(inputs)}){where} {{ {body} }}"
