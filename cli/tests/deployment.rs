@@ -100,17 +100,17 @@ fn a_scenario_keeps_the_names_of_its_compose_file() {
 }
 
 #[test]
-fn a_name_is_not_guessed_in_a_deployment() {
+fn an_unknown_name_is_refused_with_the_names_of_the_deployment() {
     let ran = run(
         &folder(),
         "--from six.yaml",
-        "docker stop kafka1\ndocker stop lab_broker-3_1\ndocker ps -q -f status=exited\n",
+        "docker stop kafka-ui-1\ndocker stop lab_broker-3_1\ndocker ps -q -f status=exited\n",
     );
     check(
         &ran,
         1,
         &[
-            "No such container: kafka1. The containers are controller-1,",
+            "No such container: kafka-ui-1. The containers are controller-1,",
             "status=exited",
             "changing broker-3",
         ],
@@ -171,9 +171,9 @@ fn notes_find_the_files_beside_them() {
 }
 
 #[test]
-fn only_published_ports_and_own_listeners_reach_a_broker() {
+fn a_port_that_no_broker_has_is_refused() {
     let commands = "\
-kafka-topics --bootstrap-server localhost:9092 --list
+kafka-topics --bootstrap-server localhost:9192 --list
 docker exec south kafka-topics --bootstrap-server localhost:9092 --create --topic pots --replication-factor 1
 docker exec south kafka-topics --bootstrap-server localhost:19092 --list
 docker exec south kafka-metadata-quorum --bootstrap-server south:9092 describe --status
@@ -182,7 +182,7 @@ docker stop north
 netstat -ln
 ";
     let parts = [
-        "localhost:9092 reaches no broker: the brokers are at localhost:19092,localhost:29092,localhost:39092",
+        "localhost:9192 reaches no broker: the brokers are at localhost:19092,localhost:29092,localhost:39092",
         "Created topic pots.",
         "localhost:19092 reaches no broker from south",
         "CONTROLLER://west:9093",

@@ -214,16 +214,16 @@ impl Script<'_> {
     fn rows(&self, name: &str, is_compose: bool) -> Vec<Instance> {
         let nodes = &self.shell.nodes;
         let service: Vec<Instance> = nodes.service(name).filter(|_| is_compose).cloned().collect();
-        match (service.is_empty(), nodes.called(name), nodes.container(name)) {
-            (false, ..) => service,
-            (true, Some(row), _) => vec![row.clone()],
-            (true, None, Some(Contained::Node(id))) => nodes
-                .containers()
-                .into_iter()
-                .filter(|row| row.node() == Some(id))
-                .collect(),
-            (true, None, _) => Vec::new(),
-        }
+        let process = match (service.is_empty(), nodes.called(name), nodes.container(name)) {
+            (false, ..) => return service,
+            (true, Some(row), _) => return vec![row.clone()],
+            (true, None, Some(Contained::Node(id))) => Process::Node(id),
+            // A name without a number means the first server.
+            (true, None, Some(Contained::ZooKeeper(number))) => Process::ZooKeeper(number.max(1)),
+            (true, None, Some(Contained::Other(_)) | None) => return Vec::new(),
+        };
+        let all = nodes.containers().into_iter();
+        all.filter(|row| row.process == Some(process)).collect()
     }
 
     /// Returns the containers that a call names. Compose without a name means all of them.

@@ -130,6 +130,16 @@ impl Instance {
         self.names.iter().chain(&self.service).any(|own| own == name)
     }
 
+    /// Returns true if one of its addresses has this host, with or without a domain.
+    pub(crate) fn has_host(&self, host: &str) -> bool {
+        let mut addresses = self.advertised.iter().chain(&self.listeners).chain(&self.controller);
+        addresses.any(|address| Address::of(address).short_host() == host)
+    }
+
+    pub(crate) fn controller_port(&self) -> Option<u16> {
+        Address::of(self.controller.as_ref()?).port
+    }
+
     /// Returns the ports on which it serves clients and brokers. A row without listeners has none.
     pub fn listening(&self) -> Vec<u16> {
         let listeners = match self.listeners.is_empty() {
@@ -145,7 +155,7 @@ impl Instance {
         if !self.is_container() {
             return listening;
         }
-        let controller = self.controller.as_ref().and_then(|address| Address::of(address).port);
+        let controller = self.controller_port();
         let serves = |port: &u16| listening.contains(port) || listening.is_empty() && Some(*port) != controller;
         let is_advertised = |port: &u16| self.advertised.iter().any(|one| Address::of(one).port == Some(*port));
         let served = self

@@ -158,7 +158,11 @@ impl Script<'_> {
     /// Returns the pods of a stateful set that are nodes of the cluster, in their order.
     fn pods_of(&self, set: &str) -> Flow<Vec<String>> {
         let pods = (0..).map(|ordinal| format!("{set}-{ordinal}"));
-        let pods: Vec<String> = pods.take_while(|pod| self.shell.nodes.node(pod).is_some()).collect();
+        let nodes = &self.shell.nodes;
+        // Behind the last pod of a deployment, the next ordinal could be the id of one of its nodes.
+        let exists =
+            |pod: &String| nodes.node(pod).is_some() && (!nodes.has_containers() || nodes.called(pod).is_some());
+        let pods: Vec<String> = pods.take_while(exists).collect();
         match pods.is_empty() {
             true => Err(refused(format!(
                 "no node of the cluster is called {set}-0: give the manifests with `--from`, or `--brokers 0,1,2`"

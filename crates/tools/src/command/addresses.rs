@@ -85,8 +85,11 @@ impl Nodes {
             row.is_some_and(|row| row.is_container() || !row.listening().is_empty())
         };
         let is_complete = !self.brokers().is_empty() && self.brokers().iter().all(is_known);
-        if !declared.is_empty() || is_complete && (self.has_containers() || address.is_local()) {
+        if !declared.is_empty() {
             return Reached::Brokers(declared);
+        }
+        if is_complete && (self.has_containers() || address.is_local()) {
+            return Reached::Brokers(Vec::from_iter(self.at_default_address(address, local)));
         }
         let guessed = match address.is_local() {
             true => address
@@ -97,11 +100,37 @@ impl Nodes {
         guessed.map_or(Reached::Any, |id| Reached::Brokers(vec![id]))
     }
 
+    /// Returns the broker that has an address in the default cluster, unless the deployment gives the address to something else.
+    fn at_default_address(&self, address: Address<'_>, local: Option<NodeId>) -> Option<NodeId> {
+        let port = address.port.unwrap_or(FIRST_PORT);
+        let is_of_controller = |row: &Instance| row.controller_port() == Some(port);
+        if !address.is_local() {
+            let id = self.guessed(address.short_host(), self.brokers())?;
+            let named = self.called(address.host).or_else(|| self.called(address.short_host()));
+            let is_default = |row: &Instance| row.node() == Some(id) && port == FIRST_PORT && !is_of_controller(row);
+            return named.is_none_or(is_default).then_some(id);
+        }
+        let has_port = |row: &Instance| {
+            let is_here = !row.is_container() || local.is_some() && row.node() == local;
+            let is_published = row.ports.iter().any(|(outer, _)| *outer == port);
+            is_published || is_here && (is_of_controller(row) || row.listening().contains(&port))
+        };
+        let on_host = self
+            .at_default_port(port)
+            .filter(|_| !self.deployment().iter().any(has_port))?;
+        Some(local.unwrap_or(on_host)).filter(|id| self.brokers().contains(id))
+    }
+
     fn at_default_port(&self, port: u16) -> Option<NodeId> {
         let place = [OTHER_FIRST_PORT, FIRST_PORT]
             .iter()
             .find_map(|first| port.checked_sub(*first))?;
         self.brokers().get(usize::from(place)).copied()
+    }
+
+    /// Returns true if the deployment itself has a broker at an address. The addresses of the default cluster do not count.
+    pub fn declares(&self, address: Address<'_>, local: Option<NodeId>) -> bool {
+        !self.declared_at(address, local).is_empty()
     }
 
     /// Returns the brokers that the deployment has at an address.
@@ -133,7 +162,8 @@ impl Nodes {
         let advertising = those(&|row| row.advertised.iter().chain(&row.listeners).any(is_same));
         // Any other name may be the host. In a container, that needs an IP address or a domain, such as `host.docker.internal`.
         let may_be_host = local.is_none() || address.host.contains('.');
-        match advertising.is_empty() && self.has_containers() && may_be_host {
+        let is_broker = self.guessed(name, self.brokers()).is_some();
+        match advertising.is_empty() && self.has_containers() && may_be_host && !is_broker {
             true => those(&publishes),
             false => advertising,
         }

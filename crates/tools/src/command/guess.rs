@@ -63,6 +63,16 @@ pub(super) fn numbered(text: &str, is_possible: &dyn Fn(NodeId, Role) -> bool) -
     })
 }
 
+/// Returns true if the id directly follows a word for a process, as in `kafka2` and `broker-2`, but not in `kafka-ui-2`.
+pub(super) fn is_plain(text: &str, id: NodeId) -> bool {
+    let words: Vec<&str> = text.split(|letter: char| !letter.is_alphanumeric()).collect();
+    let is_attached = words.iter().any(|word| id_behind_letters(word) == Some(id.0));
+    is_attached
+        || words
+            .windows(2)
+            .any(|pair| is_process(pair[0]) && pair[1].parse() == Ok(id.0))
+}
+
 fn is_process(word: &str) -> bool {
     let word = word.to_lowercase();
     SHORT.contains(&word.as_str()) || PROCESSES.iter().any(|known| word.ends_with(known))

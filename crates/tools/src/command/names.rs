@@ -6,8 +6,9 @@
 //! command names no broker, a comment can: `kafka-server-stop.sh # broker 2`.
 //!
 //! In a cluster from a user's files, a node has the names of its service, container, host, pod and aliases, and
-//! `PROJECT-SERVICE-1`. Commands must use the names, ports and directories of these files, and an error lists the valid
-//! ones.
+//! `PROJECT-SERVICE-1`. The names and addresses of the default cluster work there, too, unless the files give them to
+//! something else: `kafka2` means node 2, `zookeeper` the first ZooKeeper server, and `localhost:9092` the first broker.
+//! Other names and addresses are refused, and the error lists the valid ones.
 //!
 //! - On the host, `localhost:PORT` or an unknown host name reaches the broker that publishes the port.
 //! - Inside a broker's container, `localhost` reaches only that broker.
@@ -273,16 +274,25 @@ impl Nodes {
         self.guessed(text, among).or_else(of_path)
     }
 
-    /// Returns the node whose id is in a text, unless the deployment has another name, file or folder for that node.
+    /// Returns the node whose id is in a text, unless the deployment has that text as a path or a host of another node.
     pub(super) fn guessed(&self, text: &str, among: &[NodeId]) -> Option<NodeId> {
-        let is_open = |row: &Instance| match text {
+        let has_no_own = |row: &Instance| match text {
             _ if row.is_container() => false,
             _ if text.contains(".properties") => row.file.is_none(),
             _ => row.log_dirs.is_empty() || !text.contains(['/', '\\']),
         };
-        guess::numbered(text, &|id, role| {
-            is_among(id, among) && self.has_role(id, role) && self.row(Process::Node(id)).is_none_or(is_open)
-        })
+        // A node with its own name, file or folder needs a closer match, because `kafka-ui-1` is more likely another program.
+        let is_default_name = |id| guess::is_plain(text, id) && self.matches(text).all(|(owner, _)| owner == id);
+        let id = guess::numbered(text, &|id, role| {
+            let is_open = || self.row(Process::Node(id)).is_none_or(has_no_own) || is_default_name(id);
+            is_among(id, among) && self.has_role(id, role) && is_open()
+        })?;
+        let on_host = self.deployment.iter().filter(|row| row.has_host(text));
+        match on_host.map(Instance::node).collect::<Vec<_>>()[..] {
+            [] => Some(id),
+            [only] => only.filter(|only| is_among(*only, among)),
+            ref several => several.contains(&Some(id)).then_some(id),
+        }
     }
 
     /// Returns true if a node can be what its name says. Without dedicated controllers, a controller is a broker.
@@ -330,15 +340,23 @@ impl Nodes {
         if let Some(row) = self.called(name) {
             return row.process.ok_or_else(|| format!("{name} runs no node of the cluster"));
         }
-        let lower = name.to_lowercase();
-        let is_server = lower.contains("zookeeper") || lower.starts_with("zk");
-        match is_server && !self.is_kraft && !self.has_container(Process::ZooKeeper(0)) {
+        match !self.is_kraft && self.is_server(name) {
             true => self.server(name),
             false => self
                 .guessed(name, &self.all)
                 .map(Process::Node)
                 .ok_or_else(|| self.unknown(name)),
         }
+    }
+
+    /// Returns true if a name means a ZooKeeper server. If those have containers, only plain names such as `zk2` do.
+    fn is_server(&self, name: &str) -> bool {
+        let lower = name.to_lowercase();
+        if !self.has_container(Process::ZooKeeper(0)) {
+            return lower.contains("zookeeper") || lower.starts_with("zk");
+        }
+        let word = lower.trim_end_matches(|letter: char| letter.is_ascii_digit() || "-_".contains(letter));
+        ["zookeeper", "zk"].contains(&word) && self.server(name).is_ok_and(|server| self.has_container(server))
     }
 
     /// Returns the server of ZooKeeper with the number at the end of a name, or any server.
