@@ -18,7 +18,7 @@ const LAST_WITH_ZOOKEEPER: &str = "zk-3.9";
 /// Returns the cluster for a file with commands, which has this text.
 pub fn of_notes(call: &mut Call<'_>, args: &Run, text: &str, notes: &Notes) -> Result<Scenario, CallError> {
     let declared = match (&args.from[..], &args.brokers) {
-        ([], None) => files::shown(call, &args.scenario, text)?,
+        ([], None) => files::shown(call, &args.scenario, text, notes)?,
         ([], Some(_)) => None,
         (from, _) => Some(files::given(call, from, text)?),
     };

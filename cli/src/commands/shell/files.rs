@@ -3,8 +3,9 @@
 use std::cmp::Reverse;
 use std::path::Path;
 
-use sim_advisor::import::{Form, ImportResult, beside_notes};
+use sim_advisor::import::{Fit, Form, ImportResult, beside_notes};
 use sim_formats::scenario::schema::Scenario;
+use sim_shell::notes::Notes;
 
 use crate::commands::Call;
 use crate::commands::new::scenario::{add, check, text};
@@ -38,30 +39,33 @@ pub fn given(call: &mut Call<'_>, from: &[String], notes: &str) -> Result<Scenar
     prepared(call, files.scenario("shell").map_err(CallError::io)?, &from.join(", "))
 }
 
-/// Returns the scenario of the compose file in the notes that fits their commands best. Without one, names a file beside the notes.
-pub fn shown(call: &mut Call<'_>, notes: &str, content: &str) -> Result<Option<Scenario>, CallError> {
-    let folder = Path::new(notes).parent().unwrap_or(Path::new(""));
+/// Returns the scenario of the compose file in the notes that fits their commands best. Without one, says why.
+pub fn shown(call: &mut Call<'_>, file: &str, content: &str, notes: &Notes) -> Result<Option<Scenario>, CallError> {
+    let folder = Path::new(file).parent().unwrap_or(Path::new(""));
     let import = |block: &String| {
         let mut files = input::empty_files(&call.settings);
         files.scale_as_in(content);
         files
-            .add(Form::Yaml, notes, block, &|name| text(folder.join(name).to_str()?).ok())
+            .add(Form::Yaml, file, block, &|name| text(folder.join(name).to_str()?).ok())
             .ok()?;
-        files
-            .scenario("shell")
-            .ok()
-            .filter(|imported| !imported.scenario.deployment.is_empty())
+        let imported = files.scenario("shell").ok()?;
+        let fit = Fit::of(
+            notes.commands.iter().map(|command| command.script()),
+            &imported.scenario,
+        );
+        (!imported.scenario.deployment.is_empty()).then_some((imported, fit))
     };
     let blocks = beside_notes::compose_blocks(content);
-    let Some(imported) = blocks.iter().rev().filter_map(import).max_by_key(|one| {
+    let best = blocks.iter().rev().filter_map(import).max_by_key(|(imported, fit)| {
         (
-            Reverse(beside_notes::misfits(content, &one.scenario)),
-            one.scenario.brokers.len(),
+            fit.other_name().is_none(),
+            Reverse(fit.misfits()),
+            imported.scenario.brokers.len(),
         )
-    }) else {
-        if let Some(file) =
-            beside_notes::compose_files(&Path::new(".").join(folder), content, &|name| text(name).ok()).first()
-        {
+    });
+    let Some((imported, fit)) = best else {
+        let beside = beside_notes::compose_files(&Path::new(".").join(folder), content, &|name| text(name).ok());
+        if let Some(file) = beside.first() {
             let file = file.trim_start_matches("./");
             call.out.hint(format_args!(
                 "this is the default cluster: `--from {file}` takes the one beside the notes"
@@ -69,10 +73,16 @@ pub fn shown(call: &mut Call<'_>, notes: &str, content: &str) -> Result<Option<S
         }
         return Ok(None);
     };
+    if let Some(name) = fit.other_name() {
+        call.out.hint(format_args!(
+            "this is the default cluster, because the commands use `{name}`, which the compose file in {file} does not have"
+        ));
+        return Ok(None);
+    }
     call.out.hint(format_args!(
-        "the cluster is that of the compose file in {notes}; --from or --brokers gives another one"
+        "the cluster is that of the compose file in {file}; --from or --brokers gives another one"
     ));
-    prepared(call, imported, notes).map(Some)
+    prepared(call, imported, file).map(Some)
 }
 
 fn prepared(call: &mut Call<'_>, mut imported: ImportResult, source: &str) -> Result<Scenario, CallError> {

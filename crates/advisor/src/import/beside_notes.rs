@@ -1,8 +1,8 @@
 //! Finds the files of the cluster that notes come with, and prepares its scenario for their commands.
 //!
-//! A Compose file inside the notes is used unless the user gives `--from` or `--brokers`. Of several, the one whose
-//! names and ports fit the commands best is used. A service starts with the largest `--scale` in the notes. Compose
-//! profiles and override files are not read.
+//! A Compose file inside the notes is used unless the user gives `--from` or `--brokers`, or the commands [use other
+//! names](Fit). Of several, the one whose names and ports fit the commands best is used. A service starts with the
+//! largest `--scale` in the notes. Compose profiles and override files are not read.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -12,8 +12,8 @@ use sim_formats::scenario::load::check;
 use sim_formats::scenario::nodes::has_quorum;
 use sim_formats::scenario::schema::{Control, Scenario};
 use sim_text::input::diagnostic::Severity;
-use sim_tools::command::Nodes;
 
+use super::fit::Fit;
 use super::inventory::ReadRelativeFile;
 use super::read::Form;
 use super::shell_words::{Token, tokenize};
@@ -39,12 +39,7 @@ const MANAGERS: &str = "docker docker-compose podman podman-compose nerdctl kube
 
 /// Returns true if scripts run a tool or a container of ZooKeeper, and no tool that only KRaft has.
 pub fn need_zookeeper<'s>(scripts: impl IntoIterator<Item = &'s str>) -> bool {
-    let mut commands = Vec::new();
-    for script in scripts {
-        for line in script.replace("\\\n", " ").lines() {
-            add_commands(line, &mut commands);
-        }
-    }
+    let commands = words_of_commands(scripts);
     let has_any = |prefixes: &[&str]| {
         let mut words = commands.iter().flatten();
         words.any(|word| prefixes.iter().any(|prefix| word.starts_with(prefix)))
@@ -64,6 +59,17 @@ pub fn need_zookeeper<'s>(scripts: impl IntoIterator<Item = &'s str>) -> bool {
     ]);
     (has_tool || commands.iter().any(names_server))
         && !has_any(&["kafka-storage", "kafka-metadata-", "--bootstrap-controller"])
+}
+
+/// Returns the words of each command in these scripts.
+pub(super) fn words_of_commands<'s>(scripts: impl IntoIterator<Item = &'s str>) -> Vec<Vec<String>> {
+    let mut commands = Vec::new();
+    for script in scripts {
+        for line in script.replace("\\\n", " ").lines() {
+            add_commands(line, &mut commands);
+        }
+    }
+    commands
 }
 
 /// Adds the words of each command of a line, without their folders. Leaves out texts, and the names of topics and groups.
@@ -122,32 +128,10 @@ pub fn compose_blocks(markdown: &str) -> Vec<String> {
     blocks
 }
 
-/// Counts the addresses and the containers in the commands of notes that a cluster does not have.
-///
-/// Notes may show several compose files, and their commands are for the one with the fewest.
+/// Like [`Fit::misfits`], for the whole text of notes. An earlier release had this name.
+#[doc(hidden)]
 pub fn misfits(notes: &str, scenario: &Scenario) -> usize {
-    let nodes = Nodes::of(scenario);
-    let inside = nodes
-        .brokers()
-        .iter()
-        .filter(|_| notes.contains(" exec "))
-        .copied()
-        .map(Some);
-    let places: Vec<_> = [None].into_iter().chain(inside.take(1)).collect();
-    let words: Vec<&str> = notes.split_whitespace().collect();
-    let is_misfit = |words: &&[&str]| match words {
-        [_, "--bootstrap-server", addresses] => places
-            .iter()
-            .all(|place| nodes.check_addresses(addresses, *place).is_err()),
-        [
-            "docker" | "compose" | "docker-compose",
-            "stop" | "start" | "kill" | "exec",
-            name,
-        ]
-        | ["exec", "-it", name] => !name.starts_with('-') && nodes.container(name).is_none(),
-        _ => false,
-    };
-    words.windows(3).filter(is_misfit).count()
+    Fit::of([notes], scenario).misfits()
 }
 
 /// Returns the greatest count of each service in commands such as `docker compose up --scale kafka=3`.

@@ -13,6 +13,7 @@ mod container;
 mod deployment;
 mod environment;
 mod features;
+mod fit;
 mod gate;
 mod inspect;
 mod inventory;
@@ -58,6 +59,7 @@ use nodes::Node;
 
 pub use features::DescribedFeatures;
 pub(crate) use features::named_levels;
+pub use fit::Fit;
 pub use inventory::ReadRelativeFile;
 pub(crate) use nodes::{MIGRATION_SETTING, voters};
 pub use read::Form;
