@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { statSync } from "node:fs";
 import { pathToFileURL } from "node:url";
+import { deflateRawSync, inflateRawSync } from "node:zlib";
 import { press, problems, sentence, type, withBrowser } from "./open.mjs";
 
 const [file, sim, timed] = process.argv.slice(2);
@@ -74,4 +75,11 @@ await withBrowser(file, async (open, start) => {
   await sentence(other, "gone");
   assert.equal(await other.textContent("#cluster"), await tab.textContent("#cluster"));
   assert.equal(await other.textContent("#detail"), await tab.textContent("#detail"));
+
+  const shared = JSON.parse(inflateRawSync(Buffer.from(/#s=([\w-]+)/.exec(link)[1], "base64url")));
+  const nextRevision = shared.rulesRevision + 1;
+  const packed = deflateRawSync(JSON.stringify({ ...shared, rulesRevision: nextRevision })).toString("base64url");
+  assert.equal(await other.textContent("#notices"), "");
+  await (await open(`${pathToFileURL(file)}#s=${packed}&v=1`)).getByText(`made with revision ${nextRevision} `).waitFor();
+  await (await open(`${pathToFileURL(file)}#s=${packed}&v=2`)).getByText("made by a later version").waitFor();
 });

@@ -2,6 +2,7 @@
 
 use models::rules::PRESETS;
 use serde::Serialize;
+use sim_formats::trace::RULES_REVISION;
 
 pub use crate::html::escaped;
 use crate::lesson::Course;
@@ -116,12 +117,15 @@ impl Page<'_> {
     /// Returns the file.
     pub fn html(&self) -> String {
         #[derive(Serialize)]
+        #[serde(rename_all = "camelCase")]
         struct Data<'d> {
             #[serde(flatten)]
             page: &'d Page<'d>,
             /// Each preset with its name for people, the newest first.
             presets: Vec<(&'static str, String)>,
             worker: Option<&'static str>,
+            link_version: u64,
+            rules_revision: u32,
         }
         let [body, worker] = assets!["body.html", "worker.js"];
         let (policy, module) = match self.module {
@@ -172,6 +176,8 @@ impl Page<'_> {
             page: self,
             presets: presets.collect(),
             worker: self.module.map(|_| worker),
+            link_version: crate::link::VERSION,
+            rules_revision: RULES_REVISION,
         })
     }
 }

@@ -5,6 +5,7 @@
 //! |---|---|
 //! | `api`, `wasm` | requests and responses in JSON, and their way into WebAssembly |
 //! | `session` | a cluster, a seed, and commands with their times |
+//! | [`link`] | the version of links, and the revision of their rules |
 //! | `run`, `orders`, `player` | plays a session, from the latest state that an earlier one has in common with it |
 //! | `show`, `marks` | a film with the results of the commands |
 //! | `verdict`, `history`, `loss` | the sentence on top, and its causes |
@@ -25,6 +26,7 @@ mod excerpts;
 mod history;
 mod html;
 pub mod lesson;
+pub mod link;
 mod loss;
 mod marks;
 mod orders;

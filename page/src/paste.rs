@@ -6,6 +6,7 @@ use sim_formats::scenario::schema::{PartitionIndex, Scenario};
 use sim_tools::tools::pasted;
 use sim_tools::tools::view::{PartitionView, TopicView};
 
+use crate::link;
 use crate::session::{Session, orders_topic, parse_scenario, refusal};
 use crate::words::{Words, say, verbatim};
 
@@ -23,12 +24,16 @@ pub struct PasteResult {
 pub fn paste(text: &str) -> Result<PasteResult, Words> {
     let text = text.trim_start_matches('\u{feff}');
     let of_scenario = |text: &str| Ok(without_notes(Session::new(&parse_scenario(text)?, 0)));
-    if let Ok(serde_json::Value::Object(json)) = serde_json::from_str(text) {
+    if let Ok(json @ serde_json::Value::Object(_)) = serde_json::from_str(text) {
         let scenario = json.get("scenario").and_then(|value| value.as_str());
         match (json.get("schema").and_then(|value| value.as_str()), scenario) {
             (Some("sim.autopsy/1"), Some(scenario)) => return of_scenario(scenario),
             (Some("sim.autopsy/1"), None) => return Err(no_incident()),
-            (None, Some(_)) => return serde_json::from_str(text).map(without_notes).map_err(verbatim),
+            (None, Some(_)) => {
+                let session = serde_json::from_str(text).map_err(verbatim)?;
+                let notes = Vec::from_iter(link::other_rules(&json));
+                return Ok(PasteResult { session, notes });
+            }
             _ => {}
         }
     }

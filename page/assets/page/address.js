@@ -1,4 +1,5 @@
 // The address of the page, such as `#s=SESSION&t=53500&lab=7` or `#lesson=4&step=6`. The session is JSON, deflated, in base64url.
+import { data } from "./state.js";
 
 /** Maximum size of a session in bytes. */
 const SESSION_BYTES_MAX = 4 << 20;
@@ -12,8 +13,8 @@ export function bytesOf(base64) {
 }
 
 /** Passes data through some streams, and returns the bytes. */
-export async function piped(data, ...streams) {
-  const stream = streams.reduce((last, next) => last.pipeThrough(next), new Blob([data]).stream());
+export async function piped(input, ...streams) {
+  const stream = streams.reduce((last, next) => last.pipeThrough(next), new Blob([input]).stream());
   const parts = [];
   for (const reader = stream.getReader(); ; ) {
     const { value, done } = await reader.read();
@@ -22,8 +23,13 @@ export async function piped(data, ...streams) {
   }
 }
 
+/** Returns a session as a link or a file has it: with the revision of the rules under which this page plays it. */
+export function withRevision(session) {
+  return { ...session, rulesRevision: data.rulesRevision };
+}
+
 async function packed(session) {
-  const bytes = await piped(JSON.stringify(session), new CompressionStream("deflate-raw"));
+  const bytes = await piped(JSON.stringify(withRevision(session)), new CompressionStream("deflate-raw"));
   const text = Array.from(bytes, (byte) => String.fromCharCode(byte)).join("");
   return btoa(text).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
 }
@@ -38,22 +44,21 @@ async function unpacked(text) {
   return session;
 }
 
-/** The version of links with a session. One without a version has the first. */
-const VERSION = 1;
-
 /** Returns the fragment of a view. Parts without a value are left out. */
 export async function fragmentOf({ session, time, isPlaying, partition, lab, lesson, step, bug, lang }) {
-  const parts = { s: session && (await packed(session)), t: time, play: isPlaying ? 1 : undefined, p: partition && encodeURIComponent(partition), lab, lesson, step, bug, lang, v: session && VERSION };
+  const parts = { s: session && (await packed(session)), t: time, play: isPlaying ? 1 : undefined, p: partition && encodeURIComponent(partition), lab, lesson, step, bug, lang, v: session && data.linkVersion };
   const given = Object.entries(parts).filter(([, value]) => value !== undefined && value !== null);
   return `#${given.map(([name, value]) => `${name}=${value}`).join("&")}`;
 }
 
-/** Reads a fragment. `isDamaged` is true if it has a session that cannot be read. */
+/** Reads a fragment. `refusal` is the label of the reason if it has a session that cannot be read. */
 export async function viewOf(fragment) {
   const given = new URLSearchParams(fragment.slice(1));
   const number = (name) => (/^\d{1,12}$/.test(given.get(name)) ? Number(given.get(name)) : undefined);
-  const session = given.has("s") && (number("v") ?? 1) <= VERSION ? await unpacked(given.get("s")).catch(() => undefined) : undefined;
+  const isKnown = !given.has("v") || number("v") <= data.linkVersion;
+  const session = given.has("s") && isKnown ? await unpacked(given.get("s")).catch(() => undefined) : undefined;
   const lang = ["en", "ko"].find((known) => known === given.get("lang"));
   const viewer = { partition: given.get("p"), lesson: number("lesson"), step: number("step"), bug: /^[\w-]+$/.exec(given.get("bug") ?? "")?.[0] };
-  return { session, isDamaged: given.has("s") && !session, time: number("t"), isPlaying: given.has("play"), lab: number("lab"), lang, ...viewer };
+  const refusal = given.has("s") && !session ? (isKnown ? "bad-link" : "later-link") : undefined;
+  return { session, refusal, time: number("t"), isPlaying: given.has("play"), lab: number("lab"), lang, ...viewer };
 }

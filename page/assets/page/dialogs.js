@@ -1,6 +1,6 @@
 // The dialogs: another cluster, the link of the session, and the list of labs.
 import { element, show } from "../shared/dom.js";
-import { fragmentOf } from "./address.js";
+import { fragmentOf, withRevision } from "./address.js";
 import { openLesson } from "./lessons.js";
 import { openBug, visitLesson } from "./path.js";
 import { begin, currentView, fail, writeAddress } from "./session.js";
@@ -56,7 +56,7 @@ export async function openShareDialog() {
     done.textContent = label(hasCopied ? "has-copied" : "copy-by-hand");
   };
   const save = () => {
-    const file = new Blob([`${JSON.stringify(session(), null, 2)}\n`], { type: "application/json" });
+    const file = new Blob([`${JSON.stringify(withRevision(session()), null, 2)}\n`], { type: "application/json" });
     element("a", { href: URL.createObjectURL(file), download: "session.json" }).click();
   };
   const isLocal = ["", "localhost", "127.0.0.1"].includes(location.hostname);

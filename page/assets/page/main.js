@@ -46,16 +46,22 @@ function openFirst(time, isPlaying) {
   if (session) compute();
 }
 
+/** Says so if the session of a link was made under other rules. The simulator decides that, as it does for a pasted session. */
+async function noteOtherRules(session) {
+  const { notes } = await simulator.ask({ paste: JSON.stringify(session) });
+  if (notes.length > 0 && state.session === session) update({ notice: { texts: notes } });
+}
+
 async function openFragment(fragment) {
   const view = await viewOf(fragment);
   const browser = navigator.language?.startsWith("ko") ? "ko" : "en";
-  const notice = view.isDamaged ? { texts: [bothLabels("bad-link")], isError: true } : null;
+  const notice = view.refusal ? { texts: [bothLabels(view.refusal)], isError: true } : null;
   update({ lang: view.lang ?? (state.show ? state.lang : (data.lang ?? browser)), notice, rushTo: null, searched: null });
   const lab = view.lab ?? (fragment === "" ? data.course?.lab.number : undefined);
   const course = lab === undefined ? null : ((await courseOf(lab).catch(fail)) ?? null);
   if (fragment !== location.hash) return;
   const { session, bug } = view;
-  const isBare = !session && !course && !view.isDamaged && view.time === undefined && !view.partition;
+  const isBare = !session && !course && !view.refusal && view.time === undefined && !view.partition;
   const lesson = view.lesson ?? (isBare && !bug && data.lesson ? 1 : undefined);
   leavePath();
   update({ partition: view.partition, showsLabRun: Boolean(course?.first) && !session });
@@ -65,10 +71,11 @@ async function openFragment(fragment) {
     return lesson ? openPath(lesson, view.step) : bug && openBug(bug);
   }
   const isStill = matchMedia("(prefers-reduced-motion: reduce)").matches;
-  const isPlaying = view.time === undefined || view.isDamaged ? !isStill : view.isPlaying;
+  const isPlaying = view.time === undefined || view.refusal ? !isStill : view.isPlaying;
   update({ course, session: session ?? state.session });
-  if (session && (await compute())) update({ time: Math.min(view.time ?? 0, state.show.film.end), isPlaying });
-  else openFirst(view.isDamaged ? undefined : view.time, isPlaying);
+  if (!session || !(await compute())) return openFirst(view.refusal ? undefined : view.time, isPlaying);
+  update({ time: Math.min(view.time ?? 0, state.show.film.end), isPlaying });
+  if (session.rulesRevision !== data.rulesRevision) noteOtherRules(session).catch(fail);
 }
 
 async function openAddress() {

@@ -57,6 +57,7 @@ const TEXTS = {
   copied: ["This is a simulated copy. The live cluster is not changed.", "시뮬레이션한 사본입니다. 실행 중인 클러스터는 그대로입니다."],
   "to-live": ["Back to the live cluster", "실행 중인 클러스터로"],
   "bad-link": ["This link is incomplete or damaged, so the page shows a new cluster.", "링크가 잘렸거나 손상되어 새 클러스터를 보여 줍니다."],
+  "later-link": ["This link was made by a later version of `sim`, so the page shows a new cluster.", "더 새로운 버전의 `sim`에서 만든 링크여서 새 클러스터를 보여 줍니다."],
   "no-server": ["`sim serve` does not answer. Start it again, then reload.", "`sim serve`가 응답하지 않습니다. 다시 시작한 뒤 새로 고치세요."],
   defect: ["The simulator has failed. Please report this with the link of the page: {0}", "시뮬레이터 오류입니다. 페이지 링크와 함께 알려 주세요: {0}"],
 
