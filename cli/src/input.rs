@@ -22,6 +22,7 @@ use crate::exit::CallError;
 pub use crate::exit::{known, reason};
 use crate::file_kind::{self, File};
 use crate::overrides;
+use crate::placement;
 use crate::process::output::Output;
 use crate::settings::Settings;
 
@@ -53,6 +54,7 @@ pub fn scenario(
     if scenario == loaded.scenario {
         out.new_problems(&loaded.warnings);
     }
+    out.new_problems(placement::warning(given, &scenario).as_slice());
     Ok(scenario)
 }
 

@@ -18,6 +18,7 @@ mod overrides;
 mod overview;
 mod parts;
 mod pasted;
+mod placement;
 mod process;
 mod report;
 mod settings;

@@ -22,27 +22,6 @@ const FIELDS: [&str; 6] = [
     "bounds.leader_epochs",
 ];
 
-/// Refuses a `--set` of a coordinator's switch that cannot act under a clock, for the commands that have one.
-pub fn check_timed(verb: &crate::args::Verb, words: &[String]) -> Result<(), CallError> {
-    use crate::args::Verb::{Run, Serve, Shell, Test};
-    if !matches!(verb, Run(_) | Serve(_) | Shell(_) | Test(_)) {
-        return Ok(());
-    }
-    let mut switches = words
-        .iter()
-        .filter_map(|word| Some(word.split_once('=')?.0.replace('-', "_")));
-    let is_untimed = |switch: &String| {
-        models::rules::coordination::Rules::has(switch) && !sim_cluster::TIMED_SWITCHES.contains(&switch.as_str())
-    };
-    match switches.find(is_untimed) {
-        Some(switch) => Err(
-            CallError::usage(format!("the switch `{switch}` cannot act under a clock"))
-                .help("`sim explore` and `sim check` follow it"),
-        ),
-        None => Ok(()),
-    }
-}
-
 /// Applies one `--set KEY=VALUE`.
 pub fn set(scenario: &mut Scenario, word: &str) -> Result<(), CallError> {
     let Some((key, value)) = word.split_once('=') else {

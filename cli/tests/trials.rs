@@ -84,16 +84,6 @@ fn a_program_without_traffic_is_inconclusive() {
     );
 }
 
-#[test]
-fn a_switch_that_cannot_act_under_a_clock_is_refused() {
-    let run = Folder::new().sim(&["run", "tour", "--set", "older_claims=off"]);
-    assert!(
-        run.code == 2 && run.stderr.contains("cannot act under a clock"),
-        "{}",
-        run.stderr
-    );
-}
-
 #[cfg(unix)]
 #[test]
 fn sigterm_ends_a_server_with_its_verdict_and_a_whole_session() {

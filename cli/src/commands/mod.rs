@@ -51,7 +51,7 @@ pub use crate::call::Call;
 use crate::exit::{CommandResult, Exit};
 use crate::process::output::Output;
 use crate::settings::Settings;
-use crate::{evidence, ignored_flags, overrides, overview, traces};
+use crate::{evidence, ignored_flags, overview, traces};
 
 /// Runs the command that the user typed.
 pub fn call(verb: Option<Verb>, settings: Settings, out: &mut Output) -> CommandResult {
@@ -63,7 +63,6 @@ pub fn call(verb: Option<Verb>, settings: Settings, out: &mut Output) -> Command
     };
     let mut is_in_doubt = false;
     if let Some(verb) = &verb {
-        overrides::check_timed(verb, &call.settings.overrides)?;
         is_in_doubt = traces::report_doubts(verb, &mut call);
         let stand_in = call.settings.named_preset().and_then(sim_formats::preset::stand_in);
         stand_in.iter().for_each(|sentence| call.out.hint(sentence));

@@ -48,6 +48,7 @@ pub fn run(call: &mut Call<'_>, args: &Run) -> CommandResult {
     let change = |scenario: &mut Scenario| overrides::properties(scenario, &args.property);
     let scenario = input::scenario(&args.scenario, &call.settings, change, call.out)?;
     overrides::applicable(&scenario, &args.property, TimeModel::Clock)?;
+    call.out.gaps.extend(sim_cluster::switch_gaps(&scenario));
     let until = until(args.until.as_deref())?;
     if args.watch {
         call.text_flag("--watch");

@@ -39,6 +39,7 @@ pub fn run(call: &mut Call<'_>, args: &Test) -> CommandResult {
             .entry("min.insync.replicas".to_owned())
             .or_insert(ConfigValue::Int(2));
     }
+    call.out.gaps.extend(sim_cluster::switch_gaps(&scenario));
     let mut trial = trial(args)?;
     let folder = new_folder(call.settings.out())?;
     (trial.output, trial.errors) = (folder.join("stdout.txt"), folder.join("stderr.txt"));
@@ -91,9 +92,10 @@ pub fn run(call: &mut Call<'_>, args: &Test) -> CommandResult {
             .map_err(|why| CallError::io(format!("cannot write {path}: {why}")))?;
     }
     if call.settings.format() == Format::Human {
+        call.out.name_gaps("");
         call.out.verbatim(text(&outcome, describe, &folder));
     } else {
-        call.out.json(&as_json(&outcome, &session));
+        call.out.json(&call.out.with_gaps(as_json(&outcome, &session)));
     }
     Ok(exit(&outcome.verdict))
 }

@@ -22,7 +22,7 @@ use crate::pasted::unread;
 use crate::process::output::Output;
 use crate::process::output::counted;
 use crate::report::{Report, each};
-use crate::{input, pasted, settings, traces};
+use crate::{input, pasted, placement, settings, traces};
 
 /// The kind and the problems of each file.
 struct ValidateReport<'f>(Vec<(&'f str, &'static str, Vec<Diagnostic>)>);
@@ -152,7 +152,10 @@ fn validate_file(file: &str) -> (&'static str, Vec<Diagnostic>) {
     let bytes = &bytes[..bytes.len().min(FILE_BYTES_MAX + 1)];
     match load::load(file, bytes, &names()) {
         Ok(loaded) => match build(&loaded.scenario, None) {
-            Ok(_) => ("scenario", loaded.warnings),
+            Ok(_) => {
+                let moved = placement::warning(file, &loaded.scenario);
+                ("scenario", loaded.warnings.into_iter().chain(moved).collect())
+            }
             Err(problem) => (
                 "scenario",
                 [loaded.warnings, input::with_position(*problem, file).0].concat(),

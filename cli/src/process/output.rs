@@ -10,7 +10,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 pub use crate::args::{ColorMode, Format};
 use anstyle::{AnsiColor, Style};
 use serde::Serialize;
-use sim_text::input::diagnostic::{Diagnostic, reason};
+use sim_text::input::diagnostic::{Diagnostic, Kind, reason};
 use sim_text::input::render::{Color, render_all};
 use sim_text::terminal::{stacked, wrap};
 use sim_tools::coverage::{Gap, first_line};
@@ -145,6 +145,20 @@ impl Output {
             self.line(format_args!("{prefix}{line}"));
         }
         held.into_iter().for_each(|text| self.verbatim(text));
+    }
+
+    /// Adds the gaps to the JSON of an answer, if there are any.
+    pub fn with_gaps(&self, mut answer: serde_json::Value) -> serde_json::Value {
+        if !self.gaps.is_empty() {
+            answer["not_modelled"] = serde_json::json!(self.gaps);
+        }
+        answer
+    }
+
+    /// Names the gaps on stderr, for a command whose first line is an address or a path that other programs read.
+    pub fn warn_of_gaps(&mut self) {
+        let line = first_line(&std::mem::take(&mut self.gaps));
+        self.problems(line.map(|line| Diagnostic::warning(Kind::Scenario, line)).as_slice());
     }
 
     /// Writes text of the answer. On a terminal, wraps its lines.

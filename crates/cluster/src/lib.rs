@@ -60,6 +60,7 @@ mod replies;
 mod server_logs;
 mod settings;
 pub mod state;
+mod switches;
 mod throttles;
 pub mod timeline;
 pub mod view;
@@ -89,7 +90,8 @@ pub use guide::{Admit, Choices, Observer};
 pub use operator::{CALL_TIMEOUT, SettingsWait, Timeouts};
 pub use processes::{events_of, link_end};
 pub use replies::{Reply, Ticket};
-pub use settings::{ClusterSettings, TIMED_SWITCHES};
+pub use settings::ClusterSettings;
+pub use switches::{TIMED_SWITCHES, switch_gaps};
 
 // Names of earlier releases.
 #[doc(hidden)]

@@ -23,26 +23,6 @@ use sim_tools::tools::configs::ClusterConfigs;
 use crate::execution::NotModelled;
 use crate::throttles::Sizes;
 
-/// The switches of [`Rules`] that act under a clock. The others concern the clients and the orders of steps of a search.
-pub const TIMED_SWITCHES: [&str; 16] = [
-    "commit_fencing",
-    "commit_replicated",
-    "coordinator_epoch",
-    "failed_expiry_ends",
-    "failed_fence_keeps_epoch",
-    "fence_bumps_once",
-    "last_stable_offset",
-    "marker_storage_retry",
-    "new_member_session",
-    "offset_expiry",
-    "pending_keeps_group",
-    "revoke_first",
-    "static_rebalance",
-    "timeout_fences",
-    "txn_epoch_bump",
-    "txn_verification",
-];
-
 /// The static and the dynamic settings of brokers and topics, and the release that gives them their defaults.
 #[derive(Clone)]
 pub struct ClusterSettings {

@@ -60,6 +60,7 @@ pub fn of(call: &mut Call<'_>, args: &Explore) -> Result<Vec<RuleSet>, CallError
         }
         false => {
             allows_faults(&scenario, given)?;
+            call.out.gaps.extend(sim_cluster::switch_gaps(&scenario));
             TimeModel::Clock
         }
     };

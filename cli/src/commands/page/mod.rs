@@ -29,6 +29,8 @@ pub fn run(call: &mut Call<'_>, args: &crate::args::Page) -> CommandResult {
     can_write(&args.out)?;
     let course = args.lab.as_deref().map(lab::course).transpose()?;
     let scenario = shell::scenario(call, args.scenario.as_deref(), args.brokers.as_ref())?;
+    call.out.gaps.extend(sim_cluster::switch_gaps(&scenario));
+    call.out.warn_of_gaps();
     let session = first_session(call, scenario, args.scenario.is_none(), args.seed)?;
     let show = Simulator::default().play(&session).map_err(CallError::io)?;
     let mut packed = GzEncoder::new(Vec::new(), Compression::best());

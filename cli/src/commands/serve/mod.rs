@@ -24,6 +24,8 @@ use simulated::SimulatedPage;
 pub fn run(call: &mut Call<'_>, args: &Serve) -> CommandResult {
     call.text_only("sim serve")?;
     let scenario = shell::scenario(call, args.scenario.as_deref(), args.brokers.as_ref())?;
+    call.out.gaps.extend(sim_cluster::switch_gaps(&scenario));
+    call.out.warn_of_gaps();
     if let Some(listeners) = &args.kafka.listeners {
         return kafka::run(call, args, listeners, scenario);
     }

@@ -57,7 +57,10 @@ pub fn run(call: &mut Call<'_>, args: &Shell) -> CommandResult {
         hint_skipped(call.out, &notes);
         Source::notes(notes.commands)
     };
-    Session::new(scenario, args.seed, pause(args.no_wait))?.run(call.out, source, ".")
+    let session = Session::new(scenario, args.seed, pause(args.no_wait))?;
+    session
+        .of_file(args.from.first().or(args.scenario.as_ref()))
+        .run(call.out, source, ".")
 }
 
 /// Returns the text of a file with commands, and the notes in it.
@@ -99,7 +102,7 @@ pub fn run_after_script(call: &mut Call<'_>, args: &Run) -> CommandResult {
     }
     let notes = Notes::read(&args.then.join("\n"), NotesFormat::Script);
     let scenario = input::scenario(&args.scenario, &call.settings, |_| Ok(()), call.out)?;
-    let session = Session::new(scenario, args.seed, pause(args.no_wait))?;
+    let session = Session::new(scenario, args.seed, pause(args.no_wait))?.of_file(Some(&args.scenario));
     hint_skipped(call.out, &notes);
     session.run(call.out, Source::notes(notes.commands), call.settings.out())
 }
@@ -160,6 +163,8 @@ pub fn play(call: &mut Call<'_>, args: &Run) -> CommandResult {
     if args.verify {
         return verify::run(call, args, &notes, &scenario, folder, pause);
     }
-    let session = Session::new(scenario, args.seed, pause)?.look_in(folder);
+    let session = Session::new(scenario, args.seed, pause)?
+        .look_in(folder)
+        .of_file(args.from.first());
     session.run(call.out, Source::notes(notes.commands), call.settings.out())
 }

@@ -14,6 +14,7 @@ use super::history::{History, Undo};
 use super::lines::Source;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::input::{self};
+use crate::placement;
 use crate::process::interrupt;
 use crate::process::output::{Output, counted};
 
@@ -26,6 +27,8 @@ pub struct Session {
     exit: Exit,
     /// The output of the last command.
     last_lines: Vec<String>,
+    /// The file of the scenario, if the user has named one.
+    scenario_file: Option<String>,
 }
 
 impl Session {
@@ -36,6 +39,7 @@ impl Session {
             pending: VecDeque::new(),
             exit: Exit::Expected,
             last_lines: Vec::new(),
+            scenario_file: None,
         })
     }
 
@@ -45,9 +49,16 @@ impl Session {
         self
     }
 
+    /// Names the file of the scenario, for a warning about the topics that commands create.
+    pub fn of_file(mut self, file: Option<&String>) -> Self {
+        self.scenario_file = file.cloned();
+        self
+    }
+
     /// Runs all lines of a source. `.save` writes into `folder`.
     pub fn run(mut self, out: &mut Output, mut source: Source, folder: &str) -> CommandResult {
         let mut undo = Undo::Possible;
+        out.gaps.extend(sim_cluster::switch_gaps(self.scenario()));
         match source.is_notes() {
             true => out.hold(),
             false => out.name_gaps("# "),
@@ -73,12 +84,22 @@ impl Session {
             out.name_gaps("# ");
         }
         let exit = exit?;
+        let moved = self
+            .scenario_file
+            .as_ref()
+            .and_then(|file| placement::warning(file, self.scenario()));
+        out.new_problems(moved.as_slice());
         let losses = self.history.terminal().losses();
         let losses: Vec<String> = losses.iter().map(|line| format!("# {line}")).collect();
         if !self.last_lines.ends_with(&losses) {
             losses.iter().for_each(|line| out.verbatim(format!("{line}\n")));
         }
         Ok(exit)
+    }
+
+    /// Returns the scenario with the topics that commands have created.
+    fn scenario(&self) -> &Scenario {
+        self.history.terminal().cluster().scenario()
     }
 
     fn next(&mut self, source: &mut Source) -> Result<Option<EnteredCommand>, CallError> {

@@ -54,6 +54,7 @@ pub fn run(
     if interrupt::is_requested() {
         return Ok(Exit::Interrupted);
     }
+    call.out.gaps.extend(sim_cluster::switch_gaps(scenario));
     call.out.gaps.extend(verification.gaps.iter().cloned());
     let exit = match verification.counts().verdict() {
         Verdict::Agrees => Exit::Expected,

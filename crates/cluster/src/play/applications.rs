@@ -4,14 +4,14 @@ use std::borrow::Cow;
 
 use models::rules::coordination::Rules;
 use sim_formats::scenario::event::{Event, Transacting};
-use sim_formats::scenario::schema::{Client, Clock, Scenario, TransactionEnd};
+use sim_formats::scenario::schema::{Client, Clock, Expectation, Scenario, TransactionEnd};
 
 /// Returns the scenario with a script that does the work of its `Member` and `Transactional` clients.
 ///
-/// A scenario that sets a switch of the coordinators stays as it is, because a play follows the rules of its release.
+/// A scenario that expects a violation under a switch of the coordinators stays as it is, because only a search can find that.
 pub(super) fn scripted(scenario: &Scenario) -> Cow<'_, Scenario> {
     let has_switch = scenario.switches.keys().any(|switch| Rules::has(switch));
-    if has_switch
+    if has_switch && matches!(scenario.expect, Expectation::Violates(_))
         || scenario.clients.iter().any(Client::needs_search)
         || scenario.has_time()
         || !scenario.clients.iter().any(Client::needs_slots)

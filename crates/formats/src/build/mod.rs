@@ -58,6 +58,7 @@ pub use times::span;
 pub use topics::altered;
 pub use topics::{
     MIN_ISR, UNCLEAN, alteration, holding, internal_topic, is_followed, layout, min_isr_order, partitions,
+    topic_placed_differently,
 };
 pub use upgrade::process_node;
 

@@ -122,10 +122,12 @@ pub struct Scenario {
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub zookeeper_racks: BTreeMap<u32, String>,
     /// How the cluster places the replicas of topics without an assignment. Runs saved by 0.2.0 or earlier get `IgnoreRacks`, so that
-    /// they still replay. Example: `placement: IgnoreRacks`.
+    /// they still replay. A file without this field gets a warning if its replicas differ from those of release a4a986d4. Example:
+    /// `placement: IgnoreRacks`.
     #[serde(default, skip_serializing_if = "is_default")]
     pub placement: RackAwareness,
-    /// The order in which brokers get these replicas. Runs saved by 0.2.0 or earlier get `Fixed`. Example: `placement_order: Fixed`.
+    /// The order in which brokers get these replicas. Runs saved by 0.2.0 or earlier get `Fixed`.
+    /// A file without this field gets a warning if its replicas differ from those of release a4a986d4. Example: `placement_order: Fixed`.
     #[serde(default, skip_serializing_if = "is_default")]
     pub placement_order: PlacementOrder,
     /// The first voters of the quorum (`kafka-storage format --initial-controllers`). `AddController` admits others. Default: all
