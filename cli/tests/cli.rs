@@ -46,6 +46,7 @@ mod plan;
 mod profiles;
 mod quorum;
 mod real_kafka;
+mod released_inputs;
 mod report;
 mod repository;
 mod same_bytes;
