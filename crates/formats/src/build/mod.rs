@@ -96,7 +96,7 @@ pub struct ClusterSetup {
     /// Settings that each topic got by name, for tables.
     pub topic_settings: Vec<BTreeMap<String, String>>,
     /// The numbers of brokers and of clients that take part from the start. The others are room for later.
-    first: (usize, usize),
+    pub first: (usize, usize),
 }
 
 /// Builds the cluster of a scenario. Without a pace, the scenario chooses it. A scenario with a script has a clock.
