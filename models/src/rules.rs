@@ -4,7 +4,7 @@ pub mod coordination;
 pub mod defects;
 mod in_force;
 mod presets;
-mod releases;
+mod release_table;
 pub(crate) mod values;
 
 use alloc::vec::Vec;
@@ -16,7 +16,7 @@ use crate::terms::Control;
 
 pub use in_force::RulesInForce;
 pub use presets::Preset;
-pub use releases::{
+pub use release_table::{
     ControlPlane, FeatureRelease, NEWEST, NEWEST_WITH_ZOOKEEPER, PRESETS, RELEASES, plane, preset, release_named,
     releases,
 };

@@ -1,7 +1,7 @@
 //! Conditions under which a replica may enter the ISR, each with its source.
 
-use crate::metadata::Registration;
-use crate::rules::Rules;
+use crate::metadata::{BrokerState, Registration};
+use crate::rules::{IsrEligible, Rules};
 use crate::terms::{BrokerEpoch, Offset};
 
 /// A replica that may enter the ISR, with the state that its leader or the controller has.
@@ -46,10 +46,22 @@ impl Candidate<'_> {
     }
 }
 
+impl IsrEligible {
+    /// Whether a broker in this state may be in a proposed ISR.
+    pub fn admits(self, state: Option<BrokerState>) -> bool {
+        match (self, state) {
+            (Self::Off, _) => true,
+            (Self::Unfenced, Some(state)) => state != BrokerState::Fenced,
+            (Self::NotStopping, Some(state)) => state != BrokerState::ShuttingDown,
+            (Self::On, Some(state)) => matches!(state, BrokerState::Unfenced | BrokerState::Controlling),
+            (Self::Unfenced | Self::NotStopping | Self::On, None) => false,
+        }
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::metadata::BrokerState;
     use crate::rules::{Features, Reads};
     use crate::terms::Directory;
 

@@ -4,7 +4,7 @@ use alloc::vec::Vec;
 
 use serde::{Deserialize, Serialize};
 
-use super::releases::release_named;
+use super::release_table::release_named;
 use super::switch_table;
 use super::values::{Switch, switch_values};
 

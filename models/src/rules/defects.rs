@@ -14,7 +14,7 @@
 //! ```
 
 use super::in_force::RulesInForce;
-use super::releases::ControlPlane;
+use super::release_table::ControlPlane;
 use super::{Features, coordination};
 
 /// A defect of Kafka.

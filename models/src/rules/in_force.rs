@@ -1,7 +1,7 @@
 //! The rules that a cluster has after its feature levels and its own switches were applied to its preset.
 
 use super::presets::Preset;
-use super::releases::{ControlPlane, release_named};
+use super::release_table::{ControlPlane, release_named};
 use super::{Features, coordination};
 
 /// The rules of a cluster. They differ from those of its preset after `--set`, or if it has kept the levels of an older release.

@@ -4,8 +4,6 @@ use alloc::vec::Vec;
 
 use serde::{Deserialize, Serialize};
 
-use crate::metadata::BrokerState;
-
 /// The printed names of a switch's values.
 pub(crate) trait SwitchValue: Copy + Sized + 'static {
     /// Each value with its name and its meaning. The first value is the one before the fix.
@@ -333,19 +331,6 @@ impl MaximalIsr {
     /// Whether a member that is proposed for removal counts until the controller has responded.
     pub fn counts_leaving(self) -> bool {
         matches!(self, Self::On | Self::ShrinkOnly)
-    }
-}
-
-impl IsrEligible {
-    /// Whether a broker in this state may be in a proposed ISR.
-    pub fn admits(self, state: Option<BrokerState>) -> bool {
-        match (self, state) {
-            (Self::Off, _) => true,
-            (Self::Unfenced, Some(state)) => state != BrokerState::Fenced,
-            (Self::NotStopping, Some(state)) => state != BrokerState::ShuttingDown,
-            (Self::On, Some(state)) => matches!(state, BrokerState::Unfenced | BrokerState::Controlling),
-            (Self::Unfenced | Self::NotStopping | Self::On, None) => false,
-        }
     }
 }
 

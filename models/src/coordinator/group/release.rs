@@ -1,7 +1,5 @@
 //! The rules of a group coordinator that differ between releases of Kafka.
 
-use crate::rules::{ControlPlane, FeatureRelease};
-
 /// The rules that a release has. Each names the first such release, and the place in Kafka's source.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Release {
@@ -38,8 +36,8 @@ pub struct Release {
 }
 
 impl Release {
-    /// The rules of the newest release.
-    pub const LATEST: Self = Self::of(FeatureRelease::newest(ControlPlane::Kraft).version);
+    /// The rules of the newest release, which has every change.
+    pub const LATEST: Self = Self::of((u32::MAX, 0));
 
     /// The newest rules for a search. It omits the entry of a new group, which adds states and changes only error codes.
     /// A member has the `client.id` of its current process, because a search finds the sessions of a client by it.
