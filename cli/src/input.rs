@@ -128,6 +128,12 @@ pub fn empty_files(settings: &Settings) -> Files {
 /// Makes a scenario of a pasted table, whose state it has.
 pub fn imported(given: &str, text: &str, settings: &Settings) -> Result<ImportResult, CallError> {
     let mut files = empty_files(settings);
+    // The import needs this rule already, because it decides whether a replica outside the ISR would have been elected.
+    for (key, value) in settings.overrides.iter().filter_map(|word| word.split_once('=')) {
+        if key.replace('-', "_") == "unclean_setting" && matches!(value, "on" | "off") {
+            files.set_switch("unclean_setting", value);
+        }
+    }
     files.add_features(given, text)?;
     let unread = files.add_topics(text);
     if !unread.is_empty() {

@@ -2,8 +2,10 @@
 
 use std::io::Read;
 
+use models::levels::Release;
 use models::rules::defects::DEFECTS;
 use serde_json::Value;
+use sim_tools::tools::features::describe_levels;
 
 use crate::folder::Folder;
 
@@ -25,10 +27,6 @@ const NONE_ELIGIBLE: [&str; 2] = [
     "Leader: none\tReplicas: 1,2,3\tIsr: \tElr: \tLastKnownElr: ",
     "Leader: 1\tReplicas: 1,2,3\tIsr: 1,2,3\tElr: \tLastKnownElr: ",
 ];
-
-/// The output of `kafka-features describe` for a cluster of 4.4 that was upgraded from 3.9.
-const UPGRADED: &str = "Feature: metadata.version\tSupportedMinVersion: 3.3-IV3\tSupportedMaxVersion: 4.4-IV2\t\
-                        FinalizedVersionLevel: 3.9-IV0\tEpoch: 7\n";
 
 fn table(rows: [&str; 2]) -> String {
     let [first, second] = rows;
@@ -77,7 +75,9 @@ fn a_restart_warns_of_a_removed_replica_in_the_elr_under_the_rules_that_keep_it_
 
 #[test]
 fn a_restart_follows_the_feature_levels_beside_its_table() {
-    let input = table(REMOVED_REPLICA_IN_ELR) + UPGRADED;
+    // A cluster of 4.4 that has kept the levels of 3.9.
+    let features = describe_levels(Release::new(4, 4), &Release::new(3, 9).default_levels(), 7);
+    let input = table(REMOVED_REPLICA_IN_ELR) + &features.stdout_text();
     check("plan restart", &input, &[("", &["missed-deposition"])]);
 }
 
@@ -161,4 +161,19 @@ fn an_adviser_takes_from_the_metadata_log_whether_elr_is_on() {
         assert_eq!(audit["preset"], "kraft-4.4");
         assert_eq!(audit["has_elr"], has_elr, "{arguments}");
     }
+}
+
+#[test]
+fn a_switch_decides_which_brokers_a_table_shows_to_be_down() {
+    let folder = Folder::new();
+    let rows = [
+        "Leader: none\tReplicas: 1,2,3\tIsr: 1",
+        "Leader: 4\tReplicas: 4,5,6\tIsr: 4,5,6",
+    ];
+    let unclean = table(rows).replace("Configs: ", "Configs: unclean.leader.election.enable=true,");
+    folder.write("table.txt", unclean);
+    let cases = |flags: &str| answer(&folder, &format!("plan recover table.txt {flags}"))["cases"].clone();
+    let since_3_9 = cases("--preset kraft-3.9");
+    assert_ne!(cases("--preset kraft-3.8"), since_3_9);
+    assert_eq!(cases("--preset kraft-3.8 --set unclean_setting=on"), since_3_9);
 }

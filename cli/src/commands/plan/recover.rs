@@ -118,6 +118,9 @@ fn outage(call: &mut Call<'_>, given: &str) -> Result<(Vec<TopicView>, ImportRes
         let given = read(call, given)?;
         let mut files = Files::default();
         files.set_preset(&given.base.preset);
+        for (switch, value) in &given.base.switches {
+            files.set_switch(switch, &value.to_string());
+        }
         files.add_views(&given.topics);
         let mut imported = files.scenario("recover").map_err(CallError::io)?;
         imported.assumed.clear();

@@ -43,6 +43,7 @@ use models::rules::NEWEST;
 use models::rules::plane;
 use sim_formats::preset::{for_control, of_release};
 use sim_formats::recording::TopicPartition;
+use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::event::Event;
 use sim_formats::scenario::schema::{Control, NodeId, PartitionIndex, Scenario};
 use sim_text::encoding::plain;
@@ -77,6 +78,8 @@ pub struct Files {
     found: Inventory,
     /// Given by the user.
     preset: Option<String>,
+    /// Given by the user.
+    switches: BTreeMap<String, ConfigValue>,
     topics: Vec<TopicView>,
     dialect: Option<Dialect>,
     moves: Vec<(TopicPartition, Vec<NodeId>)>,
@@ -100,6 +103,11 @@ impl Files {
     /// Sets the release. Without it, the files determine the release, as far as they can.
     pub fn set_preset(&mut self, preset: &str) {
         self.preset = Some(preset.to_owned());
+    }
+
+    /// Sets a switch of the cluster. The rules decide which brokers a table shows to be down.
+    pub fn set_switch(&mut self, switch: &str, value: &str) {
+        self.switches.insert(switch.to_owned(), ConfigValue::of_text(value));
     }
 
     /// Gives the services of the next files the most replicas that the commands of notes ask for.
@@ -186,6 +194,7 @@ impl Files {
         let control = self.control(&nodes, &brokers, &mut assumed);
         let mut scenario = Scenario::new(name, control, brokers.iter().copied());
         let release = self.add_preset(&nodes, &mut scenario, &mut assumed);
+        scenario.switches.clone_from(&self.switches);
         racks::add(&nodes, &self.found.zones, &mut scenario);
         scenario.migration = migration::of(&nodes, &scenario, &mut assumed);
         let others = [self.found.others.clone(), self.found.strimzi.servers()].concat();
