@@ -6,6 +6,7 @@ use std::path::Path;
 use std::process::{Command, Stdio};
 
 use crate::folder::Folder;
+use crate::sample::sample;
 
 const BROWSERS: [&str; 3] = ["chromium", "chromium-browser", "google-chrome"];
 
@@ -118,6 +119,7 @@ fn each_trace_of_the_catalogue_is_walked_by_keyboard() {
         .map(|trace| trace.display().to_string())
         .collect();
     traces.sort();
+    let traces = sample(traces, 15);
     let ran = folder.line(&format!("report {} --out all.html", traces.join(" ")));
     let steps = ran
         .stdout

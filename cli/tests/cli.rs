@@ -39,6 +39,7 @@ mod look;
 mod losses;
 mod merge;
 mod migration;
+mod nightly;
 mod not_modelled;
 mod old_traces;
 mod outage;
@@ -50,6 +51,8 @@ mod released_inputs;
 mod report;
 mod repository;
 mod same_bytes;
+#[path = "../../scenarios/tests/sample.rs"]
+mod sample;
 #[cfg(target_os = "linux")]
 mod sandbox;
 mod saved_files;

@@ -40,7 +40,7 @@ fn rules_are_ignored_with_a_warning_where_they_change_nothing() {
         "validate scenarios/tour/scenario.ron",
         "list presets",
         "selfcheck --seeds 1",
-        "spec trunc-hw",
+        "spec trunc-hw --replicas 2 --log-size 1 --records 1 --max-leader-epoch 1",
         "lab list",
         "lab show 7",
         "lab check 7",

@@ -12,9 +12,11 @@ use sim_diagnosis::search::Effort;
 use sim_formats::build::build;
 use sim_formats::trace::TraceFile;
 
-/// Calls `look` for each entry, with its trace, tale and explanation.
-fn explained(mut look: impl FnMut(&Bug, &TraceFile, &ReplayedTrace<'_>, &Explanation)) {
-    for bug in Catalogue::embedded().expect("it is valid").bugs {
+use crate::sample::sample;
+
+/// Calls `look` for a sample of the entries, with the trace, tale and explanation of each.
+fn explained(every: usize, mut look: impl FnMut(&Bug, &TraceFile, &ReplayedTrace<'_>, &Explanation)) {
+    for bug in sample(Catalogue::embedded().expect("it is valid").bugs, every) {
         let trace = bug.regression.as_ref().expect("every bug has one");
         let built = trace.built().expect("it was recorded");
         let initial = built.initial().into_values();
@@ -32,7 +34,7 @@ fn explained(mut look: impl FnMut(&Bug, &TraceFile, &ReplayedTrace<'_>, &Explana
 #[test]
 fn the_cause_of_every_regression_is_the_safeguard_of_its_card() {
     let mut wrong = Vec::new();
-    explained(|bug, trace, replayed, explanation| {
+    explained(6, |bug, trace, replayed, explanation| {
         // Short searches are enough, because none of them may refute the safeguard.
         let effort = Effort {
             events: 5_000,
@@ -53,7 +55,7 @@ fn the_cause_of_every_regression_is_the_safeguard_of_its_card() {
 
 #[test]
 fn every_regression_can_be_asked_what_would_have_been_otherwise() {
-    explained(|bug, trace, replayed, explanation| {
+    explained(1, |bug, trace, replayed, explanation| {
         let others: Vec<_> = PRESETS
             .iter()
             .filter_map(|preset| build(&under_preset(&trace.scenario, preset.name), Some(TimeModel::Free)).ok())

@@ -23,6 +23,7 @@ mod recorded;
 mod recordings;
 mod regressions;
 mod releases;
+mod sample;
 mod scenario;
 mod session;
 mod start_state;
