@@ -83,4 +83,5 @@ def shortest_traces(run: Run) -> None:
 
 
 def quorum_rules(run: Run) -> None:
-    example(run, "quorum_needs", run.scaled(20_000_000), run.scaled(1_000))
+    # With fewer states than the tests of `checker` allow, a search may end before it has found the violation.
+    example(run, "quorum_needs", run.scaled(20_000_000, minimum=1_000_000), run.scaled(1_000))

@@ -116,7 +116,7 @@ SECTIONS = [
             Part(
                 "shortest-traces", "each rule of coordinators and producers has the shortest trace of its table", catalogue.shortest_traces
             ),
-            Part("quorum-rules", "each rule of the two quorum models is needed", catalogue.quorum_rules),
+            Part("quorum-rules", "each rule of the two quorum models is needed", catalogue.quorum_rules, size_min=5),
         ],
         Fault(
             "the card of `kip-101` names a safeguard that does not cure it",
