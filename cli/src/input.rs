@@ -54,7 +54,7 @@ pub fn scenario(
     if scenario == loaded.scenario {
         out.new_problems(&loaded.warnings);
     }
-    out.new_problems(placement::warning(given, &scenario).as_slice());
+    out.new_problems(placement_warning(given, &scenario).as_slice());
     Ok(scenario)
 }
 
@@ -274,6 +274,16 @@ pub fn tables(given: &str) -> Result<Option<String>, CallError> {
 pub fn text(given: &str, kind: Kind, bytes_max: u64) -> Result<String, CallError> {
     let bytes = bytes(given, kind, bytes_max)?;
     encoding::decode(given, kind, &bytes).map_err(CallError::from)
+}
+
+/// Reads a scenario file again, and returns its [`placement::warning`].
+pub fn placement_warning(file: &str, scenario: &Scenario) -> Option<Diagnostic> {
+    // A pipe cannot be read a second time.
+    if !Path::new(file).is_file() {
+        return None;
+    }
+    let text = text(file, Kind::Scenario, load::FILE_BYTES_MAX as u64).ok()?;
+    placement::warning(file, &text, scenario)
 }
 
 /// Returns the built-in scenario with this name, unless a file has the name.

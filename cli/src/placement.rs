@@ -3,20 +3,14 @@
 //! A scenario file does not name the release that it was written for. It ends the warning by naming its rules of placement.
 
 use sim_formats::build::topic_placed_differently;
-use sim_formats::scenario::load::FILE_BYTES_MAX;
 use sim_formats::scenario::schema::Scenario;
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 use sim_text::input::outline::Outline;
 
-use crate::input;
-
 /// Returns the warning about the scenario of a file, if it needs one. Flags and commands may have changed the scenario since.
-pub fn warning(file: &str, scenario: &Scenario) -> Option<Diagnostic> {
-    // A pipe cannot be read a second time.
-    let is_file = std::path::Path::new(file).is_file();
-    let text = is_file.then(|| input::text(file, Kind::Scenario, FILE_BYTES_MAX as u64).ok())??;
-    let outline = Outline::of(&text);
-    let has_field = |name| outline.has_fields(&text, &[name]);
+pub fn warning(file: &str, text: &str, scenario: &Scenario) -> Option<Diagnostic> {
+    let outline = Outline::of(text);
+    let has_field = |name| outline.has_fields(text, &[name]);
     let mut earlier = scenario.clone();
     if !has_field("placement") {
         earlier.ignore_racks_in_placement();

@@ -22,7 +22,7 @@ use crate::pasted::unread;
 use crate::process::output::Output;
 use crate::process::output::counted;
 use crate::report::{Report, each};
-use crate::{input, pasted, placement, settings, traces};
+use crate::{input, pasted, settings, traces};
 
 /// The kind and the problems of each file.
 struct ValidateReport<'f>(Vec<(&'f str, &'static str, Vec<Diagnostic>)>);
@@ -153,7 +153,7 @@ fn validate_file(file: &str) -> (&'static str, Vec<Diagnostic>) {
     match load::load(file, bytes, &names()) {
         Ok(loaded) => match build(&loaded.scenario, None) {
             Ok(_) => {
-                let moved = placement::warning(file, &loaded.scenario);
+                let moved = input::placement_warning(file, &loaded.scenario);
                 ("scenario", loaded.warnings.into_iter().chain(moved).collect())
             }
             Err(problem) => (

@@ -14,7 +14,6 @@ use super::history::{History, Undo};
 use super::lines::Source;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::input::{self};
-use crate::placement;
 use crate::process::interrupt;
 use crate::process::output::{Output, counted};
 
@@ -87,7 +86,7 @@ impl Session {
         let moved = self
             .scenario_file
             .as_ref()
-            .and_then(|file| placement::warning(file, self.scenario()));
+            .and_then(|file| input::placement_warning(file, self.scenario()));
         out.new_problems(moved.as_slice());
         let losses = self.history.terminal().losses();
         let losses: Vec<String> = losses.iter().map(|line| format!("# {line}")).collect();

@@ -13,10 +13,10 @@ use sim_formats::scenario::nodes::has_quorum;
 use sim_formats::scenario::schema::{Control, Scenario};
 use sim_text::input::diagnostic::Severity;
 
+use super::command_words::words_of_commands;
 use super::fit::Fit;
 use super::inventory::ReadRelativeFile;
 use super::read::Form;
-use super::shell_words::{Token, tokenize};
 
 /// The files that `docker compose` reads without `-f`, in its order.
 const USUAL_NAMES: [&str; 4] = [
@@ -29,10 +29,6 @@ const USUAL_NAMES: [&str; 4] = [
 const DEPTH_MAX: usize = 3;
 /// Maximum entries of a folder that are looked at.
 const ENTRIES_MAX: usize = 500;
-
-/// Programs whose arguments are texts or files, and never a command.
-const TEXT_PROGRAMS: &str =
-    "echo printf grep egrep sed awk cat less head tail ls cd mkdir cp mv chmod vi vim nano which man";
 
 /// Programs that take the name of a container or of a service.
 const MANAGERS: &str = "docker docker-compose podman podman-compose nerdctl kubectl oc systemctl service brew";
@@ -59,48 +55,6 @@ pub fn need_zookeeper<'s>(scripts: impl IntoIterator<Item = &'s str>) -> bool {
     ]);
     (has_tool || commands.iter().any(names_server))
         && !has_any(&["kafka-storage", "kafka-metadata-", "--bootstrap-controller"])
-}
-
-/// Returns the words of each command in these scripts.
-pub(super) fn words_of_commands<'s>(scripts: impl IntoIterator<Item = &'s str>) -> Vec<Vec<String>> {
-    let mut commands = Vec::new();
-    for script in scripts {
-        for line in script.replace("\\\n", " ").lines() {
-            add_commands(line, &mut commands);
-        }
-    }
-    commands
-}
-
-/// Adds the words of each command of a line, without their folders. Leaves out texts, and the names of topics and groups.
-fn add_commands(line: &str, commands: &mut Vec<Vec<String>>) {
-    // A substitution runs its command even as an argument of `echo`.
-    let substitutions = line.split("$(").skip(1).filter_map(|rest| rest.split(')').next());
-    for text in [line].into_iter().chain(substitutions) {
-        // The quote of `bash -c "...` may end on a later line.
-        let tokens = tokenize(text)
-            .or_else(|_| tokenize(&text.replace(['"', '\''], "")))
-            .unwrap_or_default();
-        for command in tokens.split(|token| *token == Token::Operator) {
-            let mut words = Vec::new();
-            let mut previous = "";
-            for token in command {
-                let Token::Word(word) = token else { continue };
-                match previous {
-                    "--topic" | "--group" | "--entity-name" => {}
-                    "-c" | "-lc" => add_commands(&word.replace("$(", "; "), commands),
-                    _ if TEXT_PROGRAMS.split(' ').any(|program| program == word) => break,
-                    _ => words.extend(
-                        word.split(' ')
-                            .filter_map(|part| part.rsplit(['/', '\\']).next())
-                            .map(str::to_owned),
-                    ),
-                }
-                previous = word;
-            }
-            commands.push(words);
-        }
-    }
 }
 
 /// Returns the code blocks of a Markdown text that are compose files, also inside a here-document.

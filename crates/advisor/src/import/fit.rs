@@ -6,7 +6,7 @@ use sim_formats::scenario::schema::{NodeId, Scenario};
 use sim_tools::command::Nodes;
 use sim_tools::deployment::Address;
 
-use super::beside_notes::words_of_commands;
+use super::command_words::words_of_commands;
 
 /// Programs whose verbs take the names of containers or services.
 const ENGINES: [&str; 5] = ["docker", "docker-compose", "podman", "podman-compose", "nerdctl"];

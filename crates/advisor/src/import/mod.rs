@@ -6,6 +6,7 @@
 
 pub mod beside_notes;
 mod clients;
+mod command_words;
 mod commands;
 mod compose;
 mod configs;

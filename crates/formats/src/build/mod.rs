@@ -1,6 +1,7 @@
 //! Builds the cluster of a scenario: switches, topics, clients, times, budgets.
 
 mod clients;
+mod compared_placement;
 mod coordination;
 mod ensemble;
 mod extension;
@@ -44,6 +45,7 @@ pub use checker::settling::NEVER;
 pub use checker::settling::SettleDetector;
 pub use clients::model_acks;
 pub use clients::{FRESH, Roster};
+pub use compared_placement::topic_placed_differently;
 pub use coordination::{is_hosted, with_switches};
 pub use in_force::sentence;
 pub use in_force::{corrected, uncounted_losses};
@@ -58,7 +60,6 @@ pub use times::span;
 pub use topics::altered;
 pub use topics::{
     MIN_ISR, UNCLEAN, alteration, holding, internal_topic, is_followed, layout, min_isr_order, partitions,
-    topic_placed_differently,
 };
 pub use upgrade::process_node;
 

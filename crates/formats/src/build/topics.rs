@@ -14,13 +14,11 @@ use sim_tools::coverage::{Class, Owner, has_class, is_listed};
 use sim_tools::tools::configs::{ClusterConfigs, is_dynamic, on_topics};
 use sim_tools::tools::view::{ConfigEntry, PartitionView, TopicView};
 
-use super::coordination::with_internal_topics;
-use super::{Refusal, own_pace, refuse};
+use super::{Refusal, refuse};
 use crate::internal_topics::{GROUP_OFFSETS, STATE_PARTITIONS, TRANSACTION_STATE};
 use crate::names::topic as topic_index;
 use crate::scenario::config_value::ConfigValue;
 use crate::scenario::event::{AdminCommand, ElectionKind, Event, Transacting};
-use crate::scenario::extension::Extension;
 use crate::scenario::schema::{Client, Control, NodeId, PartitionIndex, Scenario, Topic};
 use crate::scenario::settings::{Scope, node_setting};
 
@@ -150,53 +148,6 @@ pub fn layout(scenario: &Scenario) -> Result<Vec<TopicView>, Refusal> {
     Ok(topics.map(|(topic, _)| topic).collect())
 }
 
-/// Returns the first topic that gets other replicas in two scenarios, which differ only in their rules of placement.
-///
-/// For partitions that are created later, it compares the replicas that they get while all brokers run.
-pub fn topic_placed_differently(one: &Scenario, other: &Scenario) -> Option<String> {
-    let (one, other) = (planned_replicas(one)?, planned_replicas(other)?);
-    let ((topic, _), _) = one.into_iter().zip(other).find(|(one, other)| one != other)?;
-    Some(topic)
-}
-
-/// Returns the topic and the replicas of each partition, also of those that commands have added.
-fn planned_replicas(scenario: &Scenario) -> Option<Vec<(String, Brokers)>> {
-    let scenario = &*with_internal_topics(scenario, own_pace(scenario)).ok()?;
-    let placed = place(scenario).ok()?;
-    let name = |partition: &PartitionConfig| placed.topics[usize::from(partition.topic.0)].name.clone();
-    let mut all: Vec<_> = placed
-        .partitions
-        .iter()
-        .map(|one| (name(one), one.assignment.clone()))
-        .collect();
-    for room in &scenario.grown {
-        let (topic, rows) = match room {
-            Extension::Topic(topic) => (&topic.name, assignment(scenario, topic, Existence::Later).ok()?),
-            Extension::Partitions {
-                topic,
-                partitions,
-                replication,
-                assignment,
-            } => {
-                let numbers = all.iter().filter(|(name, _)| name == topic).count() as u32..*partitions;
-                let placed = || spread(scenario, &sorted_brokers(scenario), numbers, *replication as usize);
-                (
-                    topic,
-                    assignment
-                        .as_ref()
-                        .map_or_else(placed, |rows| rows.iter().map(|row| ids(row)).collect()),
-                )
-            }
-            Extension::Replicas { .. }
-            | Extension::Producer { .. }
-            | Extension::KafkaProducer { .. }
-            | Extension::Broker(_) => continue,
-        };
-        all.extend(rows.into_iter().map(|row| (topic.clone(), row)));
-    }
-    Some(all)
-}
-
 /// Returns true if the script has consumers in groups, or commands about them.
 fn uses_groups(scenario: &Scenario) -> bool {
     let has_group = scenario
@@ -266,7 +217,7 @@ pub(super) fn ids(nodes: &[NodeId]) -> Brokers {
     nodes.iter().map(|node| BrokerId(node.0)).collect()
 }
 
-fn sorted_brokers(scenario: &Scenario) -> Brokers {
+pub(super) fn sorted_brokers(scenario: &Scenario) -> Brokers {
     let mut brokers = ids(&scenario.brokers);
     brokers.sort_unstable();
     brokers
@@ -331,7 +282,7 @@ fn grow(
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Existence {
+pub(super) enum Existence {
     FromTheBeginning,
     Later,
 }
@@ -367,7 +318,7 @@ fn add(scenario: &Scenario, topic: &Topic, path: &str, when: Existence, placed: 
 ///
 /// Differs from Kafka: a scenario places the replicas of its topics starting at the first rack and broker. Kafka starts
 /// at a random one, so write an `assignment` if that matters.
-fn assignment(scenario: &Scenario, topic: &Topic, when: Existence) -> Result<Vec<Brokers>, Refusal> {
+pub(super) fn assignment(scenario: &Scenario, topic: &Topic, when: Existence) -> Result<Vec<Brokers>, Refusal> {
     if let Some(rows) = &topic.assignment {
         return Ok(rows.iter().map(|row| ids(row)).collect());
     }
@@ -387,7 +338,12 @@ fn assignment(scenario: &Scenario, topic: &Topic, when: Existence) -> Result<Vec
 }
 
 /// Places the partitions with these numbers as the controller does while all brokers run.
-fn spread(scenario: &Scenario, brokers: &[BrokerId], numbers: Range<u32>, replication: usize) -> Vec<Brokers> {
+pub(super) fn spread(
+    scenario: &Scenario,
+    brokers: &[BrokerId],
+    numbers: Range<u32>,
+    replication: usize,
+) -> Vec<Brokers> {
     let algorithm = match scenario.control {
         Control::ZooKeeper { .. } => Algorithm::Alternating,
         Control::Kraft { .. } | Control::KraftCombined { .. } => Algorithm::Striped,
