@@ -80,8 +80,10 @@ fn card(frame: &Frame<'_>, id: BrokerId, broker: &Broker, row: Row, shapes: &mut
     };
     if leads {
         let (right, straight) = (layout.log_x - layout.pick(14, 5), row.height - 20);
-        let path = format_args!("M{right} 0H17q-10 0-10 10v{straight}q0 10 10 10H{right}z");
-        shapes.area(path, Tone::Epoch(frame.footage.hue(epoch)));
+        shapes.area(
+            format_args!("M{right} 0H17q-10 0-10 10v{straight}q0 10 10 10H{right}z"),
+            Tone::Epoch(frame.footage.hue(epoch)),
+        );
     }
     let (x, y) = (layout.pick(17, 13), row.height / 2 - 3);
     let ink = match (leads, broker.is_up()) {

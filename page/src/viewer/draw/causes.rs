@@ -50,8 +50,10 @@ pub fn draw(frame: &Frame<'_>, record: &str, items: &mut Items) {
     // A line reads as the course of time, but the causes follow the rows.
     let is_in_order = causes.iter().filter_map(|(_, cause)| cause.at).is_sorted();
     if let (Some((first, _)), Some((last, _)), true) = (causes.first(), causes.last(), is_in_order) {
-        let path = format_args!("M0 {}V{}", first.middle(), last.middle());
-        items.add("causes", x, 0).line(path, Tone::Edge, 1, "");
+        let (top, bottom) = (first.middle(), last.middle());
+        items
+            .add("causes", x, 0)
+            .line(format_args!("M0 {top}V{bottom}"), Tone::Edge, 1, "");
     }
     for (at, (row, cause)) in causes.iter().enumerate() {
         let shapes = items.add(format_args!("cause{at}"), x, row.middle());

@@ -75,7 +75,7 @@ impl Replica<'_> {
             }
             if offsets.end <= self.broker.local.start.0 {
                 let has_epoch = offsets.start >= self.broker.local.epochs_start.0;
-                let key = format_args!("remote{}:{}", self.id, offsets.start);
+                let key = format!("remote{}:{}", self.id, offsets.start);
                 remote_tile(
                     self.frame,
                     has_epoch,
@@ -99,7 +99,7 @@ impl Replica<'_> {
                 };
                 shapes.line(format_args!("M-{half} {y}H{half}"), Tone::Soft, 2, dots);
             }
-            let key = format_args!("record{}:{}", self.id, offsets.start);
+            let key = format!("record{}:{}", self.id, offsets.start);
             let opacity = if self.broker.is_up() { "1" } else { ".45" };
             let item = items.add(key, layout.column_middle(column), self.middle());
             item.group(format_args!("opacity='{opacity}'"), &shapes);
@@ -116,7 +116,7 @@ impl Replica<'_> {
         shown.sort_by_key(|(column, hole)| (*column, std::cmp::Reverse(hole.at)));
         shown.dedup_by_key(|(column, _)| *column);
         for (column, hole) in &shown {
-            let key = format_args!("hole{}:{}", self.id, hole.record.offset);
+            let key = format!("hole{}:{}", self.id, hole.record.offset);
             let shapes = items.add(key, layout.column_middle(*column), self.middle());
             let rect = Rect::centred(layout.column_width - 8, layout.tile_height - 2);
             shapes.framed(
@@ -145,11 +145,11 @@ impl Replica<'_> {
                 self.middle(),
             );
             let angle = if layout.column_width > 60 { 10 } else { 20 };
-            let style = format_args!(
+            let style = format!(
                 "class='tip' style='--from:-{}px;--angle:{angle}deg'",
                 layout.column_width
             );
-            item.group(style, &shapes);
+            item.group(format_args!("{style}"), &shapes);
         }
     }
 
@@ -228,7 +228,7 @@ impl Replica<'_> {
             let timer = scene.timers.get(&(TimerKind::Lag, *follower));
             if let Some(timer) = timer.filter(|timer| is_in_sync && is_silent && timer.owner == own) {
                 let (share, seconds) = time_left(timer, self.frame.framing.now);
-                let key = format_args!("lag{}:{follower}", self.id);
+                let key = format!("lag{}:{follower}", self.id);
                 items
                     .add_timer(key, layout.lane_x - 20, y + 7, share)
                     .ring(6, Tone::Bad);
