@@ -15,7 +15,7 @@ pub struct Played {
     pub skipped: Option<String>,
 }
 
-/// The result of [`run`](crate::trial::run).
+/// The result of `run`.
 #[derive(Clone, Debug, Default)]
 pub struct Outcome {
     pub faults: Vec<Played>,
