@@ -169,11 +169,15 @@ fn row(
         is_stopped: &is_stopped,
         log: TriageLog::default(),
     });
+    let start;
     let source: &dyn Source = match (&script, &triage) {
         (Some(script), _) => script,
         (None, Some(triage)) => triage,
         (None, None) if is_explored => &Explorer::new(&plan, &is_stopped),
-        (None, None) => &FromState(&plan, &settled(&built.config).into_values()),
+        (None, None) => {
+            start = settled(&built.config).into_values();
+            &FromState(&plan, &start)
+        }
     };
     let (part, searched) = sample_or_search(call, args, &set, (&plan, source, triage.as_ref()), runs, progress)?;
     let tried = Tried::of(&plan, &part);
