@@ -17,9 +17,11 @@ use sim_core::{Budget, Latency, Span};
 
 use crate::consensus::zab;
 use crate::message::Command;
-use crate::rules::{Features, Reads, Rules};
+use crate::rules::{Exercised, Features, Reads, Rules};
 use crate::terms::tiered::TierSettings;
-use crate::terms::{Acks, BrokerId, Brokers, ClientId, End, Faults, Node, Partition, ServerId, TopicIndex};
+use crate::terms::{
+    Acks, BrokerId, Brokers, ClientId, Code, End, Fault, Faults, Node, Partition, ServerId, TopicIndex,
+};
 
 pub use coordination::Coordination;
 pub use releases::Releases;
@@ -608,6 +610,20 @@ impl Config {
     /// Whether the cluster uses ZooKeeper.
     pub fn has_zookeeper(&self) -> bool {
         matches!(self.control, Control::ZooKeeper { .. })
+    }
+
+    /// Whether the fault budget lets a disk lose records.
+    pub fn can_lose_data(&self) -> bool {
+        let faults = [Fault::Power, Fault::PowerAll, Fault::Wipe, Fault::DirFail];
+        faults.into_iter().any(|fault| self.faults.left(fault).allows())
+    }
+
+    /// Notes the result of an operator's command, so that a search can name those that never succeed.
+    pub(crate) fn note_result(&self, command: &Command, result: Result<(), Code>) {
+        let same = self.admin.iter().enumerate().filter(|(_, listed)| *listed == command);
+        for (position, _) in same.filter(|_| result.is_ok()) {
+            self.reads.note_exercised(Exercised::Command(position));
+        }
     }
 
     /// Whether the cluster has a KRaft quorum.

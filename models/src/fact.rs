@@ -260,6 +260,8 @@ pub enum Fact {
     Tier(Partition, TierFact),
     /// An event of an upgrade.
     Upgrade(UpgradeFact),
+    /// The process that has just [ended](Self::Ended) had no clean shutdown. Only announced with KRaft, if disks can lose records.
+    Crashed,
 }
 
 impl fmt::Display for Fact {
@@ -315,6 +317,7 @@ impl fmt::Display for Fact {
             Self::WrittenBy { author, current } => write!(f, "written by {author} under {current}"),
             Self::Upgrade(fact) => write!(f, "{fact}"),
             Self::Ended => f.write_str("ended"),
+            Self::Crashed => f.write_str("crashed"),
             Self::Forgotten(partition, below) => write!(f, "forgot {partition} below {below}"),
             Self::ToldLate => f.write_str("took an older picture of who is alive"),
             Self::Deleted(partition) => write!(f, "deleted {partition}"),
@@ -349,7 +352,7 @@ impl Fact {
             | Self::Forgotten(partition, _)
             | Self::Tier(partition, _)
             | Self::Purged { partition, .. } => Some(*partition),
-            Self::Wrote(_) | Self::Registered(..) | Self::GaveUp { .. } | Self::Ordered(_) => None,
+            Self::Wrote(_) | Self::Registered(..) | Self::GaveUp { .. } | Self::Ordered(_) | Self::Crashed => None,
             Self::Ended | Self::ToldLate | Self::Upgrade(_) | Self::WrittenBy { .. } | Self::Progress(_) => None,
         }
     }

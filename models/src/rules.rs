@@ -8,7 +8,7 @@ mod release_table;
 pub(crate) mod values;
 
 use alloc::vec::Vec;
-use core::sync::atomic::{AtomicU64, Ordering};
+use core::sync::atomic::{AtomicU32, AtomicU64, Ordering};
 
 use serde::{Deserialize, Serialize};
 
@@ -32,9 +32,37 @@ pub(crate) use values::{meanings_of, put, switch_values, word};
 #[doc(hidden)]
 pub use crate::levels::gates;
 
-/// The switches that handlers have read: one bit each, in the order of [`Features::TABLE`]. Used for statistics only.
+/// The switches that handlers have read: one bit each, in the order of [`Features::TABLE`]. It also notes what else a search
+/// has [exercised](Exercised). No run depends on either.
 #[derive(Debug, Default)]
-pub struct Reads([AtomicU64; 2]);
+pub struct Reads([AtomicU64; 2], AtomicU32);
+
+/// Something that a search has met, and that neither a state nor a fact shows.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Exercised {
+    /// Liveness was not judged in a state, because no controller was active.
+    NoController,
+    /// Liveness was not judged in a state, because a broker had applied an outdated list of live brokers.
+    OutdatedBrokers,
+    /// The command at this position of [`Config::admin`](crate::config::Config::admin) has succeeded.
+    Command(usize),
+}
+
+impl Exercised {
+    /// Only so many commands have a bit.
+    pub const COMMANDS_MAX: usize = 12;
+
+    /// Returns its bit, or 0 for a later command. The low bits stay free for the witnesses of the checker.
+    pub const fn bit(self) -> u32 {
+        match self {
+            Self::NoController => 1 << 18,
+            Self::OutdatedBrokers => 1 << 19,
+            Self::Command(position) if position < Self::COMMANDS_MAX => 1 << (20 + position),
+            Self::Command(_) => 0,
+        }
+    }
+}
 
 /// Capacity of [`Reads`].
 const SWITCHES_MAX: usize = 128;
@@ -51,11 +79,21 @@ impl Reads {
 
     /// Adds the reads of a copy.
     pub(crate) fn include(&self, copy: &Self) {
+        self.1.fetch_or(copy.take_exercised(), Ordering::Relaxed);
         let mut new = copy.bits() & !self.bits();
         while new != 0 {
             self.note(new.trailing_zeros() as usize);
             new &= new - 1;
         }
+    }
+
+    pub fn note_exercised(&self, exercised: Exercised) {
+        self.1.fetch_or(exercised.bit(), Ordering::Relaxed);
+    }
+
+    /// Returns the bits of all that was [exercised](Exercised) since the last call, and clears them.
+    pub fn take_exercised(&self) -> u32 {
+        self.1.swap(0, Ordering::Relaxed)
     }
 
     /// The bits so far.
@@ -78,7 +116,8 @@ fn joined(low: u64, high: u64) -> u128 {
 impl Clone for Reads {
     fn clone(&self) -> Self {
         let [low, high] = &self.0;
-        Self([low, high].map(|word| AtomicU64::new(word.load(Ordering::Relaxed))))
+        let switches = [low, high].map(|word| AtomicU64::new(word.load(Ordering::Relaxed)));
+        Self(switches, AtomicU32::default())
     }
 }
 
@@ -431,6 +470,8 @@ features! {
     registration_levels: Switch = On, Kraft, "KAFKA-18844";
     /// `kafka-storage format` refuses `--standalone` if the node has `controller.quorum.voters`.
     standalone_check: Switch = On, Kraft, "KAFKA-19489";
+    /// The controller caps min.insync.replicas at the number of replicas of each partition, and not at that of partition 0.
+    elr_own_minimum: Switch = Off, Kraft, "no release";
 }
 
 impl Features {

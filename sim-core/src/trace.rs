@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use crate::chooser::Recorded;
 use crate::digest::{Digest, content};
 use crate::model::Model;
-use crate::offer::Action;
+use crate::offer::{Action, Op};
 use crate::offers::Offers;
 use crate::world::{Scratch, World};
 
@@ -103,7 +103,13 @@ impl fmt::Display for ReplayMismatch {
 
 /// Returns the effects of the last action as text, with their digest.
 pub fn deed<M: Model>(scratch: &Scratch<M>) -> StepEffects {
-    let effects: Vec<String> = scratch.ops.iter().map(|(slot, op)| format!("{slot} {op}")).collect();
+    let is_effect = |(_, op): &&(M::Slot, Op<M>)| !matches!(op, Op::Record(_, fact) if !M::is_effect(fact));
+    let effects: Vec<String> = scratch
+        .ops
+        .iter()
+        .filter(is_effect)
+        .map(|(slot, op)| format!("{slot} {op}"))
+        .collect();
     let mut bytes = Vec::new();
     let digest = content(&effects, &mut bytes);
     StepEffects { effects, digest }

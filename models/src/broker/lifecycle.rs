@@ -206,6 +206,10 @@ pub fn on_end(at: BrokerSide<'_>, cx: &mut Context<'_>, end: End) {
     at.life.timers = Timers::default();
     at.image.0 = Cluster::empty(cx.config());
     cx.announce(Fact::Ended);
+    // Only the excuse for an election of the last known leader needs this. Other worlds would get more states for nothing.
+    if !clean && !cx.config().has_zookeeper() && cx.config().can_lose_data() {
+        cx.announce(Fact::Crashed);
+    }
 }
 
 /// Changes the state of the disk.

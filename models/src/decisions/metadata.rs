@@ -43,6 +43,8 @@ impl Cluster {
     /// Kafka: `ReplicationControlManager.getTopicEffectiveMinIsr`.
     pub fn min_isr_of_topic(&self, config: &Config, features: Rules<'_>, partition: Partition) -> usize {
         let first = config.partitions_of(config.placed(partition).topic).next();
+        // No release looks at the partition itself, although its leader does (the finding `first-partition`).
+        let first = first.filter(|first| *first != partition && !features.elr_own_minimum().is_on());
         let copies = self.partition(first.unwrap_or(partition));
         self.min_isr(config, features, partition, copies.map(|state| state.replicas.len()))
     }

@@ -27,7 +27,7 @@ use super::{PartitionSide, append, reader};
 use crate::Context;
 use crate::config::{Config, Flush, TimeModel};
 use crate::fact::{Fact, Stored};
-use crate::message::{Fetch, FetchResult, Fetched, Msg};
+use crate::message::{Command, Fetch, FetchResult, Fetched, Msg};
 use crate::metadata::PartitionState;
 use crate::rules::{TopicIdentity, Truncation};
 use crate::state::Slot;
@@ -256,6 +256,7 @@ fn read_batches(log: &Log, cx: &mut Context<'_>, fetch_offset: Offset) -> SmallV
 /// Kafka responds only when all live replicas have done so (`DelayedDeleteRecords`). This handler does not wait for
 /// them, but the host of a real client does.
 pub fn on_delete_records(mut at: PartitionSide<'_>, cx: &mut Context<'_>, below: Option<Offset>) {
+    let command = Command::DeleteRecords(at.partition, below);
     let high_watermark = at.log.high_watermark();
     let below = below.unwrap_or(high_watermark);
     let result = match &at.replica.role {
@@ -274,6 +275,7 @@ pub fn on_delete_records(mut at: PartitionSide<'_>, cx: &mut Context<'_>, below:
         at.schedule_log_tasks(cx);
         at.arm_delayed_fetch_timeouts(cx);
     }
+    cx.config().note_result(&command, result);
     cx.announce(Fact::Ordered(result));
 }
 

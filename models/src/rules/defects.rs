@@ -1,6 +1,7 @@
 //! The defects of Kafka with the switches that fix them. Plans, audits and the autopsy ask [`Defect::is_unfixed`].
 //!
-//! The list has each defect that no release has fixed and that a switch fixes, and each one that the autopsy names.
+//! The list has each defect that no release has fixed and that a switch fixes, each one that the autopsy names, and the
+//! famous losses of old releases.
 //! `crates/diagnosis/known.ron` says how a search recognises them.
 //!
 //! ```
@@ -15,7 +16,7 @@
 
 use super::in_force::RulesInForce;
 use super::release_table::ControlPlane;
-use super::{Features, coordination};
+use super::{Features, Truncation, coordination};
 
 /// A defect of Kafka.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -119,6 +120,25 @@ pub const KIP_966_CLEAR: Defect = defect(
     "scenarios/bugs/kip-966-clear/story.md",
 );
 
+/// The bugs that need a race which each preset closes, because an open one multiplies the states of a search. Each has the switch of
+/// its race, and the switch of its fix.
+const RACES: &[(&str, &str, &str)] = &[
+    ("kafka-14704", "truncation_race", "truncate_before_hw"),
+    ("kafka-18723", "send_race", "fetched_batch_epoch"),
+];
+
+/// Returns the bugs that these rules have but that no search finds under them, each with the switch that opens its race.
+pub fn behind_closed_races(features: &Features) -> impl Iterator<Item = (&'static str, &'static str)> {
+    let words = features.words();
+    // Older followers ask for the offset of their truncation in a request of its own, whose response has no high watermark.
+    let has_diverging_fetches = features.truncation == Truncation::DivergingFetch;
+    let is_hidden = move |(_, race, fix): &&(&str, &str, &str)| {
+        let can_race = has_diverging_fetches || *race != "truncation_race";
+        can_race && words.contains(&(race, "closed")) && words.contains(&(fix, "off"))
+    };
+    RACES.iter().filter(is_hidden).map(|(bug, race, _)| (*bug, *race))
+}
+
 /// All defects. Those that other code refers to have a constant.
 #[rustfmt::skip]
 pub const DEFECTS: &[Defect] = &[
@@ -174,6 +194,8 @@ pub const DEFECTS: &[Defect] = &[
         "docs/findings/half-commit.md"),
     defect("kafka-15591", Nothing, &[("unknown_producer", "unless-empty")],
         "scenarios/bugs/kafka-15591/story.md"),
+    defect("first-partition", Elr, &[("elr_own_minimum", "on")],
+        "docs/findings/first-partition.md"),
     MOVED_DIRECTORY,
     // The newest release does not have these.
     EMPTIED_ELR,
@@ -181,6 +203,16 @@ pub const DEFECTS: &[Defect] = &[
     KAFKA_15665,
     KIP_841,
     KIP_966_CLEAR,
+    defect("kip-101", Nothing, &[("truncation", "diverging-fetch")],
+        "scenarios/bugs/kip-101/story.md"),
+    defect("kafka-7128", Nothing, &[("isr_epoch_start", "on")],
+        "scenarios/bugs/kafka-7128/story.md"),
+    defect("kip-903", Kraft, &[("isr_broker_epoch", "on")],
+        "scenarios/bugs/kip-903/story.md"),
+    defect("kip-966", Kraft, &[("elr", "on"), ("unclean_shutdown", "leaves-elr"), ("hw_min_isr", "on")],
+        "scenarios/bugs/kip-966-elr/story.md"),
+    defect("kafka-20732", Nothing, &[("remote_end_before_expiry", "on")],
+        "docs/findings/tiered-storage.md#double-counted-size"),
 ];
 
 impl Defect {

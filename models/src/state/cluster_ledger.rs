@@ -1,9 +1,11 @@
-//! The part of the ledger that belongs to no single partition: commits of clients, and outdated metadata.
+//! The part of the ledger that belongs to no single partition: commits of clients, and outdated metadata. It also has
+//! the failures of partitions, because [`Promises`](super::ledger::Promises) has only public fields.
 
 use alloc::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
+use super::excuses::Failures;
 use crate::fact::{Ending, Polled, Progress};
 use crate::terms::{ClientId, GroupIndex, Node, Offset, Partition, RecordId};
 
@@ -43,6 +45,9 @@ pub(super) struct ClusterLedger {
     /// Whether a broker has applied an outdated `UpdateMetadata` request.
     pub(super) told_late: bool,
     pub(super) commits: Commits,
+    /// Whether a disk can lose records in this world.
+    pub(super) can_lose_data: bool,
+    pub(super) failures: BTreeMap<Partition, Failures>,
 }
 
 /// The canonical bytes of [`ClusterLedger`]. Without commits they are those of one `bool`, because stored runs contain such digests.
@@ -56,10 +61,15 @@ enum Written {
         BTreeMap<(ClientId, u8), Ending>,
     ),
     All(bool, Commits),
+    WithFailures(bool, Commits, bool, BTreeMap<Partition, Failures>),
 }
 
 impl From<ClusterLedger> for Written {
-    fn from(ClusterLedger { told_late, commits }: ClusterLedger) -> Self {
+    fn from(ledger: ClusterLedger) -> Self {
+        let (told_late, commits) = (ledger.told_late, ledger.commits);
+        if ledger.can_lose_data || !ledger.failures.is_empty() {
+            return Self::WithFailures(told_late, commits, ledger.can_lose_data, ledger.failures);
+        }
         match (told_late, commits == Commits::default()) {
             (false, true) => Self::Nothing,
             (true, true) => Self::ToldLate,
@@ -85,7 +95,19 @@ impl From<Written> for ClusterLedger {
                 (told_late, commits)
             }
             Written::All(told_late, commits) => (told_late, commits),
+            Written::WithFailures(told_late, commits, can_lose_data, failures) => {
+                return Self {
+                    told_late,
+                    commits,
+                    can_lose_data,
+                    failures,
+                };
+            }
         };
-        Self { told_late, commits }
+        Self {
+            told_late,
+            commits,
+            ..Self::default()
+        }
     }
 }

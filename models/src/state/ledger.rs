@@ -7,6 +7,8 @@ use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
 
 use super::cluster_ledger::{ClusterLedger, Commits};
+pub use super::excuses::Excuse;
+use super::excuses::{Decision, Failures};
 use super::log::Log;
 use super::sums::{CommittedSum, Derived};
 use crate::config::Config;
@@ -18,7 +20,7 @@ use crate::terms::{Acks, BrokerId, Brokers, Choice, LeaderEpoch, Node, Offset, P
 pub struct Copies {
     /// The number of copies. The loss counts as declared when this many disks have lost the record.
     pub promised: u8,
-    /// Brokers whose disks lost the record in a power loss or a wipe.
+    /// Brokers with one of these copies whose disks lost it in a power loss or a wipe, and that have not fetched it again.
     pub lost_by: Brokers,
 }
 
@@ -85,7 +87,7 @@ pub struct Promises {
     pub decided: Option<(LeaderEpoch, Option<BrokerId>)>,
     /// Replicas that may be elected cleanly.
     pub electable: Brokers,
-    /// The least clean election so far. After an unclean one, only acknowledged records count.
+    /// The least clean election so far. [`Ledger::excuse`] says which records it may have cost.
     pub unclean: Choice,
     /// The current topic id. Promises about earlier topics of this name have ended.
     pub topic: TopicId,
@@ -111,10 +113,10 @@ pub struct Ledger {
 impl Ledger {
     /// A ledger without promises.
     pub fn new(config: &Config) -> Self {
-        Self {
-            partitions: config.partitions.iter().map(|_| Promises::empty()).collect(),
-            ..Self::default()
-        }
+        let mut ledger = Self::default();
+        ledger.widen(config);
+        ledger.remarks.can_lose_data = config.can_lose_data();
+        ledger
     }
 
     /// Adds the partitions that a larger configuration appends.
@@ -132,14 +134,21 @@ impl Ledger {
         self.lossy.contains(&broker)
     }
 
-    /// Whether the loss of a record at this offset is declared: all copies behind it were lost, or an operator deleted
-    /// it. Also true if another record has replaced it.
+    /// Returns the premise under which Kafka may lose this record. `None` if the record must be kept, or was never committed.
+    pub fn excuse(&self, partition: Partition, offset: Offset, record: RecordId) -> Option<Excuse> {
+        let none = Failures::default();
+        let failures = self.remarks.failures.get(&partition).unwrap_or(&none);
+        failures.excuse(self.promises(partition), offset, record)
+    }
+
+    /// Whether the loss of a record at this offset is declared: it has an [excuse](Self::excuse), or an operator deleted it. Also
+    /// true if another record has replaced it.
     pub fn loss_is_declared(&self, partition: Partition, offset: Offset) -> bool {
         let promises = self.promises(partition);
-        let current = promises.committed.get(&offset);
+        let current = promises.committed_at(offset);
         offset < promises.purged
             || promises.gave_way.contains(&offset)
-            || current.is_some_and(|known| known.copies.are_lost())
+            || current.is_some_and(|stored| self.excuse(partition, offset, stored.record).is_some())
     }
 
     /// Whether a fact is about a topic that was deleted meanwhile.
@@ -173,21 +182,15 @@ impl Ledger {
                 choice,
                 ..
             } => {
+                self.decide(*partition, electable, leader.map(|leader| (leader, *epoch, *choice)));
                 let promises = self.of(*partition);
                 promises.decided = Some((*epoch, *leader));
-                promises.electable.clone_from(electable);
                 promises.unclean = promises.unclean.max(*choice);
             }
-            Fact::Assigned { partition, electable } => self.of(*partition).electable.clone_from(electable),
-            Fact::Registered(broker, _) => self.lossy.retain(|lossy| lossy != broker),
-            Fact::Led { partition, epoch, .. } => {
-                let led = &mut self.of(*partition).led;
-                if let Node::Broker(broker) = node
-                    && led.is_none_or(|(known, _)| known <= *epoch)
-                {
-                    *led = Some((*epoch, broker));
-                }
-            }
+            Fact::Assigned { partition, electable } => self.decide(*partition, electable, None),
+            Fact::Registered(broker, _) => self.register(*broker),
+            Fact::Led { partition, epoch, .. } => self.lead(node, *partition, *epoch),
+            Fact::Crashed => self.crash(node),
             Fact::Committed {
                 partition,
                 epoch,
@@ -195,10 +198,13 @@ impl Ledger {
                 quorum,
                 min_isr,
                 ..
-            } => {
-                let copies = (*min_isr).min(quorum.len() as u8);
-                self.of(*partition).commit_all(*epoch, records, copies);
-            }
+            } => self.with_failures(*partition, |failures, promises| {
+                // Before 3.7, a leader also commits below the minimum. It then refuses to acknowledge with `acks=all`.
+                let promised = (*min_isr).min(quorum.len() as u8);
+                for stored in records {
+                    failures.commit(promises, (*epoch, quorum), *stored, promised);
+                }
+            }),
             Fact::Acked {
                 partition,
                 acks,
@@ -219,13 +225,19 @@ impl Ledger {
                 promises.shown_end = promises.shown_end.max(*end);
             }
             Fact::Lost { partition, records, .. } => self.lose(node, *partition, records),
-            Fact::Deleted(partition) => self.of(*partition).bury(),
+            Fact::Deleted(partition) => {
+                self.remarks.failures.remove(partition);
+                self.of(*partition).bury();
+            }
             Fact::Wrote(_) | Fact::Promised { .. } | Fact::GaveUp { .. } => {}
             Fact::Skipped { .. } | Fact::EndTold { .. } | Fact::StartedOver { .. } | Fact::TookLate { .. } => {}
             Fact::Truncated { .. } | Fact::IsrProposed { .. } | Fact::Ordered(_) => {}
             Fact::ToldLate => self.remarks.told_late = true,
             Fact::Purged { partition, below, .. } => self.of(*partition).purge(*below),
-            Fact::Forgotten(partition, below) => self.of(*partition).forget(*below),
+            Fact::Forgotten(partition, below) => self.with_failures(*partition, |failures, promises| {
+                failures.forget(promises.purged.min(*below));
+                promises.forget(*below);
+            }),
             Fact::Progress(progress) => self.remarks.commits.record(node, *progress),
             Fact::Ended | Fact::Upgrade(_) | Fact::Tier(..) | Fact::Dropped(_) | Fact::WrittenBy { .. } => {}
         }
@@ -242,8 +254,58 @@ impl Ledger {
     fn lose(&mut self, node: Node, partition: Partition, records: &[Stored]) {
         let Node::Broker(broker) = node else { return };
         self.lossy.insert(broker);
-        let promises = self.of(partition);
-        records.iter().for_each(|stored| promises.lose(broker, stored));
+        self.with_failures(partition, |failures, promises| {
+            for stored in records {
+                failures.lose(promises, broker, *stored);
+            }
+        });
+    }
+
+    fn crash(&mut self, node: Node) {
+        let Node::Broker(broker) = node else { return };
+        for partition in (0..self.partitions.len()).map(|number| Partition(number as u16)) {
+            self.with_failures(partition, |failures, promises| failures.crash(promises, broker));
+        }
+    }
+
+    fn register(&mut self, broker: BrokerId) {
+        if self.lossy.remove(&broker) {
+            self.remarks.failures.retain(|_, failures| {
+                failures.register(broker);
+                *failures != Failures::default()
+            });
+        }
+    }
+
+    fn decide(&mut self, partition: Partition, electable: &Brokers, election: Option<(BrokerId, LeaderEpoch, Choice)>) {
+        let lossy = core::mem::take(&mut self.lossy);
+        let decision = Decision {
+            electable,
+            election,
+            lossy: &lossy,
+            can_lose_data: self.remarks.can_lose_data,
+        };
+        self.with_failures(partition, |failures, promises| failures.decide(promises, &decision));
+        self.lossy = lossy;
+    }
+
+    fn lead(&mut self, node: Node, partition: Partition, epoch: LeaderEpoch) {
+        let Node::Broker(broker) = node else { return };
+        self.with_failures(partition, |failures, promises| {
+            failures.lead(promises, broker);
+            if promises.led.is_none_or(|(known, _)| known <= epoch) {
+                promises.led = Some((epoch, broker));
+            }
+        });
+    }
+
+    /// Changes a partition together with its failures. A partition without any has no entry, so that equal states compare equal.
+    fn with_failures(&mut self, partition: Partition, change: impl FnOnce(&mut Failures, &mut Promises)) {
+        let mut failures = self.remarks.failures.remove(&partition).unwrap_or_default();
+        change(&mut failures, self.of(partition));
+        if failures != Failures::default() {
+            self.remarks.failures.insert(partition, failures);
+        }
     }
 
     fn of(&mut self, partition: Partition) -> &mut Promises {
@@ -319,32 +381,8 @@ impl Promises {
         self.lost_early.retain(|(offset, ..)| *offset >= below);
     }
 
-    /// Records a new high watermark of the leader of `epoch`.
-    fn commit_all(&mut self, epoch: LeaderEpoch, records: &[Stored], copies: u8) {
-        let is_deposed = self.decided.is_some_and(|(latest, _)| epoch < latest);
-        for stored in records {
-            // A deposed leader counts old fetches, so it does not renew a promise whose copies are lost meanwhile.
-            if !(is_deposed && self.committed_at(stored.offset) == Some(stored)) {
-                self.commit(*stored, copies);
-            }
-        }
-    }
-
-    fn commit(&mut self, stored: Stored, copies: u8) {
-        let known = self.committed.get(&stored.offset);
-        let gives_way = known.is_some_and(|known| known.copies.are_lost());
-        if known.is_some() && !gives_way {
-            return;
-        }
-        if gives_way {
-            self.gave_way.insert(stored.offset);
-            self.read.remove(&stored.offset);
-        }
-        let mut copies = Copies::new(copies);
-        let first = (stored.offset, stored.record, BrokerId(0));
-        let early = self.lost_early.range(first..).copied();
-        let early = early.take_while(|(offset, record, _)| (*offset, *record) == (stored.offset, stored.record));
-        early.for_each(|(_, _, broker)| add(&mut copies.lost_by, broker));
+    /// Records the first commit of a record, in place of any other one at its offset.
+    pub(super) fn insert_commitment(&mut self, stored: Stored, copies: Copies) {
         self.committed.insert(stored.offset, Commitment { stored, copies });
         self.sum.0.commit(stored.offset, stored.record, stored.epoch);
     }
@@ -372,27 +410,6 @@ impl Promises {
         let copies = known.map_or_else(|| Copies::new(1), |known| known.copies.clone());
         self.compare(offset, record);
         self.acked.insert(offset, Promise { record, copies });
-    }
-
-    /// Records the loss of a record on a broker's disk.
-    fn lose(&mut self, broker: BrokerId, stored: &Stored) {
-        let acked = self.acked.get_mut(&stored.offset);
-        if let Some(promise) = acked.filter(|promise| promise.record == stored.record) {
-            add(&mut promise.copies.lost_by, broker);
-        }
-        let committed = self.committed.get_mut(&stored.offset);
-        match committed.filter(|known| known.stored.record == stored.record) {
-            Some(known) => add(&mut known.copies.lost_by, broker),
-            None => {
-                self.lost_early.insert((stored.offset, stored.record, broker));
-            }
-        }
-    }
-}
-
-fn add(set: &mut Brokers, broker: BrokerId) {
-    if let Err(at) = set.binary_search(&broker) {
-        set.insert(at, broker);
     }
 }
 
@@ -454,6 +471,14 @@ mod tests {
 
     fn told(facts: &[(Node, Fact)]) -> Ledger {
         let mut ledger = ledger();
+        let electable = (1..=3).map(BrokerId).collect();
+        ledger.record(
+            Node::Controller,
+            &Fact::Assigned {
+                partition: P,
+                electable,
+            },
+        );
         facts.iter().for_each(|(node, fact)| ledger.record(*node, fact));
         ledger
     }

@@ -8,6 +8,7 @@ pub mod continuation;
 pub mod controlled_shutdowns;
 pub mod coordinator;
 pub mod ensemble;
+mod excuses;
 pub mod host;
 pub mod kraft;
 pub mod ledger;

@@ -8,6 +8,7 @@ use crate::control::kraft::ControllerSide;
 use crate::control::raft_host::ActiveSide;
 use crate::fact::Fact;
 use crate::levels::Feature;
+use crate::message::Command;
 use crate::message::Msg;
 use crate::message::raft::{Content, Entry, VoterKey};
 use crate::message::upgrade::{UpdateFeatures, UpgradeCommand, UpgradeMsg};
@@ -35,6 +36,7 @@ impl ActiveSide<'_> {
         }
         self.decide(cx, None, |mut side, inner| {
             let result = side.on_upgrade_command(inner, command);
+            inner.config().note_result(&Command::Upgrade(command.clone()), result);
             inner.announce(Fact::Ordered(result));
         });
         // The new level may be the first one with registrations of controllers.

@@ -133,6 +133,10 @@ impl Model for Kafka {
         Slot::Ledger
     }
 
+    fn is_effect(fact: &Fact) -> bool {
+        !matches!(fact, Fact::Crashed)
+    }
+
     fn queue(from: Node, to: Node, msg: &Msg) -> Slot {
         Slot::Queue(from, to, msg.lane())
     }

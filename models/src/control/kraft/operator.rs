@@ -42,6 +42,7 @@ pub fn on_command(mut at: ControllerSide<'_>, cx: &mut Context<'_>, command: &Co
         | Command::Refresh
         | Command::Relay(..) => Err(Code::InvalidRequest),
     };
+    cx.config().note_result(command, result);
     cx.announce(Fact::Ordered(result));
 }
 

@@ -143,6 +143,7 @@ pub fn on_command(mut at: ActiveSide<'_>, cx: &mut Context<'_>, command: &Comman
     };
     if at.manager.member.leads() {
         let answer = at.part().change_voters(cx, change);
+        cx.config().note_result(command, answer);
         cx.announce(Fact::Ordered(answer));
     }
 }

@@ -128,6 +128,7 @@ pub fn on_controlled_shutdown(
 pub fn on_command(mut at: KafkaControllerSide<'_>, cx: &mut Context<'_>, command: &Command) {
     if at.controller.active.is_some() {
         let result = at.judge(cx, command);
+        cx.config().note_result(command, result);
         cx.announce(Fact::Ordered(result));
         if result.is_ok() {
             at.event(cx, ControllerEvent::Order(command.clone()));

@@ -1,0 +1,301 @@
+//! Decides which losses Kafka permits, and when such an excuse ends.
+//!
+//! `acks=all` promises `min.insync.replicas` copies of a record. They are on the replicas in the ISR and the ELR. While those are
+//! fewer, the replicas that left last have the other copies, whether or not the controller still lists them. Only a failure of one of
+//! these brokers counts, and only until that broker is back in sync. `docs/excuses.md` has the sources.
+
+use alloc::collections::{BTreeMap, BTreeSet};
+use core::fmt;
+
+use serde::{Deserialize, Serialize};
+
+use super::ledger::{Commitment, Copies, Promises};
+use crate::fact::Stored;
+use crate::terms::{BrokerId, Brokers, Choice, LeaderEpoch, Offset, RecordId};
+
+/// The premise under which Kafka may lose a committed record.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum Excuse {
+    /// Disks have lost at least as many copies as were promised.
+    CopiesDestroyed { destroyed: u8, promised: u8 },
+    /// So many brokers with a copy had an unclean shutdown that the last known leader was elected, and its disk has lost the record.
+    UncleanShutdowns {
+        crashed: u8,
+        promised: u8,
+        leader: BrokerId,
+    },
+    /// A replica that was not in sync was elected after the commit.
+    UncleanElection,
+}
+
+impl fmt::Display for Excuse {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match *self {
+            Self::CopiesDestroyed { promised: 1, .. } => f.write_str("1 copy was promised, and 1 was destroyed"),
+            Self::CopiesDestroyed { promised, .. } => {
+                write!(f, "{promised} of the {promised} promised copies were destroyed")
+            }
+            Self::UncleanShutdowns { promised, leader, .. } => write!(
+                f,
+                "{promised} of the {promised} promised copies were on brokers with an unclean shutdown, so the last known \
+                 leader, broker {leader}, was elected without it"
+            ),
+            Self::UncleanElection => f.write_str("a replica that was not in sync was elected"),
+        }
+    }
+}
+
+/// A decision of the controller about the replicas that can be elected.
+pub(super) struct Decision<'d> {
+    pub(super) electable: &'d Brokers,
+    /// The leader with its epoch, and how it was chosen.
+    pub(super) election: Option<(BrokerId, LeaderEpoch, Choice)>,
+    /// Brokers that have lost data, and have not registered since.
+    pub(super) lossy: &'d BTreeSet<BrokerId>,
+    /// Whether any disk can fail in this world. Otherwise the order in which replicas left must not distinguish states.
+    pub(super) can_lose_data: bool,
+}
+
+/// The failures of one partition on which an excuse can rest.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
+pub(super) struct Failures {
+    /// Replicas that stopped being electable while fewer were left than copies are promised.
+    left_last: BTreeSet<BrokerId>,
+    /// Brokers with a promised copy that had an unclean shutdown, and are not back in sync.
+    crashed: BTreeSet<BrokerId>,
+    /// Brokers whose loss of a record counts, and that are not back in sync.
+    damaged: BTreeSet<BrokerId>,
+    /// Losses of other brokers that have not registered again. They count if the controller admits the broker before that.
+    unnoticed: BTreeSet<(BrokerId, Stored)>,
+    /// Records that a leader may lack with an excuse. No replica that returns brings them back.
+    forfeited: BTreeMap<(Offset, RecordId), Excuse>,
+    /// The leader epoch of the latest unclean election.
+    unclean_epoch: Option<LeaderEpoch>,
+}
+
+impl Failures {
+    /// Returns the excuse for the loss of a record, if there is one now.
+    pub(super) fn excuse(&self, promises: &Promises, offset: Offset, record: RecordId) -> Option<Excuse> {
+        let destroyed = copies_of(promises, offset, record).and_then(destroyed);
+        destroyed.or_else(|| self.forfeited.get(&(offset, record)).copied())
+    }
+
+    /// Notes the unclean shutdown of a broker.
+    pub(super) fn crash(&mut self, promises: &Promises, broker: BrokerId) {
+        if promises.electable.contains(&broker) || self.left_last.contains(&broker) {
+            self.crashed.insert(broker);
+        }
+    }
+
+    /// Notes that a disk has lost a record.
+    pub(super) fn lose(&mut self, promises: &mut Promises, broker: BrokerId, stored: Stored) {
+        let promised = copies_of(promises, stored.offset, stored.record).map_or(0, |copies| copies.promised);
+        let is_needed = self.left_last.contains(&broker) && promises.electable.len() < usize::from(promised);
+        if promises.electable.contains(&broker) || is_needed {
+            self.count_loss(promises, broker, stored);
+        } else {
+            self.unnoticed.insert((broker, stored));
+        }
+    }
+
+    /// From now on the controller knows that the broker has a new process, so it must not admit it on the strength of its old log.
+    pub(super) fn register(&mut self, broker: BrokerId) {
+        self.unnoticed.retain(|(other, _)| *other != broker);
+    }
+
+    /// Applies a decision of the controller.
+    pub(super) fn decide(&mut self, promises: &mut Promises, decision: &Decision<'_>) {
+        let elected_uncleanly = decision.election.filter(|(.., choice)| *choice != Choice::Clean);
+        match elected_uncleanly {
+            Some((leader, _, Choice::LastKnown)) => self.elect_last_known(promises, leader),
+            Some((_, epoch, _)) => self.elect_uncleanly(promises, epoch),
+            None => {}
+        }
+        let before = core::mem::replace(&mut promises.electable, decision.electable.clone());
+        for broker in decision.electable.iter().filter(|id| !before.contains(id)) {
+            if decision.lossy.contains(broker) {
+                self.count_unnoticed(promises, *broker);
+            } else if elected_uncleanly.is_some() {
+                // This leader has not fetched its records again.
+                self.crashed.remove(broker);
+            } else {
+                self.restore(promises, *broker);
+            }
+        }
+        let latest = promises.committed.last_key_value();
+        let promised = latest.map_or(0, |(_, known)| usize::from(known.copies.promised));
+        if decision.electable.len() >= promised {
+            self.left_last.clear();
+            self.crashed.retain(|id| decision.electable.contains(id));
+        } else if decision.can_lose_data {
+            self.left_last.extend(before);
+            self.left_last.retain(|id| !decision.electable.contains(id));
+        }
+    }
+
+    /// Forfeits the excused records that a new leader has lost, because its followers are going to truncate them.
+    pub(super) fn lead(&mut self, promises: &Promises, leader: BrokerId) {
+        if !self.damaged.contains(&leader) {
+            return;
+        }
+        for Commitment { stored, copies } in promises.committed.values() {
+            if let Some(excuse) = destroyed(copies).filter(|_| copies.lost_by.contains(&leader)) {
+                self.forfeited.insert((stored.offset, stored.record), excuse);
+            }
+        }
+    }
+
+    /// Records that the leader of `epoch` has committed a record. It has counted the replicas in `quorum`.
+    pub(super) fn commit(
+        &mut self,
+        promises: &mut Promises,
+        (epoch, quorum): (LeaderEpoch, &[BrokerId]),
+        stored: Stored,
+        promised: u8,
+    ) {
+        let key = (stored.offset, stored.record);
+        let is_deposed = promises.decided.is_some_and(|(latest, _)| epoch < latest);
+        let is_overruled = self.unclean_epoch.is_some_and(|unclean| epoch < unclean);
+        if let Some(known) = promises.committed_at(stored.offset).copied() {
+            if known == stored {
+                // A deposed leader counts old fetches, so it proves nothing about the copies that are left.
+                if !is_deposed {
+                    self.forfeited.remove(&key);
+                }
+                return;
+            }
+            let is_excused = self.excuse(promises, known.offset, known.record);
+            if is_excused.is_some() || is_overruled {
+                promises.gave_way.insert(stored.offset);
+            }
+            let Some(excuse) = is_excused else {
+                self.forfeited
+                    .extend(is_overruled.then_some((key, Excuse::UncleanElection)));
+                return;
+            };
+            // The acknowledgement of the old record may still be in flight.
+            self.forfeited.insert((known.offset, known.record), excuse);
+            promises.read.remove(&stored.offset);
+        }
+        // The leader may have counted a fetch that a replica sent before it lost this record.
+        let has_lost = |id: &BrokerId| promises.lost_early.contains(&(stored.offset, stored.record, *id));
+        let mut lost_by: Brokers = quorum.iter().copied().filter(has_lost).collect();
+        lost_by.sort_unstable();
+        if is_overruled {
+            self.forfeited.insert(key, Excuse::UncleanElection);
+        } else {
+            self.forfeited.remove(&key);
+        }
+        if !is_deposed {
+            self.restore_counted(promises, quorum, &lost_by);
+        }
+        promises.insert_commitment(stored, Copies { promised, lost_by });
+    }
+
+    /// Drops the entries about deleted records below an offset.
+    pub(super) fn forget(&mut self, below: Offset) {
+        self.forfeited.retain(|(offset, _), _| *offset >= below);
+        self.unnoticed.retain(|(_, stored)| stored.offset >= below);
+    }
+
+    /// A replica that has fetched a new record since its loss has all earlier ones again. With ZooKeeper it may never have left the ISR.
+    fn restore_counted(&mut self, promises: &mut Promises, quorum: &[BrokerId], lost_by: &[BrokerId]) {
+        for broker in quorum.iter().filter(|id| !lost_by.contains(id)) {
+            if self.damaged.contains(broker) && promises.electable.contains(broker) {
+                self.restore(promises, *broker);
+            }
+        }
+    }
+
+    /// Ends the failures of a broker that is in sync again.
+    fn restore(&mut self, promises: &mut Promises, broker: BrokerId) {
+        self.crashed.remove(&broker);
+        if !self.damaged.remove(&broker) {
+            return;
+        }
+        promises.lost_early.retain(|(.., other)| *other != broker);
+        let committed = promises.committed.iter_mut();
+        let committed = committed.map(|(offset, known)| (*offset, known.stored.record, &mut known.copies));
+        let acked = promises.acked.iter_mut();
+        let acked = acked.map(|(offset, promise)| (*offset, promise.record, &mut promise.copies));
+        for (offset, record, copies) in committed.chain(acked) {
+            if !self.forfeited.contains_key(&(offset, record)) {
+                copies.lost_by.retain(|id| *id != broker);
+            }
+        }
+    }
+
+    /// The controller has admitted a broker whose registration was still valid, so it could not know of the loss.
+    fn count_unnoticed(&mut self, promises: &mut Promises, broker: BrokerId) {
+        let (own, others): (BTreeSet<_>, _) = core::mem::take(&mut self.unnoticed)
+            .into_iter()
+            .partition(|(other, _)| *other == broker);
+        self.unnoticed = others;
+        for (_, stored) in own {
+            self.count_loss(promises, broker, stored);
+        }
+    }
+
+    fn count_loss(&mut self, promises: &mut Promises, broker: BrokerId, stored: Stored) {
+        self.damaged.insert(broker);
+        let acked = promises.acked.get_mut(&stored.offset);
+        if let Some(promise) = acked.filter(|promise| promise.record == stored.record) {
+            add(&mut promise.copies.lost_by, broker);
+        }
+        let committed = promises.committed.get_mut(&stored.offset);
+        match committed.filter(|known| known.stored.record == stored.record) {
+            Some(known) => add(&mut known.copies.lost_by, broker),
+            None => drop(promises.lost_early.insert((stored.offset, stored.record, broker))),
+        }
+    }
+
+    /// KIP-966 tolerates one unclean shutdown fewer than it promises copies. The election itself proves nothing, because a mistake of
+    /// the controller can empty the ELR, too.
+    fn elect_last_known(&mut self, promises: &Promises, leader: BrokerId) {
+        let lacking = promises.committed.values();
+        for Commitment { stored, copies } in lacking.filter(|known| known.copies.lost_by.contains(&leader)) {
+            let only_lost = copies.lost_by.iter().filter(|id| !self.crashed.contains(id));
+            let (crashed, promised) = ((self.crashed.len() + only_lost.count()) as u8, copies.promised);
+            if crashed >= promised {
+                let excuse = Excuse::UncleanShutdowns {
+                    crashed,
+                    promised,
+                    leader,
+                };
+                self.forfeited.insert((stored.offset, stored.record), excuse);
+            }
+        }
+    }
+
+    /// The new leader may lack any record so far. Those that it commits are promised again.
+    fn elect_uncleanly(&mut self, promises: &Promises, epoch: LeaderEpoch) {
+        self.unclean_epoch = self.unclean_epoch.max(Some(epoch));
+        for Commitment { stored, .. } in promises.committed.values() {
+            let excuse = self.forfeited.entry((stored.offset, stored.record));
+            excuse.or_insert(Excuse::UncleanElection);
+        }
+    }
+}
+
+fn copies_of(promises: &Promises, offset: Offset, record: RecordId) -> Option<&Copies> {
+    let acked = promises.acked.get(&offset).filter(|promise| promise.record == record);
+    let committed = promises.committed.get(&offset);
+    let committed = committed.filter(|known| known.stored.record == record);
+    committed
+        .map(|known| &known.copies)
+        .or(acked.map(|promise| &promise.copies))
+}
+
+fn destroyed(copies: &Copies) -> Option<Excuse> {
+    copies.are_lost().then_some(Excuse::CopiesDestroyed {
+        destroyed: copies.lost_by.len() as u8,
+        promised: copies.promised,
+    })
+}
+
+fn add(set: &mut Brokers, broker: BrokerId) {
+    if let Err(at) = set.binary_search(&broker) {
+        set.insert(at, broker);
+    }
+}
