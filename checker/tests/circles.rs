@@ -1,5 +1,7 @@
 //! Endless runs in the graph of packed states are found if a broker never receives metadata, and only then.
 
+use std::ops::ControlFlow;
+
 use checker::cluster::interned;
 use models::config::Config;
 use models::message::Lane;
@@ -10,8 +12,9 @@ use models::terms::faults::{Fault, Faults};
 use models::terms::ids::{BrokerId, Node};
 use models::{Kafka, World};
 use sim_core::trace::perform;
-use sim_core::{Action, Offer, Scratch};
+use sim_core::{Action, Failure, Offer, Scratch};
 use sim_search::interned::{AtRest, Graph};
+use sim_search::symbolic::{FairCycles, SymbolicOptions};
 
 fn small(fault: Fault) -> Config {
     let mut config = Config::small(Features::KRAFT_4_3, 2, 1);
@@ -92,4 +95,69 @@ fn a_graph_with_too_many_states_is_not_kept() {
     let config = small(Fault::Kill);
     let space = interned(&config, &[], &[]);
     assert!(Graph::explore(&space, 100, &mut |_| true).is_err());
+}
+
+/// Whether the diagram has a fair cycle that never rests. Its trace must replay, and return to the first state of the cycle.
+fn on_the_diagram(config: &Config, rest: AtRest<Kafka>) -> bool {
+    let space = interned(config, &[], &[]).resting(rest);
+    let mut watch = |_| ControlFlow::Continue(());
+    let (_, cycles) = space.search_with_cycles(
+        |slot| slot.kind(),
+        &SymbolicOptions::default(),
+        &mut watch,
+        Some(&mut |_| {}),
+    );
+    let FairCycles::Found { trace, length, .. } = cycles else {
+        assert_eq!(cycles, FairCycles::None);
+        return false;
+    };
+    let (mut world, mut scratch, mut entry) = (settled(config), Scratch::default(), Vec::new());
+    for (at, decision) in trace.iter().enumerate() {
+        if at == trace.len() - length {
+            entry = world.values().to_vec();
+        }
+        perform(&mut world, decision, &mut scratch).expect("the trace replays");
+    }
+    assert_eq!(world.values(), entry);
+    true
+}
+
+fn rests(world: &World<'_>, goes_on: fn(&Offer<Kafka>) -> bool) -> Result<(), Failure> {
+    match is_busy(world, goes_on) {
+        true => Err(Failure::new("the cluster", "it is busy")),
+        false => Ok(()),
+    }
+}
+
+#[test]
+fn the_diagram_has_a_fair_cycle_exactly_if_the_whole_graph_has_one() {
+    let faults = [
+        Fault::Kill,
+        Fault::Stop,
+        Fault::Pause,
+        Fault::Late,
+        Fault::Cut,
+        Fault::Expiry,
+    ];
+    let defects = [
+        before("shutdown_target", "moving", Fault::Stop),
+        before("unfence_at", "log-end", Fault::Kill),
+    ];
+    let mut found = 0;
+    for config in faults.map(small).into_iter().chain(defects) {
+        let fair = AtRest::<Kafka> {
+            goes_on,
+            properties: vec![("rests", |world| rests(world, goes_on))],
+        };
+        let unfair = AtRest::<Kafka> {
+            goes_on: deaf,
+            properties: vec![("rests", |world| rests(world, deaf))],
+        };
+        for rest in [fair, unfair] {
+            let expected = on_ids(&config, rest.goes_on).is_some();
+            assert_eq!(on_the_diagram(&config, rest), expected, "{:?}", config.faults);
+            found += usize::from(expected);
+        }
+    }
+    assert!((4..12).contains(&found), "{found}");
 }

@@ -16,7 +16,7 @@ use sim_core::{Action, Budget, Registered, StepProperty};
 use sim_search::engine::{BfsOptions, SearchError, SearchReport, SearchVerdict, Stopped};
 use sim_search::interned::Interned;
 use sim_search::search::Progress;
-use sim_search::symbolic::{SymbolicOptions, SymbolicProgress, SymbolicReport};
+use sim_search::symbolic::{FairCycles, SymbolicOptions, SymbolicProgress, SymbolicReport};
 
 use crate::cluster::{self, at_rest, interned};
 use crate::properties::Liveness;
@@ -37,7 +37,7 @@ pub struct Question<'c> {
     pub config: &'c Config,
     pub properties: &'c [Registered<Kafka>],
     pub step_properties: &'c [StepProperty<Kafka>],
-    /// They are checked in quiescent states, and not in cycles.
+    /// They are checked in quiescent states. Only [`search_with_cycles`] also checks them in fair cycles.
     pub liveness: &'c [Liveness],
     /// Selects actions that never happen.
     pub is_omitted: fn(&Action<Kafka>) -> bool,
@@ -115,13 +115,30 @@ pub fn search(
     options: &ExactOptions,
     watch: &mut Watcher<'_>,
 ) -> Result<ExactReport, SearchError> {
+    search_with_cycles(question, options, watch, None).map(|(report, _)| report)
+}
+
+/// Like [`search`]. If no state or step violates a property and there is a `before_cycles`, it calls that with the number of states,
+/// and then looks for fair cycles.
+///
+/// # Errors
+/// Same as [`search`].
+///
+/// # Panics
+/// If there are more than 32 properties.
+pub fn search_with_cycles(
+    question: &Question<'_>,
+    options: &ExactOptions,
+    watch: &mut Watcher<'_>,
+    before_cycles: Option<&mut dyn FnMut(u128)>,
+) -> Result<(ExactReport, FairCycles<Kafka>), SearchError> {
     let mut last = breadth_first(question, options, FIRST_STATES, 0, watch)?;
     if last.is_final() {
-        return Ok(last);
+        return Ok((last, FairCycles::Undecided));
     }
     let (mut next_work, mut next_states) = (SECOND_WORK, SECOND_STATES);
     let mut failure = None;
-    let (symbolic, values) = symbolic(question, options, &mut |progress| {
+    let (symbolic, values, cycles) = search_diagram(question, options, before_cycles, &mut |progress| {
         if progress.work >= next_work && last.has_more_states() {
             match breadth_first(question, options, next_states, progress.memory, watch) {
                 Ok(report) => last = report,
@@ -150,7 +167,7 @@ pub fn search(
     if !matches!(last.breadth_first.verdict, SearchVerdict::Violated { .. }) {
         (last.symbolic, last.values) = (Some(symbolic), values);
     }
-    Ok(last)
+    Ok((last, cycles))
 }
 
 /// Runs only the symbolic search. Also returns the number of distinct values of each slot, highest first.
@@ -162,14 +179,25 @@ pub fn symbolic(
     options: &ExactOptions,
     watch: &mut dyn FnMut(SymbolicProgress) -> ControlFlow<()>,
 ) -> (SymbolicReport<Kafka>, Vec<(Slot, usize)>) {
+    let (report, values, _) = search_diagram(question, options, None, watch);
+    (report, values)
+}
+
+fn search_diagram(
+    question: &Question<'_>,
+    options: &ExactOptions,
+    before_cycles: Option<&mut dyn FnMut(u128)>,
+    watch: &mut dyn FnMut(SymbolicProgress) -> ControlFlow<()>,
+) -> (SymbolicReport<Kafka>, Vec<(Slot, usize)>, FairCycles<Kafka>) {
     let world = question.world_with(&[question.properties, &options.tolerated].concat());
     let bounds = SymbolicOptions {
         max_memory: options.max_memory,
         max_work: options.max_work,
         tolerated: options.tolerated.iter().map(|property| property.name).collect(),
     };
-    let report = world.search_symbolically(|slot| levels::level(question.config, slot), &bounds, watch);
-    (report, world.values_per_slot())
+    let level = |slot| levels::level(question.config, slot);
+    let (report, cycles) = world.search_with_cycles(level, &bounds, watch, before_cycles);
+    (report, world.values_per_slot(), cycles)
 }
 
 /// Searches about this many states breadth-first, or as many as fit. The symbolic search occupies `occupied` bytes meanwhile.
@@ -225,7 +253,7 @@ impl ExactReport {
         summary.memory = symbolic.memory;
         if let SearchVerdict::Violated { property, .. } = symbolic.verdict {
             let violated = summary.properties.iter_mut().filter(|counted| counted.name == property);
-            violated.for_each(|counted| counted.violating_states = 1);
+            violated.take(1).for_each(|counted| counted.violating_states = 1);
         }
         summary
     }
@@ -271,6 +299,15 @@ impl ExactReport {
             SearchVerdict::Violated { .. } | SearchVerdict::Inconclusive(Stopped::Interrupted)
         )
     }
+}
+
+/// Returns the kinds of faults that were spent on the way to any of these values of the budget, one bit each.
+pub fn fired<'v>(config: &Config, budgets: impl IntoIterator<Item = &'v Value>) -> u32 {
+    let faults = budgets.into_iter().flat_map(|value| match value {
+        Value::Faults(left) => spent(&config.faults, left),
+        other => panic!("the slot of the budget holds {other:?}"),
+    });
+    faults.fold(0, |bits, (fault, _)| bits | 1 << fault as u32)
 }
 
 /// Returns the faults that have happened between two budgets.

@@ -229,7 +229,7 @@ pub struct Told<M: Shareable> {
 }
 
 /// Numbers of the actions that must happen eventually.
-struct FairActions<M: Shareable> {
+pub(super) struct FairActions<M: Shareable> {
     actions: IndexSet<Action<M>, FxBuildHasher>,
     /// By offer, once it is known.
     known: Vec<Option<Option<u16>>>,
@@ -245,7 +245,7 @@ impl<M: Shareable> Default for FairActions<M> {
 }
 
 impl<M: Shareable> FairActions<M> {
-    fn of(&mut self, worker: &Worker<M>, offer: u32) -> Option<u16> {
+    pub(super) fn of(&mut self, worker: &Worker<M>, offer: u32) -> Option<u16> {
         let at = offer as usize;
         if at >= self.known.len() {
             self.known.resize(at + 1, None);

@@ -20,6 +20,7 @@
 //! slot alone determines its offers, and a property reads at most three slots.
 
 mod arena;
+mod fair_cycle;
 mod graph;
 mod memory;
 mod observed;
@@ -352,6 +353,13 @@ impl<'c, M: Shareable> Interned<'c, M> {
         let mut counts: Vec<_> = counts.map(|(slot, count)| (*slot, count)).collect();
         counts.sort_by_key(|(slot, count)| (std::cmp::Reverse(*count), *slot));
         counts
+    }
+
+    /// Returns the values that a slot has had in the searches so far.
+    pub fn values_of(&self, slot: M::Slot) -> impl Iterator<Item = &M::Value> {
+        let at = self.initial.index(slot);
+        let count = self.arena.values_per_slot().nth(at).unwrap_or(0);
+        (0..count as u32).map(move |id| self.arena.get(at, id))
     }
 
     /// Returns the numbers of calls of handlers, operations and properties, by all threads.

@@ -4,15 +4,15 @@ use std::ops::ControlFlow;
 
 use indexmap::IndexSet;
 use rustc_hash::{FxBuildHasher, FxHashMap};
-use sim_core::{Offer, Op, outcome};
+use sim_core::{Action, Offer, Op, outcome};
 
-use super::plan;
 use super::{Interned, Shareable, Successors, Worker};
+use super::{fair_cycle, plan};
 use crate::engine::SearchVerdict;
 use crate::symbolic::limits::Limits;
 use crate::symbolic::run::{self, Counterexample};
-use crate::symbolic::source::{Instance, Offered, Outcome, Place, SlotChange, Source};
-use crate::symbolic::{SymbolicOptions, SymbolicProgress, SymbolicReport};
+use crate::symbolic::source::{Duty, Instance, Offered, Outcome, Place, SlotChange, Source};
+use crate::symbolic::{FairCycles, SymbolicOptions, SymbolicProgress, SymbolicReport};
 
 impl<M: Shareable> Interned<'_, M> {
     /// Searches all states as sets, and reports progress to `watch`. If `watch` breaks, the search ends.
@@ -28,6 +28,21 @@ impl<M: Shareable> Interned<'_, M> {
         options: &SymbolicOptions,
         watch: &mut dyn FnMut(SymbolicProgress) -> ControlFlow<()>,
     ) -> SymbolicReport<M> {
+        self.search_with_cycles(level, options, watch, None).0
+    }
+
+    /// Like [`search_symbolically`](Self::search_symbolically). If no state or step violates a property and there is a
+    /// `before_cycles`, it calls that with the number of states, and then looks for fair cycles.
+    ///
+    /// # Panics
+    /// If the world has a reduction.
+    pub fn search_with_cycles<K: Ord>(
+        &self,
+        level: impl Fn(M::Slot) -> K,
+        options: &SymbolicOptions,
+        watch: &mut dyn FnMut(SymbolicProgress) -> ControlFlow<()>,
+        before_cycles: Option<&mut dyn FnMut(u128)>,
+    ) -> (SymbolicReport<M>, FairCycles<M>) {
         let is_reduced = self.at_once.is_some() || self.round_trips.is_some() || self.mirror.is_some();
         assert!(!is_reduced, "a symbolic search covers all states");
         let mut source = Handlers::new(self);
@@ -47,13 +62,25 @@ impl<M: Shareable> Interned<'_, M> {
         let tolerated = tolerated.fold(0, |bits, (index, _)| bits | 1 << index);
         let mut watch = |progress| watch(progress);
         let limits = Limits::new(options.max_work, options.max_memory, &mut watch);
-        let found = run::search(&mut source, &levels, tolerated, limits);
+        let found = run::search(&mut source, &levels, tolerated, limits, before_cycles);
 
         let named = |(property, steps): Counterexample| (self.named(property)[0], self.decisions(&steps));
         let witnesses = self.witnesses.iter().enumerate();
         let reached = witnesses.filter(|(index, _)| source.reached & 1 << index != 0);
         let budget = |value: &u32| self.arena.get(source.budget().into(), *value).clone();
-        SymbolicReport {
+        let cycles = match found.cycle {
+            None => FairCycles::Undecided,
+            Some(None) => FairCycles::None,
+            Some(Some((run, length))) => {
+                let (property, trace) = named(run);
+                FairCycles::Found {
+                    property,
+                    trace,
+                    length,
+                }
+            }
+        };
+        let report = SymbolicReport {
             verdict: match (found.violation.map(named), found.stopped) {
                 (Some((property, trace)), _) => SearchVerdict::Violated { property, trace },
                 (None, Some(stopped)) => SearchVerdict::Inconclusive(stopped),
@@ -67,7 +94,8 @@ impl<M: Shareable> Interned<'_, M> {
             decided: found.decided.iter().map(budget).collect(),
             work: found.work,
             memory: found.memory,
-        }
+        };
+        (report, cycles)
     }
 }
 
@@ -76,6 +104,7 @@ impl<M: Shareable> Interned<'_, M> {
 struct Program {
     operations: Vec<u32>,
     steps: Vec<u32>,
+    duty: Option<Duty>,
 }
 
 /// An action under way.
@@ -92,6 +121,8 @@ struct Handlers<'s, 'c, M: Shareable> {
     space: &'s Interned<'c, M>,
     initial_budget: &'s M::Value,
     programs: IndexSet<Program, FxBuildHasher>,
+    /// The actions that happen by themselves.
+    duties: IndexSet<Action<M>, FxBuildHasher>,
     /// By step: the slots of its footprint.
     footprints: FxHashMap<u32, Vec<Place>>,
     /// By operations and value: the value after them, and the violated properties.
@@ -108,6 +139,7 @@ impl<'s, 'c, M: Shareable> Handlers<'s, 'c, M> {
             space,
             initial_budget: space.initial.get(M::faults()),
             programs: IndexSet::default(),
+            duties: IndexSet::default(),
             footprints: FxHashMap::default(),
             operated: FxHashMap::default(),
             reached: 0,
@@ -192,6 +224,7 @@ impl<M: Shareable> Source for Handlers<'_, '_, M> {
         // A budget only shrinks.
         offers.retain(|offer| offer.spends.is_none_or(|fault| M::allows(self.initial_budget, fault)));
         let offered = |offer: Offer<M>| {
+            let duty = (space.goes_on)(&offer).then(|| self.duties.insert_full(offer.action.clone()).0 as Duty);
             let spend = offer.spends.map(|fault| (M::faults(), Op::Spend(fault)));
             let steps: Vec<u32> = offer
                 .steps
@@ -206,12 +239,23 @@ impl<M: Shareable> Source for Handlers<'_, '_, M> {
             reads.dedup();
             let operations = plan::ops(space, arena, spend.clone().into_iter().chain(offer.ops));
             Offered {
-                offer: self.programs.insert_full(Program { operations, steps }).0 as u32,
+                offer: self
+                    .programs
+                    .insert_full(Program {
+                        operations,
+                        steps,
+                        duty,
+                    })
+                    .0 as u32,
                 reads,
                 spend: plan::ops(space, arena, spend).pop(),
             }
         };
         offers.into_iter().map(offered).collect()
+    }
+
+    fn duty(&self, offer: u32) -> Option<Duty> {
+        self.programs[offer as usize].duty
     }
 
     fn affords(&self, budget: u32, spend: u32) -> bool {
@@ -268,6 +312,10 @@ impl<M: Shareable> Source for Handlers<'_, '_, M> {
 
     fn violated_when_quiescent(&self, state: &[u32]) -> u32 {
         self.space.violated_at_rest(state)
+    }
+
+    fn fair_cycle(&self, states: &[Vec<u32>]) -> Option<(u32, usize, Vec<u16>)> {
+        fair_cycle::among(self.space, states)
     }
 
     fn step_between(&mut self, from: &[u32], to: &[u32], violated: u32) -> Option<u16> {

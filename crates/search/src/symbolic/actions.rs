@@ -6,11 +6,11 @@
 //!
 //! An action belongs to the highest level that it reads or changes, its *top*. Each level has its own tree, for the actions with this top.
 
-use rustc_hash::{FxBuildHasher, FxHashMap};
+use rustc_hash::{FxBuildHasher, FxHashMap, FxHashSet};
 
 use super::diagram::NONE;
 use super::labels::{Effect, Labels, LevelChange, Position};
-use super::source::{Outcome, Place, Source};
+use super::source::{Duty, Outcome, Place, Source};
 use super::tables::{Item, Lists, PairMap, pair};
 
 /// The number of a pattern with the values that were read so far.
@@ -112,6 +112,8 @@ pub(super) struct Actions<'s> {
     outcome_lists: Lists<u32>,
     /// Each outcome is the changes of its levels, from the highest one down.
     outcomes: indexmap::IndexSet<Vec<(usize, u32)>, FxBuildHasher>,
+    /// Each duty with each of its outcomes, or with [`NONE`] if it can leave a state as it is.
+    outcomes_of_duties: FxHashSet<(Duty, u32)>,
     /// For each branch whose tests a label passes: its number, and the values that they read. The empty view has the number 0.
     views: Lists<u32>,
     /// By context and view: the start and the end of its moves.
@@ -135,6 +137,7 @@ impl<'s> Actions<'s> {
             outcomes_of_inputs: Vec::new(),
             outcome_lists: Lists::default(),
             outcomes: Default::default(),
+            outcomes_of_duties: FxHashSet::default(),
             views: Lists::with_empty_list(),
             known_moves: PairMap::default(),
             moves: Lists::default(),
@@ -212,6 +215,15 @@ impl<'s> Actions<'s> {
     /// Returns the changes of each outcome so far, with their levels in ascending order.
     pub(super) fn outcomes(&self) -> impl Iterator<Item = &[(usize, u32)]> {
         self.outcomes.iter().map(Vec::as_slice)
+    }
+
+    pub(super) fn outcome(&self, number: u32) -> &[(usize, u32)] {
+        &self.outcomes[number as usize]
+    }
+
+    /// Returns each duty with the number of each of its outcomes, or with [`NONE`] if it can leave a state as it is.
+    pub(super) fn outcomes_of_duties(&self) -> impl Iterator<Item = (Duty, u32)> {
+        self.outcomes_of_duties.iter().copied()
     }
 
     pub(super) fn bytes(&self) -> usize {
@@ -350,15 +362,19 @@ impl<'s> Actions<'s> {
                 Test::Offers(..) | Test::Affords(_) => offers = *word,
             }
         }
-        let mut outcomes = Vec::new();
-        for offer in self.offer_lists.get(offers) {
-            self.source.perform(*offer, &read, &mut outcomes);
+        let (mut outcomes, mut numbers) = (Vec::new(), Vec::new());
+        for position in self.offer_lists.range(offers) {
+            let offer = self.offer_lists.item(position);
+            self.source.perform(offer, &read, &mut outcomes);
+            for outcome in outcomes.drain(..) {
+                let has_effect = !outcome.changes.is_empty() || outcome.violated != 0;
+                let number = has_effect.then(|| self.add_outcome(group, outcome));
+                numbers.extend(number);
+                let duty = self.source.duty(offer);
+                self.outcomes_of_duties
+                    .extend(duty.map(|duty| (duty, number.unwrap_or(NONE))));
+            }
         }
-        outcomes.retain(|outcome| !outcome.changes.is_empty() || outcome.violated != 0);
-        let mut numbers: Vec<u32> = outcomes
-            .into_iter()
-            .map(|outcome| self.add_outcome(group, outcome))
-            .collect();
         numbers.sort_unstable();
         numbers.dedup();
         let list = self.outcome_lists.add(&numbers);

@@ -10,6 +10,7 @@
 //! | `saturation`, `open_node` | all successors of a set |
 //! | `run`, `limits` | the loop over fault budgets, and its end |
 //! | `properties`, `trace` | violations, and the runs to them |
+//! | `cycles` | fair cycles in which a liveness property fails |
 //! | `tables`, `cells` | hash tables |
 //!
 //! [`Interned::search_symbolically`](crate::interned::Interned::search_symbolically) runs it on any model. The model only proposes an
@@ -17,6 +18,7 @@
 
 mod actions;
 mod cells;
+mod cycles;
 mod diagram;
 mod labels;
 pub(crate) mod limits;
@@ -68,4 +70,20 @@ pub struct SymbolicReport<M: Model> {
     pub work: u64,
     /// The largest estimated memory in bytes.
     pub memory: u64,
+}
+
+/// The result of the search for fair cycles in which a liveness property never holds.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum FairCycles<M: Model> {
+    /// There is no such cycle.
+    None,
+    /// The search of the states has not ended with a verdict that holds, too many states may be on a cycle, or the watcher has ended
+    /// the search.
+    Undecided,
+    /// The last `length` steps of the trace are such a cycle.
+    Found {
+        property: &'static str,
+        trace: Vec<Decision<M>>,
+        length: usize,
+    },
 }

@@ -4,6 +4,7 @@
 //! A search that reaches a limit has still decided some budgets.
 
 use super::actions::Actions;
+use super::cycles::{self, Cycles};
 use super::diagram::{END, Edge};
 use super::limits::Limits;
 use super::open_node::OpenNode;
@@ -35,14 +36,19 @@ pub(crate) struct Found {
     pub(crate) edges: u64,
     pub(crate) work: u64,
     pub(crate) memory: u64,
+    /// `None` if fair cycles are undecided. Otherwise a run that ends with one, and the length of that cycle, if there is any.
+    pub(crate) cycle: Option<Option<(Counterexample, usize)>>,
 }
 
 /// Searches a world. Level 0 has the budget. A violation of the state properties in `tolerated` does not end the search.
+///
+/// With `before_cycles`, a search without a violation calls it with the number of states, and goes on to look for fair cycles.
 pub(crate) fn search<'s>(
     source: &'s mut dyn Source,
     levels: &[Vec<Place>],
     tolerated: u32,
     limits: Limits<'s>,
+    before_cycles: Option<&mut dyn FnMut(u128)>,
 ) -> Found {
     let budget = source.budget();
     assert!(levels[0].contains(&budget), "the budget is on the first level");
@@ -67,7 +73,12 @@ pub(crate) fn search<'s>(
     run.waiting
         .insert(run.search.actions.labels.value(budget, 0), Vec::new());
     while run.decided.len() < run.waiting.len() && run.decide_next_budget() {}
-    run.found()
+    let mut found = run.found();
+    if let Some(before_cycles) = before_cycles.filter(|_| found.stopped.is_none() && found.violation.is_none()) {
+        before_cycles(found.states);
+        found.cycle = run.fair_cycle();
+    }
+    found
 }
 
 struct Run<'s> {
@@ -192,7 +203,20 @@ impl Run<'_> {
             .map(|(position, _)| position)
     }
 
-    fn found(mut self) -> Found {
+    /// Returns [`Found::cycle`].
+    fn fair_cycle(&mut self) -> Option<Option<(Counterexample, usize)>> {
+        let root: Vec<Edge> = self.root.edges().collect();
+        match cycles::search(&mut self.search, &root) {
+            Cycles::None => Some(None),
+            Cycles::Undecided => None,
+            Cycles::Found { property, path, steps } => {
+                let stem = trace::steps_to(&mut self.search, &root, &path)?;
+                Some(Some(((property, [&stem[..], &steps].concat()), steps.len())))
+            }
+        }
+    }
+
+    fn found(&mut self) -> Found {
         self.search.collect_garbage(&mut self.root);
         let root: Vec<Edge> = self.root.edges().collect();
         let ending = self.first_violation().map(|position| self.violations.remove(position));
@@ -213,12 +237,13 @@ impl Run<'_> {
                 .or(lacks_a_trace.then_some(Stopped::Interrupted)),
             violation,
             tolerated: tolerated.unwrap_or_default(),
-            decided: self.decided,
+            decided: std::mem::take(&mut self.decided),
             states: self.search.diagram.count(&root),
             nodes: nodes + 1,
             edges: edges + root.len() as u64,
             work: self.search.diagram.work,
             memory: self.search.limits.most_bytes,
+            cycle: None,
         }
     }
 }

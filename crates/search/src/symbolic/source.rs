@@ -3,6 +3,9 @@
 /// The place of a slot in a state.
 pub(crate) type Place = u16;
 
+/// The number of an action that happens by itself. A fair run does not let it wait for ever.
+pub(crate) type Duty = u32;
+
 /// An action that a value makes possible.
 pub(crate) struct Offered {
     /// Equal offers have the same number.
@@ -49,6 +52,9 @@ pub(crate) trait Source {
 
     fn offers(&mut self, place: Place, value: u32) -> Vec<Offered>;
 
+    /// Returns the duty of an offer, if it happens by itself.
+    fn duty(&self, offer: u32) -> Option<Duty>;
+
     /// Whether a value of the budget allows this [`spend`](Offered::spend).
     fn affords(&self, budget: u32, spend: u32) -> bool;
 
@@ -71,6 +77,10 @@ pub(crate) trait Source {
 
     /// Returns the properties that a quiescent state violates.
     fn violated_when_quiescent(&self, state: &[u32]) -> u32;
+
+    /// Looks among these states for a fair cycle in which one of these properties never holds. Returns the property, the position of
+    /// the first state, and the numbers of the steps.
+    fn fair_cycle(&self, states: &[Vec<u32>]) -> Option<(u32, usize, Vec<u16>)>;
 
     /// Returns the number of a step from one state to another that violates at least these step properties.
     fn step_between(&mut self, from: &[u32], to: &[u32], violated: u32) -> Option<u16>;
