@@ -4,13 +4,14 @@
 //! Deleted records and topics do not count.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
 
 use models::broker::Stage;
 use models::decisions::partition_change::Choice;
 use models::fact::{Fact, Stored};
 use models::message::Acks;
 use models::replication::{Role, read_remote, remote_store};
-use models::state::ledger::Ledger;
+use models::state::ledger::{Excuse, Ledger};
 use models::state::log::Log;
 use models::state::slots::{Slot, Value};
 use models::terms::actions::Event;
@@ -383,7 +384,7 @@ fn reason(
     };
     (
         reason,
-        acks == Acks::All && !copies.are_lost() && choice == Choice::Clean,
+        acks == Acks::All && ledger.excuse(partition, offset, record).is_none(),
     )
 }
 
@@ -441,6 +442,52 @@ fn leads(world: &World<'_>, id: BrokerId, partition: Partition) -> bool {
     let runs = matches!(world.get(Slot::Life(id)), Value::Life(life) if life.stage != Stage::Down);
     let role = world.get(Slot::Replica(id, partition));
     runs && matches!(role, Value::Replica(replica) if matches!(replica.role, Role::Leader(_)))
+}
+
+/// The premise under which Kafka may lose an acknowledged record.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+#[non_exhaustive]
+pub enum Premise {
+    /// The producer used `acks=1`, and the record was never committed.
+    NotCommitted,
+    /// The record was committed.
+    Committed(Excuse),
+}
+
+impl fmt::Display for Premise {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::NotCommitted => {
+                f.write_str("acks=1 promises no copy but the leader's, and no follower had confirmed one")
+            }
+            Self::Committed(excuse) => excuse.fmt(f),
+        }
+    }
+}
+
+/// Returns why Kafka may lose the acknowledged record with this name, such as `m1`. `None` if it has to keep the record.
+pub fn premise(world: &World<'_>, name: &str) -> Option<Premise> {
+    let ledger = ledger(world.get(Slot::Ledger));
+    world.config().all_partitions().find_map(|partition| {
+        let promises = ledger.promises(partition);
+        let by_all = promises
+            .acked
+            .iter()
+            .map(|(offset, promise)| (*offset, promise.record, Acks::All));
+        let by_one = promises
+            .acked_alone
+            .iter()
+            .map(|(offset, record)| (*offset, *record, Acks::Leader));
+        let (offset, record, acks) = by_all.chain(by_one).find(|(_, record, _)| record.to_string() == name)?;
+        let is_committed = promises
+            .committed_at(offset)
+            .is_some_and(|stored| stored.record == record);
+        let not_committed = (acks == Acks::Leader && !is_committed).then_some(Premise::NotCommitted);
+        ledger
+            .excuse(partition, offset, record)
+            .map(Premise::Committed)
+            .or(not_committed)
+    })
 }
 
 /// Returns the number of acknowledged records that are gone.

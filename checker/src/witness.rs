@@ -3,10 +3,12 @@
 use models::Kafka;
 use models::config::Config;
 use models::decisions::partition_change::Choice;
-use models::fact::Fact;
+use models::fact::{Ending, Fact, Progress};
 use models::message::{Acks, FetchResult, Msg};
 use models::metadata::LogRecord;
+use models::rules::Exercised;
 use models::terms::ids::LeaderEpoch;
+use models::terms::tiered::TierFact;
 use sim_core::{Op, Scratch};
 
 /// Name and meaning of each witness. The index is its bit.
@@ -29,9 +31,20 @@ pub const ALL: &[(&str, &str)] = &[
         "replica-dropped",
         "a broker deleted a replica that an operator had moved or deleted",
     ),
+    ("offset-committed", "a member of a group got the response to its commit"),
+    (
+        "transaction-committed",
+        "a producer got the response to the commit of a transaction",
+    ),
+    ("segment-copied", "a leader began to copy a segment to the remote store"),
 ];
 
-/// A set of witnesses.
+const _: () = assert!(
+    1 << ALL.len() <= Exercised::NoController.bit(),
+    "the bits of `Exercised` follow those of the witnesses"
+);
+
+/// A set of witnesses. Its high bits are those of [`Exercised`].
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub struct Reached(pub u32);
 
@@ -48,6 +61,11 @@ impl Reached {
         ALL.iter()
             .position(|(known, _)| *known == name)
             .is_some_and(|at| self.0 & (1 << at) != 0)
+    }
+
+    /// Whether the runs have exercised this.
+    pub fn has_exercised(self, exercised: Exercised) -> bool {
+        self.0 & exercised.bit() != 0
     }
 
     /// Returns the names of the reached witnesses, in order.
@@ -96,7 +114,10 @@ fn of_fact(config: &Config, fact: &Fact) -> u32 {
         Fact::Lost { .. } => bit(13, true),
         Fact::Assigned { .. } | Fact::Led { .. } | Fact::Promised { .. } | Fact::IsrProposed { .. } => 0,
         Fact::Skipped { .. } | Fact::EndTold { .. } | Fact::StartedOver { .. } | Fact::TookLate { .. } => 0,
-        Fact::Forgotten(..) | Fact::Progress(_) => 0,
+        Fact::Progress(Progress::OffsetCommitted(..)) => bit(15, true),
+        Fact::Progress(Progress::Commit(_, Ending::Confirmed)) => bit(16, true),
+        Fact::Tier(_, TierFact::CopyStarted(_)) => bit(17, true),
+        Fact::Forgotten(..) | Fact::Progress(_) | Fact::Crashed => 0,
         Fact::Upgrade(_) => 0,
         Fact::Ordered(_) | Fact::Ended | Fact::ToldLate | Fact::Deleted(_) | Fact::WrittenBy { .. } => 0,
         Fact::Purged { .. } | Fact::Tier(..) => 0,

@@ -8,6 +8,7 @@ mod drivers;
 mod engine;
 mod ensemble_in_cluster;
 mod exact;
+mod excuses;
 mod followers_serve;
 mod history;
 mod idempotent_records;

@@ -17,7 +17,7 @@ use models::terms::ids::{
 use models::{Kafka, World};
 use sim_core::{Action, Failure, Model, Op, Scratch};
 
-const P: Partition = Partition(0);
+pub(crate) const P: Partition = Partition(0);
 const PRODUCER: Node = Node::Client(ClientId(0));
 const CONSUMER: Node = Node::Client(ClientId(1));
 
@@ -38,7 +38,7 @@ pub(crate) fn config() -> Config {
     config
 }
 
-fn broker(id: u32) -> Node {
+pub(crate) fn broker(id: u32) -> Node {
     Node::Broker(BrokerId(id))
 }
 
@@ -46,7 +46,7 @@ fn ids(list: &[u32]) -> Brokers {
     list.iter().map(|id| BrokerId(*id)).collect()
 }
 
-fn decided(leader: u32, epoch: u16, electable: &[u32], choice: Choice) -> Fact {
+pub(crate) fn decided(leader: u32, epoch: u16, electable: &[u32], choice: Choice) -> Fact {
     let leader = (leader > 0).then_some(BrokerId(leader));
     Fact::Decided {
         partition: P,
@@ -60,7 +60,7 @@ fn decided(leader: u32, epoch: u16, electable: &[u32], choice: Choice) -> Fact {
 }
 
 /// Returns the commit of `m{record}` with this epoch at `offset`.
-fn committed(epoch: u16, quorum: &[u32], offset: u32, record: u32) -> Fact {
+pub(crate) fn committed(epoch: u16, quorum: &[u32], offset: u32, record: u32) -> Fact {
     let stored = Stored {
         offset: Offset(offset),
         record: RecordId(record),
@@ -78,7 +78,7 @@ fn committed(epoch: u16, quorum: &[u32], offset: u32, record: u32) -> Fact {
     }
 }
 
-fn acked(offset: u32, record: u32) -> Fact {
+pub(crate) fn acked(offset: u32, record: u32) -> Fact {
     let records = [RecordId(record)].into_iter().collect();
     Fact::Acked {
         partition: P,
@@ -104,7 +104,7 @@ fn delivered(from: u32, records: &[(u32, u32)], end: u32) -> Fact {
 }
 
 /// A disk loses `m1`, which stood at offset 0.
-fn lost() -> Fact {
+pub(crate) fn lost() -> Fact {
     let m1 = Stored {
         offset: Offset(0),
         record: RecordId(1),
@@ -117,12 +117,12 @@ fn lost() -> Fact {
     }
 }
 
-fn registered(id: u32) -> Fact {
+pub(crate) fn registered(id: u32) -> Fact {
     Fact::Registered(BrokerId(id), BrokerEpoch(2))
 }
 
 /// A manual world: facts in the ledger, and logs of brokers.
-pub(crate) struct Bench<'c>(World<'c>);
+pub(crate) struct Bench<'c>(pub(crate) World<'c>);
 
 impl<'c> Bench<'c> {
     /// Broker 1 leads in epoch 0, and brokers 1 and 2 are in sync. `m1` was committed and acknowledged at offset 0.
@@ -136,7 +136,7 @@ impl<'c> Bench<'c> {
             .log(2, &[(0, 1)], 1)
     }
 
-    fn told(self, node: Node, fact: Fact) -> Self {
+    pub(crate) fn told(self, node: Node, fact: Fact) -> Self {
         self.change(Slot::Ledger, |value| Kafka::operate(value, &Op::Record(node, fact)))
     }
 
@@ -729,16 +729,6 @@ fn every_property_is_listed_once_and_its_file_opens_with_its_claim() {
                 .all(|text| !text.is_empty())
         );
     }
-}
-
-#[test]
-fn no_committed_loss_excuses_the_last_known_leader_only_where_a_disk_lost_the_record() {
-    let config = config();
-    let bench = Bench::with_m1(&config).told(Node::Controller, decided(3, 1, &[3], Choice::LastKnown));
-    let reason = "m1 was acknowledged at offset 0, but leader 3 ends at offset 0";
-    fails(bench.judge("no-committed-loss"), "m1", reason);
-    let bench = bench.told(broker(1), lost());
-    assert_eq!(bench.judge("no-committed-loss"), Ok(()));
 }
 
 #[test]

@@ -184,7 +184,7 @@ fn of_loss(loss: &Loss, replayed: &ReplayedTrace<'_>) -> Vec<Paragraph> {
             }
             Choice::Unclean => format!("broker {leader} was elected uncleanly, from outside the ISR."),
         };
-        all.push(about("sealed", sealed.step, words));
+        all.push(about("final", sealed.step, words));
     }
     all
 }
@@ -295,7 +295,7 @@ fn of_passed(loss: &Loss, passed: &LastElectableCopy) -> Paragraph {
     } else {
         format!("{until_then} had the last copy that could still be elected.")
     };
-    about("passed by", passed.step, words)
+    about("last copy", passed.step, words)
 }
 
 fn capital(text: &str) -> String {

@@ -90,7 +90,12 @@ fn note(replayed: &ReplayedTrace<'_>, step: &Step, node: Node, fact: &Fact) -> O
         Fact::Progress(progress) => of_progress(progress).map(alone),
         Fact::Upgrade(fact) => Some(alone(fact.to_string())),
         Fact::Forgotten(..) => None,
-        Fact::IsrProposed { .. } | Fact::Ordered(_) | Fact::Ended | Fact::ToldLate | Fact::Deleted(_) => None,
+        Fact::IsrProposed { .. }
+        | Fact::Ordered(_)
+        | Fact::Ended
+        | Fact::Crashed
+        | Fact::ToldLate
+        | Fact::Deleted(_) => None,
         Fact::WrittenBy { .. } | Fact::Assigned { .. } | Fact::Purged { .. } | Fact::Tier(..) => None,
     }
 }

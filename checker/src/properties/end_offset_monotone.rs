@@ -12,7 +12,7 @@ use models::terms::ids::{BrokerId, Node, Offset, Partition};
 use sim_core::{Failure, Property};
 
 use super::About;
-use super::shared::{OneReplica, elections_were_clean, ledger, replicas, was_made_again};
+use super::shared::{OneReplica, ledger, replicas, was_made_again};
 
 /// Claim, formula, assumptions and source.
 pub const ABOUT: About = About {
@@ -20,10 +20,10 @@ pub const ABOUT: About = About {
     claim: "A leader's high watermark, the end that consumers see, and the end offset that a client requests never \
             decrease.",
     formula: "(c receives the end o ⇒ o ≥ every end that c received) ∧ (b commits (o, r, e) ∧ Live(b) ∧ v(b).le = e ⇒ no (o, _, e) ∈ Committed) ∧ \
-              (unclean = 0 ∧ b = C.leader ∧ b ∉ lossy ∧ Declared = ∅ ⇒ leo(b) ≥ shown_end)",
+              (b = C.leader ∧ b ∉ lossy ∧ Declared = ∅ ⇒ leo(b) ≥ shown_end)",
     assumptions: "the high watermark: for the leader of the current decision, with KRaft only, because with ZooKeeper \
                   a leader that restarts before its session ends continues in its epoch from its high watermark file; \
-                  the other two: no unclean election and no declared loss; after an election, the end that consumers \
+                  the other two: no declared loss between the two ends; after an election, the end that consumers \
                   see may decrease until the new leader's high watermark has caught up",
     source: "KIP-207",
     korean: "리더의 하이워터마크, 컨슈머에게 보이는 끝, 클라이언트가 요청해서 받은 끝 오프셋은 줄어들지 않는다.",
@@ -45,7 +45,7 @@ impl Property<Kafka> for EndOffsetMonotone {
         let (promises, end) = (at.promises(), at.log.end());
         let shown = promises.shown_end;
         let excused = || (end.0..shown.0).any(|offset| at.loss_is_declared(Offset(offset)));
-        if !at.leads() || !elections_were_clean(promises) || end >= shown || excused() {
+        if !at.leads() || end >= shown || excused() {
             return Ok(());
         }
         let reason = format!(
@@ -67,8 +67,7 @@ pub(super) fn check(config: &Config, before: &Value, node: Node, fact: &Fact) ->
     {
         let promises = ledger(before).promises(*partition);
         let declared = |offset: u32| ledger(before).loss_is_declared(*partition, Offset(offset));
-        if end >= known || was_made_again(promises) || !elections_were_clean(promises) || (end.0..known.0).any(declared)
-        {
+        if end >= known || was_made_again(promises) || (end.0..known.0).any(declared) {
             return Ok(());
         }
         let reason = format!("{node} received the end offset {known} before, and now {end}");

@@ -7,14 +7,14 @@ use models::terms::ids::{BrokerId, Partition};
 use sim_core::{Failure, Property};
 
 use super::About;
-use super::shared::{OneReplica, elections_were_clean, replicas};
+use super::shared::{OneReplica, replicas};
 
 /// Claim, formula, assumptions and source.
 pub const ABOUT: About = About {
     name: "isr-complete",
     claim: "Every broker that can be elected cleanly (ISR and ELR) has every committed record.",
-    formula: "unclean = 0 ∧ b ∈ C.isr ∪ C.elr ∧ b ∉ lossy ⇒ ∀ (o, r, e) ∈ Committed \\ Declared: log(b)[o] = (r, e)",
-    assumptions: "no unclean election; fewer disks than min.insync.replicas lost the record; after the last ISR \
+    formula: "b ∈ C.isr ∪ C.elr ∧ b ∉ lossy ⇒ ∀ (o, r, e) ∈ Committed \\ Declared: log(b)[o] = (r, e)",
+    assumptions: "the record has no excuse (docs/excuses.md); after the last ISR \
                   member has lost power or its disk: only with the ELR and its detection of unclean shutdowns (4.0 \
                   and later)",
     source: "KIP-903, KIP-966, KAFKA-7128",
@@ -36,7 +36,7 @@ impl Property<Kafka> for IsrComplete {
     fn check(_config: &Config, at: OneReplica<'_>) -> Result<(), Failure> {
         let promises = at.promises();
         let electable = promises.electable.contains(&at.broker) && !at.ledger.is_lossy(at.broker);
-        if electable && elections_were_clean(promises) {
+        if electable {
             at.must_hold_committed("electable broker")
         } else {
             Ok(())

@@ -5,6 +5,7 @@ use models::World;
 use sim_core::Failure;
 
 use super::About;
+use super::certain_timeouts::after_lag_timeouts;
 use super::shared::Quiet;
 
 /// Claim, formula, assumptions and source.
@@ -15,7 +16,7 @@ pub const ABOUT: About = About {
     formula: "□(∃ Live leader ∧ b ∈ C.replicas) ⇒ (□ up(b) ⇝ b ∈ C.isr) ∧ (□ ¬up(b) ⇝ b ∉ C.isr); \
               b ∉ v(leader).replicas ⇝ b ∉ C.isr",
     assumptions: "checked when the cluster is quiescent: the faults have ended, every message has arrived, and every \
-                  timer that costs no fault has fired; no link is cut, no process is paused, no disk is stalled; a \
+                  timer that costs no fault has fired, the lag timers included; no link is cut, no process is paused, no disk is stalled; a \
                   broker in controlled shutdown counts as down; a broker that halted because of a partition's log \
                   counts as up",
     source: "KIP-16 (replica.lag.time.max.ms), KAFKA-7414; Partition.maybeExpandIsr, Partition.maybeShrinkIsr",
@@ -24,6 +25,10 @@ pub const ABOUT: About = About {
 
 /// Checks the final, quiescent world.
 pub(super) fn check(world: &World<'_>) -> Result<(), Failure> {
+    after_lag_timeouts(world, check_state)
+}
+
+fn check_state(world: &World<'_>) -> Result<(), Failure> {
     let Some(quiet) = Quiet::new(world) else { return Ok(()) };
     for (partition, state) in quiet.partitions() {
         let Some(leader) = quiet.serving_leader(partition, state) else {

@@ -1,4 +1,4 @@
-//! If all elections were clean, the elected leader has every committed record.
+//! The elected leader has every record that was committed since the last unclean election.
 //! Formula, assumptions and source: [`ABOUT`].
 
 use models::Kafka;
@@ -7,17 +7,17 @@ use models::terms::ids::{BrokerId, Partition};
 use sim_core::{Failure, Property};
 
 use super::About;
-use super::shared::{OneReplica, elections_were_clean, replicas};
+use super::shared::{OneReplica, replicas};
 
 /// Claim, formula, assumptions and source.
 pub const ABOUT: About = About {
     name: "leader-complete",
-    claim: "If all elections were clean, the elected leader has every committed record.",
-    formula: "unclean = 0 ∧ b = C.leader ∧ b ∉ lossy ⇒ ∀ (o, r, e) ∈ Committed \\ Declared: log(b)[o] = (r, e)",
-    assumptions: "no unclean election; fewer disks than min.insync.replicas lost the record; a replica enters the ISR \
+    claim: "The elected leader has every record that was committed since the last unclean election.",
+    formula: "b = C.leader ∧ b ∉ lossy ⇒ ∀ (o, r, e) ∈ Committed \\ Declared: log(b)[o] = (r, e)",
+    assumptions: "the record has no excuse (docs/excuses.md); a replica enters the ISR \
                   only after it has reached the start of the leader's epoch (2.1 and later)",
     source: "KIP-101, KAFKA-7128",
-    korean: "언클린 선출이 없었다면, 선출된 리더는 커밋된 레코드를 모두 가지고 있다.",
+    korean: "선출된 리더는 마지막 언클린 선출 이후에 커밋된 레코드를 모두 가지고 있다.",
 };
 
 /// See [`ABOUT`].
@@ -33,7 +33,7 @@ impl Property<Kafka> for LeaderComplete {
     }
 
     fn check(_config: &Config, at: OneReplica<'_>) -> Result<(), Failure> {
-        if at.leads() && elections_were_clean(at.promises()) {
+        if at.leads() {
             at.must_hold_committed("leader")
         } else {
             Ok(())

@@ -8,14 +8,14 @@ use models::terms::ids::{BrokerId, Offset, Partition};
 use sim_core::{Failure, Property};
 
 use super::About;
-use super::shared::{TwoReplicas, elections_were_clean, found, pairs};
+use super::shared::{TwoReplicas, found, pairs};
 
 /// Claim, formula, assumptions and source.
 pub const ABOUT: About = About {
     name: "log-agreement",
     claim: "Two replicas have the same record, with the same leader epoch, at each offset below both high watermarks.",
-    formula: "unclean = 0 ∧ a, b ∉ lossy ⇒ ∀ o < min(hw(a), hw(b)), o ∉ Declared: log(a)[o] = log(b)[o]",
-    assumptions: "both logs belong to the same topic; no unclean election; lossy replicas and offsets with a declared \
+    formula: "a, b ∉ lossy ⇒ ∀ o < min(hw(a), hw(b)), o ∉ Declared: log(a)[o] = log(b)[o]",
+    assumptions: "both logs belong to the same topic; lossy replicas and offsets with a declared \
                   loss are exempt; followers truncate by leader epoch (2.0 and later)",
     source: "KIP-101, KIP-279, KIP-320",
     korean: "두 복제본은 양쪽 하이워터마크보다 낮은 모든 오프셋에서 같은 리더 에포크의 같은 레코드를 가진다.",
@@ -37,7 +37,7 @@ impl Property<Kafka> for LogAgreement {
         let lossy = at.ledger.is_lossy(at.one) || at.ledger.is_lossy(at.other);
         // One of the brokers may not have applied the deletion and re-creation of the topic yet.
         let other_topic = at.log.topic() != at.other_log.topic();
-        if lossy || other_topic || !elections_were_clean(at.ledger.promises(at.partition)) {
+        if lossy || other_topic {
             return Ok(());
         }
         let below = at.log.high_watermark().min(at.other_log.high_watermark());

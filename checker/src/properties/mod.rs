@@ -19,11 +19,13 @@
 //! | `(o, r, e)` | record `r` at offset `o`, written in leader epoch `e` |
 //! | `Committed`, `Acked`, `Read`, `Delivered` | the records ever committed, acknowledged with `acks=all`, or given to a consumer |
 //! | `lossy`, `lost_by(r)`, `copies(r)` | the brokers whose disks lost data; those that lost `r`; the copies promised for `r` |
-//! | `unclean`, `Declared` | the number of unclean elections; the records that an operator's choice gave up |
+//! | `crashed` | the brokers with a promised copy that had an unclean shutdown, and are not back in sync |
+//! | `unclean`, `Declared` | the number of unclean elections; the records that were deleted, or whose loss has an excuse |
 //! | `minIsr`, `trueHW`, `shown_end` | the effective `min.insync.replicas`; the end of all that was ever committed; the end shown to consumers |
 
 pub mod acks_respect_min_isr;
 pub mod applies;
+mod certain_timeouts;
 pub(crate) mod client_ledger;
 pub mod complete_replica_leads;
 pub mod controller_agreement;

@@ -3,9 +3,8 @@
 
 use models::Kafka;
 use models::config::Config;
-use models::decisions::partition_change::Choice;
-use models::state::ledger::Promise;
-use models::terms::ids::{BrokerId, Partition};
+use models::state::ledger::{Excuse, Promise};
+use models::terms::ids::{BrokerId, Offset, Partition};
 use sim_core::{Failure, Property};
 
 use super::About;
@@ -15,11 +14,11 @@ use super::shared::{OneReplica, replicas};
 pub const ABOUT: About = About {
     name: "no-committed-loss",
     claim: "Every record that was acknowledged under acks=all is in the log of the elected leader, at its offset.",
-    formula: "∀ (o, r) ∈ Acked with |lost_by(r)| < copies(r), and lost_by(r) = ∅ after an election of the last known \
-              leader: b = C.leader ∧ b ∉ lossy ⇒ log(b)[o] = r",
-    assumptions: "fewer disks lost the record than acks=all promised copies (min.insync.replicas); none did if the \
-                  last known leader was elected, because ISR and ELR are then empty, which takes as many unclean \
-                  shutdowns (KIP-966); an unclean election is no exemption: the report marks such a loss as declared",
+    formula: "∀ (o, r) ∈ Acked with |lost_by(r)| < copies(r), and not (b is the last known leader ∧ b ∈ lost_by(r) ∧ \
+              |lost_by(r) ∪ crashed| ≥ copies(r)): b = C.leader ∧ b ∉ lossy ⇒ log(b)[o] = r",
+    assumptions: "fewer of the promised copies (min.insync.replicas) are destroyed at one time than were promised; if \
+                  the last known leader has lost the record and is elected, fewer of their brokers had an unclean \
+                  shutdown (KIP-966); an unclean election is no exemption: the report marks such a loss as declared",
     source: "KIP-101, KIP-966",
     korean: "acks=all로 확인 응답을 받은 레코드는 선출된 리더의 로그에 같은 오프셋으로 남아 있다.",
 };
@@ -41,9 +40,11 @@ impl Property<Kafka> for NoCommittedLoss {
             return Ok(());
         }
         let acked = at.promises().acked.iter();
-        let last_known = at.promises().unclean == Choice::LastKnown;
-        let excused = |promise: &Promise| last_known && !promise.copies.lost_by.is_empty();
-        let mut promised = acked.filter(|(_, promise)| promise.holds() && !excused(promise));
+        let is_promised = |(offset, promise): &(&Offset, &Promise)| {
+            let excuse = at.ledger.excuse(at.partition, **offset, promise.record);
+            excuse.is_none_or(|excuse| excuse == Excuse::UncleanElection)
+        };
+        let mut promised = acked.filter(is_promised);
         promised.try_for_each(|(offset, promise)| at.must_hold(*offset, promise.record, "acknowledged", "leader"))
     }
 }

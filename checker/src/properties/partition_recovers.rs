@@ -28,10 +28,10 @@ pub const ABOUT: About = About {
 
 /// Checks the final, quiescent world.
 pub(super) fn check(world: &World<'_>) -> Result<(), Failure> {
+    let quiet = Quiet::new(world);
     if !is_governed(world) {
         return Ok(());
     }
-    let quiet = Quiet::new(world);
     for (partition, state) in partitions(world) {
         if loss_is_declared(world, partition) {
             continue;

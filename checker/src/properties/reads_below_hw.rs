@@ -4,7 +4,7 @@
 use models::config::Config;
 use models::fact::Fact;
 use models::state::slots::Value;
-use models::terms::ids::{Node, Offset};
+use models::terms::ids::{Node, Offset, RecordId};
 use sim_core::Failure;
 
 use super::About;
@@ -16,13 +16,14 @@ pub const ABOUT: About = About {
     claim: "Consumers receive only records below the end that they see, and that end is never beyond the committed \
             records.",
     formula: "Delivered(records, end) ⇒ (∀ (o, r) ∈ records: o < end) ∧ end ≤ trueHW",
-    assumptions: "none; also holds after losses and unclean elections",
-    source: "Kafka documentation, section Replication; Partition.fetchRecords",
+    assumptions: "a read from the remote store is bounded only by bytes, so a tiered topic may return committed records \
+                  beyond that end; also holds after losses and unclean elections",
+    source: "Kafka documentation, section Replication; Partition.fetchRecords, RemoteLogManager.read",
     korean: "컨슈머는 하이워터마크보다 낮은 오프셋의 레코드만 받으며, 보이는 끝은 커밋된 범위를 넘지 않는다.",
 };
 
 /// Checks each fact.
-pub(super) fn check(_config: &Config, before: &Value, _node: Node, fact: &Fact) -> Result<(), Failure> {
+pub(super) fn check(config: &Config, before: &Value, _node: Node, fact: &Fact) -> Result<(), Failure> {
     let Fact::Delivered {
         partition,
         from,
@@ -36,11 +37,18 @@ pub(super) fn check(_config: &Config, before: &Value, _node: Node, fact: &Fact) 
     if ledger(before).is_outdated(fact) {
         return Ok(());
     }
-    if let Some((offset, record)) = records.iter().find(|(offset, _)| offset >= end) {
+    let promises = ledger(before).promises(*partition);
+    let may_be_remote = |(offset, record): &(Offset, RecordId)| {
+        let is_committed = promises
+            .committed_at(*offset)
+            .is_some_and(|stored| stored.record == *record);
+        config.tier_settings(*partition).is_some() && is_committed
+    };
+    if let Some((offset, record)) = records.iter().find(|read| read.0 >= *end && !may_be_remote(read)) {
         let reason = format!("broker {from} sent {record} at offset {offset} to a consumer, but the end {end}");
         return Err(Failure::new(record.to_string(), reason));
     }
-    let committed = &ledger(before).promises(*partition).committed;
+    let committed = &promises.committed;
     let high_watermark = committed
         .last_key_value()
         .map_or(Offset::ZERO, |(last, _)| last.plus(1));

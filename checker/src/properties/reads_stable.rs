@@ -7,15 +7,15 @@ use models::terms::ids::{BrokerId, Partition};
 use sim_core::{Failure, Property};
 
 use super::About;
-use super::shared::{OneReplica, elections_were_clean, replicas};
+use super::shared::{OneReplica, replicas};
 
 /// Claim, formula, assumptions and source.
 pub const ABOUT: About = About {
     name: "reads-stable",
     claim: "A record that a consumer read is the one committed at that offset, and it stays in the log of the elected \
             leader.",
-    formula: "unclean = 0 ∧ b = C.leader ∧ b ∉ lossy ⇒ ∀ (o, r) ∈ Read, o ∉ Declared: Committed[o] = r ∧ log(b)[o] = r",
-    assumptions: "no unclean election; fewer disks than min.insync.replicas lost the record; reads-below-hw checks \
+    formula: "b = C.leader ∧ b ∉ lossy ⇒ ∀ (o, r) ∈ Read, o ∉ Declared: Committed[o] = r ∧ log(b)[o] = r",
+    assumptions: "the record has no excuse (docs/excuses.md); reads-below-hw checks \
                   that records are committed before they are read",
     source: "KIP-320",
     korean: "컨슈머가 한 오프셋에서 읽은 레코드는 그 자리에 커밋된 것이며, 선출된 리더의 로그에서 사라지거나 바뀌지 않는다.",
@@ -35,7 +35,7 @@ impl Property<Kafka> for ReadsStable {
 
     fn check(_config: &Config, at: OneReplica<'_>) -> Result<(), Failure> {
         let promises = at.promises();
-        if !at.leads() || !elections_were_clean(promises) || promises.are_all_in(at.log) {
+        if !at.leads() || promises.are_all_in(at.log) {
             return Ok(());
         }
         for (offset, record) in promises

@@ -4,12 +4,14 @@ use std::ops::Range;
 
 use models::broker::{Life, Stage};
 use models::client::{Client, Work};
-use models::config::Config;
+use models::config::{Config, TimeModel};
 use models::consensus::raft;
 use models::decisions::partition_change::Choice;
+use models::fact::Stored;
 use models::message::raft::VoterKey;
 use models::metadata::{Cluster, PartitionState};
 use models::replication::{Leading, Replica, Role};
+use models::rules::Exercised;
 use models::state::application::Subscriber;
 use models::state::ledger::{Ledger, Promises};
 use models::state::log::Log;
@@ -19,6 +21,8 @@ use models::terms::tiered::StoreHealth;
 use models::world::migration::MigrationView;
 use models::{Kafka, World, authority};
 use sim_core::{Failure, Model};
+
+use crate::quiescence::is_at_rest;
 
 sim_core::view! { Kafka, Slot, Value;
     /// The log of a replica, and the ledger.
@@ -74,7 +78,7 @@ pub fn ledger(value: &Value) -> &Ledger {
     }
 }
 
-/// Whether all leaders of this partition were elected cleanly. Otherwise committed records may be lost.
+/// Whether all leaders of this partition were elected cleanly. [`Ledger::excuse`] is exact for a single record.
 pub fn elections_were_clean(promises: &Promises) -> bool {
     promises.unclean == Choice::Clean
 }
@@ -124,7 +128,7 @@ impl OneReplica<'_> {
         records.filter(move |(_, record)| leads && workload.contains(&record.0))
     }
 
-    /// Whether the loss of the record committed at this offset is declared: too many disks have lost it.
+    /// Whether the loss of a record at this offset is [declared](Ledger::loss_is_declared).
     pub fn loss_is_declared(&self, offset: Offset) -> bool {
         self.ledger.loss_is_declared(self.partition, offset)
     }
@@ -137,17 +141,18 @@ impl OneReplica<'_> {
         }
     }
 
-    /// Fails unless the log has every committed record in the right leader epoch. Records with a declared loss are
-    /// exempt.
+    /// Fails unless the log has every committed record in the right leader epoch. Records with an excuse are exempt.
     pub fn must_hold_committed(&self, role: &str) -> Result<(), Failure> {
         if self.promises().are_all_in(self.log) {
             return Ok(());
         }
-        let committed = self.promises().committed.values();
-        for stored in committed
-            .filter(|known| !known.copies.are_lost() && known.stored.offset >= self.promises().purged)
-            .map(|known| &known.stored)
-        {
+        let committed = self.promises().committed.range(self.promises().purged..);
+        let is_promised = |stored: &&Stored| {
+            self.ledger
+                .excuse(self.partition, stored.offset, stored.record)
+                .is_none()
+        };
+        for stored in committed.map(|(_, known)| &known.stored).filter(is_promised) {
             if self.record_at(stored.offset) != Some((stored.record, stored.epoch)) {
                 return Err(self.lacks(
                     stored.offset,
@@ -266,11 +271,21 @@ impl<'w, 'm> Quiet<'w, 'm> {
     /// metadata cannot change. It also returns `None` if a broker with ZooKeeper received an outdated list of live
     /// brokers after a newer one.
     pub fn new(world: &'w World<'m>) -> Option<Self> {
-        let told_late = match world.get(Slot::Ledger) {
-            Value::Ledger(ledger) => ledger.is_told_late(),
-            other => panic!("the slot of the ledger holds {other:?}"),
+        if is_disturbed(world) {
+            return None;
+        }
+        let obstacle = match ledger(world.get(Slot::Ledger)).is_told_late() {
+            true => Some(Exercised::OutdatedBrokers),
+            false => (!is_governed(world)).then_some(Exercised::NoController),
         };
-        (!is_disturbed(world) && !told_late && is_governed(world)).then_some(Self(world))
+        let Some(obstacle) = obstacle else {
+            return Some(Self(world));
+        };
+        // A lasting fault always ends, but such a state can last. So the verdict has to say that it was not judged.
+        if world.config().pace == TimeModel::Free && is_at_rest(world) {
+            world.config().reads.note_exercised(obstacle);
+        }
+        None
     }
 
     pub fn world(&self) -> &'w World<'m> {

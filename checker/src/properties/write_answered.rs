@@ -10,6 +10,7 @@ use models::terms::ids::{BrokerId, ClientId, Partition, RecordId};
 use sim_core::Failure;
 
 use super::About;
+use super::certain_timeouts::after_lag_timeouts;
 use super::shared::Quiet;
 
 /// Claim, formula, assumptions and source.
@@ -18,13 +19,17 @@ pub const ABOUT: About = About {
     claim: "With a serving leader and enough in-sync replicas, every produce request gets a response.",
     formula: "b produces r ∧ □(∃ Live leader ∧ (acks ≠ -1 ∨ (|C.isr| ≥ minIsr ∧ C.isr ⊆ Live))) ⇝ r is answered, or given up",
     assumptions: "checked when the cluster is quiescent: the faults have ended, every message has arrived, and every \
-                  timer that costs no fault has fired; no link is cut, no process is paused, no disk is stalled",
+                  timer that costs no fault has fired, the lag timers included; no link is cut, no process is paused, no disk is stalled",
     source: "KIP-91 (delivery.timeout.ms)",
     korean: "일하는 리더가 있고 동기화 복제본(ISR)이 충분하면, 프로듀서의 쓰기는 결국 응답을 받는다.",
 };
 
 /// Checks the final, quiescent world.
 pub(super) fn check(world: &World<'_>) -> Result<(), Failure> {
+    after_lag_timeouts(world, check_state)
+}
+
+fn check_state(world: &World<'_>) -> Result<(), Failure> {
     let Some(quiet) = Quiet::new(world) else { return Ok(()) };
     for id in world.config().client_ids() {
         let mut batches = in_hand(world, id).into_iter();

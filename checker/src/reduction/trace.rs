@@ -19,6 +19,10 @@ pub fn shortened(config: &Config, watch: &Watch, trace: &[Decision<Kafka>], trie
 }
 
 fn first_violation(mut world: World<'_>, watch: &Watch, trace: &[Decision<Kafka>]) -> Option<Found> {
+    if let Some(violation) = watch.of(&world) {
+        let decisions = Vec::new();
+        return Some(Found { violation, decisions });
+    }
     let mut scratch = Scratch::watching(watch.step_properties.clone());
     for (at, decision) in trace.iter().enumerate() {
         perform(&mut world, decision, &mut scratch).ok()?;

@@ -2,7 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use checker::losses::{Acknowledged, Missing};
+use checker::losses::{Acknowledged, Fate, Missing, Reason};
+use checker::properties::shared::ledger;
+use models::state::ledger::Excuse;
+use models::state::slots::Slot;
 use models::terms::ids::{Partition, RecordId};
 
 use crate::context::{Context, Core};
@@ -25,7 +28,31 @@ pub(crate) fn lost_records(context: &dyn Context<'_>) -> Vec<Loss> {
         missing.retain(|one| one.partition != partition || !replaced.contains(&one.record));
     }
     let copies = |one: &Missing| acknowledged.copies(context.world(), one);
-    losses(config, missing, |record| context.record_value(record), copies)
+    let premises: BTreeMap<Fate, Excuse> = missing.iter().filter_map(|one| premise(context, one)).collect();
+    let mut losses = losses(config, missing, |record| context.record_value(record), copies);
+    for loss in &mut losses {
+        let fate = loss.cause.clone().map(|reason| Fate::Gone {
+            reason,
+            promised: loss.promised,
+        });
+        if let Some(excuse) = fate.and_then(|fate| premises.get(&fate)) {
+            loss.reason += &format!(" ({excuse})");
+        }
+    }
+    losses
+}
+
+/// Returns the premise under which Kafka accepts that disks have lost a record. Other reasons state their premise themselves.
+fn premise(context: &dyn Context<'_>, one: &Missing) -> Option<(Fate, Excuse)> {
+    let is_of_disks = matches!(
+        one.fate,
+        Fate::Gone {
+            reason: Reason::Disks { .. },
+            promised: false
+        }
+    );
+    let excuse = ledger(context.world().get(Slot::Ledger)).excuse(one.partition, one.offset, one.record);
+    Some((one.fate.clone(), excuse.filter(|_| is_of_disks)?))
 }
 
 /// Returns the acknowledged records that a compaction may remove, because their key has a newer one.

@@ -2,6 +2,7 @@
 
 use checker::explore::{Found, Plan, RunOutcome};
 use checker::losses::records_gone;
+use checker::witness::Reached;
 use models::config::Config;
 use sim_core::Purpose;
 
@@ -110,7 +111,7 @@ fn explore_scope(
         events: simulation.events,
         lost: if found.is_some() { 0 } else { exploration.lost },
         found,
-        reached: simulation.reached,
+        reached: Reached(simulation.reached.0 | config.reads.take_exercised()),
         fired: simulation.fired,
         reads: config.reads.take(),
         ..RunOutcome::default()

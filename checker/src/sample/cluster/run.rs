@@ -168,6 +168,7 @@ impl<'c> Runner<'c> {
             journal.outcome.lost = records_gone(&world);
         }
         SEED_UNDER_WAY.set(None);
+        journal.outcome.reached.0 |= self.config.reads.take_exercised();
         journal.outcome.reads = self.reads | self.config.reads.take();
         let found = journal.outcome.found.as_ref().map(|found| found.decisions.clone());
         let decisions = found.unwrap_or(journal.decisions);

@@ -246,7 +246,7 @@ fn sentence(
             Some(format!("{}  {who} keeps what is below offset {from}", partition(p)))
         }
         Fact::Ended if !matches!(action, Action::Environment(_)) => Some(format!("{who} has stopped")),
-        Fact::Delivered { .. } | Fact::Truncated { .. } | Fact::Ended | Fact::Decided { .. } => None,
+        Fact::Delivered { .. } | Fact::Truncated { .. } | Fact::Ended | Fact::Crashed | Fact::Decided { .. } => None,
         Fact::Registered(..) | Fact::Led { .. } | Fact::Committed { .. } | Fact::Promised { .. } => None,
         Fact::TookLate { .. } | Fact::Assigned { .. } | Fact::WrittenBy { .. } => None,
         Fact::Dropped(p) => Some(format!("{}  {who} deletes its replica", partition(p))),

@@ -1,0 +1,178 @@
+//! Each excuse of `docs/excuses.md` for a lost record applies just inside its premise, and not just outside it.
+
+use checker::losses::{Premise, premise};
+use models::config::Config;
+use models::decisions::partition_change::Choice;
+use models::fact::Fact;
+use models::state::ledger::Excuse;
+use models::terms::faults::Fault;
+use models::terms::ids::{BrokerId, Node};
+
+use crate::properties::{Bench, acked, broker, committed, config, decided, fails, lost, registered};
+
+const CONTROLLER: Node = Node::Controller;
+const BOTH_DESTROYED: Excuse = Excuse::CopiesDestroyed {
+    destroyed: 2,
+    promised: 2,
+};
+
+/// Three brokers with a minimum of 2, whose disks can fail.
+fn fragile() -> Config {
+    let mut config = config();
+    config.faults = config.faults.with(Fault::Power, 3);
+    config
+}
+
+impl Bench<'_> {
+    /// The controller lists these replicas as ISR and ELR. Leader 0 is none.
+    fn electable(self, leader: u32, epoch: u16, electable: &[u32]) -> Self {
+        self.told(CONTROLLER, decided(leader, epoch, electable, Choice::Clean))
+    }
+
+    /// The broker crashes, and its disk loses `m1`.
+    fn loses_m1(self, id: u32) -> Self {
+        self.told(broker(id), Fact::Crashed)
+            .told(broker(id), lost())
+            .log(id, &[], 0)
+    }
+
+    fn registers(self, id: u32) -> Self {
+        self.told(CONTROLLER, registered(id))
+    }
+
+    fn elects_last_known(self, id: u32) -> Self {
+        self.told(CONTROLLER, decided(id, 5, &[id], Choice::LastKnown))
+    }
+
+    fn excuse_of_m1(&self) -> Option<Excuse> {
+        match premise(&self.0, "m1")? {
+            Premise::Committed(excuse) => Some(excuse),
+            other => panic!("m1 was committed: {other}"),
+        }
+    }
+}
+
+#[test]
+fn the_loss_of_each_promised_copy_is_an_excuse_and_one_fewer_is_none() {
+    let config = fragile();
+    let bench = Bench::with_m1(&config).loses_m1(2);
+    assert_eq!(bench.excuse_of_m1(), None);
+    assert_eq!(bench.loses_m1(1).excuse_of_m1(), Some(BOTH_DESTROYED));
+    assert_eq!(BOTH_DESTROYED.to_string(), "2 of the 2 promised copies were destroyed");
+}
+
+#[test]
+fn a_disk_counts_only_while_its_broker_can_be_elected() {
+    let config = fragile();
+    let inside = Bench::with_m1(&config).electable(1, 0, &[1, 2, 3]);
+    assert_eq!(inside.loses_m1(3).loses_m1(1).excuse_of_m1(), Some(BOTH_DESTROYED));
+    let outside = Bench::with_m1(&config).loses_m1(3).loses_m1(1);
+    assert_eq!(outside.excuse_of_m1(), None);
+}
+
+#[test]
+fn without_elr_the_replica_that_left_last_has_a_promised_copy_and_an_earlier_one_has_none() {
+    let config = fragile();
+    let shrunk = || {
+        let all = Bench::with_m1(&config).electable(1, 0, &[1, 2, 3]);
+        all.electable(1, 0, &[1, 2]).electable(1, 0, &[1])
+    };
+    assert_eq!(shrunk().loses_m1(2).loses_m1(1).excuse_of_m1(), Some(BOTH_DESTROYED));
+    assert_eq!(shrunk().loses_m1(3).loses_m1(1).excuse_of_m1(), None);
+}
+
+/// KIP-903: the controller can refuse the proposal only if the broker has registered again.
+#[test]
+fn a_disk_counts_if_its_broker_is_admitted_before_it_registers_and_not_afterwards() {
+    let config = fragile();
+    let wiped = || Bench::with_m1(&config).loses_m1(3);
+    let proposal_first = wiped().electable(1, 0, &[1, 2, 3]).registers(3);
+    assert_eq!(proposal_first.loses_m1(1).excuse_of_m1(), Some(BOTH_DESTROYED));
+    let registration_first = wiped().registers(3).electable(1, 0, &[1, 2, 3]);
+    let reason = "m1 was committed in e0 at offset 0, but electable broker 3 ends at offset 0";
+    fails(registration_first.judge("isr-complete"), "m1", reason);
+    assert_eq!(registration_first.loses_m1(1).excuse_of_m1(), None);
+}
+
+#[test]
+fn a_loss_stops_counting_when_its_broker_is_back_in_the_isr() {
+    let config = fragile();
+    let away = || Bench::with_m1(&config).loses_m1(2).electable(1, 0, &[1]).registers(2);
+    assert_eq!(away().loses_m1(1).excuse_of_m1(), Some(BOTH_DESTROYED));
+    assert_eq!(away().electable(1, 0, &[1, 2]).loses_m1(1).excuse_of_m1(), None);
+}
+
+#[test]
+fn a_loss_stops_counting_when_its_broker_has_fetched_a_later_record_without_leaving_the_isr() {
+    let config = fragile();
+    let bounced = || Bench::with_m1(&config).loses_m1(2).registers(2);
+    assert_eq!(bounced().loses_m1(1).excuse_of_m1(), Some(BOTH_DESTROYED));
+    let caught_up = bounced().told(broker(1), committed(0, &[1, 2], 1, 2));
+    assert_eq!(caught_up.loses_m1(1).excuse_of_m1(), None);
+}
+
+#[test]
+fn an_excuse_ends_when_the_copies_return_and_lasts_once_a_leader_lacks_the_record() {
+    let config = fragile();
+    let destroyed = || {
+        let all = Bench::with_m1(&config).electable(1, 0, &[1, 2, 3]);
+        all.loses_m1(2).loses_m1(3).registers(2).registers(3)
+    };
+    let returned = destroyed().electable(1, 0, &[1]).electable(1, 0, &[1, 2, 3]);
+    assert_eq!(returned.excuse_of_m1(), None);
+    let led = Fact::Led {
+        partition: crate::properties::P,
+        topic: Default::default(),
+        epoch: models::terms::ids::LeaderEpoch(1),
+    };
+    let gone = destroyed().electable(2, 1, &[2]).told(broker(2), led);
+    assert_eq!(gone.electable(2, 1, &[1, 2, 3]).excuse_of_m1(), Some(BOTH_DESTROYED));
+}
+
+/// KIP-966 tolerates `min.insync.replicas` - 1 unclean shutdowns.
+#[test]
+fn the_last_known_leader_is_an_excuse_only_after_as_many_unclean_shutdowns_as_copies() {
+    let config = fragile();
+    let elected = |bench: Bench<'_>| {
+        let bench = bench.loses_m1(1).electable(0, 1, &[]).registers(1).elects_last_known(1);
+        (
+            bench.excuse_of_m1(),
+            bench.judge("no-committed-loss").is_ok(),
+            bench.judge("leader-complete").is_ok(),
+        )
+    };
+    let excuse = Excuse::UncleanShutdowns {
+        crashed: 2,
+        promised: 2,
+        leader: BrokerId(1),
+    };
+    let both_crash = Bench::with_m1(&config).told(broker(2), Fact::Crashed);
+    assert_eq!(elected(both_crash), (Some(excuse), true, true));
+    assert_eq!(elected(Bench::with_m1(&config)), (None, false, false));
+    let outsider_crashes = Bench::with_m1(&config).told(broker(3), Fact::Crashed);
+    assert_eq!(elected(outsider_crashes), (None, false, false));
+}
+
+#[test]
+fn the_last_known_leader_excuses_only_the_records_that_its_disk_has_lost() {
+    let config = fragile();
+    let crashed = Bench::with_m1(&config)
+        .told(broker(1), Fact::Crashed)
+        .told(broker(2), Fact::Crashed);
+    let bench = crashed.electable(0, 1, &[]).elects_last_known(1).log(1, &[], 0);
+    let reason = "m1 was committed in e0 at offset 0, but leader 1 ends at offset 0";
+    fails(bench.judge("leader-complete"), "m1", reason);
+}
+
+#[test]
+fn an_unclean_election_excuses_the_records_before_it_and_not_those_after_it() {
+    let config = config();
+    let elected = Bench::with_m1(&config).told(CONTROLLER, decided(3, 1, &[3], Choice::Unclean));
+    assert_eq!(elected.excuse_of_m1(), Some(Excuse::UncleanElection));
+    assert_eq!(elected.judge("leader-complete"), Ok(()));
+    let later = elected
+        .told(broker(3), committed(1, &[3], 0, 2))
+        .told(broker(3), acked(0, 2));
+    let reason = "m2 was committed in e1 at offset 0, but leader 3 ends at offset 0";
+    fails(later.judge("leader-complete"), "m2", reason);
+}
