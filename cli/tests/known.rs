@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use crate::folder::{Folder, root};
 
 /// Returns a folder with a file of `cli/tests/verdicts` under its own name.
-fn folder_with(file: &str) -> Folder {
+pub fn folder_with(file: &str) -> Folder {
     let folder = Folder::new();
     folder.write(
         file,
@@ -15,14 +15,14 @@ fn folder_with(file: &str) -> Folder {
 }
 
 #[track_caller]
-fn answer(folder: &Folder, line: &str, code: i32) -> Value {
+pub fn answer(folder: &Folder, line: &str, code: i32) -> Value {
     let ran = folder.line(&format!("{line} --format json"));
     assert_eq!(ran.code, code, "sim {line}\n{}{}", ran.stdout, ran.stderr);
     serde_json::from_str(&ran.stdout).unwrap()
 }
 
 /// Returns the name of each known defect in a list, and the property of each unknown violation.
-fn names(violations: &Value) -> Vec<&str> {
+pub fn names(violations: &Value) -> Vec<&str> {
     let all = violations.as_array().unwrap().iter();
     all.map(|one| one["known"]["name"].as_str().or(one["property"].as_str()).unwrap())
         .collect()

@@ -5,7 +5,7 @@ use std::sync::LazyLock;
 
 use models::config::Control;
 use models::rules::defects::Defect;
-use models::rules::{NEWEST, NEWEST_WITH_ZOOKEEPER};
+use models::rules::{NEWEST, NEWEST_WITH_ZOOKEEPER, RulesInForce, plane, preset};
 use models::terms::Fault;
 use serde::{Deserialize, Serialize};
 use sim_cluster::compare::under_preset;
@@ -15,6 +15,7 @@ use sim_formats::scenario::names::switch_value;
 use sim_formats::scenario::schema::{Omission, Scenario};
 
 use crate::case::Case;
+use crate::gaps::Gap;
 use crate::mark::{Mark, marks};
 
 static KNOWN: LazyLock<Vec<Known>> = LazyLock::new(|| entries().into_iter().map(with_page_and_fix).collect());
@@ -105,14 +106,43 @@ impl Known {
         self.signature.as_ref().map_or(&[], |signature| &signature.without)
     }
 
-    /// Returns the words of `--set` with which a search does not meet this entry. There are none if it has to leave out a property.
-    pub fn settings_to_avoid(&self) -> Vec<String> {
-        let switches = self
-            .fix()
-            .into_iter()
-            .map(|(switch, value)| format!("{switch}={value}"));
-        let faults = self.faults_to_avoid().iter().map(|fault| format!("faults.{fault}=0"));
-        switches.chain(faults).collect()
+    /// Returns the parts of its fix that a scenario lacks, as `--set` takes them.
+    pub fn missing_fixes(&self, scenario: &Scenario) -> Vec<String> {
+        let fix = self.signature.iter().flat_map(|signature| &signature.fix);
+        let missing = fix.filter(|(switch, value)| switch_of(scenario, switch).as_ref() != Some(value));
+        missing.map(|(switch, value)| format!("{switch}={value}")).collect()
+    }
+
+    /// Returns what a search of this scenario gives up to get past a violation of `property` by this entry. A fix gives up nothing.
+    pub fn gaps(&'static self, searched: &Scenario, property: &'static str) -> Vec<Gap> {
+        let known = self.name.as_str();
+        let faults = self.faults_to_avoid().iter().copied();
+        let faults = faults.filter(|fault| searched.faults.number(*fault) > 0);
+        let mut gaps: Vec<Gap> = faults.map(|fault| Gap::WithoutFault { fault, known }).collect();
+        if gaps.is_empty() && self.missing_fixes(searched).is_empty() {
+            gaps.push(Gap::WithoutProperty { property, known });
+        }
+        gaps
+    }
+
+    /// Whether the newest releases have its fix.
+    pub fn is_historic(&self) -> bool {
+        let newest = [NEWEST, NEWEST_WITH_ZOOKEEPER].into_iter().filter_map(preset);
+        let mut newest = newest.map(RulesInForce::of_preset);
+        Defect::named(&self.name).is_some_and(|defect| !newest.any(|rules| defect.is_unfixed(&rules)))
+    }
+
+    /// Whether a scenario has this entry by the name of its release, and leaves the switch of the fix alone.
+    fn is_of_release(&self, scenario: &Scenario) -> bool {
+        let release = preset(&scenario.preset).filter(|_| plane(&scenario.preset).is_some());
+        let (Some(release), Some(defect)) = (release, Defect::named(&self.name)) else {
+            return false;
+        };
+        let sets_fix = defect
+            .fix
+            .first()
+            .is_some_and(|(switch, _)| scenario.switches.contains_key(*switch));
+        defect.is_unfixed(&RulesInForce::of_preset(release)) && !sets_fix
     }
 
     /// Returns the scenario in which a search does not meet this entry again.
@@ -146,6 +176,9 @@ impl Known {
         }
         let is_set = |(switch, value): (&String, &String)| switch_of(&case.scenario, switch).as_ref() == Some(value);
         let is_cured = || !signature.fix.iter().all(is_set) && case.is_cured_by(&self.fix());
+        if self.is_historic() {
+            return self.is_of_release(&case.scenario) && is_cured();
+        }
         let is_earlier_bug = || self.kind == KnownKind::Defect && is_fixed_in_newest_release(case, signature);
         (signature.fix.is_empty() || is_cured()) && !is_earlier_bug()
     }
@@ -170,6 +203,7 @@ fn is_fixed_in_newest_release(case: &Case, signature: &Signature) -> bool {
 pub(crate) fn has_fix(scenario: &Scenario, switch: &str) -> bool {
     let mut fixes = all()
         .iter()
+        .filter(|known| !known.is_historic())
         .filter_map(|known| known.signature.as_ref()?.fix.get(switch));
     fixes.any(|fix| scenario.switches.get(switch).map(switch_value).as_ref() == Some(fix))
 }
@@ -185,7 +219,6 @@ pub(crate) fn newest_preset(control: Control) -> &'static str {
 #[cfg(test)]
 mod tests {
     use models::rules::defects::DEFECTS;
-    use models::rules::{RulesInForce, preset};
 
     use super::*;
 
@@ -203,7 +236,12 @@ mod tests {
         for defect in DEFECTS {
             let entry = all().iter().find(|known| known.name == defect.name);
             let is_open = newest.iter().any(|rules| defect.is_unfixed(rules));
-            assert_eq!(entry.is_some(), is_open, "{}", defect.name);
+            assert_eq!(
+                entry.is_some_and(|known| !known.is_historic()),
+                is_open,
+                "{}",
+                defect.name
+            );
             // Without a signature, a search would not apply the fix.
             assert!(
                 entry.is_none_or(|known| known.fix().len() == defect.fix.len()),

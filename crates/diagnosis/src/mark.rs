@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use checker::losses::{CopyLossCause, Premise, Removal, premise};
+use checker::quiescence::{Alone, Order, let_alone};
 use models::client::{Client, Work};
 use models::coordinator::CoordinatorError;
 use models::coordinator::group::member::Stage;
@@ -10,10 +12,11 @@ use models::levels::Feature;
 use models::message::upgrade::UpgradeCommand;
 use models::message::{Command, Msg};
 use models::settle::settled;
-use models::state::ledger::Ledger;
+use models::state::ledger::{Excuse, Ledger};
+use models::state::log::Log;
 use models::state::slots::{Slot, Value};
 use models::terms::tiered::{TierChange, TierCommand, TierFact};
-use models::terms::{Acks, BrokerId, Choice, Code, Event, Fault, Lane, Node, Partition};
+use models::terms::{BrokerId, Choice, Code, Event, Fault, Lane, Node, Partition, Timer};
 use models::{Kafka, World, authority};
 use serde::Deserialize;
 use sim_core::trace::perform;
@@ -54,10 +57,28 @@ pub enum Mark {
     ElectionOutsideIsr,
     /// A leader commits a record without a follower.
     CommittedAlone,
-    /// A producer with `acks=1` gets its acknowledgement.
-    AckedByLeaderAlone,
-    /// As many disks have lost an acknowledged record as it had promised copies.
+    /// The record of the violation was acknowledged with `acks=1`, and never committed.
+    NotCommitted,
+    /// As many promised copies of that record were destroyed as there were.
     CopiesLost,
+    /// That record is lost with the last known leader, after as many unclean shutdowns as it had promised copies.
+    LostWithLastKnownLeader,
+    /// That record was committed before an unclean election.
+    LostByUncleanElection,
+    /// A follower truncates a committed record to its own high watermark.
+    TruncatedToHighWatermark,
+    /// A replica joins the ISR without a committed record, although its disk has lost nothing.
+    AdmittedBehind,
+    /// A replica joins the ISR without a committed record, after a loss on its disk.
+    AdmittedAfterLoss,
+    /// The cluster has ZooKeeper.
+    ZooKeeper,
+    /// A partition has more replicas than the first one of its topic.
+    LargerThanFirstPartition,
+    /// The preferred read replica of a consumer expires while a fetch is in flight.
+    ReadReplicaExpiredInFlight,
+    /// In the end, a broker has a later epoch of the quorum than the leader of the quorum.
+    ObserverAheadOfLeader,
     /// A member of a group has ended with `FENCED_INSTANCE_ID`.
     InstanceFenced,
     /// A leader begins to copy a segment to the remote store.
@@ -74,35 +95,122 @@ pub enum Mark {
     Migration(MigrationMark),
 }
 
+/// Collects the marks of a run, step by step.
+struct Marks {
+    found: BTreeSet<Mark>,
+    rebuilding: BTreeSet<(Node, Partition)>,
+    /// The replicas whose disks have lost anything.
+    damaged: BTreeSet<(Partition, BrokerId)>,
+    migration: Option<MigrationMarks>,
+}
+
 /// Returns the marks of a trace.
 pub(crate) fn marks(case: &Case) -> BTreeSet<Mark> {
     let built = case.built();
     let (mut world, mut scratch) = (settled(&built.config), Scratch::default());
-    let mut marks = BTreeSet::new();
-    let mut rebuilding = BTreeSet::new();
-    let mut migration = MigrationMarks::of(&world);
+    let mut marks = Marks {
+        found: BTreeSet::from_iter(built.config.has_zookeeper().then_some(Mark::ZooKeeper)),
+        rebuilding: BTreeSet::new(),
+        damaged: BTreeSet::new(),
+        migration: MigrationMarks::of(&world),
+    };
     for decision in &case.found.decisions {
-        marks.extend(of_action(&world, &decision.action));
-        let (outsiders, lossy) = (replicas_outside_isrs(&world), lossy_members_of_isrs(&world));
+        let before = world.clone();
         if perform(&mut world, decision, &mut scratch).is_err() {
             break;
         }
-        let has_registered = lossy.iter().any(|broker| !ledger(&world).is_lossy(*broker));
-        marks.extend((has_registered && built.config.has_zookeeper()).then_some(Mark::LossyMemberOfIsr));
-        marks.extend((has_registered && is_kraft_without_elr(&world)).then_some(Mark::LossyMemberWithoutElr));
-        marks.extend(is_any_leader(&world, &outsiders).then_some(Mark::ElectionOutsideIsr));
-        marks.extend(scratch.ops.iter().filter_map(|(_, op)| of_effect(op)));
-        note_rebuilds(&scratch, &mut rebuilding);
-        if let Some(migration) = &mut migration {
-            migration.follow(&decision.action, &scratch, &world);
+        marks.follow(&before, &decision.action, &scratch, &world);
+    }
+    // A shrunk trace ends as soon as a cycle is inevitable, so the cause can be among the steps that follow by themselves.
+    if case.ends_in_a_cycle() {
+        let mut before = world.clone();
+        let_alone(&mut world, &mut scratch, Order::Canonical, |after, scratch, action| {
+            marks.follow(&before, action, scratch, after);
+            before.set_values(after.values().to_vec());
+            Alone::GoesOn
+        });
+    }
+    marks.finish(&world, &case.found.violation.failure.about)
+}
+
+impl Marks {
+    fn follow(&mut self, before: &World<'_>, action: &Action<Kafka>, scratch: &Scratch<Kafka>, after: &World<'_>) {
+        let outsiders = replicas_outside_isrs(before);
+        let has_registered = lossy_members_of_isrs(before)
+            .iter()
+            .any(|id| !ledger(after).is_lossy(*id));
+        let conditions = [
+            (Mark::LossyMemberOfIsr, has_registered && after.config().has_zookeeper()),
+            (
+                Mark::LossyMemberWithoutElr,
+                has_registered && is_kraft_without_elr(after),
+            ),
+            (Mark::ElectionOutsideIsr, is_any_leader(after, &outsiders)),
+            (Mark::LargerThanFirstPartition, has_larger_partition(after)),
+        ];
+        self.found
+            .extend(conditions.into_iter().filter(|(_, holds)| *holds).map(|(mark, _)| mark));
+        self.found.extend(of_action(before, action));
+        self.found
+            .extend(scratch.ops.iter().filter_map(|(_, op)| of_effect(op)));
+        self.note_removals(action, scratch, after);
+        for replica in outsiders
+            .into_iter()
+            .filter(|replica| is_incomplete_member(after, *replica))
+        {
+            self.found.insert(match self.damaged.contains(&replica) {
+                true => Mark::AdmittedAfterLoss,
+                false => Mark::AdmittedBehind,
+            });
+        }
+        note_rebuilds(scratch, &mut self.rebuilding);
+        if let Some(migration) = &mut self.migration {
+            migration.follow(action, scratch, after);
         }
     }
-    let of_migration = migration.into_iter().flat_map(|migration| migration.finish(&world));
-    marks.extend(of_migration.map(Mark::Migration));
-    marks.extend((!rebuilding.is_empty()).then_some(Mark::UnfinishedRebuild));
-    marks.extend(has_lost_copies(&world).then_some(Mark::CopiesLost));
-    marks.extend(has_fenced_instance(&world).then_some(Mark::InstanceFenced));
-    marks
+
+    fn note_removals(&mut self, action: &Action<Kafka>, scratch: &Scratch<Kafka>, after: &World<'_>) {
+        for (_, op) in &scratch.ops {
+            let Op::Record(node, fact) = op else { continue };
+            let Some(removal) = Removal::of(after, *node, fact, action) else {
+                continue;
+            };
+            let promises = ledger(after).promises(removal.partition);
+            let is_committed = |stored| promises.committed.values().any(|known| known.stored == stored);
+            match removal.cause {
+                CopyLossCause::Power | CopyLossCause::Wipe => {
+                    self.damaged.insert((removal.partition, removal.broker));
+                }
+                CopyLossCause::OwnHighWatermark { .. } if removal.records.iter().copied().any(is_committed) => {
+                    self.found.insert(Mark::TruncatedToHighWatermark);
+                }
+                CopyLossCause::OwnHighWatermark { .. }
+                | CopyLossCause::Divergence { .. }
+                | CopyLossCause::Otherwise => {}
+            }
+        }
+    }
+
+    /// Returns all marks, with those of the last world. `subject` is what the violation is about.
+    fn finish(mut self, world: &World<'_>, subject: &str) -> BTreeSet<Mark> {
+        let of_migration = self.migration.into_iter().flat_map(|migration| migration.finish(world));
+        self.found.extend(of_migration.map(Mark::Migration));
+        self.found
+            .extend((!self.rebuilding.is_empty()).then_some(Mark::UnfinishedRebuild));
+        self.found
+            .extend(has_fenced_instance(world).then_some(Mark::InstanceFenced));
+        self.found
+            .extend(has_observer_ahead(world).then_some(Mark::ObserverAheadOfLeader));
+        self.found
+            .extend(premise(world, subject).and_then(|premise| match premise {
+                Premise::NotCommitted => Some(Mark::NotCommitted),
+                Premise::Committed(Excuse::CopiesDestroyed { .. }) => Some(Mark::CopiesLost),
+                Premise::Committed(Excuse::UncleanShutdowns { .. }) => Some(Mark::LostWithLastKnownLeader),
+                Premise::Committed(Excuse::UncleanElection) => Some(Mark::LostByUncleanElection),
+                _ => None,
+            }));
+        self.found
+    }
 }
 
 /// Returns the marks of an action that is about to happen.
@@ -133,6 +241,10 @@ fn of_action(world: &World<'_>, action: &Action<Kafka>) -> Vec<Mark> {
         Action::DeliverOverdue(Slot::Queue(_, _, Lane::Channel)) => vec![Mark::LateControllerRequest],
         Action::DeliverOverdue(Slot::Queue(_, _, Lane::Alter(_))) => vec![Mark::LateProposal],
         Action::DeliverOverdue(Slot::Queue(Node::Client(_), ..)) => vec![Mark::LateClientRequest],
+        Action::Fire(Node::Client(id), Timer::ReadReplica) => match world.get(Slot::Client(*id)) {
+            Value::Client(client) if !client.is_idle() => vec![Mark::ReadReplicaExpiredInFlight],
+            _ => Vec::new(),
+        },
         Action::Environment(Event::Wipe(_)) => vec![Mark::Wipe],
         _ => Vec::new(),
     }
@@ -147,7 +259,6 @@ fn of_effect(op: &Op<Kafka>) -> Option<Mark> {
         Op::Spend(Fault::Expiry) => Some(Mark::Timeout),
         Op::Record(_, Fact::Decided { choice, .. }) if *choice == Choice::Unclean => Some(Mark::UncleanElection),
         Op::Record(_, Fact::Committed { quorum, .. }) if quorum.len() == 1 => Some(Mark::CommittedAlone),
-        Op::Record(_, Fact::Acked { acks, .. }) if *acks == Acks::Leader => Some(Mark::AckedByLeaderAlone),
         _ => None,
     }
 }
@@ -199,10 +310,37 @@ fn ledger<'w>(world: &'w World<'_>) -> &'w Ledger {
     }
 }
 
-fn has_lost_copies(world: &World<'_>) -> bool {
-    let partitions = world.config().all_partitions();
-    let mut promises = partitions.flat_map(|partition| ledger(world).promises(partition).acked.values());
-    promises.any(|promise| !promise.holds())
+/// Whether a replica is in the ISR without a committed record, and is not its leader.
+fn is_incomplete_member(world: &World<'_>, (partition, broker): (Partition, BrokerId)) -> bool {
+    let state = authority(world).partition(partition);
+    let is_follower = state.is_some_and(|state| state.isr.contains(&broker) && state.leader != Some(broker));
+    let last = ledger(world).promises(partition).committed.last_key_value();
+    let lacks = |log: &Log| last.is_some_and(|(offset, _)| log.end() <= *offset);
+    is_follower && matches!(world.get(Slot::Log(broker, partition)), Value::Log(log) if lacks(log))
+}
+
+fn has_larger_partition(world: &World<'_>) -> bool {
+    let (config, cluster) = (world.config(), authority(world));
+    cluster.partitions().any(|(partition, state)| {
+        let first = config.partitions_of(config.placed(partition).topic).next();
+        let first = first.and_then(|first| cluster.partition(first));
+        first.is_some_and(|first| first.replicas.len() < state.replicas.len())
+    })
+}
+
+fn has_observer_ahead(world: &World<'_>) -> bool {
+    let members = || {
+        world.slots().iter().zip(world.values()).filter_map(|pair| match pair {
+            (Slot::RaftManager(id), Value::RaftManager(manager)) if manager.member.is_up() => {
+                Some((*id, &manager.member))
+            }
+            _ => None,
+        })
+    };
+    let leaders = members().filter(|(_, member)| member.leads());
+    let latest = leaders.map(|(_, leader)| leader.epoch()).max();
+    let mut observers = members().filter(|(id, _)| !world.config().roster().is_controller(*id));
+    observers.any(|(_, observer)| latest.is_some_and(|epoch| observer.epoch() > epoch))
 }
 
 fn has_fenced_instance(world: &World<'_>) -> bool {

@@ -2,12 +2,14 @@
 
 use checker::explore::Found;
 use checker::shrink::Minimal;
+use checker::witness::Reached;
 use models::config::TimeModel;
 use sim_explorer::{Exact, explore_whole, search_exactly};
 use sim_formats::build::{ClusterSetup, Refusal, build};
 use sim_formats::scenario::schema::Scenario;
 
 use crate::case::Case;
+use crate::gaps::{Exercise, Gap, Gaps};
 use crate::known::{Known, identify};
 
 /// Maximum replays in a round of shrinking.
@@ -60,6 +62,8 @@ pub struct Searched {
     pub coverage: Option<Coverage>,
     /// The switches of nodes that were read, one bit each.
     pub reads: u128,
+    /// What the last round has not exercised, and what the search has given up to get there.
+    pub gaps: Vec<Gap>,
 }
 
 impl Judged {
@@ -88,6 +92,13 @@ impl Judged {
         Some(self.known?.avoided_in(searched, self.case.property()))
     }
 
+    /// Returns what a search of `searched` gives up to go on after this violation.
+    pub fn gaps(&self, searched: &Scenario) -> Vec<Gap> {
+        self.known
+            .map(|known| known.gaps(searched, self.case.property()))
+            .unwrap_or_default()
+    }
+
     /// Returns the name of the known defect, or else that of the violated property.
     pub fn name(&self) -> &'static str {
         self.known.map_or(self.case.property(), |known| &known.name)
@@ -100,6 +111,18 @@ fn without_fixes(case: &Case, original: &Scenario) -> Option<Case> {
 }
 
 impl Searched {
+    /// Whether it has seen all states of its scenario with the fixes of known defects, without giving up a fault or a property.
+    pub fn is_decided(&self) -> bool {
+        matches!(self.coverage, Some(Coverage::AllStates(_))) && !self.is_reduced()
+    }
+
+    /// Whether it has given up a fault or a property.
+    pub fn is_reduced(&self) -> bool {
+        self.gaps
+            .iter()
+            .any(|gap| matches!(gap, Gap::WithoutFault { .. } | Gap::WithoutProperty { .. }))
+    }
+
     pub fn unknown(&self) -> Option<&Judged> {
         self.violations.last().filter(|last| last.known.is_none())
     }
@@ -125,10 +148,14 @@ pub fn search_from(first: Scenario, original: &Scenario, effort: Effort) -> Resu
             break;
         }
         match search_once(&built, effort, &mut searched.reads) {
-            Ok(coverage) => searched.coverage = Some(coverage),
+            Ok((coverage, exercise)) => {
+                searched.coverage = Some(coverage);
+                searched.gaps.extend(Gaps::of(&scenario, &built, exercise).all);
+            }
             Err(found) => {
                 let judged = Judged::of(found, (&scenario, original), TRIES_MAX);
                 next = judged.next_scenario(&scenario);
+                searched.gaps.extend(judged.gaps(&scenario));
                 searched.violations.push(judged);
             }
         }
@@ -137,15 +164,19 @@ pub fn search_from(first: Scenario, original: &Scenario, effort: Effort) -> Resu
 }
 
 /// Returns the coverage, or the first violation. Adds the switches that it reads to `reads`.
-fn search_once(built: &ClusterSetup, effort: Effort, reads: &mut u128) -> Result<Coverage, Found> {
+fn search_once(built: &ClusterSetup, effort: Effort, reads: &mut u128) -> Result<(Coverage, Exercise), Found> {
     let explored = explore_whole(&built.plan(), effort.seed, effort.events);
     *reads |= explored.reads;
     explored.found.map_or(Ok(()), Err)?;
     let exact = search_exactly(&built.plan(), effort.work);
     *reads |= built.config.reads.take();
+    let exercise = Exercise {
+        reached: Reached(explored.reached.0 | built.config.reads.take_exercised()),
+        fired: explored.fired,
+    };
     match exact {
-        Exact::Holds(states) => Ok(Coverage::AllStates(states)),
-        Exact::Undecided => Ok(Coverage::Events(explored.events)),
+        Exact::Holds(states) => Ok((Coverage::AllStates(states), exercise)),
+        Exact::Undecided => Ok((Coverage::Events(explored.events), exercise)),
         Exact::Violated(found) => Err(found),
     }
 }

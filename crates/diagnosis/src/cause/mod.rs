@@ -88,6 +88,8 @@ pub struct Diagnosis {
     /// Whether the search also misses the violation under the rules of the trace. Its result is then weak evidence, unless it has seen
     /// all states.
     pub is_out_of_reach: bool,
+    /// If only several newer rules together remove the violation: those among them that are needed, with their newest values.
+    pub smallest_cure: Vec<(&'static str, &'static str)>,
     /// Rules with which only the steps of the trace violate nothing. Each has the value that was tried.
     pub refuted: Vec<(&'static str, &'static str, Refutation)>,
 }
@@ -140,6 +142,7 @@ pub fn diagnose(
     let is_sampled = |coverage: &Coverage| matches!(coverage, Coverage::Events(_));
     Some(Diagnosis {
         known,
+        smallest_cure: experiment.smallest_cure(&causes),
         causes,
         is_out_of_reach: experiment.confirmed.values().any(is_sampled) && !experiment.small.is_within_reach(),
         confirmed: experiment.confirmed,
@@ -221,6 +224,25 @@ impl Experiment<'_> {
             causes.together = self.removes(&all_newest) && self.small.confirm(&all_newest).is_ok();
         }
         causes
+    }
+
+    /// Leaves out each older rule that the cure does not need. Returns none unless a search confirms those that remain.
+    fn smallest_cure(&self, causes: &Causes) -> Vec<(&'static str, &'static str)> {
+        if !causes.together {
+            return Vec::new();
+        }
+        let changes = |rules: &[(&str, &str)]| rules.iter().flat_map(|(name, newest)| change(name, newest)).collect();
+        let mut needed = causes.older.clone();
+        for rule in &causes.older {
+            let others: Vec<_> = needed.iter().copied().filter(|other| other != rule).collect();
+            if self.removes(&changes(&others)) {
+                needed = others;
+            }
+        }
+        match self.small.confirm(&changes(&needed)) {
+            Ok(_) => needed,
+            Err(_) => Vec::new(),
+        }
     }
 
     /// Whether the same steps, and the run that follows them, violate no property under these rules.

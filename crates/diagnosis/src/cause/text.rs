@@ -20,7 +20,14 @@ impl Diagnosis {
             text += &cause.text(if evidence == Evidence::Weak { "maybe" } else { label });
             text += &paragraph("searched", None, &searched(self.confirmed[cause.rule], evidence));
         }
-        if self.causes.found.is_empty() && self.known.is_none() {
+        if !self.smallest_cure.is_empty() {
+            let rules = self.smallest_cure.iter().map(|(rule, value)| format!("{rule}={value}"));
+            let rules = rules.collect::<Vec<_>>().join(" and ");
+            let words = format!(
+                "no rule by itself, but {rules} together. The same steps still fail if one of them is missing."
+            );
+            text += &paragraph("cause", None, &words);
+        } else if self.causes.found.is_empty() && self.known.is_none() {
             text += &self.causes.text();
         }
         let labels = std::iter::once("no cause").chain(std::iter::repeat(""));
@@ -42,6 +49,11 @@ impl Diagnosis {
 fn known(known: &Known) -> String {
     let Known { name, title, page, .. } = known;
     match known.kind {
+        KnownKind::Defect if known.is_historic() => paragraph(
+            "known",
+            None,
+            &format!("{name}, a defect that later releases have fixed: {title}. See {page}"),
+        ),
         KnownKind::Defect => paragraph(
             "known",
             None,

@@ -8,7 +8,8 @@ use sim_formats::scenario::changes::{changed, switch_of};
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::schema::Scenario;
 
-use crate::search::{Coverage, Effort, Judged, Searched, search};
+use crate::gaps::Gap;
+use crate::search::{Effort, Judged, Searched, search};
 use crate::small::small_scenario;
 
 /// The changed switches with their new values.
@@ -21,26 +22,33 @@ pub enum Effect {
     Breaks,
     /// It was found with and without the change.
     Stays,
-    /// It was found only without the change.
+    /// It was found only without the change, but the search with the change has not covered all states.
+    Unseen,
+    /// It was found without the change, and no state has it with the change.
     Cures,
 }
 
 /// The result of one cell.
 pub struct Compared {
     pub violations: Vec<(Effect, Judged)>,
-    /// Whether the searches have seen all states.
+    /// Whether the searches have seen all states, with all faults and properties.
     pub is_decided: bool,
+    /// Whether the search under the new rules has given up a fault or a property.
+    pub is_reduced: bool,
+    /// The gaps of that search.
+    pub gaps: Vec<Gap>,
     /// Whether a run has read a changed switch. Otherwise the runs are the same under both sets of rules.
     pub is_affected: bool,
 }
 
 /// Searches a scenario without and with these changes.
 pub fn compare(scenario: &Scenario, changes: &Changes, effort: Effort) -> Result<Compared, Refusal> {
-    let is_decided = |searched: &Searched| matches!(searched.coverage, Some(Coverage::AllStates(_)));
     let before = search(scenario, effort)?;
     if !changes.keys().any(|switch| may_have_read(before.reads, switch)) {
         return Ok(Compared {
-            is_decided: is_decided(&before),
+            is_decided: before.is_decided(),
+            is_reduced: before.is_reduced(),
+            gaps: before.gaps,
             violations: before
                 .violations
                 .into_iter()
@@ -57,7 +65,12 @@ pub fn compare(scenario: &Scenario, changes: &Changes, effort: Effort) -> Result
     let mut violations = Vec::new();
     for judged in &before.violations {
         let stays = is_in(&after, judged) || happens_with(judged, changes, effort)?;
-        violations.push((if stays { Effect::Stays } else { Effect::Cures }, judged.clone()));
+        let effect = match stays {
+            true => Effect::Stays,
+            false if after.is_decided() => Effect::Cures,
+            false => Effect::Unseen,
+        };
+        violations.push((effect, judged.clone()));
     }
     for judged in after.violations.iter().filter(|judged| !is_in(&before, judged)) {
         let is_old = happens_with(judged, &undone, effort)?;
@@ -65,7 +78,9 @@ pub fn compare(scenario: &Scenario, changes: &Changes, effort: Effort) -> Result
     }
     Ok(Compared {
         violations,
-        is_decided: is_decided(&before) && is_decided(&after),
+        is_decided: before.is_decided() && after.is_decided(),
+        is_reduced: after.is_reduced(),
+        gaps: after.gaps,
         is_affected: true,
     })
 }

@@ -8,7 +8,7 @@
 mod cells;
 mod compare;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::ControlFlow;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -19,6 +19,7 @@ use sim_formats::scenario::schema::Scenario;
 pub use cells::clusters;
 pub use compare::{Changes, Effect};
 
+use crate::gaps::Gap;
 use crate::search::{Effort, Judged};
 use cells::{Cell, cells};
 use compare::{Compared, compare};
@@ -45,8 +46,12 @@ pub struct Swept {
     pub cells: usize,
     /// The cells that were searched. They are fewer only after an interruption.
     pub searched: usize,
-    /// The cells in which all states were seen.
+    /// The cells in which all states were seen, with all their faults and properties.
     pub decided: usize,
+    /// The cells that have lost a fault or a property to get past a known defect.
+    pub reduced: usize,
+    /// Each gap, with the number of cells that have it.
+    pub gaps: BTreeMap<Gap, usize>,
     /// The cells in which a changed switch was read.
     pub affected: usize,
     /// In the order of their effects, and unknown violations first.
@@ -121,6 +126,10 @@ impl Swept {
         let mut rows = BTreeMap::new();
         for result in results {
             swept.decided += usize::from(result.is_decided);
+            swept.reduced += usize::from(result.is_reduced);
+            for gap in BTreeSet::from_iter(result.gaps) {
+                *swept.gaps.entry(gap).or_default() += 1;
+            }
             swept.affected += usize::from(result.is_affected);
             for (effect, first) in result.violations {
                 let key = (effect, first.known.is_some(), first.name());

@@ -1,0 +1,226 @@
+//! What a search without a violation has not exercised. `sim check`, `sim explore` and `sim sweep` print the same list.
+
+use std::fmt;
+
+use checker::properties::tiered::tiered_readable;
+use checker::properties::{exactly_once, offsets_kept};
+use checker::witness::Reached;
+use models::config::Config;
+use models::message::Command;
+use models::rules::defects::behind_closed_races;
+use models::rules::{Exercised, plane};
+use models::terms::Fault;
+use serde::ser::{Serialize, SerializeStruct, Serializer};
+use sim_formats::build::{ClusterSetup, commands};
+use sim_formats::scenario::event::AdminCommand;
+use sim_formats::scenario::schema::Scenario;
+
+/// A mechanism, by the property that is about it and the witness of its use.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Mechanism {
+    property: &'static str,
+    witness: &'static str,
+    if_unused: &'static str,
+}
+
+const MECHANISMS: [Mechanism; 3] = [
+    Mechanism {
+        property: offsets_kept::ABOUT.name,
+        witness: "offset-committed",
+        if_unused: "no offset is ever committed",
+    },
+    Mechanism {
+        property: exactly_once::ABOUT.name,
+        witness: "transaction-committed",
+        if_unused: "no transaction is ever committed",
+    },
+    Mechanism {
+        property: tiered_readable::ABOUT.name,
+        witness: "segment-copied",
+        if_unused: "no segment is ever copied to the remote store",
+    },
+];
+
+/// Something that a verdict does not cover, although its scenario suggests so.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Gap {
+    /// The budget allows this fault, but it never happened.
+    Fault(Fault),
+    /// This command of the budget, as a scenario has it, never succeeded.
+    Command(String),
+    Mechanism(Mechanism),
+    /// Liveness was not judged in states without an active controller.
+    NoController,
+    /// Liveness was not judged after a broker had applied an outdated list of live brokers.
+    OutdatedBrokers,
+    /// The release has this bug of the catalogue, but the switch of its race is closed.
+    ClosedRace {
+        bug: &'static str,
+        switch: &'static str,
+    },
+    /// The search went on without this fault, to get past a known defect.
+    WithoutFault {
+        fault: Fault,
+        known: &'static str,
+    },
+    /// The search went on without this property, to get past a known defect.
+    WithoutProperty {
+        property: &'static str,
+        known: &'static str,
+    },
+}
+
+/// What the runs of a search have exercised.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Exercise {
+    pub reached: Reached,
+    /// The kinds of faults that happened, one bit each.
+    pub fired: u32,
+}
+
+/// The gaps of a search.
+#[derive(Clone, Debug, Default)]
+pub struct Gaps {
+    pub all: Vec<Gap>,
+    /// Why the search says nothing, if it has never exercised the main question of its scenario.
+    pub main_question: Option<String>,
+}
+
+impl Gaps {
+    /// Compares a scenario with what its search has exercised.
+    pub fn of(scenario: &Scenario, built: &ClusterSetup, exercise: Exercise) -> Self {
+        let config = &built.config;
+        let allowed = Fault::ALL.iter().copied();
+        let allowed = allowed.filter(|fault| *fault != Fault::Admin && config.faults.left(*fault).allows());
+        let (fired, unused): (Vec<Fault>, Vec<Fault>) =
+            allowed.partition(|fault| exercise.fired & 1 << *fault as u32 != 0);
+        let admin = scenario.faults.admin.iter();
+        let (refused, others): (Vec<_>, Vec<_>) = admin.partition(|command| is_refused(config, command, exercise));
+        let is_checked = |mechanism: &Mechanism| built.properties.iter().any(|own| own.name == mechanism.property);
+        let mut idle = MECHANISMS.to_vec();
+        idle.retain(|mechanism| is_checked(mechanism) && !exercise.reached.has(mechanism.witness));
+
+        let mut all: Vec<Gap> = unused.iter().copied().map(Gap::Fault).collect();
+        all.extend(refused.iter().map(|command| Gap::Command(as_written(command))));
+        all.extend(idle.iter().copied().map(Gap::Mechanism));
+        all.extend(unjudged(exercise.reached).filter(|_| !built.liveness.is_empty()));
+        all.extend(closed_races(scenario, config));
+
+        // An election is only needed after a fault, so it is no question of its own.
+        let is_change = |command: &&&AdminCommand| !matches!(command, AdminCommand::Elect { .. });
+        let is_main = |mechanism: &&Mechanism| {
+            scenario.properties.iter().any(|name| name == mechanism.property) || !exercise.reached.has("record-acked")
+        };
+        let main_question = if fired.is_empty() && !unused.is_empty() && others.is_empty() {
+            Some("no fault of the budget ever happens".to_owned())
+        } else if refused.iter().any(|command| is_change(&command)) && !others.iter().any(|command| is_change(&command))
+        {
+            Some("no command of the operator ever succeeds".to_owned())
+        } else {
+            idle.iter()
+                .find(is_main)
+                .map(|mechanism| mechanism.if_unused.to_owned())
+        };
+        Self { all, main_question }
+    }
+
+    /// Whether liveness was not judged in some state in which a run can end.
+    pub fn has_unjudged_states(&self) -> bool {
+        self.all
+            .iter()
+            .any(|gap| matches!(gap, Gap::NoController | Gap::OutdatedBrokers))
+    }
+}
+
+/// Whether a command is known to have never succeeded. Commands that change a host have no result, and only the first ones have a bit.
+fn is_refused(config: &Config, listed: &AdminCommand, exercise: Exercise) -> bool {
+    let has_failed = |command: &Command| {
+        let has_result = command.is_for_controller() || matches!(command, Command::DeleteRecords(..));
+        let position = config.admin.iter().position(|other| other == command);
+        let position = position.filter(|position| has_result && *position < Exercised::COMMANDS_MAX);
+        position.is_some_and(|position| !exercise.reached.has_exercised(Exercised::Command(position)))
+    };
+    commands(config, listed).iter().all(has_failed)
+}
+
+fn as_written(command: &AdminCommand) -> String {
+    let one_line = ron::ser::PrettyConfig::new().depth_limit(0);
+    let one_line = one_line.compact_structs(true).compact_maps(true).compact_arrays(true);
+    let text = sim_formats::scenario::ron_options().to_string_pretty(command, one_line);
+    text.expect("a command has only names and numbers")
+}
+
+fn unjudged(reached: Reached) -> impl Iterator<Item = Gap> {
+    let reasons = [
+        (Exercised::NoController, Gap::NoController),
+        (Exercised::OutdatedBrokers, Gap::OutdatedBrokers),
+    ];
+    reasons
+        .into_iter()
+        .filter(move |(reason, _)| reached.has_exercised(*reason))
+        .map(|(_, gap)| gap)
+}
+
+/// Only the name of a release promises its bugs, and both need followers.
+fn closed_races(scenario: &Scenario, config: &Config) -> Vec<Gap> {
+    let has_followers = config.partitions.iter().any(|partition| partition.hosts.len() > 1);
+    let brokers = config
+        .brokers
+        .iter()
+        .filter(|_| has_followers && plane(&scenario.preset).is_some());
+    let races = brokers.flat_map(|broker| behind_closed_races(&broker.features));
+    let mut gaps: Vec<Gap> = races.map(|(bug, switch)| Gap::ClosedRace { bug, switch }).collect();
+    gaps.sort();
+    gaps.dedup();
+    gaps
+}
+
+impl Gap {
+    /// Returns its kind and its subject, as the JSON has them.
+    fn kind_and_name(&self) -> (&'static str, &str) {
+        match self {
+            Self::Fault(fault) => ("fault", fault.name()),
+            Self::Command(command) => ("command", command),
+            Self::Mechanism(mechanism) => ("mechanism", mechanism.witness),
+            Self::NoController => ("unjudged", "no-controller"),
+            Self::OutdatedBrokers => ("unjudged", "outdated-brokers"),
+            Self::ClosedRace { bug, .. } => ("bug", bug),
+            Self::WithoutFault { fault, .. } => ("without-fault", fault.name()),
+            Self::WithoutProperty { property, .. } => ("without-property", property),
+        }
+    }
+}
+
+impl fmt::Display for Gap {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Fault(fault) => write!(f, "the fault {fault} never happened"),
+            Self::Command(command) => write!(f, "{command} never succeeded"),
+            Self::Mechanism(mechanism) => write!(f, "{}, which {} is about", mechanism.if_unused, mechanism.property),
+            Self::NoController => f.write_str("liveness was not judged in states without an active controller"),
+            Self::OutdatedBrokers => {
+                f.write_str("liveness was not judged after a broker had applied an outdated list of live brokers")
+            }
+            Self::ClosedRace { bug, switch } => {
+                write!(f, "this release has the bug {bug}, which needs `--set {switch}=open`")
+            }
+            Self::WithoutFault { fault, known } => {
+                write!(f, "after {known}, the search went on without the fault {fault}")
+            }
+            Self::WithoutProperty { property, known } => {
+                write!(f, "after {known}, the search went on without {property}")
+            }
+        }
+    }
+}
+
+impl Serialize for Gap {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let (kind, name) = self.kind_and_name();
+        let mut gap = serializer.serialize_struct("Gap", 3)?;
+        gap.serialize_field("kind", kind)?;
+        gap.serialize_field("name", name)?;
+        gap.serialize_field("text", &self.to_string())?;
+        gap.end()
+    }
+}
