@@ -15,6 +15,7 @@ mod deployment;
 mod documented_commands;
 mod documented_pictures;
 mod documented_reference;
+mod earned_green;
 mod errors;
 mod everyday;
 mod exit_codes;

@@ -160,7 +160,7 @@ Examples:
   $ sim explain out/hw-truncation-7.trace.ron --counterfactuals
   $ sim explain out/hw-truncation-7.trace.ron --why controller.t-0.leader
 
-For a lost record, `sealed` marks the step that makes the loss final. `here` and `otherwise` show the decisive step without \
+For a lost record, `final` marks the step after which the record cannot return. `here` and `otherwise` show the decisive step without \
 and with the changed rule.
 
 To find a cause, `explain` replays the trace with one rule changed at a time. It then searches with the changed rule, using \

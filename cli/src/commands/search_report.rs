@@ -44,6 +44,23 @@ pub fn print_wrapped(out: &mut Output, heading: &str, text: &str) {
     writeln!(out, "{heading}{}", lines.join(&indent));
 }
 
+/// Prints what a search has not exercised, one gap a line.
+///
+/// # JSON: Gaps
+///
+/// `sim explore`, `sim check` and `sim sweep` list as `gaps` what a search without a violation has not exercised. Each has these keys.
+///
+/// - `kind`: `fault`, `command` or `mechanism` if it never happened, succeeded or was used. `unjudged` for states in which liveness
+///   was not judged. `bug` for a bug of the release that needs a switch. `without-fault` or `without-property` if the search gave that
+///   up to get past a known defect.
+/// - `name`, `text`: Its subject, and the sentence that the text has.
+pub fn print_gaps(out: &mut Output, gaps: impl IntoIterator<Item = impl std::fmt::Display>) {
+    for (position, gap) in gaps.into_iter().enumerate() {
+        let heading = if position == 0 { "gaps       " } else { "           " };
+        print_wrapped(out, heading, &gap.to_string());
+    }
+}
+
 /// Prints the numbers of states and steps.
 pub fn print_explored<A>(out: &mut Output, report: &SearchReport<A>) {
     let frontier = match report.verdict {

@@ -9,6 +9,7 @@ use sim_formats::scenario::schema::Scenario;
 use super::Call;
 use super::explore::refuse_ignored_fields;
 use super::known::SavedViolation;
+use super::search_report::print_gaps;
 use crate::args::Sweep as Args;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::process::output::{Output, Tone, counted, grouped};
@@ -34,7 +35,7 @@ pub fn run(call: &mut Call<'_>, args: &Args) -> CommandResult {
     };
     let mut progress = Progress::new(call.settings.verbosity);
     let swept = sweep.run(&mut |searched, all| {
-        progress.tick(|_| format!("{} of {} cells", grouped(searched), grouped(all)));
+        progress.tick(|_| format!("{} of {} combinations", grouped(searched), grouped(all)));
         interrupt::flow()
     })?;
     drop(progress);
@@ -100,6 +101,7 @@ fn word(effect: Effect) -> &'static str {
     match effect {
         Effect::Breaks => "breaks",
         Effect::Stays => "stays",
+        Effect::Unseen => "unseen",
         Effect::Cures => "cures",
     }
 }
@@ -111,6 +113,7 @@ enum Verdict {
     UnknownViolation,
     Interrupted,
     NotExercised,
+    Reduced,
     NoneFound,
 }
 
@@ -119,7 +122,7 @@ impl Verdict {
         match self {
             Self::Breaks | Self::UnknownViolation => Exit::Unexpected,
             Self::Interrupted => Exit::Interrupted,
-            Self::NotExercised => Exit::Inconclusive,
+            Self::NotExercised | Self::Reduced => Exit::Inconclusive,
             Self::NoneFound => Exit::Expected,
         }
     }
@@ -134,6 +137,11 @@ impl Verdict {
                 "inconclusive",
                 Tone::Open,
                 "INCONCLUSIVE: no run has read a changed switch",
+            ),
+            Self::Reduced => (
+                "inconclusive",
+                Tone::Open,
+                "INCONCLUSIVE: each search has lost a fault or a property to a known defect",
             ),
             Self::NoneFound if has_change => ("none-found", Tone::Good, "nothing found that the change breaks"),
             Self::NoneFound => ("none-found", Tone::Good, "no unknown violation found"),
@@ -165,6 +173,8 @@ impl SweepReport<'_> {
             Verdict::Interrupted
         } else if self.has_change() && self.swept.affected == 0 {
             Verdict::NotExercised
+        } else if self.swept.reduced == self.swept.cells {
+            Verdict::Reduced
         } else {
             Verdict::NoneFound
         }
@@ -185,14 +195,19 @@ impl Report for SweepReport<'_> {
         };
         writeln!(out, "verdict    {headline}{caveat}\nrules      {}", self.rules);
         if self.has_change() {
-            let (change, cells) = (self.args.change.join(" "), counted(swept.affected, "cell"));
+            let (change, cells) = (self.args.change.join(" "), counted(swept.affected, "combination"));
             writeln!(out, "change     {change}, read in {cells}");
         }
-        let (searched, cells) = (grouped(swept.searched), counted(swept.cells, "cell"));
+        let (searched, cells) = (grouped(swept.searched), counted(swept.cells, "combination"));
         let (decided, events) = (grouped(swept.decided), counted(self.args.events, "event"));
         writeln!(
             out,
-            "searched   {searched} of {cells}: all states of {decided}, and up to {events} of each other one"
+            "searched   {searched} of {cells} of faults and commands: all states of {decided}, and up to {events} of each other one"
+        );
+        let gaps = swept.gaps.iter();
+        print_gaps(
+            out,
+            gaps.map(|(gap, cells)| format!("in {}, {gap}", counted(*cells, "combination"))),
         );
         for (row, violation) in swept.rows.iter().zip(&self.violations) {
             let label = if self.has_change() {
@@ -200,7 +215,12 @@ impl Report for SweepReport<'_> {
             } else {
                 violation.label()
             };
-            violation.print(out, label, &format!(" in {}", counted(row.cells, "cell")));
+            violation.print(out, label, &format!(" in {}", counted(row.cells, "combination")));
+        }
+        if swept.rows.iter().any(|row| row.effect == Effect::Unseen) {
+            out.line(
+                "`unseen` is no proof of a cure: the runs with the change have missed it, but they were a sample.",
+            );
         }
     }
 
@@ -212,8 +232,9 @@ impl Report for SweepReport<'_> {
     /// - `rules`, `change`: The preset, and the changed switches.
     /// - `cells`, `searched`, `decided`, `affected`: How many scenarios exist, ran, were covered completely, and read a changed
     ///   switch.
-    /// - `violations`: See `docs/json.md#violations`. Each also has its number of `cells`, and an `effect`: `breaks`, `stays` or
-    ///   `cures`.
+    /// - `violations`: See `docs/json.md#violations`. Each also has its number of `cells`, and an `effect`: `breaks`, `stays`,
+    ///   `cures`, or `unseen` if only a sample has missed it under the change.
+    /// - `gaps`: See `docs/json.md#gaps`. Each also has its number of `cells`.
     fn json(&self) -> Value {
         let swept = &self.swept;
         json!({
@@ -224,6 +245,11 @@ impl Report for SweepReport<'_> {
             "searched": swept.searched,
             "decided": swept.decided,
             "affected": swept.affected,
+            "gaps": each(&swept.gaps, |(gap, cells)| {
+                let mut gap = json!(gap);
+                gap["cells"] = json!(cells);
+                gap
+            }),
             "violations": each(swept.rows.iter().zip(&self.violations), |(row, violation)| {
                 violation.json([("effect", word(row.effect).into()), ("cells", row.cells.into())])
             }),

@@ -6,6 +6,7 @@ use serde::Serialize;
 use sim_core::Budget;
 use sim_formats::build::ClusterSetup;
 
+use super::loss::UncheckedLoss;
 use super::outcome::{Counterexample, SearchOutcome};
 use super::past_known::PastKnown;
 use super::subject::Subject;
@@ -32,8 +33,8 @@ pub struct CheckReport<'b> {
     /// The first violation with its saved trace.
     pub found: Option<Counterexample>,
     pub past_known: PastKnown,
-    /// A loss that Kafka accepts, if there is no violation.
-    pub accepted_loss: Option<Counterexample>,
+    /// A loss that the selected properties allow, if there is no violation.
+    pub unchecked_loss: Option<UncheckedLoss>,
     pub exit: Exit,
 }
 

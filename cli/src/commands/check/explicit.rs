@@ -5,9 +5,12 @@ use std::time::Duration;
 use checker::cluster;
 use checker::exact::{self, ExactOptions, Question};
 use models::Kafka;
+use models::state::slots::Slot;
 use sim_core::Registered;
 use sim_core::trace::Decision;
+use sim_diagnosis::gaps::Exercise;
 use sim_search::engine::{BfsOptions, SearchError, SearchReport, SearchVerdict, Stopped};
+use sim_search::interned::Interned;
 use sim_search::search::{OnViolation, Search, Traces};
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 
@@ -25,13 +28,13 @@ use crate::process::output::grouped;
 /// Maximum states of a search that keeps whole states in memory.
 const WHOLE_STATES_MAX: usize = 2_000_000;
 
-/// Searches the scenario within the bounds of the call. `loss` is the property of the losses that Kafka accepts, if they are in question.
+/// Searches the scenario within the bounds of the call. `losses` are the properties of lost records that are not selected.
 /// `names` has the base name of the checkpoint, and a full description of the world.
 pub fn search(
     call: &mut Call<'_>,
     args: &Check,
     question: &Question<'_>,
-    loss: Option<Registered<Kafka>>,
+    losses: &[Registered<Kafka>],
     names: (&str, &str),
 ) -> Result<SearchOutcome, CallError> {
     let order = args.search.unwrap_or(Order::Bfs);
@@ -43,18 +46,23 @@ pub fn search(
     };
     // A world that needs a checkpoint or several processes is too large for a second search.
     let is_alone = args.checkpoint.is_none() && args.workers.is_none();
-    if let Some(loss) = loss.filter(|_| is_alone && outcome.report.verdict == SearchVerdict::Holds) {
-        outcome.accepted_loss = search_accepted_loss(call, question, loss)?;
+    for loss in losses
+        .iter()
+        .filter(|_| is_alone && outcome.report.verdict == SearchVerdict::Holds)
+    {
+        outcome.accepted_loss = search_loss(call, question, *loss)?;
+        if !matches!(outcome.accepted_loss, AcceptedLoss::None) {
+            break;
+        }
+    }
+    if args.process.is_none_or(|own| own == 0) {
+        state_graph::search_cycles(call, question, &mut outcome);
     }
     Ok(outcome)
 }
 
-/// Searches the same world again, for a loss that Kafka accepts. The default search does that in a fraction of the time.
-fn search_accepted_loss(
-    call: &Call<'_>,
-    question: &Question<'_>,
-    loss: Registered<Kafka>,
-) -> Result<AcceptedLoss, CallError> {
+/// Searches the same world again, for a violation of `loss`. The default search does that in a fraction of the time.
+fn search_loss(call: &Call<'_>, question: &Question<'_>, loss: Registered<Kafka>) -> Result<AcceptedLoss, CallError> {
     let question = Question {
         properties: &[loss],
         step_properties: &[],
@@ -69,7 +77,7 @@ fn search_accepted_loss(
     };
     let report = exact::search(&question, &options, &mut |reached| monitor.exact(reached));
     Ok(match report.map_err(refusal)?.summary().verdict {
-        SearchVerdict::Violated { trace, .. } => AcceptedLoss::Found(trace),
+        SearchVerdict::Violated { property, trace } => AcceptedLoss::Found(property, trace),
         SearchVerdict::Holds => AcceptedLoss::None,
         SearchVerdict::Inconclusive(_) => AcceptedLoss::Undecided,
     })
@@ -127,9 +135,18 @@ fn breadth_first(
         needs_shortening: is_eager,
         reductions: names,
         reductions_note: note,
+        exercise: exercise(question, &world),
         max_depth: args.max_depth,
         ..SearchOutcome::new(report, world.values_per_slot(), call.settings.number("max-states"))
     })
+}
+
+/// Returns the faults that a search of this world has met.
+fn exercise(question: &Question<'_>, world: &Interned<'_, Kafka>) -> Exercise {
+    Exercise {
+        fired: exact::fired(question.config, world.values_of(Slot::Faults)),
+        ..Exercise::default()
+    }
 }
 
 /// Returns the bounds of a search of one process without a checkpoint.
@@ -219,6 +236,7 @@ fn in_order(call: &Call<'_>, args: &Check, question: &Question<'_>, order: Order
     monitor.explain(&mut report.verdict);
     SearchOutcome {
         traces: search.traces(),
+        exercise: exercise(question, &world),
         max_depth: args.max_depth,
         ..SearchOutcome::new(report, world.values_per_slot(), max_states as u64)
     }

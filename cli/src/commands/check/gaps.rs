@@ -9,12 +9,13 @@ use sim_text::input::quote::quoted;
 
 use super::answer::CheckReport;
 use super::outcome::AcceptedLoss;
-use crate::commands::search_report::print_wrapped;
+use crate::commands::search_report::{print_gaps, print_wrapped};
 use crate::process::output::{Output, counted};
 
 pub fn print(out: &mut Output, searched: &CheckReport<'_>) {
     print_decided(out, searched);
-    print_accepted_loss(out, searched);
+    print_unchecked_loss(out, searched);
+    print_gaps(out, &searched.verdicts.gaps.all);
     if searched.answer.reductions.contains(&"coarse") {
         out.line("only       runs in which a fetch and its immediate response are one step (--reduce coarse)");
     }
@@ -22,14 +23,14 @@ pub fn print(out: &mut Output, searched: &CheckReport<'_>) {
         let dropped = words(&searched.subject.dropped_faults);
         writeln!(
             out,
-            "dropped    --faults leaves out these faults of the scenario: {dropped}"
+            "replaced   --faults leaves out these faults of the scenario: {dropped}"
         );
     }
     let all = left_out(&searched.subject.scenario, TimeModel::Free);
     let (promised, others): (Vec<_>, Vec<_>) = all
         .filter(|left| left.name != no_acked_loss::ABOUT.name)
         .partition(|left| left.is_promised);
-    let mut heading = "left out   ";
+    let mut heading = "unchecked  ";
     for (properties, kind) in [(promised, "properties promised by Kafka"), (others, "not promised")] {
         let names: Vec<&str> = properties.iter().map(|left| left.name).collect();
         if !names.is_empty() {
@@ -57,16 +58,24 @@ fn print_decided(out: &mut Output, searched: &CheckReport<'_>) {
     print_wrapped(out, "decided    ", &text);
 }
 
-fn print_accepted_loss(out: &mut Output, searched: &CheckReport<'_>) {
-    if let Some(loss) = &searched.accepted_loss {
-        let steps = counted(loss.case.found.decisions.len(), "step");
+fn print_unchecked_loss(out: &mut Output, searched: &CheckReport<'_>) {
+    const INDENT: &str = "           ";
+    if let Some(loss) = &searched.unchecked_loss {
+        let found = &loss.found.case.found;
+        let steps = counted(found.decisions.len(), "step");
         print_wrapped(
             out,
             "loss       ",
-            &format!("after {steps}, {}", loss.case.found.violation.failure.reason),
+            &format!("after {steps}, {}", found.violation.failure.reason),
         );
-        if let Ok(path) = &loss.path {
-            writeln!(out, "           why  sim explain {}", quoted(path));
+        let judgement = match (loss.premise, loss.known) {
+            (Some(premise), _) => format!("Kafka accepts it, because {premise}"),
+            (None, Some(known)) => format!("it is the {} {}: {}", known.kind.text(), known.name, known.title),
+            (None, None) => "no excuse applies, and it is no known defect".to_owned(),
+        };
+        print_wrapped(out, INDENT, &judgement);
+        if let Ok(path) = &loss.found.path {
+            writeln!(out, "{INDENT}why  sim explain {}", quoted(path));
         }
     } else if matches!(searched.answer.accepted_loss, AcceptedLoss::Undecided) {
         let of_any_setting = || {

@@ -21,9 +21,12 @@ use crate::report::{each, sparse};
 /// - `left_out`: The `name` of each property that was not checked, and whether Kafka has `promised` it.
 /// - `not_counted`: Records can be lost without violating a checked property.
 /// - `accepted_loss`: Its `verdict` says whether a loss that Kafka accepts exists: `found`, `none` or `undecided`. It is null without
-///   acknowledgements, or if `no-acked-loss` is checked.
+///   acknowledgements, or if `no-acked-loss` is checked. Its `premise` says why Kafka accepts the loss.
+/// - `promised_loss`: A record is lost without an excuse, but no selected property is about it. It has `reason`, `steps`, `trace` and
+///   the `known` defect.
+/// - `gaps`: See `docs/json.md#gaps`.
 /// - `witnesses`: The coverage goals, each with its `name`, whether it was `reached`, and its `depth`.
-/// - `hollow`: True if a required coverage goal was not reached.
+/// - `hollow`: True if a required coverage goal was not reached, or if the main question was never exercised.
 /// - `bounds`: The size of the scenario, and the limits of the search.
 /// - `dropped_faults`: The faults of the scenario that `--faults` has dropped.
 /// - `decided_faults`: The largest fault budgets within which the symbolic search has found no violation.
@@ -73,27 +76,42 @@ pub fn answer(searched: &CheckReport<'_>) -> Value {
         "safety": verdicts.safety().map(Verdict::word),
         "liveness": verdicts.liveness().map(Verdict::word),
         "accepted_loss": accepted_loss(searched),
+        "promised_loss": promised_loss(searched),
+        "gaps": verdicts.gaps.all,
         "left_out": each(left_out(scenario, TimeModel::Free), |left| json!({ "name": left.name, "promised": left.is_promised })),
         "dropped_faults": faults(&searched.subject.dropped_faults),
         "decided_faults": symbolic.map(|symbolic| each(&symbolic.decided_faults, |budget| faults(budget))),
     });
-    sparse(&["not_applicable", "not_counted", "known"], json)
+    sparse(&["not_applicable", "not_counted", "known", "promised_loss"], json)
 }
 
 fn accepted_loss(searched: &CheckReport<'_>) -> Value {
-    let loss = searched.accepted_loss.as_ref();
+    let accepted = searched.unchecked_loss.as_ref().filter(|loss| loss.premise.is_some());
+    let loss = accepted.map(|loss| &loss.found);
     let verdict = match searched.answer.accepted_loss {
         AcceptedLoss::NotInQuestion => return Value::Null,
-        AcceptedLoss::Found(_) if loss.is_some() => "found",
-        AcceptedLoss::Found(_) | AcceptedLoss::Undecided => "undecided",
+        AcceptedLoss::Found(..) if loss.is_some() => "found",
+        AcceptedLoss::Found(..) | AcceptedLoss::Undecided => "undecided",
         AcceptedLoss::None => "none",
     };
     json!({
         "verdict": verdict,
+        "premise": accepted.and_then(|loss| Some(loss.premise?.to_string())),
         "reason": loss.map(|loss| &loss.case.found.violation.failure.reason),
         "steps": loss.map(|loss| loss.case.found.decisions.len()),
         "trace": loss.and_then(|loss| loss.path.as_deref().ok()),
     })
+}
+
+fn promised_loss(searched: &CheckReport<'_>) -> Option<Value> {
+    let loss = searched.unchecked_loss.as_ref().filter(|loss| loss.premise.is_none())?;
+    let found = &loss.found.case.found;
+    Some(json!({
+        "reason": found.violation.failure.reason,
+        "steps": found.decisions.len(),
+        "trace": loss.found.path.as_deref().ok(),
+        "known": loss.known,
+    }))
 }
 
 fn faults(budget: &[(Fault, u8)]) -> Value {

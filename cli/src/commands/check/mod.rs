@@ -5,6 +5,7 @@ mod checkpoint;
 mod explicit;
 mod gaps;
 mod json;
+mod loss;
 mod monitor;
 mod outcome;
 mod past_known;
@@ -18,16 +19,17 @@ mod workers;
 
 use checker::exact::Question;
 use checker::explore::Found;
-use checker::properties::no_acked_loss;
 use checker::reduction;
+use checker::witness::{self, Reached};
 use models::Kafka;
 use models::config::TimeModel;
+use models::rules::Exercised;
 use models::settle::settled;
 use models::terms::Event;
+use sim_core::Action;
 use sim_core::trace::Decision;
-use sim_core::{Action, Registered};
 use sim_diagnosis::case::Case;
-use sim_formats::build::{ClusterSetup, build, left_out};
+use sim_formats::build::{ClusterSetup, build};
 use sim_formats::expect::Verdict;
 use sim_formats::scenario::schema::Scenario;
 use sim_search::engine::{SearchVerdict, Stopped};
@@ -41,6 +43,7 @@ use crate::process::output::grouped;
 use crate::process::{crash, interrupt};
 use crate::{input, overrides, traces};
 use answer::{BROKER_KILL, CheckReport};
+use loss::UncheckedLoss;
 use outcome::{AcceptedLoss, Counterexample, Cycles, SearchOutcome};
 use past_known::PastKnown;
 use verdict::Verdicts;
@@ -76,12 +79,17 @@ pub fn run(call: &mut Call<'_>, args: &Check) -> CommandResult {
         return Ok(finish_worker(call, own, &answer));
     }
     let (found, past_known) = counterexample(call, (scenario, &built), &mut answer, (&name, &expected))?.unzip();
-    let accepted_loss = match (&answer.accepted_loss, &found) {
-        (AcceptedLoss::Found(trace), None) => Some(accepted_loss(call, scenario, trace, &name)?),
+    let unchecked_loss = match (&answer.accepted_loss, &found) {
+        (AcceptedLoss::Found(property, trace), None) => {
+            Some(UncheckedLoss::save(call, scenario, (property, trace), &name)?)
+        }
         _ => None,
     };
     let (verdicts, past_known) = (Verdicts::of(scenario, &built, &answer), past_known.unwrap_or_default());
-    let saved = found.as_ref().or(accepted_loss.as_ref()).map(|found| &found.path);
+    let saved = found
+        .as_ref()
+        .or(unchecked_loss.as_ref().map(|loss| &loss.found))
+        .map(|found| &found.path);
     let exit = match past_known.has_gone_on {
         true => Exit::Unexpected,
         false => traces::exit_with(saved, verdicts.exit(&answer, &expected)),
@@ -97,11 +105,12 @@ pub fn run(call: &mut Call<'_>, args: &Check) -> CommandResult {
         expected,
         found,
         past_known,
-        accepted_loss,
+        unchecked_loss,
         exit,
     };
     call.answer(&searched, exit)?;
-    if let Some(Err(refusal)) = searched.found.or(searched.accepted_loss).map(|found| found.path) {
+    let of_loss = searched.unchecked_loss.map(|loss| loss.found);
+    if let Some(Err(refusal)) = searched.found.or(of_loss).map(|found| found.path) {
         call.out.problems(&refusal.0);
     }
     Ok(exit)
@@ -163,26 +172,41 @@ fn search(
     (scenario, question): (&Scenario, &Question<'_>),
     names: (&str, &str),
 ) -> Result<SearchOutcome, CallError> {
-    let is_loss_in_question = left_out(scenario, TimeModel::Free).any(|left| left.name == no_acked_loss::ABOUT.name);
-    let loss = (is_loss_in_question && question.property_count() < PROPERTIES_MAX).then(loss_property);
-    let mut answer = match symbolic::is_selected(&call.settings, args) {
+    let mut losses = loss::unselected(scenario);
+    let is_loss_in_question = !losses.is_empty();
+    losses.truncate(PROPERTIES_MAX - question.property_count());
+    let is_symbolic = symbolic::is_selected(&call.settings, args);
+    let mut answer = match is_symbolic {
         true => {
             state_graph::save_if_asked(call, args, question)?;
-            symbolic::search(call, question, loss)?
+            symbolic::search(call, question, &losses)?
         }
-        false => explicit::search(call, args, question, loss, names)?,
+        false => explicit::search(call, args, question, &losses, names)?,
     };
     if !is_loss_in_question {
         answer.accepted_loss = AcceptedLoss::NotInQuestion;
     }
-    if args.process.is_none_or(|own| own == 0) {
-        state_graph::search_cycles(call, question, &mut answer);
+    answer.exercise.reached = reached(args, question, &answer);
+    if let SearchVerdict::Violated { property, .. } = answer.report.verdict {
+        let is_of_states = question.properties.iter().any(|own| own.name == property);
+        let is_of_liveness = !is_of_states && question.liveness.iter().any(|own| own.name == property);
+        let has_safety = question.property_count() > question.liveness.len();
+        let is_open = is_symbolic && has_safety && is_of_liveness && !matches!(answer.cycles, Cycles::Found(_));
+        answer.is_safe = is_open && symbolic::is_safe(call, question);
     }
     Ok(answer)
 }
 
-fn loss_property() -> Registered<Kafka> {
-    sim_core::register::<Kafka, no_acked_loss::NoAckedLoss>()
+/// Returns the witnesses of a search, and what else it has exercised.
+fn reached(args: &Check, question: &Question<'_>, answer: &SearchOutcome) -> Reached {
+    let names = witness::ALL.iter().enumerate();
+    let witnesses = names.filter(|(_, (name, _))| !answer.unreached.contains(name));
+    let mut bits = witnesses.fold(question.config.reads.take_exercised(), |bits, (at, _)| bits | 1 << at);
+    // A command may have succeeded before the checkpoint, or in another process.
+    if args.resume || args.workers.is_some() {
+        bits = (0..Exercised::COMMANDS_MAX).fold(bits, |bits, at| bits | Exercised::Command(at).bit());
+    }
+    Reached(bits)
 }
 
 /// Ends a process that has taken part in a search. Process 0 prints the result.
@@ -224,23 +248,6 @@ fn counterexample(
     let mut found = save(call, scenario, found, name)?;
     let past_known = PastKnown::search(call, (scenario, name), (&mut found, answer), is_expected)?;
     Ok(Some((found, past_known)))
-}
-
-/// Saves the trace of a loss that Kafka accepts, with the property that shows it.
-fn accepted_loss(
-    call: &mut Call<'_>,
-    scenario: &Scenario,
-    trace: &[Decision<Kafka>],
-    name: &str,
-) -> Result<Counterexample, CallError> {
-    let scenario = Scenario {
-        properties: vec![no_acked_loss::ABOUT.name.to_owned()],
-        omit: Vec::new(),
-        ..scenario.clone()
-    };
-    let built = build(&scenario, Some(TimeModel::Free)).expect("the same cluster was built with other properties");
-    let found = shortened(call, &built, trace);
-    save(call, &scenario, found, &format!("{name}-accepted-loss"))
 }
 
 fn save(call: &mut Call<'_>, scenario: &Scenario, found: Found, name: &str) -> Result<Counterexample, CallError> {

@@ -5,7 +5,8 @@ use models::state::slots::Slot;
 use models::terms::faults::Fault;
 use sim_core::trace::Decision;
 use sim_diagnosis::case::Case;
-use sim_search::engine::SearchReport;
+use sim_diagnosis::gaps::Exercise;
+use sim_search::engine::{Counted, SearchReport, SearchVerdict};
 use sim_search::search::Traces;
 
 use crate::exit::CallError;
@@ -28,6 +29,9 @@ pub struct SearchOutcome {
     pub accepted_loss: AcceptedLoss,
     /// The witnesses that were never reached.
     pub unreached: Vec<&'static str>,
+    pub exercise: Exercise,
+    /// Whether safety holds in all states, although a liveness property has ended the search early.
+    pub is_safe: bool,
     /// Number of values of each slot, the largest first.
     pub values: Vec<(Slot, usize)>,
     pub max_depth: Option<usize>,
@@ -63,7 +67,7 @@ pub enum Cycles {
     Found(usize),
 }
 
-/// Whether an acknowledged record can be lost in a way that Kafka accepts.
+/// Whether an acknowledged record can be lost without a violation of a selected property.
 pub enum AcceptedLoss {
     /// No producer gets acknowledgements, or the verdict covers such a loss.
     NotInQuestion,
@@ -71,22 +75,35 @@ pub enum AcceptedLoss {
     Undecided,
     /// No run loses an acknowledged record.
     None,
-    /// A run that loses one.
-    Found(Vec<Decision<Kafka>>),
+    /// A run that loses one, with the property that it violates.
+    Found(&'static str, Vec<Decision<Kafka>>),
 }
 
 impl SearchOutcome {
+    /// Makes a fair cycle the verdict. The last `length` steps of the trace repeat for ever.
+    pub fn set_cycle(&mut self, property: &'static str, trace: Vec<Decision<Kafka>>, length: usize) {
+        (self.cycles, self.traces) = (Cycles::Found(length), Traces::AsFound);
+        let mut properties = self.report.properties.iter_mut();
+        // A property of states and of liveness has two entries, and the last one is that of liveness.
+        if let Some(counted) = properties.rfind(|counted| counted.name == property) {
+            counted.violating_states = length.max(1) as u64;
+        }
+        self.report.verdict = SearchVerdict::Violated { property, trace };
+    }
+
     /// Counts a violation of a property that the search itself has not counted.
     pub fn count_violation(&mut self, property: &str) {
-        for counted in self
+        let mut entries = self
             .report
             .properties
             .iter_mut()
-            .filter(|counted| counted.name == property)
+            .filter(|counted| counted.name == property);
+        let is_counted = |counted: &Counted| counted.violating_states + counted.violating_steps > 0;
+        // A property of states and of liveness has two entries.
+        if let Some(first) = entries.next().filter(|first| !is_counted(first))
+            && !entries.any(|other| is_counted(other))
         {
-            if counted.violating_states + counted.violating_steps == 0 {
-                counted.violating_states = 1;
-            }
+            first.violating_states = 1;
         }
     }
 
@@ -94,6 +111,8 @@ impl SearchOutcome {
     pub fn new(report: SearchReport<Decision<Kafka>>, values: Vec<(Slot, usize)>, max_states: u64) -> Self {
         Self {
             unreached: report.unreached().collect(),
+            exercise: Exercise::default(),
+            is_safe: false,
             report,
             symbolic: None,
             traces: Traces::Shortest,

@@ -4,6 +4,7 @@ use checker::explore::Found;
 use checker::shrink::Minimal;
 use serde_json::{Value, json};
 use sim_diagnosis::case::Case;
+use sim_diagnosis::gaps::Gap;
 use sim_diagnosis::known::identify;
 use sim_diagnosis::search::{Coverage, Effort, Judged, search_from};
 use sim_formats::scenario::schema::Scenario;
@@ -13,7 +14,7 @@ use sim_search::search::Traces;
 use super::outcome::{Counterexample, Cycles, SearchOutcome};
 use crate::commands::Call;
 use crate::commands::known::SavedViolation;
-use crate::commands::search_report::print_wrapped;
+use crate::commands::search_report::{print_gaps, print_wrapped};
 use crate::exit::CallError;
 use crate::process::output::{Output, grouped};
 use crate::report::each;
@@ -32,6 +33,10 @@ pub struct PastKnown {
     violations: Vec<SavedViolation>,
     /// The coverage of the last search, if that has run and found nothing.
     coverage: Option<Coverage>,
+    /// The fixes with which it has run, as `--set` takes them.
+    fixes: Vec<String>,
+    /// What it has given up, and what it has not exercised.
+    gaps: Vec<Gap>,
     /// Whether the search has gone on, because the scenario does not expect the known defect.
     pub has_gone_on: bool,
 }
@@ -51,14 +56,20 @@ impl PastKnown {
         };
         let mut past = Self {
             violations: vec![SavedViolation::at(&first, scenario, found.path.clone())],
-            coverage: None,
             has_gone_on: !is_expected,
+            ..Self::default()
         };
         if is_expected {
             return Ok(past);
         }
         let searched = search_from(next, scenario, EFFORT)?;
         past.coverage = searched.coverage;
+        past.gaps = [first.gaps(scenario), searched.gaps].concat();
+        let known = [&first]
+            .into_iter()
+            .chain(&searched.violations)
+            .filter_map(|judged| judged.known);
+        past.fixes = known.flat_map(|known| known.missing_fixes(scenario)).collect();
         for later in &searched.violations {
             let saved = SavedViolation::save(call, (later, scenario), 0, &format!("{name}-{}", later.name()))?;
             if later.known.is_none() {
@@ -82,17 +93,12 @@ impl PastKnown {
             }
             Some(Coverage::Events(events)) => format!("undecided: {} events show no other violation", grouped(events)),
         };
-        let avoided = |violation: &SavedViolation| match violation.known?.settings_to_avoid().join(" --set ") {
-            none if none.is_empty() => Some(format!("without {}", violation.property)),
-            settings => Some(format!("with `--set {settings}`")),
+        let text = match self.fixes.join(" --set ") {
+            none if none.is_empty() => text,
+            fixes => format!("with `--set {fixes}`, {text}"),
         };
-        let rules = self
-            .violations
-            .iter()
-            .filter_map(avoided)
-            .collect::<Vec<_>>()
-            .join(", ");
-        print_wrapped(out, "past it    ", &format!("{rules}, {text}"));
+        print_wrapped(out, "besides    ", &text);
+        print_gaps(out, &self.gaps);
     }
 
     /// # JSON: sim.check/1
@@ -102,6 +108,7 @@ impl PastKnown {
     /// - `violations`: See `docs/json.md#violations`.
     /// - `others`: Whether other violations remain after the known ones: `none`, `undecided`, or null if no such search ended
     ///   cleanly.
+    /// - `fixes`, `gaps`: The switches of that search, and its `docs/json.md#gaps`.
     pub fn json(&self) -> Value {
         if self.violations.is_empty() {
             return Value::Null;
@@ -110,7 +117,7 @@ impl PastKnown {
             Coverage::AllStates(_) => "none",
             Coverage::Events(_) => "undecided",
         });
-        json!({ "violations": each(&self.violations, |violation| violation.json([])), "others": others })
+        json!({ "violations": each(&self.violations, |violation| violation.json([])), "others": others, "fixes": self.fixes, "gaps": self.gaps })
     }
 }
 

@@ -1,11 +1,12 @@
 //! Prints the answer of `sim check`: the verdict and what it does not cover, bounds, explored states, each property, and the witnesses.
 
-use checker::narrate::{Layout, ReplayedTrace, page};
+use checker::narrate::{Layout, ReplayedTrace, Step, page};
 use checker::properties::applies::summary;
 use checker::witness;
 use models::rules::{Features, Truncation};
 use models::settle::settled;
 use serde_json::Value;
+use sim_core::Op;
 use sim_search::engine::{SearchVerdict, Stopped};
 use sim_search::search::Traces;
 use sim_text::input::quote::quoted;
@@ -24,6 +25,8 @@ use crate::report::Report;
 
 /// Maximum steps of a counterexample that fit on the first screen.
 const STEPS_SHOWN: usize = 12;
+/// Maximum properties that do not apply and are named without `-v`.
+const NOT_APPLICABLE_NAMED: usize = 3;
 /// The expected number of states that collisions hide, in units of 10^-12, from which it is printed without `-v`.
 const NOTABLE_OMISSIONS_PPT: u64 = 1_000_000_000;
 
@@ -35,8 +38,9 @@ impl Report for CheckReport<'_> {
         let (tone, headline) = headline(self, has_statistics);
         let headline = out.paint(tone, &headline);
         writeln!(out, "verdict    {headline}");
-        if self.found.is_none() {
-            gaps::print(out, self);
+        match &self.found {
+            Some(found) => print_wrapped(out, "           ", &found.case.found.violation.failure.reason),
+            None => gaps::print(out, self),
         }
         self.past_known.print(out);
         writeln!(out, "bounds     {}{}", Bounds::of(self).text(), self.settings);
@@ -45,7 +49,7 @@ impl Report for CheckReport<'_> {
             None if has_statistics => print_extent(out, self),
             None => print_states(out, self),
         }
-        print_properties(out, self);
+        print_properties(out, self, has_statistics);
         if has_statistics {
             print_witnesses(out, self);
         }
@@ -167,29 +171,37 @@ fn headline(searched: &CheckReport<'_>, has_statistics: bool) -> (Tone, String) 
         SearchVerdict::Holds if verdicts.missing.iter().any(|name| name == RECORD_ACKED) => {
             open("no record is ever acknowledged with acks=all, so none can be lost".to_owned())
         }
+        SearchVerdict::Holds if verdicts.missing.is_empty() && verdicts.is_hollow => {
+            open(verdicts.gaps.main_question.clone().unwrap_or_default())
+        }
         SearchVerdict::Holds if verdicts.is_hollow => open(format!(
             "no run reaches {}, which the result depends on",
             verdicts.missing.join(", ")
         )),
-        SearchVerdict::Holds if answer.cycles == Cycles::Undecided => {
-            let safety = if verdicts.safety().is_some() {
-                "safety holds, but "
-            } else {
-                ""
+        SearchVerdict::Holds if verdicts.liveness() == Some(Verdict::Inconclusive) => {
+            let safety = verdicts.safety().map_or("", |_| "safety holds, but ");
+            let why = match answer.cycles {
+                Cycles::Undecided if interrupt::is_requested() => "fair cycles are undecided (interrupted)",
+                Cycles::Undecided => "fair cycles are undecided (too many states for --max-mem)",
+                Cycles::NotSearched | Cycles::None | Cycles::Found(_) => "liveness was not judged in all states",
             };
-            let why = if interrupt::is_requested() {
-                "interrupted"
-            } else {
-                "too many states for --max-mem"
-            };
-            open(format!("{safety}fair cycles are undecided ({why})"))
+            open(format!("{safety}{why}"))
         }
-        SearchVerdict::Holds if searched.accepted_loss.is_some() => {
-            let text = "HOLDS within these bounds, but an acknowledged record is lost in a way that Kafka accepts";
-            (Tone::Open, text.to_owned())
-        }
-        SearchVerdict::Holds => (Tone::Good, "HOLDS within these bounds".to_owned()),
+        SearchVerdict::Holds => holds(searched),
     }
+}
+
+/// Returns the first line if all properties hold.
+fn holds(searched: &CheckReport<'_>) -> (Tone, String) {
+    const HOLDS: &str = "HOLDS within these bounds";
+    let gaps = searched.verdicts.gaps.all.len();
+    let but = match &searched.unchecked_loss {
+        Some(loss) if loss.premise.is_some() => ", but an acknowledged record is lost in a way that Kafka accepts",
+        Some(_) => ", but a record is lost that Kafka promises to keep, which no selected property checks",
+        None if gaps > 0 => &format!(", with {}", counted(gaps, "gap")),
+        None => return (Tone::Good, HOLDS.to_owned()),
+    };
+    (Tone::Open, format!("{HOLDS}{but}"))
 }
 
 /// Describes where a search has ended early.
@@ -212,8 +224,8 @@ fn stop(answer: &SearchOutcome, stopped: Stopped, has_statistics: bool) -> Strin
     format!("stopped at {states} states{why}, frontier {frontier}, deepest level complete {deepest}")
 }
 
-/// Prints the verdicts of safety and of liveness, each with its properties.
-fn print_properties(out: &mut Output, searched: &CheckReport<'_>) {
+/// Prints the verdicts of safety and of liveness, each with its violated properties, or with all of them.
+fn print_properties(out: &mut Output, searched: &CheckReport<'_>, has_all: bool) {
     let (answer, verdicts) = (&searched.answer, &searched.verdicts);
     for (heading, verdict, is_liveness) in [
         ("safety", verdicts.safety(), false),
@@ -230,15 +242,26 @@ fn print_properties(out: &mut Output, searched: &CheckReport<'_>) {
             (Verdict::Inconclusive, _) => "undecided",
             (Verdict::Holds | Verdict::Violated, _) => verdict.word(),
         };
-        writeln!(out, "{heading:<11}{text}");
-        let properties = verdicts.of_kind(is_liveness);
+        let properties: Vec<_> = verdicts.of_kind(is_liveness).collect();
+        let count = match properties[..] {
+            _ if has_all || verdict == Verdict::Violated => String::new(),
+            [only] => format!(" ({})", only.counted.name),
+            _ => format!(" ({} properties)", properties.len()),
+        };
+        writeln!(out, "{heading:<11}{text}{count}");
         let lines: Vec<_> = properties
+            .into_iter()
+            .filter(|property| has_all || property.verdict == Verdict::Violated)
             .map(|property| (property.counted, property.verdict == Verdict::Holds))
             .collect();
         print_property_lines(out, &lines);
     }
-    if !searched.built.not_applicable.is_empty() {
-        print_wrapped(out, "           ", &summary(&searched.built.not_applicable));
+    match &searched.built.not_applicable[..] {
+        [] => {}
+        many if many.len() > NOT_APPLICABLE_NAMED && !has_all => {
+            writeln!(out, "           {} not applicable; -v lists all properties", many.len());
+        }
+        few => print_wrapped(out, "           ", &summary(few)),
     }
 }
 
@@ -326,8 +349,18 @@ fn counterexample(out: &mut Output, found: &Counterexample) {
         ReplayedTrace::of(config, &initial, &found.case.found.decisions).expect("a search replays its own trace");
     out.line("");
     let from = (replayed_trace.last() + 1).saturating_sub(STEPS_SHOWN).max(1);
-    if from > 1 {
-        writeln!(out, "    ({} before)", counted(from as u64 - 1, "step"));
+    // The faults of a trace say most about it, so none is left out, however early it is.
+    let is_fault = |step: &&Step| step.ops.iter().any(|(_, op)| matches!(op, Op::Spend(_)));
+    let faults = replayed_trace.steps()[..from - 1].iter().filter(is_fault);
+    let mut next = 1;
+    for number in faults.map(|step| step.number).chain([from]) {
+        if number > next {
+            writeln!(out, "    ({})", counted(number - next, "step"));
+        }
+        if number < from {
+            out.text(page(&replayed_trace, number, number, Layout::default()));
+        }
+        next = number + 1;
     }
     out.text(page(&replayed_trace, from, replayed_trace.last(), Layout::default()));
     writeln!(out, "      {}", found.case.found.violation.failure.reason);

@@ -8,7 +8,6 @@ use models::Kafka;
 use sim_formats::trace::write_whole;
 use sim_search::engine::SearchVerdict;
 use sim_search::interned::{Graph, Interned, TooLarge};
-use sim_search::search::Traces;
 
 use super::monitor::Monitor;
 use super::outcome::{Cycles, SearchOutcome};
@@ -52,7 +51,7 @@ pub fn save_if_asked(call: &mut Call<'_>, args: &Check, question: &Question<'_>)
     Ok(())
 }
 
-/// Judges liveness properties in fair cycles, if no state or step violates a property.
+/// Judges liveness properties in the fair cycles of an explicit search, if no state or step violates a property.
 pub fn search_cycles(call: &Call<'_>, question: &Question<'_>, answer: &mut SearchOutcome) {
     if question.liveness.is_empty() || answer.report.verdict != SearchVerdict::Holds {
         return;
@@ -66,20 +65,10 @@ pub fn search_cycles(call: &Call<'_>, question: &Question<'_>, answer: &mut Sear
     let Ok(graph) = build_graph(call, &world, most) else {
         return;
     };
-    // The graph compares fingerprints. If it has as many states as the exact search, no two of them have collided.
-    if answer.symbolic.is_none() || graph.states() as u64 == answer.report.states {
-        answer.cycles = Cycles::None;
-    }
+    answer.cycles = Cycles::None;
     if let Some((property, lasso)) = in_a_circle(&graph, question.liveness) {
-        (answer.cycles, answer.traces) = (Cycles::Found(lasso.cycle.len()), Traces::AsFound);
-        let violated = answer
-            .report
-            .properties
-            .iter_mut()
-            .filter(|counted| counted.name == property);
-        violated.for_each(|counted| counted.violating_states = lasso.cycle.len().max(1) as u64);
-        let trace = lasso.stem.into_iter().chain(lasso.cycle).collect();
-        answer.report.verdict = SearchVerdict::Violated { property, trace };
+        let length = lasso.cycle.len();
+        answer.set_cycle(property, lasso.stem.into_iter().chain(lasso.cycle).collect(), length);
     }
 }
 

@@ -1,18 +1,24 @@
 //! Runs the default search, which is symbolic, and decides which calls need the explicit engine instead.
 
-use checker::exact::{self, ExactOptions, Question};
+use checker::exact::{self, ExactOptions, ExactProgress, Question};
 use models::Kafka;
 use sim_core::Registered;
 use sim_search::engine::SearchVerdict;
 use sim_search::search::Traces;
+use sim_search::symbolic::FairCycles;
 
 use super::monitor::Monitor;
-use super::outcome::{AcceptedLoss, SearchOutcome, SymbolicExtent};
+use super::outcome::{AcceptedLoss, Cycles, SearchOutcome, SymbolicExtent};
 use crate::args::{Check, Reduce};
 use crate::commands::Call;
 use crate::exit::CallError;
 use crate::process::output::grouped;
 use crate::settings::{Settings, Source};
+
+/// From this size on, the search for fair cycles can take long enough to announce the verdict on safety before it.
+const STATES_WORTH_A_WAIT: u128 = 1_000_000;
+/// The work of [`is_safe`]. It takes some seconds.
+const WORK_OF_SAFETY: u64 = 30_000_000;
 
 /// Whether the call asks for nothing that only a search of single states has: an order, a bound, a count, a reduction or a checkpoint.
 pub fn is_selected(settings: &Settings, args: &Check) -> bool {
@@ -24,21 +30,30 @@ pub fn is_selected(settings: &Settings, args: &Check) -> bool {
     !(has_reduction || has_bound || is_shared || args.search.is_some() || args.exact || args.keep_going)
 }
 
-/// Searches all states. `loss` is the property of the losses that Kafka accepts, if they are in question.
+/// Searches all states, and then the fair cycles. `losses` are the properties of lost records that are not selected.
 pub fn search(
     call: &mut Call<'_>,
     question: &Question<'_>,
-    loss: Option<Registered<Kafka>>,
+    losses: &[Registered<Kafka>],
 ) -> Result<SearchOutcome, CallError> {
     let mut monitor = Monitor::new(&call.settings);
     let options = ExactOptions {
         threads: call.settings.jobs(),
         max_memory: Some(monitor.memory.of_symbolic_search()),
-        tolerated: loss.into_iter().collect(),
+        tolerated: losses.to_vec(),
         ..ExactOptions::default()
     };
-    let found = exact::search(question, &options, &mut |reached| monitor.exact(reached));
-    let found = found.map_err(|error| CallError::io(error.to_string()))?;
+    let mut announce = |states: u128| {
+        if states >= STATES_WORTH_A_WAIT && question.property_count() > question.liveness.len() {
+            call.out.hint(format_args!(
+                "safety holds in all {} states; now searching the fair cycles",
+                grouped(states)
+            ));
+        }
+    };
+    let before_cycles = (!question.liveness.is_empty()).then_some(&mut announce as &mut dyn FnMut(u128));
+    let found = exact::search_with_cycles(question, &options, &mut |reached| monitor.exact(reached), before_cycles);
+    let (found, cycles) = found.map_err(|error| CallError::io(error.to_string()))?;
     let mut report = found.summary();
     monitor.explain(&mut report.verdict);
     if monitor.memory.is_reached() {
@@ -61,9 +76,13 @@ pub fn search(
         monitor.elapsed().as_secs_f64(),
         grouped(symbolic.memory >> 20)
     ));
-    outcome.accepted_loss = match symbolic.tolerated.first() {
-        Some((_, trace)) => AcceptedLoss::Found(trace.clone()),
-        None if loss.is_some() && symbolic.verdict == SearchVerdict::Holds => AcceptedLoss::None,
+    outcome.exercise.fired = exact::fired(question.config, &symbolic.decided);
+    let mut tolerated = losses
+        .iter()
+        .filter_map(|loss| symbolic.tolerated.iter().find(|(name, _)| *name == loss.name));
+    outcome.accepted_loss = match tolerated.next() {
+        Some((property, trace)) => AcceptedLoss::Found(property, trace.clone()),
+        None if !losses.is_empty() && symbolic.verdict == SearchVerdict::Holds => AcceptedLoss::None,
         None => AcceptedLoss::Undecided,
     };
     outcome.symbolic = Some(SymbolicExtent {
@@ -73,5 +92,32 @@ pub fn search(
         decided_faults: found.decided_faults(question.config),
     });
     (outcome.traces, outcome.needs_shortening) = (Traces::AsFound, true);
+    match cycles {
+        FairCycles::None => outcome.cycles = Cycles::None,
+        FairCycles::Found {
+            property,
+            trace,
+            length,
+        } => outcome.set_cycle(property, trace, length),
+        FairCycles::Undecided if question.liveness.is_empty() || symbolic.verdict != SearchVerdict::Holds => {}
+        FairCycles::Undecided => outcome.cycles = Cycles::Undecided,
+    }
     Ok(outcome)
+}
+
+/// Whether safety holds in all states, as far as a bounded search without liveness can tell. A violation of liveness has ended the
+/// first search before that was known.
+pub fn is_safe(call: &Call<'_>, question: &Question<'_>) -> bool {
+    let mut monitor = Monitor::new(&call.settings);
+    let options = ExactOptions {
+        max_memory: Some(monitor.memory.of_symbolic_search()),
+        max_work: Some(WORK_OF_SAFETY),
+        ..ExactOptions::default()
+    };
+    let safety = Question {
+        liveness: &[],
+        ..*question
+    };
+    let mut watch = |reached| monitor.exact(ExactProgress::Symbolic(reached));
+    exact::symbolic(&safety, &options, &mut watch).0.verdict == SearchVerdict::Holds
 }

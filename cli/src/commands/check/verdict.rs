@@ -1,5 +1,6 @@
 //! Decides the verdicts of safety and of liveness, and the exit code. A verdict holds only if nothing that it depends on is open.
 
+use sim_diagnosis::gaps::Gaps;
 use sim_formats::build::ClusterSetup;
 use sim_formats::expect;
 use sim_formats::scenario::schema::Scenario;
@@ -44,7 +45,9 @@ pub struct Verdicts {
     pub properties: Vec<PropertyVerdict>,
     /// Witnesses without which the result is hollow, and which the search has not reached.
     pub missing: Vec<String>,
-    /// Whether all states were seen without a violation, but a witness is missing.
+    /// Empty unless all states were seen without a violation.
+    pub gaps: Gaps,
+    /// Whether all states were seen without a violation, but a witness is missing, or the main question was never exercised.
     pub is_hollow: bool,
 }
 
@@ -55,9 +58,19 @@ impl Verdicts {
         // A cluster in which nothing can happen exercises no property.
         missing.extend((answer.report.states == 1 && missing.is_empty()).then(|| SECOND_STATE.to_owned()));
         let has_seen_all = answer.report.verdict == SearchVerdict::Holds || matches!(answer.cycles, Cycles::Found(_));
-        let of_property = |counted: &Counted| {
-            let is_liveness = built.liveness.iter().any(|property| property.name == counted.name);
-            let is_decided = has_seen_all && missing.is_empty() && (!is_liveness || answer.cycles == Cycles::None);
+        let gaps = match answer.report.verdict {
+            SearchVerdict::Holds => Gaps::of(scenario, built, answer.exercise),
+            SearchVerdict::Violated { .. } | SearchVerdict::Inconclusive(_) => Gaps::default(),
+        };
+        let is_exercised = missing.is_empty() && gaps.main_question.is_none();
+        // A search lists the liveness properties last. One of them also has a check of states, under the same name.
+        let first_of_liveness = answer.report.properties.len().saturating_sub(built.liveness.len());
+        let of_property = |(position, counted): (usize, &Counted)| {
+            let is_liveness = position >= first_of_liveness;
+            let is_decided = match is_liveness {
+                true => has_seen_all && is_exercised && answer.cycles == Cycles::None && !gaps.has_unjudged_states(),
+                false => (has_seen_all || answer.is_safe) && is_exercised,
+            };
             let verdict = match counted.violating_states + counted.violating_steps {
                 0 if is_decided => Verdict::Holds,
                 0 => Verdict::Inconclusive,
@@ -70,9 +83,10 @@ impl Verdicts {
             }
         };
         Self {
-            properties: answer.report.properties.iter().map(of_property).collect(),
-            is_hollow: answer.report.verdict == SearchVerdict::Holds && !missing.is_empty(),
+            properties: answer.report.properties.iter().enumerate().map(of_property).collect(),
+            is_hollow: answer.report.verdict == SearchVerdict::Holds && !is_exercised,
             missing,
+            gaps,
         }
     }
 

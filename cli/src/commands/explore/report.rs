@@ -295,6 +295,9 @@ fn gaps(out: &mut Output, row: &Row) {
     } else if let Some(sentence) = row.not_counted() {
         writeln!(out, "{}: none found; {sentence}.", row.set.label);
     }
+    for gap in &row.gaps.all {
+        writeln!(out, "{}: {gap}.", row.set.label);
+    }
     if let Some(why) = row.hollow() {
         writeln!(out, "Inconclusive: {why}.");
     } else if row.exit == Exit::Inconclusive && !row.checks_nothing {
@@ -367,7 +370,7 @@ fn print_coverage(out: &mut Output, rows: &[Row]) {
     let reached = rows.iter().fold(0, |bits, row| bits | row.tried.thoroughness.reached.0);
     let longest = rows.iter().max_by_key(|row| row.tried.runs);
     let new = longest.map_or(0, |row| row.tried.thoroughness.new_states);
-    let (reads, witnesses) = (reads.count_ones(), reached.count_ones());
+    let (reads, witnesses) = (reads.count_ones(), witness::Reached(reached).names().count());
     let covered = format!(
         "{reads} of {switches} switches read, {witnesses} of {} witnesses",
         witness::ALL.len()
@@ -477,6 +480,7 @@ fn suggest_exhaustive_search(args: &Explore, rows: &[Row]) -> Option<(&'static s
 /// - `verdict`: `violated`, `none-found`, `inconclusive` or `not-applicable`. The last has exit code 3, and means that no property
 ///   applies.
 /// - `hollow`: The reason for `inconclusive`.
+/// - `gaps`: See `docs/json.md#gaps`.
 /// - `expected`: Whether the scenario expects this verdict.
 /// - `property`, `seed`, `trace`: The violated property, the seed of its run, and the path of its trace.
 /// - `steps`, `steps_before`: The length of the trace after and before shrinking.
@@ -522,13 +526,15 @@ fn row_json(row: &Row) -> Value {
         "known": lost.and_then(|lost| lost.known),
         "violations": groups::json(&row.groups),
         "hollow": row.hollow(),
+        "gaps": row.gaps.all,
         "explorations": row.is_explored.then_some(row.tried.runs),
     });
     sparse(&OPTIONAL, json)
 }
 
 /// The keys that the JSON of a row has only with a value.
-const OPTIONAL: [&str; 13] = [
+const OPTIONAL: [&str; 14] = [
+    "gaps",
     "known",
     "violations",
     "hollow",

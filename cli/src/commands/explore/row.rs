@@ -2,6 +2,7 @@
 
 use checker::explore::{Run, Tried};
 use checker::properties::applies::NotApplicable;
+use sim_diagnosis::gaps::{Exercise, Gaps};
 use sim_formats::build::{ClusterSetup, uncounted_losses};
 use sim_formats::expect::Verdict;
 
@@ -28,6 +29,8 @@ pub struct Row {
     pub groups: Vec<SeedGroup>,
     /// The witnesses without which the runs say nothing, and which none has reached.
     pub missing: Vec<String>,
+    /// What the runs have not exercised. Plays have none, because their script decides what happens.
+    pub gaps: Gaps,
     /// The plays with most lost or repeated records.
     pub notable: NotablePlays,
     /// Whether no property was checked, because none applies to the scenario.
@@ -48,7 +51,18 @@ impl Row {
             Vec::new()
         };
         missing.retain(|name| !tried.thoroughness.reached.has(name));
+        let fired = tried.thoroughness.faults.iter().filter(|(_, has_fired)| *has_fired);
+        let exercise = Exercise {
+            reached: tried.thoroughness.reached,
+            fired: fired.fold(0, |bits, (fault, _)| bits | 1 << *fault as u32),
+        };
+        let mut gaps = match set.has_script() || tried.runs == 0 {
+            true => Gaps::default(),
+            false => Gaps::of(&set.scenario, built, exercise),
+        };
+        gaps.main_question.take_if(|_| !is_explored);
         Self {
+            gaps,
             set,
             is_explored,
             tried,
@@ -74,6 +88,7 @@ impl Row {
             run.is_violated = true;
             self.tried.failing += 1;
         }
+        self.complete_gaps();
         self.runs = if are_saved { runs } else { Vec::new() };
         self.exit = match &self.lost {
             _ if !self.groups.is_empty() && !self.set.expected.is_any() => Exit::Unexpected,
@@ -83,6 +98,20 @@ impl Row {
         };
     }
 
+    /// Adds what the seeds have given up after known defects. Runs that have ended at another violation claim nothing, so they
+    /// have no gaps.
+    fn complete_gaps(&mut self) {
+        let known: Option<Vec<_>> = self.groups.iter().map(|group| group.first.known).collect();
+        let Some(known) = known.filter(|known| !known.is_empty() || self.lost.is_none()) else {
+            return self.gaps = Gaps::default();
+        };
+        for (known, group) in known.into_iter().zip(&self.groups) {
+            self.gaps
+                .all
+                .extend(known.gaps(&self.set.scenario, group.first.property));
+        }
+    }
+
     /// Returns why the absence of a violation says nothing.
     pub fn hollow(&self) -> Option<String> {
         match &self.missing[..] {
@@ -90,7 +119,7 @@ impl Row {
             _ if self.tried.events == 0 && self.tried.runs > 0 => {
                 Some("nothing can happen in this scenario".to_owned())
             }
-            [] => None,
+            [] => self.gaps.main_question.clone(),
             missing => Some(format!("no run reaches {}", missing.join(", "))),
         }
     }
@@ -99,7 +128,7 @@ impl Row {
     pub fn unit(&self) -> &'static str {
         match (self.set.has_script(), self.is_explored) {
             (true, _) => "play",
-            (false, true) => "exploration",
+            (false, true) => "seed",
             (false, false) => "run",
         }
     }

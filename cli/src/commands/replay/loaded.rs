@@ -56,12 +56,16 @@ pub fn load(call: &mut Call<'_>, given: &str) -> Result<LoadedTrace, CallError> 
 }
 
 /// Replays a trace as far as this build repeats it.
-pub fn repeat(trace: TraceFile, given: &str) -> Result<LoadedTrace, CallError> {
+pub fn repeat(mut trace: TraceFile, given: &str) -> Result<LoadedTrace, CallError> {
     crash::working_on(format!(
         "{} of the trace {given}, rules {}",
         trace.scenario.name, trace.header.preset
     ));
     let built = trace.built()?;
+    // The trace may be written by hand, or be older than the property that it violates.
+    if trace.header.violated.is_none() && trace.pace() == TimeModel::Free {
+        trace.header.violated = trace.violation_on_replay(&built);
+    }
     let mut reach = trace.reach(&built);
     let clients = (reach.steps == trace.steps.len())
         .then(|| ClientLog::of(&trace, &built))

@@ -87,6 +87,17 @@ impl TraceFile {
             }),
         }
     }
+
+    /// Returns the first violation of a safety property that this build sees in the steps, whatever the header says.
+    pub fn violation_on_replay(&self, built: &ClusterSetup) -> Option<Violated> {
+        let (step, violation) = Replay::new(self, built).finish().ok()?.violation?;
+        Some(Violated {
+            property: violation.property.to_owned(),
+            about: violation.failure.about,
+            step,
+            reason: violation.failure.reason,
+        })
+    }
 }
 
 /// Whether the recorded violation of a liveness property occurs at the end.

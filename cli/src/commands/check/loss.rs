@@ -1,0 +1,76 @@
+//! Judges a lost record that the selected properties allow: Kafka accepts the loss only if one of its excuses applies.
+
+use checker::losses::{Premise, premise};
+use checker::properties::{no_acked_loss, no_committed_loss};
+use models::Kafka;
+use models::config::TimeModel;
+use models::settle::settled;
+use sim_core::trace::{Decision, perform};
+use sim_core::{Registered, Scratch, register};
+use sim_diagnosis::case::Case;
+use sim_diagnosis::known::{Known, identify};
+use sim_formats::build::{build, left_out};
+use sim_formats::scenario::schema::Scenario;
+
+use super::outcome::Counterexample;
+use crate::commands::Call;
+use crate::exit::CallError;
+
+/// A run that loses an acknowledged record, and violates no selected property.
+pub struct UncheckedLoss {
+    pub found: Counterexample,
+    /// `None` if Kafka promises to keep the record.
+    pub premise: Option<Premise>,
+    /// The known defect behind a loss without a premise.
+    pub known: Option<&'static Known>,
+}
+
+/// Returns the properties of lost records that a scenario does not select, the stricter one last. A search tolerates their violations.
+pub fn unselected(scenario: &Scenario) -> Vec<Registered<Kafka>> {
+    let is_unselected = |name: &str| left_out(scenario, TimeModel::Free).any(|left| left.name == name);
+    if !is_unselected(no_acked_loss::ABOUT.name) {
+        return Vec::new();
+    }
+    let both = [
+        register::<Kafka, no_committed_loss::NoCommittedLoss>(),
+        register::<Kafka, no_acked_loss::NoAckedLoss>(),
+    ];
+    both.into_iter()
+        .filter(|property| is_unselected(property.name))
+        .collect()
+}
+
+impl UncheckedLoss {
+    /// Shortens and saves a trace that violates one of the [`unselected`] properties.
+    pub fn save(
+        call: &mut Call<'_>,
+        scenario: &Scenario,
+        (property, trace): (&str, &[Decision<Kafka>]),
+        name: &str,
+    ) -> Result<Self, CallError> {
+        let scenario = Scenario {
+            properties: vec![property.to_owned()],
+            omit: Vec::new(),
+            ..scenario.clone()
+        };
+        let built = build(&scenario, Some(TimeModel::Free)).expect("the same cluster was built with other properties");
+        let found = super::shortened(call, &built, trace);
+        let case = Case { scenario, found };
+        let premise = premise_of(&case);
+        let kind = if premise.is_some() { "accepted-loss" } else { "loss" };
+        Ok(Self {
+            premise,
+            known: premise.is_none().then(|| identify(&case)).flatten(),
+            found: super::save(call, &case.scenario, case.found, &format!("{name}-{kind}"))?,
+        })
+    }
+}
+
+fn premise_of(case: &Case) -> Option<Premise> {
+    let built = case.built();
+    let (mut world, mut scratch) = (settled(&built.config), Scratch::default());
+    for decision in &case.found.decisions {
+        perform(&mut world, decision, &mut scratch).expect("a search replays its own trace");
+    }
+    premise(&world, &case.found.violation.failure.about)
+}

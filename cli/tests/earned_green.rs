@@ -1,0 +1,237 @@
+//! Tests that a green verdict names what it has not exercised, and that a loss is accepted only under its premise.
+
+use models::rules::Features;
+use models::rules::defects::behind_closed_races;
+use scenarios::bugs::Catalogue;
+use scenarios::bugs::releases::{named, presets};
+use serde_json::{Value, json};
+
+use crate::folder::root;
+use crate::known::{answer, folder_with, names};
+
+/// Runs a command on a file of `cli/tests/verdicts`.
+#[track_caller]
+fn on(file: &str, verb: &str, flags: &str, code: i32) -> Value {
+    answer(&folder_with(file), &format!("{verb} {file} {flags}"), code)
+}
+
+fn gaps(answer: &Value) -> Vec<String> {
+    let all = answer["gaps"].as_array().into_iter().flatten();
+    all.map(|gap| format!("{} {}", gap["kind"].as_str().unwrap(), gap["name"].as_str().unwrap()))
+        .collect()
+}
+
+#[test]
+fn a_fault_that_never_happens_is_a_gap_and_the_only_one_makes_the_result_inconclusive() {
+    for flags in ["", "--reduce none"] {
+        let alone = on("wipe-alone.ron", "check", flags, 3);
+        assert_eq!(
+            (gaps(&alone), &alone["hollow"]),
+            (vec!["fault wipe".to_owned()], &json!(true))
+        );
+    }
+    let explored = on("wipe-alone.ron", "explore", "--runs 2", 3);
+    assert_eq!(gaps(&explored["results"][0]), ["fault wipe"]);
+    assert_eq!(
+        gaps(&on("wipe-alone.ron", "check", "--faults wipe=1,reset=1", 0)),
+        ["fault wipe"]
+    );
+    let with_stop = on(
+        "wipe-alone.ron",
+        "check",
+        "--faults wipe=1,kill=1 --property log-agreement",
+        0,
+    );
+    assert_eq!(with_stop["gaps"], json!([]));
+}
+
+#[test]
+fn a_command_that_is_always_refused_is_named() {
+    let is_named = |answer: &Value| {
+        gaps(answer)
+            .iter()
+            .any(|gap| gap.starts_with("command UpgradeFeatures("))
+    };
+    assert!(is_named(&on("refused-upgrade.ron", "check", "", 3)));
+    assert!(is_named(
+        &on("refused-upgrade.ron", "explore", "--runs 2", 3)["results"][0]
+    ));
+    assert!(!is_named(&on("not-accepted.ron", "check", "--faults admin=1", 0)));
+}
+
+#[test]
+fn a_group_that_never_commits_proves_nothing_about_offsets() {
+    let checked = on("nothing-committed.ron", "check", "--property offsets-kept", 3);
+    assert_eq!(gaps(&checked), ["mechanism offset-committed"]);
+}
+
+#[test]
+fn liveness_does_not_hold_if_a_run_can_end_without_a_controller() {
+    let checked = on("no-controller.ron", "check", "--faults broker-kill=1,admin=1", 3);
+    assert_eq!(gaps(&checked), ["unjudged no-controller"]);
+    assert_eq!(checked["liveness"], "inconclusive");
+}
+
+#[test]
+fn a_release_names_the_bugs_behind_its_closed_races() {
+    let closed = on("closed-race.ron", "check", "--property log-agreement", 0);
+    assert_eq!(gaps(&closed), ["bug kafka-14704", "bug kafka-18723"]);
+    let open = on("closed-race.ron", "check", "--set truncation_race=open", 1);
+    assert_eq!(open["property"], "log-agreement");
+}
+
+/// `sim matrix` finds each bug under the releases of its card, with the switches that the card lists for them.
+#[test]
+fn each_bug_of_a_release_is_in_its_preset_or_needs_an_operator_or_is_named_as_a_gap() {
+    let catalogue = Catalogue::embedded().unwrap();
+    let mut named_as_gap = 0;
+    for (bug, release) in catalogue
+        .bugs
+        .iter()
+        .flat_map(|bug| presets().map(move |release| (bug, release)))
+    {
+        let switches = named(bug, release.name).into_iter().flat_map(|range| range.with.keys());
+        // An operator turns ELR on with a feature level, and sets the settings of topics.
+        for switch in switches.filter(|key| *key != "elr" && Features::TABLE.iter().any(|(name, ..)| name == key)) {
+            let mut gaps = behind_closed_races(&release.features);
+            assert!(
+                gaps.any(|gap| gap == (&bug.name, switch)),
+                "{} under {}",
+                bug.name,
+                release.name
+            );
+            named_as_gap += 1;
+        }
+    }
+    assert!(named_as_gap >= 2);
+}
+
+#[test]
+fn a_loss_without_an_excuse_is_not_accepted_whichever_properties_are_selected() {
+    let checked = on("not-accepted.ron", "check", "", 0);
+    assert_eq!(checked["promised_loss"]["known"]["name"], "raised-min-isr");
+    assert_ne!(checked["accepted_loss"]["verdict"], "found");
+}
+
+#[test]
+fn an_accepted_loss_has_its_premise() {
+    let premise = |faults: &str| {
+        let flags = format!("--faults {faults} --property no-committed-loss");
+        on("two-zones.ron", "check", &flags, 0)["accepted_loss"]["premise"].take()
+    };
+    assert_eq!(premise("power-all=1"), "2 of the 2 promised copies were destroyed");
+    assert!(
+        premise("power=1,kill=1")
+            .as_str()
+            .unwrap()
+            .contains("the last known leader")
+    );
+    assert_eq!(premise("power=1"), Value::Null);
+}
+
+#[test]
+fn the_steps_of_kip_903_violate_isr_complete() {
+    let folder = folder_with("kip-903.trace.ron");
+    let replayed = folder.line("replay kip-903.trace.ron").stdout;
+    assert!(replayed.contains("violates isr-complete"), "{replayed}");
+    assert_eq!(
+        answer(&folder, "explain kip-903.trace.ron", 0)["known"]["name"],
+        "kip-903"
+    );
+}
+
+#[test]
+fn an_old_release_names_its_famous_loss_and_the_rules_that_cure_it() {
+    let folder = folder_with("two-zones.ron");
+    let checked = answer(&folder, "check two-zones.ron --preset kraft-3.9", 1);
+    assert_eq!(names(&checked["known"]["violations"]), ["kip-966"]);
+    assert_eq!(
+        checked["known"]["fixes"],
+        json!(["elr=on", "unclean_shutdown=leaves-elr"])
+    );
+    let explained = folder
+        .line(&format!("explain {}", checked["trace"].as_str().unwrap()))
+        .stdout;
+    assert!(
+        explained.contains("but elr=on and unclean_shutdown=leaves-elr together"),
+        "{explained}"
+    );
+    let sized = on("restart-size.ron", "check", "--expect violates", 0);
+    assert_eq!(names(&sized["known"]["violations"]), ["kafka-20732"]);
+}
+
+#[test]
+fn a_sweep_does_not_decide_a_search_that_has_lost_its_fault() {
+    let swept = on("masked.ron", "sweep", "--change maximal_isr=off", 3);
+    assert_eq!(swept["decided"], 0);
+    assert!(gaps(&swept).contains(&"without-fault power".to_owned()), "{swept}");
+}
+
+#[test]
+fn a_sample_that_misses_a_defect_is_no_cure() {
+    let folder = folder_with("masked.ron");
+    let ran = folder.line("sweep masked.ron --change truncation=high-watermark --format json");
+    let swept: Value = serde_json::from_str(&ran.stdout).unwrap();
+    let violations = swept["violations"].as_array().unwrap();
+    assert!(
+        !violations.is_empty() && violations.iter().all(|one| one["effect"] != "cures"),
+        "{swept}"
+    );
+}
+
+#[test]
+fn a_remote_read_of_committed_records_violates_nothing() {
+    assert_eq!(on("remote-read.ron", "check", "", 0)["verdict"], "holds");
+}
+
+#[test]
+fn a_first_state_that_violates_a_property_is_reported_with_any_reduction() {
+    for flags in ["", "--reduce eager"] {
+        assert_eq!(on("violated-at-start.ron", "check", flags, 1)["steps"], 0);
+    }
+}
+
+#[test]
+fn unreadable_remote_records_violate_safety() {
+    let checked = answer(&crate::folder::Folder::new(), "check shadowed-segment --small", 0);
+    assert_eq!(checked["safety"], "violated");
+}
+
+#[test]
+fn a_red_verdict_begins_with_the_failure_and_shows_each_fault() {
+    let folder = crate::folder::Folder::new();
+    let text = folder.line("check kafka-14292 --small").stdout;
+    assert!(
+        text.lines()
+            .nth(1)
+            .unwrap()
+            .contains("is still running after it was asked to stop"),
+        "{text}"
+    );
+    assert!(text.contains("starts a controlled shutdown"), "{text}");
+}
+
+#[test]
+fn each_trace_that_was_not_analysed_has_its_judgement() {
+    let folder = crate::folder::Folder::new();
+    for (place, name) in [
+        ("docs", "stranded-observer"),
+        ("docs", "expired-read-replica"),
+        ("docs", "stale-expansion"),
+        ("real", "first-partition"),
+    ] {
+        let trace = root().join(format!("{place}/findings/{name}.trace.ron"));
+        folder.write("t.trace.ron", std::fs::read(trace).unwrap());
+        assert_eq!(answer(&folder, "explain t.trace.ron", 0)["known"]["name"], name);
+    }
+    // Its cause lies in the steps that follow the trace by themselves.
+    assert_eq!(
+        on("open-shutdown.trace.ron", "explain", "", 0)["known"]["name"],
+        "repeated-write"
+    );
+    // The lag timer is certain to remove the member without a replica.
+    let replayed = folder_with("open-cancel.trace.ron")
+        .line("replay open-cancel.trace.ron")
+        .stderr;
+    assert!(replayed.contains("no longer violates write-answered"), "{replayed}");
+}
