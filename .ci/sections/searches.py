@@ -19,6 +19,7 @@ FIXES = [
     ("kraft-4.4", "reassignment_completion=all-targets"),
     ("kraft-4.4", "hw_recheck=answered"),
     ("kraft-4.4", "report_elects=on"),
+    ("kraft-4.4", "elr_own_minimum=on"),
     ("zk-3.9", "reassignment_in_sync=on"),
     ("zk-3.9", "reassignment_leader=on"),
     ("zk-3.9", "failover_trims_isr=on"),

@@ -9,6 +9,7 @@ import engines
 import larger_tests
 import real
 import searches
+import worlds
 from run import Run
 
 
@@ -139,6 +140,7 @@ SECTIONS = [
             Part(
                 "mechanism-sweeps", "so do the sweeps of these scenarios, and no proposed fix breaks a property", searches.mechanism_sweeps
             ),
+            Part("generated-worlds", "1,000 generated clusters have only known defects, and only losses with an excuse", worlds.hunt),
         ],
         Fault(
             "followers truncate to their high watermark in a scenario that also has known defects",
