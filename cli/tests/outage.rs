@@ -139,3 +139,32 @@ fn a_recovery_names_brokers_and_partitions_although_all_have_a_leader() {
         Start the brokers that are down, in any order: 1, 2.\n";
     assert_eq!(folder.line("plan recover short.txt").stdout, expected);
 }
+
+/// Many reports begin with a leader that is the only member of the ISR.
+const ALONE: &str = r#"(
+    name: "alone", preset: "kraft-3.3", control: Kraft(controllers: [101]), brokers: [1, 2],
+    topics: [(name: "t", assignment: [[1, 2]])],
+    state: (partitions: {"t": {0: (leader: 1, isr: [1])}}),
+    clients: [Producer(id: "p", topic: "t", records: 1)],
+    faults: (kill: 1, wipe: 1),
+)"#;
+
+#[test]
+fn a_follower_outside_the_isr_catches_up_in_a_search() {
+    let folder = Folder::new();
+    folder.write("alone.ron", ALONE);
+    folder.write("calm.ron", ALONE.replace("kill: 1, wipe: 1", ""));
+    for line in ["explore alone.ron --property isr-recovers --runs 3", "check calm.ron"] {
+        let ran = folder.line(line);
+        assert_eq!(ran.code, 0, "sim {line}\n{}{}", ran.stdout, ran.stderr);
+    }
+}
+
+#[test]
+fn a_trace_in_which_the_follower_was_stuck_still_replays() {
+    let folder = Folder::new();
+    folder.write("old.trace.ron", include_str!("notes/stuck-follower.trace.ron"));
+    let ran = folder.line("replay old.trace.ron");
+    assert_eq!((ran.code, ran.stderr.as_str()), (0, ""), "{}", ran.stdout);
+    assert!(ran.stdout.contains("no-acked-loss"), "{}", ran.stdout);
+}

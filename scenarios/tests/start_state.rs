@@ -58,8 +58,8 @@ fn topics(built: &ClusterSetup, world: &World<'_>) -> Vec<TopicView> {
     )
 }
 
-/// Checks that the cluster of a table shows the table, with and without a clock, and that it keeps this state. Returns the
-/// brokers that are down.
+/// Checks that the cluster of a table shows the table, with and without a clock, and that it keeps this state with a clock.
+/// Returns the brokers that are down.
 #[track_caller]
 fn keeps(text: &str, preset: &str) -> Vec<u32> {
     let scenario = imported(text, preset).scenario;
@@ -69,7 +69,20 @@ fn keeps(text: &str, preset: &str) -> Vec<u32> {
         assert_eq!(topics(&built, &world), rows(text), "{pace:?}");
         if pace == TimeModel::Free {
             settle::settle(&mut world, &mut Scratch::default());
-            assert_eq!(topics(&built, &world), rows(text), "settled");
+            // Without a clock, the followers on running brokers catch up. Nothing else changes.
+            let mut settled = topics(&built, &world);
+            let tables = settled.iter_mut().flat_map(|topic| &mut topic.partitions);
+            for (row, first) in tables.zip(rows(text).into_iter().flat_map(|topic| topic.partitions)) {
+                let runs = |id: &&NodeId| first.leader.is_some() && scenario.state.offline().all(|down| down != **id);
+                assert!(
+                    first.replicas.iter().filter(runs).all(|id| row.isr.contains(id)),
+                    "{row:?}"
+                );
+                if row.isr.len() > first.isr.len() {
+                    (row.isr, row.elr) = (first.isr, first.elr);
+                }
+            }
+            assert_eq!(settled, rows(text), "settled");
         }
     }
     let built = build_session(&scenario).expect("the scenario can be simulated");

@@ -3,17 +3,19 @@
 //! The handlers do most of it: brokers end, and the controller writes the state of each partition in a new leader epoch.
 //! Only logs and fetchers are changed directly, because no order of faults makes a single replica of a broker stay behind.
 //!
-//! A replica outside the ISR on a running broker is stuck until the broker restarts or the leader changes. It would
-//! otherwise have caught up. Members of the ISR and the ELR start with an unflushed record named `earlier`, which the
-//! other replicas lack.
+//! With a clock, a replica outside the ISR on a running broker is stuck until the broker restarts or the leader changes,
+//! because it would otherwise catch up in the first milliseconds. Without a clock it may fetch at any step, so a search
+//! covers both the runs in which it catches up and those in which it is still behind at a fault.
+//!
+//! Members of the ISR and the ELR start with an unflushed record named `earlier`, which the other replicas lack.
 
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 
-use sim_core::{Action, Input, Model, Offer, Offers, Op};
+use sim_core::{Action, Arrival, Context, Effects, Harmless, Input, Model, Offer, Offers, Op, Since};
 
 use super::authority;
-use crate::config::{Config, PartitionStart};
+use crate::config::{Config, PartitionStart, TimeModel};
 use crate::fact::{Fact, Stored};
 use crate::message::Command;
 use crate::metadata::{PartitionState, Recovery};
@@ -62,6 +64,9 @@ pub fn prepare(cluster: &mut impl Preparation) {
     }
     if has_states {
         resume_copies(cluster, &down);
+        if cluster.world().config().pace == TimeModel::Free {
+            back_off_followers(cluster, &down);
+        }
     }
 }
 
@@ -310,4 +315,29 @@ fn resume_copies(cluster: &mut impl Preparation, down: &[BrokerId]) {
     for (node, timer) in fetchers {
         cluster.perform(&Offer::new(Action::Fire(node, timer)).step(node, Input::Fired(timer)));
     }
+}
+
+/// Lets the other live replicas outside the ISR wait for the end of a backoff, after which they fetch.
+///
+/// They send nothing yet, so that a stored trace in which they never fetch finds the same messages in its queues.
+fn back_off_followers(cluster: &mut impl Preparation, down: &[BrokerId]) {
+    let world = cluster.world();
+    let config = world.config();
+    let mut values = world.values().to_vec();
+    // Only a clock reads the effects of arming a timer.
+    let (mut chooser, mut effects) = (Harmless, Effects::<Kafka>::default());
+    for partition in config.all_partitions() {
+        let replicas = config.placed(partition).assignment.iter();
+        for id in replicas.filter(|id| !down.contains(id)) {
+            if let Value::Replica(replica) = &mut values[world.index(Slot::Replica(*id, partition))]
+                && let Role::Follower(following) = &mut replica.role
+                && following.fetch == FetchState::Failed
+            {
+                following.fetch = FetchState::BackingOff;
+                let mut cx = Context::new(Node::Broker(*id), config, Arrival::InOrder, &mut chooser, &mut effects);
+                cx.arm(&mut replica.timers, Timer::FetchBackoff(partition), Since::Now);
+            }
+        }
+    }
+    cluster.set_values(values);
 }

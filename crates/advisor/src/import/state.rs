@@ -60,8 +60,8 @@ pub(super) fn add(topics: &[TopicView], scenario: &mut Scenario, assumed: &mut V
     if !stuck.is_empty() {
         let partitions = listed(&stuck, NAMES_MAX);
         assumed.push(format!(
-            "a replica outside the ISR on a running broker does not fetch until its broker restarts or the leader changes: \
-             {partitions}"
+            "in a timed run, a replica outside the ISR on a running broker does not fetch until its broker restarts or the \
+             leader changes: {partitions}"
         ));
     }
     if scenario.brokers.iter().all(|id| offline.all.contains(id)) {

@@ -23,8 +23,8 @@ pub struct StartState {
     pub partitions: BTreeMap<String, BTreeMap<PartitionIndex, PartitionStart>>,
 }
 
-/// The fields are the columns of `kafka-topics --describe`. Replicas outside `isr` and `elr` start behind the leader and stuck,
-/// except those that a reassignment is adding.
+/// The fields are the columns of `kafka-topics --describe`. Replicas outside `isr` and `elr` start behind the leader. In a
+/// search without a clock they can catch up. With a clock they are stuck, except those that a reassignment is adding.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct PartitionStart {
