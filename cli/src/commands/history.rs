@@ -3,6 +3,7 @@
 use checker::history::{Anomaly, ClientEvent, history_of, judge};
 use checker::narrate::ReplayedTrace;
 use serde_json::{Value, json};
+use sim_cluster::irregularities::Irregularity;
 
 use crate::process::output::{Output, Tone};
 use crate::report::each;
@@ -11,6 +12,8 @@ use crate::report::each;
 pub struct History {
     events: Vec<ClientEvent>,
     anomalies: Vec<Anomaly>,
+    /// Sentences about irregular records in the logs, which no client need have seen.
+    in_logs: Vec<String>,
 }
 
 impl History {
@@ -19,7 +22,18 @@ impl History {
         let mut events = history_of(replayed_trace);
         events.retain(|event| event.step <= to);
         let anomalies = judge(&events);
-        History { events, anomalies }
+        History {
+            events,
+            anomalies,
+            in_logs: Vec::new(),
+        }
+    }
+
+    /// Adds the irregular records of the logs, so that the last line does not suggest that there are none.
+    pub fn beside(self, irregularities: &[Irregularity]) -> History {
+        let sentences = irregularities.iter().map(Irregularity::sentences);
+        let in_logs = sentences.map(|[what, _]| what).collect();
+        History { in_logs, ..self }
     }
 
     /// # JSON: History
@@ -66,7 +80,10 @@ impl History {
             }
         }
         if wrong().next().is_none() {
-            out.line("The clients saw no anomaly.");
+            match self.in_logs.is_empty() {
+                true => out.line("The clients saw no anomaly."),
+                false => writeln!(out, "The clients saw no anomaly, but {}.", self.in_logs.join("; ")),
+            }
         }
     }
 }

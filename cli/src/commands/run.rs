@@ -195,7 +195,7 @@ fn history(played: &Played) -> Result<History, CallError> {
     let initial = played.built.initial().into_values();
     let replayed_trace = ReplayedTrace::outline(&played.built.config, &initial, &played.decisions);
     let replayed_trace = replayed_trace.map_err(|stuck| Diagnostic::error(Kind::Internal, stuck.to_string()))?;
-    Ok(History::of(&replayed_trace, replayed_trace.last()))
+    Ok(History::of(&replayed_trace, replayed_trace.last()).beside(&played.irregularities))
 }
 
 /// Refuses to write tables over a file that holds something else.
@@ -248,6 +248,10 @@ impl Report for PlayReport<'_> {
         }
         out.text(played.outages());
         out.text(verdict);
+        for irregularity in &played.irregularities {
+            let [what, why] = irregularity.sentences();
+            writeln!(out, "records     {what}\n            {why}");
+        }
         cut_short(played).iter().for_each(|sentence| out.line(sentence));
         if let (Expectation::Violates(property), true) = (&played.scenario.expect, played.violations.is_empty()) {
             writeln!(out, "expected    a violation of {property}, but this seed shows none");
@@ -273,6 +277,8 @@ impl Report for PlayReport<'_> {
     /// - `not_counted`: Records were lost without violating a checked property.
     /// - `losses`: Acknowledged records are `gone`, or `unreadable` for lack of a leader. `promised` says whether Kafka should have
     ///   kept them.
+    /// - `irregularities`: The `records` in the log of a `broker` for a `partition`, each with its `value` and `offsets`. Their `kind` is
+    ///   `duplicate`, `out-of-order` or `replicas-differ`. `allowed` says whether Kafka permits that, and `reason` says why.
     /// - `stopped`: The run ended before its script did.
     /// - `differences`: The fields that differ from `--expect-file`.
     /// - `history`: See `docs/json.md#history`.
@@ -298,6 +304,7 @@ impl Report for PlayReport<'_> {
             "not_counted": played.uncounted_loss(),
             "faults": played.faults,
             "losses": played.losses,
+            "irregularities": played.irregularities,
             "stopped": cut_short(played),
             "violations": violations,
             "history": self.history.as_ref().map(History::json),
@@ -312,18 +319,19 @@ impl Report for PlayReport<'_> {
         let tables = (!self.args.show.is_empty()).then_some("tables");
         let keys = tables
             .into_iter()
-            .chain(["stopped", "losses", "history", "differences"]);
+            .chain(["stopped", "losses", "irregularities", "history", "differences"]);
         let rest = keys.filter_map(|key| Some(json!({ key: whole.get(key)? })));
         Some(events.into_iter().chain(rest).collect())
     }
 }
 
 /// The keys that the JSON has only with a value.
-const OPTIONAL: [&str; 8] = [
+const OPTIONAL: [&str; 9] = [
     "not_applicable",
     "not_counted",
     "faults",
     "losses",
+    "irregularities",
     "stopped",
     "violations",
     "history",

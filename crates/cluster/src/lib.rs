@@ -9,7 +9,7 @@
 //! | [`play`] | plays the script of a scenario |
 //! | `cluster` | the facade: owns the parts, runs the event loop, dispatches commands |
 //! | `journal`, [`timeline`] | the observers: the choices of a seed, properties and a journal; a run as plain data over time |
-//! | `lost_records` | finds the acknowledged records that consumers cannot read |
+//! | `lost_records`, `irregular_records` | find the acknowledged records that consumers cannot read, duplicates, and replicas that differ |
 //! | [`admin`] | requests of admin clients outside the simulation |
 //! | `operator` | the admin tools |
 //! | `clients` | the workload of a scenario, producers, and the tools that write and read records |
@@ -25,7 +25,7 @@
 //! | `guide` | the traits through which the owner of a cluster makes its choices and observes it |
 //! | `throttles`, `server_logs` | the bytes of followers' fetches, and the log files of the nodes |
 //! | `records` | the contents of records, and the state of their producers. The logs of the model have only their ids |
-//! | [`losses`], [`view`] | a loss with its reason in words, and the state as Kafka's tools show it |
+//! | [`losses`], [`irregularities`], [`view`] | a loss or a duplicate with its reason in words, and the state as Kafka's tools show it |
 //! | `metadata`, [`state`] | the leaders and replicas of partitions, and single slots of a world |
 //! | `agenda`, `replies`, `settings`, `notes` | scheduled tasks, responses, settings, notes for a shell |
 //! | `execution`, `exchanges`, `intervention` | plain types of the others |
@@ -46,6 +46,8 @@ mod files;
 mod growth;
 mod guide;
 mod intervention;
+mod irregular_records;
+pub mod irregularities;
 mod journal;
 pub mod losses;
 mod lost_records;

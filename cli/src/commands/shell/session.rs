@@ -3,6 +3,7 @@
 use std::collections::VecDeque;
 use std::path::Path;
 
+use sim_cluster::irregularities::Irregularity;
 use sim_core::words::labelled_list;
 use sim_formats::scenario::schema::Scenario;
 use sim_shell::EnteredCommand;
@@ -88,10 +89,18 @@ impl Session {
             .as_ref()
             .and_then(|file| input::placement_warning(file, self.scenario()));
         out.new_problems(moved.as_slice());
-        let losses = self.history.terminal().losses();
-        let losses: Vec<String> = losses.iter().map(|line| format!("# {line}")).collect();
-        if !self.last_lines.ends_with(&losses) {
-            losses.iter().for_each(|line| out.verbatim(format!("{line}\n")));
+        let terminal = self.history.terminal();
+        let mut records = terminal.losses();
+        records.extend(
+            terminal
+                .cluster()
+                .irregularities()
+                .iter()
+                .flat_map(Irregularity::sentences),
+        );
+        let records: Vec<String> = records.iter().map(|line| format!("# {line}")).collect();
+        if !self.last_lines.ends_with(&records) {
+            records.iter().for_each(|line| out.verbatim(format!("{line}\n")));
         }
         Ok(exit)
     }

@@ -303,6 +303,7 @@ pub(super) fn send_with(
             continue;
         }
         let id = add_batch(context, ticket, std::slice::from_ref(record))[0];
+        context.records_mut().note_producer(id, producer.client);
         let by_key = producer.hash(record).map_or(Target::Any, Target::Hash);
         accepted.push(Record {
             id,

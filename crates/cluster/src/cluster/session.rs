@@ -26,6 +26,8 @@ use crate::coordinators::MemberTimeout;
 use crate::driver::Goal;
 use crate::execution::NotModelled;
 use crate::intervention::Intervention;
+use crate::irregular_records::irregular_records;
+use crate::irregularities::Irregularity;
 use crate::journal::{After, AfterViolation, Bounds, Ended, Entry, Journal, PowerLoss, RunResult, Watched};
 use crate::losses::Loss;
 use crate::operator::{SettingsWait, Timeouts};
@@ -175,13 +177,20 @@ impl<'c, 'w> Cluster<'c, Journal<'c, 'w>> {
         lost_records::lost_records(self)
     }
 
-    /// Describes the outages and losses since the last call. After a fault without an outage, says so.
+    /// Returns the committed records that are stored twice or out of order, and those in which replicas differ.
+    pub fn irregularities(&self) -> Vec<Irregularity> {
+        irregular_records(self, &self.simulation.files)
+    }
+
+    /// Describes the outages, losses and irregular records since the last call. After a fault without an outage, says so.
     pub fn news(&mut self, after: After) -> Vec<String> {
         let Simulation { core, guide, .. } = &mut self.simulation;
         let (mut lines, may_have_lost) = guide.report_outages(core.world().config(), core.now(), after);
         if may_have_lost {
             let losses = self.losses();
             lines.extend(self.simulation.guide.report_losses(losses));
+            let irregularities = self.irregularities();
+            lines.extend(self.simulation.guide.report_irregularities(&irregularities));
         }
         lines
     }

@@ -137,6 +137,8 @@ pub(crate) struct ReportCursor {
     /// The number of outages until then.
     pub(super) outages: usize,
     pub(super) lost: BTreeSet<LostRecord>,
+    /// The sentences about irregular records.
+    pub(super) irregular: BTreeSet<[String; 2]>,
 }
 
 /// The outages to describe.

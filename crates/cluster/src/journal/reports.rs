@@ -8,6 +8,7 @@ use sim_core::{Instant, Span};
 use super::effects::{After, AfterFault, LostMajority, ReportCursor, Window, effects, seconds, sentences, tenths};
 use super::outages::Outage;
 use super::run::Journal;
+use crate::irregularities::Irregularity;
 use crate::losses::{Loss, State};
 
 impl Journal<'_, '_> {
@@ -71,6 +72,13 @@ impl Journal<'_, '_> {
         let records = losses.iter().flat_map(|loss| loss.records.iter().cloned());
         self.reported.lost.extend(records);
         losses.iter().flat_map(Loss::sentences).collect()
+    }
+
+    /// Describes those of these irregularities that have changed since an earlier call.
+    pub(crate) fn report_irregularities(&mut self, irregularities: &[Irregularity]) -> Vec<String> {
+        let all = irregularities.iter().map(Irregularity::sentences);
+        let new = all.filter(|sentences| self.reported.irregular.insert(sentences.clone()));
+        new.flatten().collect()
     }
 
     /// Returns the time from which on all replicas are in sync, if some were not.

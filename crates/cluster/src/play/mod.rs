@@ -38,6 +38,7 @@ use crate::context::Context;
 use crate::driver::Goal;
 use crate::guide::Observer;
 use crate::intervention::Intervention;
+use crate::irregularities::Irregularity;
 use crate::journal::{Bounds, Journal, PowerLoss};
 use crate::losses::Loss;
 use crate::metadata::lacks_a_leader;
@@ -110,6 +111,8 @@ pub struct Played {
     pub faults: Vec<AfterFault>,
     /// The acknowledged records that consumers cannot read at the end.
     pub losses: Vec<Loss>,
+    /// The records that are stored twice or out of order at the end, and those in which replicas differ.
+    pub irregularities: Vec<Irregularity>,
     /// The state at the end.
     pub values: Vec<Value>,
     /// All settings at the end, if operators have changed settings of brokers.
@@ -345,6 +348,7 @@ impl<'p, 'w> Player<'p, 'w> {
         let repeated = self.cluster.core().ledger.repeated_reads();
         let unchecked = self.cluster.coordinators().without_coordinator(self.cluster.world());
         let losses = self.cluster.losses();
+        let irregularities = self.cluster.irregularities();
         let time = self.cluster.now().saturating_since(self.cluster.guide().begin());
         let given = self.cluster.cluster_settings().configs().of_brokers();
         let gaps = self.cluster.gaps().cloned().collect();
@@ -375,6 +379,7 @@ impl<'p, 'w> Player<'p, 'w> {
             outages: run.outages,
             faults: run.faults,
             losses,
+            irregularities,
         }
     }
 }

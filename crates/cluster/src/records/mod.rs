@@ -11,7 +11,7 @@ use models::coordinator::txn::{Marker, Producer};
 use models::decisions::sequence::Numbered;
 use models::replication::segments::{BATCH_BYTES, StoredBatch, StoredRecord, record_bytes};
 use models::state::log::Batch;
-use models::terms::ids::{LeaderEpoch, Offset, RecordId};
+use models::terms::ids::{ClientId, LeaderEpoch, Offset, RecordId};
 use models::terms::{Header, Stamp};
 use sim_core::Instant;
 
@@ -36,6 +36,8 @@ struct Content {
     /// The part that belongs to a transaction.
     mark: Option<Mark>,
     numbered: Option<SequencedRecord>,
+    /// Its producer, if that has a client library.
+    producer: Option<ClientId>,
 }
 
 /// The identity of a record of an idempotent producer without a transaction (KIP-98).
@@ -108,6 +110,7 @@ impl Records {
             value,
             mark: None,
             numbered: None,
+            producer: None,
         };
         self.contents.insert(id, content);
         id
@@ -162,6 +165,18 @@ impl Records {
 
     pub fn numbered(&self, record: RecordId) -> Option<SequencedRecord> {
         self.content(record)?.numbered
+    }
+
+    /// Notes that a producer with a client library sends this record.
+    pub(crate) fn note_producer(&mut self, record: RecordId, producer: ClientId) {
+        self.contents
+            .get_mut(&record)
+            .expect("the record has a content")
+            .producer = Some(producer);
+    }
+
+    pub(crate) fn producer(&self, record: RecordId) -> Option<ClientId> {
+        self.content(record)?.producer
     }
 
     /// Notes that a record belongs to a transaction.
