@@ -8,6 +8,7 @@ use scenarios::builtin::{self, Builtin};
 use sim_advisor::import::{DescribedFeatures, Files, ImportResult};
 use sim_cluster::compare::Plane;
 use sim_formats::build::names;
+use sim_formats::fixes::LaterRules;
 use sim_formats::preset::for_control;
 use sim_formats::scenario::load;
 use sim_formats::scenario::schema::Scenario;
@@ -75,6 +76,13 @@ pub fn apply_overrides(
     }
     change(&mut scenario)?;
     out.gaps.extend(scenario.gaps());
+    let set_preset = settings
+        .overrides
+        .iter()
+        .rev()
+        .find_map(|word| word.strip_prefix("preset="));
+    let named = set_preset.or(settings.named_preset());
+    out.later_rules = named.and_then(|name| LaterRules::of(name, &scenario));
     if scenario == before {
         return Ok(scenario);
     }

@@ -34,34 +34,23 @@ const WITH_GAPS: [&str; 8] = [
 ];
 
 /// Prints a report in the format of the output. A report of a command that goes on has no exit code.
-///
-/// # JSON: Limits of a result
-///
-/// Searches, runs and answers about your cluster can have these further keys.
-///
-/// - `not_modelled`: The input has settings that the model lacks, each with `name` and `reason` (see `docs/not-modelled.md`). With
-///   `jsonl`, it is the first object of `sim run`.
 pub fn print<R: Report>(out: &mut Output, report: &R, exit: Option<Exit>) {
     if !WITH_GAPS.iter().any(|start| R::SCHEMA.starts_with(start)) {
         out.gaps.clear();
+        out.later_rules = None;
     }
-    let gaps = (!out.gaps.is_empty()).then(|| json!(out.gaps));
-    let whole = || {
-        let mut whole = object(report, exit);
-        gaps.iter().for_each(|gaps| whole["not_modelled"] = gaps.clone());
-        whole
-    };
     match out.format {
         Format::Human => {
             out.name_gaps("");
             report.text(out);
         }
-        Format::Json => out.json(&whole()),
+        Format::Json => out.json(&out.with_gaps(object(report, exit))),
         Format::Jsonl => {
-            let first = gaps.iter().map(|gaps| json!({ "not_modelled": gaps }));
+            let whole = || out.with_gaps(object(report, exit));
+            let first = Some(out.with_gaps(json!({}))).filter(|limits| *limits != json!({}));
             let lines = report
                 .lines()
-                .map_or_else(|| vec![whole()], |lines| first.chain(lines).collect());
+                .map_or_else(|| vec![whole()], |lines| first.into_iter().chain(lines).collect());
             lines.iter().for_each(|line| out.json(line));
         }
     }

@@ -10,6 +10,7 @@ mod differences;
 mod documented_fields;
 mod documented_switches;
 mod encoding;
+mod fixes;
 mod golden;
 mod group_tables;
 mod growth;

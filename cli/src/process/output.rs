@@ -10,6 +10,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 pub use crate::args::{ColorMode, Format};
 use anstyle::{AnsiColor, Style};
 use serde::Serialize;
+use sim_formats::fixes::LaterRules;
 use sim_text::input::diagnostic::{Diagnostic, Kind, reason};
 use sim_text::input::render::{Color, render_all};
 use sim_text::terminal::{stacked, wrap};
@@ -93,6 +94,8 @@ pub struct Output {
     pub verbosity: Verbosity,
     /// The parts of the inputs that are not modelled, and that can change the answer.
     pub gaps: BTreeSet<Gap>,
+    /// The rules of a later release that stand in for the one that the user has named.
+    pub later_rules: Option<LaterRules>,
     /// The answer so far, while its first line is still open.
     held: Option<String>,
     /// The messages that [`Self::new_problems`] has printed.
@@ -127,6 +130,7 @@ impl Output {
             width: width(&io::stdout()),
             verbosity,
             gaps: BTreeSet::new(),
+            later_rules: None,
             held: None,
             reported: BTreeSet::new(),
             closed: Closed::No,
@@ -138,17 +142,33 @@ impl Output {
         self.held = Some(String::new());
     }
 
-    /// Writes the line that names the gaps, if there are any, and then the answer that was held back.
+    /// Writes the lines that name later rules and gaps, if there are any, and then the answer that was held back.
     pub fn name_gaps(&mut self, prefix: &str) {
         let held = self.held.take();
+        if let Some(rules) = self.later_rules.take() {
+            self.line(format_args!("{prefix}{rules}"));
+        }
         if let Some(line) = first_line(&std::mem::take(&mut self.gaps)) {
             self.line(format_args!("{prefix}{line}"));
         }
         held.into_iter().for_each(|text| self.verbatim(text));
     }
 
-    /// Adds the gaps to the JSON of an answer, if there are any.
+    /// Adds the later rules and the gaps to the JSON of an answer, if there are any.
+    ///
+    /// # JSON: Limits of a result
+    ///
+    /// Searches, runs and answers about your cluster can have these further keys.
+    ///
+    /// - `not_modelled`: The input has settings that the model lacks, each with `name` and `reason` (see `docs/not-modelled.md`). With
+    ///   `jsonl`, it is the first object of `sim run`.
+    /// - `later_rules`: The release that you have `named` gets the `preset` of the last release of the line `rules_of`. Each of the later
+    ///   `fixes` in these rules has its `ticket` and the release that it was `fixed_in`, and a `bug`, a `switch` and a `note` that can be
+    ///   null. With `jsonl`, it is in the first object of `sim run`.
     pub fn with_gaps(&self, mut answer: serde_json::Value) -> serde_json::Value {
+        if let Some(rules) = &self.later_rules {
+            answer["later_rules"] = serde_json::json!(rules);
+        }
         if !self.gaps.is_empty() {
             answer["not_modelled"] = serde_json::json!(self.gaps);
         }
@@ -157,6 +177,9 @@ impl Output {
 
     /// Names the gaps on stderr, for a command whose first line is an address or a path that other programs read.
     pub fn warn_of_gaps(&mut self) {
+        if let Some(rules) = self.later_rules.take() {
+            self.hint(rules);
+        }
         let line = first_line(&std::mem::take(&mut self.gaps));
         self.problems(line.map(|line| Diagnostic::warning(Kind::Scenario, line)).as_slice());
     }

@@ -8,12 +8,14 @@
 //! | [`trace`] | the trace file: writing, reading, replay |
 //! | [`recording`] | parses transcripts of real clusters |
 //! | [`preset`] | finds the preset for the release and the settings of a real cluster |
+//! | [`fixes`] | the later fixes that a release gets from its preset |
 //! | [`internal_topics`] | Kafka's internal topics, and the clients of the model that write to them |
 //! | [`names`] | converts between the numbers of the model and the names in files |
 
 mod action_text;
 pub mod build;
 pub mod expect;
+pub mod fixes;
 pub mod internal_topics;
 pub mod names;
 pub mod preset;

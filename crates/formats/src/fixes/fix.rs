@@ -1,0 +1,63 @@
+//! One modelled fix, and the comparison of its releases with another one.
+
+use models::rules::{ControlPlane, Planes};
+
+use crate::scenario::changes::switch_of;
+use crate::scenario::schema::Scenario;
+
+/// A fix or another change of Kafka's behaviour that the model has.
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub struct Fix {
+    /// Its entry in the catalogue of bugs.
+    pub bug: Option<&'static str>,
+    pub ticket: &'static str,
+    /// The control planes that have got the fix.
+    pub planes: Planes,
+    /// The switch, and its value with the fix. Without a switch, every preset has the fix.
+    pub switch: Option<(&'static str, &'static str)>,
+    /// The first release that needed the fix, or 0.8 if that is not known.
+    pub since: &'static str,
+    /// The first release of each line that has the fix. All releases after the last one have it, too.
+    pub fixed_in: &'static [&'static str],
+    /// Words for the reader, where the ticket says too little.
+    pub note: Option<&'static str>,
+}
+
+impl Fix {
+    /// Returns true if a release such as `2.0.1` has the fix. `2.0` means the last release of that line.
+    pub fn is_in(&self, release: &str) -> bool {
+        let has = |fixed: &&str| {
+            let line = fixed.rsplit_once('.').map_or(*fixed, |(line, _)| line);
+            let is_last = self.fixed_in.last() == Some(fixed);
+            first_of(fixed) <= last_of(release) && (is_last || last_of(release) <= last_of(line))
+        };
+        self.fixed_in.iter().any(has)
+    }
+
+    /// Returns true if the rules of a scenario have the fix.
+    pub(super) fn is_in_force(&self, scenario: &Scenario, plane: ControlPlane) -> bool {
+        let has_plane = match self.planes {
+            Planes::Both => true,
+            Planes::Kraft => plane == ControlPlane::Kraft,
+            Planes::ZooKeeper => plane == ControlPlane::ZooKeeper,
+        };
+        let is_on = |(switch, value)| switch_of(scenario, switch).as_deref() == Some(value);
+        has_plane && self.switch.is_none_or(is_on)
+    }
+}
+
+/// Returns the numbers of the first release that begins like this version.
+pub(super) fn first_of(version: &str) -> [u32; 4] {
+    padded(version, 0)
+}
+
+/// Returns numbers that no release which begins like this version exceeds.
+pub(super) fn last_of(version: &str) -> [u32; 4] {
+    padded(version, u32::MAX)
+}
+
+fn padded(version: &str, missing: u32) -> [u32; 4] {
+    let mut numbers = version.split('.').filter_map(|number| number.parse().ok());
+    std::array::from_fn(|_| numbers.next().unwrap_or(missing))
+}

@@ -1,0 +1,105 @@
+//! Names the later fixes that a release such as 2.0.0 gets, because its preset stands for the last release of a line.
+
+mod fix;
+mod table;
+
+use std::fmt;
+
+use models::rules::{NEWEST, release_named};
+use serde::Serialize;
+
+use crate::preset::for_control;
+use crate::scenario::schema::Scenario;
+use fix::{first_of, last_of};
+
+pub use fix::Fix;
+pub use table::FIXES;
+
+/// The rules that a release gets from a later one.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct LaterRules {
+    /// The release that the user has named.
+    pub named: String,
+    pub preset: String,
+    /// The line whose last release has these rules.
+    pub rules_of: String,
+    pub fixes: Vec<LaterFix>,
+}
+
+/// A fix that the rules have and the named release lacks.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct LaterFix {
+    pub ticket: &'static str,
+    /// The next release that has it.
+    pub fixed_in: &'static str,
+    pub bug: Option<&'static str>,
+    pub switch: Option<&'static str>,
+    pub note: Option<&'static str>,
+}
+
+impl LaterRules {
+    /// Returns the later rules of a scenario whose preset was selected with a name such as `0.10.0` or `zk-3.5`. Returns `None`
+    /// if the name means the last release that the preset stands for, or a later one.
+    pub fn of(name: &str, scenario: &Scenario) -> Option<Self> {
+        if name == scenario.preset || for_control(name, &scenario.control) != scenario.preset {
+            return None;
+        }
+        let named = name.rsplit('-').next()?;
+        let (plane, _) = release_named(&scenario.preset)?;
+        let rules_of = line_of(&scenario.preset)?;
+        if last_of(named) >= last_of(rules_of) {
+            return None;
+        }
+        let is_later =
+            |fix: &&Fix| first_of(fix.since) <= last_of(named) && !fix.is_in(named) && fix.is_in_force(scenario, plane);
+        let later = |fix: &Fix| {
+            Some(LaterFix {
+                ticket: fix.ticket,
+                fixed_in: fix.fixed_in.iter().find(|fixed| first_of(fixed) > last_of(named))?,
+                bug: fix.bug,
+                switch: fix.switch.map(|(switch, _)| switch),
+                note: fix.note,
+            })
+        };
+        let mut fixes: Vec<LaterFix> = FIXES.iter().filter(is_later).filter_map(later).collect();
+        fixes.sort_by_key(|fix| first_of(fix.fixed_in));
+        // The table does not know how many patches a line has had, so a patch without a later fix may be the last one.
+        let is_first_patch = first_of(named) == first_of(rules_of) && scenario.preset != NEWEST;
+        let is_older = first_of(named) < first_of(rules_of) || is_first_patch || !fixes.is_empty();
+        is_older.then(|| Self {
+            named: named.to_owned(),
+            preset: scenario.preset.clone(),
+            rules_of: rules_of.to_owned(),
+            fixes,
+        })
+    }
+}
+
+impl fmt::Display for LaterRules {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let (named, line, preset) = (&self.named, &self.rules_of, &self.preset);
+        write!(
+            f,
+            "Kafka {named} gets the rules of the last {line} release (preset {preset})"
+        )?;
+        if self.fixes.is_empty() {
+            return write!(f, "; no modelled fix is known to be later than {named}.");
+        }
+        let fixes = self.fixes.iter().map(|fix| match fix.note {
+            Some(note) => format!("{} ({}: {note})", fix.ticket, fix.fixed_in),
+            None => format!("{} ({})", fix.ticket, fix.fixed_in),
+        });
+        write!(f, ", with these later fixes: {}.", fixes.collect::<Vec<_>>().join(", "))
+    }
+}
+
+/// Returns the line whose last release a preset stands for. Before 1.0, the third number counted the feature releases.
+fn line_of(preset: &str) -> Option<&str> {
+    match preset.split_once('-')? {
+        (_, "0.10") => Some("0.10.2"),
+        (_, "0.11") => Some("0.11.0"),
+        (_, line) => Some(line),
+    }
+}
