@@ -41,6 +41,7 @@ mod look;
 mod losses;
 mod merge;
 mod migration;
+mod named_releases;
 mod nightly;
 mod not_modelled;
 mod old_traces;

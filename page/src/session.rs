@@ -34,6 +34,9 @@ pub struct Session {
     /// Whether brokers get replicas in Kafka's order. Stored addresses without this field have the fixed one.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub has_kafka_order: bool,
+    /// Whether releases before 0.11 have unclean elections by default. Stored addresses without this field have none.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub has_unclean_default: bool,
     /// The seed, as text: a number of JavaScript has only 53 bits.
     pub seed: String,
     /// The number of events of the scenario's script that happen. Default: all.
@@ -97,6 +100,7 @@ impl Session {
             scenario: load::to_ron(scenario),
             follows_racks: !scenario.placement_racks().is_empty(),
             has_kafka_order: true,
+            has_unclean_default: true,
             seed: seed.to_string(),
             orders: Some(0),
             until: FIRST_LENGTH,
@@ -164,6 +168,9 @@ impl Session {
         }
         if !self.has_kafka_order {
             scenario.keep_fixed_placement(self.seed().unwrap_or_default());
+        }
+        if !self.has_unclean_default {
+            scenario.keep_clean_elections();
         }
         for topic in scenario.topics.iter_mut().filter(|topic| !topic.name.starts_with("__")) {
             let min_isr = self.min_isr.map(|count| (MIN_ISR, ConfigValue::Int(count.into())));

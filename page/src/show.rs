@@ -55,7 +55,6 @@ impl Setup {
             let own = scenario.topics.first().and_then(|topic| topic.config.get(name));
             own.or(scenario.settings.get(name)).map(ToString::to_string)
         };
-        let unclean_by_default = ["zk-0.8.1", "zk-0.10"].contains(&scenario.preset.as_str());
         Self {
             names: scenario
                 .deployment
@@ -66,7 +65,7 @@ impl Setup {
             name: scenario.name.clone(),
             preset: scenario.preset.clone(),
             min_isr: setting(MIN_ISR).and_then(|text| text.parse().ok()).unwrap_or(1),
-            unclean: setting(UNCLEAN).map_or(unclean_by_default, |text| text == "true"),
+            unclean: setting(UNCLEAN).map_or(scenario.is_unclean_by_default(), |text| text == "true"),
             controller: match &scenario.control {
                 Control::Kraft { controllers } if !has_quorum(scenario) => controllers.first().map(|id| id.0),
                 Control::Kraft { .. } | Control::KraftCombined { .. } | Control::ZooKeeper { .. } => None,

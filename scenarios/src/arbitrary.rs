@@ -142,6 +142,7 @@ pub fn scenarios(size: Size) -> impl Strategy<Value = Scenario> {
         deployment: Vec::new(),
         placement: Default::default(),
         placement_order: Default::default(),
+        unclean_default: Default::default(),
         initial_controllers: Vec::new(),
         properties: Vec::new(),
         omit: Vec::new(),

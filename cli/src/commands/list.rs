@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 use sim_diagnosis::known::{self, Known};
 use sim_formats::build::CONSUMER_FAULTS;
 use sim_formats::scenario::event_list::EVENTS;
-use sim_formats::scenario::settings::{Release, SETTINGS, Setting, Support};
+use sim_formats::scenario::settings::{SETTINGS, Setting, Support};
 
 use super::{Call, mutants, spec};
 use crate::args::{Lang, List, ListKind};
@@ -305,10 +305,9 @@ fn rows(
 
 fn settings_items(call: &Call<'_>) -> Vec<Item> {
     if let Some(preset) = call.settings.preset() {
-        let release = Release::of_preset(preset);
         return SETTINGS
             .iter()
-            .filter_map(|setting| kafka_setting(setting, release))
+            .filter_map(|setting| kafka_setting(setting, preset))
             .collect();
     }
     let row = |(setting, value, source): (&settings::Setting, &str, &settings::Source)| {
@@ -319,8 +318,8 @@ fn settings_items(call: &Call<'_>) -> Vec<Item> {
     call.settings.all().map(row).collect()
 }
 
-fn kafka_setting(setting: &Setting, release: Release) -> Option<Item> {
-    let value = setting.default_in(release)?;
+fn kafka_setting(setting: &Setting, preset: &str) -> Option<Item> {
+    let value = setting.default_under(preset)?;
     let support = match setting.support {
         Support::Modelled => "",
         Support::Ignored | Support::NotModelled => "not modelled",

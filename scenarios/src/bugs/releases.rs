@@ -144,7 +144,9 @@ fn scenario_for_release(bug: &Bug, preset: &str) -> Option<Scenario> {
             Control::Kraft { .. } | Control::KraftCombined { .. } => Plane::ZooKeeper.apply(&mut scenario),
         }
     }
-    let scenario = under_preset(&scenario, preset);
+    let mut scenario = under_preset(&scenario, preset);
+    // An unclean election loses records in any scenario, and would hide whether the release has this bug.
+    scenario.keep_clean_elections();
     match named(bug, preset) {
         // If the card names a release that cannot run the scenario, the card is wrong, and the trial reports why.
         Some(releases) => Some(changed(&scenario, &releases.with)),

@@ -15,7 +15,7 @@ use sim_core::Scratch;
 use sim_core::trace::perform;
 use sim_formats::expect::{ExpectationResult, Verdict, meets};
 use sim_formats::scenario::schema::Scenario;
-use sim_formats::trace::KAFKA_ORDER_REVISION;
+use sim_formats::trace::{KAFKA_ORDER_REVISION, UNCLEAN_DEFAULT_REVISION};
 use sim_text::input::diagnostic::Diagnostic;
 use sim_tools::groups::lag::{Commit, evaluate};
 use sim_tools::tools::configs::ClusterConfigs;
@@ -174,11 +174,14 @@ fn no_moment(see: &See, at: &str) -> LabError {
     LabError(format!("`{see}`: the play has no moment `{at}`"))
 }
 
-/// Returns the [`scenario`] of a play. One of the lab's own keeps the placement that its stored tables show.
+/// Returns the [`scenario`] of a play. It keeps the placement and the elections that the lab's stored tables show.
 fn scenario_in(lab: &Lab, playing: &Playing, folder: Option<&str>) -> Result<Scenario, LabError> {
     let mut scenario = scenario(playing, folder)?;
     if builtin::find(&playing.scenario).is_none() && lab.rules_revision < KAFKA_ORDER_REVISION {
         scenario.keep_fixed_placement(0);
+    }
+    if lab.rules_revision < UNCLEAN_DEFAULT_REVISION {
+        scenario.keep_clean_elections();
     }
     Ok(scenario)
 }

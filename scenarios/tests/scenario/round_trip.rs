@@ -409,6 +409,7 @@ prop_compose! {
             deployment: Vec::new(),
             placement: Default::default(),
             placement_order: Default::default(),
+            unclean_default: Default::default(),
             first_partition: BTreeMap::new(),
             not_modelled: BTreeMap::new(),
             initial_controllers: Vec::new(),

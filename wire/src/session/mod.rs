@@ -20,7 +20,9 @@ use sim_core::{Span, Stream};
 use sim_formats::build::names;
 use sim_formats::scenario::load::load;
 use sim_formats::scenario::schema::Scenario;
-use sim_formats::trace::{BUILD, KAFKA_ORDER_REVISION, RACK_AWARE_REVISION, RULES_REVISION, Run, TraceFile};
+use sim_formats::trace::{
+    BUILD, KAFKA_ORDER_REVISION, RACK_AWARE_REVISION, RULES_REVISION, Run, TraceFile, UNCLEAN_DEFAULT_REVISION,
+};
 use sim_tools::command::Command;
 
 use crate::Error;
@@ -100,6 +102,9 @@ impl Session {
         }
         if header.rules_revision.unwrap_or_default() < KAFKA_ORDER_REVISION {
             loaded.scenario.keep_fixed_placement(header.seed);
+        }
+        if header.rules_revision.unwrap_or_default() < UNCLEAN_DEFAULT_REVISION {
+            loaded.scenario.keep_clean_elections();
         }
         let mut inputs = Vec::new();
         for (at, line) in lines.filter(|(_, line)| !line.trim().is_empty()) {

@@ -37,6 +37,7 @@ pub fn run(call: &mut Call<'_>, args: &Audit) -> CommandResult {
         let text = input::text(file, Kind::Layout, input::TABLE_BYTES_MAX)?;
         layout.base = input::with_features(layout.base, file, &text, &call.settings, call.out)?;
     }
+    sim_advisor::import::add_unclean_default(&layout.base, &mut layout.topics);
     call.out
         .gaps
         .extend(sim_advisor::rules::untried(&layout.base, &layout.topics));

@@ -27,13 +27,14 @@ const NAMES_MAX: usize = 3;
 const ROWS_MAX: usize = 20;
 
 pub fn run(call: &mut Call<'_>, args: &Recover) -> CommandResult {
-    let (topics, imported) = match live::read(call, &args.live)? {
+    let (mut topics, imported): (Vec<_>, _) = match live::read(call, &args.live)? {
         Some(snapshot) => {
             let (topics, imported) = live::import(call, &snapshot)?;
             (topics.into_iter().map(|topic| topic.view).collect(), imported)
         }
         None => outage(call, &args.layout)?,
     };
+    sim_advisor::import::add_unclean_default(&imported.scenario, &mut topics);
     call.out.gaps.extend(untried(&imported.scenario, &topics));
     let overruling = call
         .autopsy

@@ -65,6 +65,7 @@ pub use fit::Fit;
 pub use inventory::ReadRelativeFile;
 pub(crate) use nodes::{MIGRATION_SETTING, voters};
 pub use read::Form;
+pub use state::add_unclean_default;
 pub(crate) use state::{down, replicas};
 
 #[doc(hidden)]

@@ -32,7 +32,9 @@ const UNCLEAN: &str = "unclean.leader.election.enable";
 
 /// Adds the state of the tables to a scenario that has their topics.
 pub(super) fn add(topics: &[TopicView], scenario: &mut Scenario, assumed: &mut Vec<String>) {
-    let offline = OfflineBrokers::of(topics, elects_uncleanly(scenario));
+    let mut with_defaults = topics.to_vec();
+    add_unclean_default(scenario, &mut with_defaults);
+    let offline = OfflineBrokers::of(&with_defaults, elects_uncleanly(scenario));
     let mut stuck = Vec::new();
     for view in topics {
         let mut rows = view.partitions.clone();
@@ -73,6 +75,22 @@ pub(super) fn add(topics: &[TopicView], scenario: &mut Scenario, assumed: &mut V
             .map_or(0, |id| id.saturating_add(1));
         scenario.brokers.push(NodeId(next));
         assumed.push(format!("broker {next} runs, because a broker has answered"));
+    }
+}
+
+/// Allows unclean elections in the topics that do not mention them, if that is the default of the release. A table shows no defaults.
+pub fn add_unclean_default(base: &Scenario, topics: &mut [TopicView]) {
+    let is_turned_off = base
+        .settings
+        .get(UNCLEAN)
+        .is_some_and(|value| value.to_string() != "true");
+    if !base.is_unclean_by_default() || is_turned_off {
+        return;
+    }
+    for topic in topics {
+        if topic.configs.iter().all(|config| config.name != UNCLEAN) {
+            topic.configs.push(ConfigEntry::new(UNCLEAN, "true"));
+        }
     }
 }
 

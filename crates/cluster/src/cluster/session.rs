@@ -8,7 +8,7 @@ use sim_core::trace::Decision;
 use sim_core::{Instant, Shared, Span, Timed};
 use sim_formats::build::{ClusterSetup, NEVER, Refusal, SETTLE_MAX, SettleDetector, build_session};
 use sim_formats::scenario::schema::{Control, Scenario, Start};
-use sim_formats::scenario::settings::node_setting;
+use sim_formats::scenario::settings::{Release, node_setting};
 use sim_formats::trace::what;
 use sim_stream::{Selection, Stream};
 use sim_tools::command::ProduceResult;
@@ -63,11 +63,26 @@ fn given(built: &ClusterSetup, scenario: &Scenario) -> ClusterConfigs {
         Some((name.to_owned(), value.to_string()))
     });
     let files = control_settings(scenario).chain(files).collect();
-    let mut given = ClusterConfigs::new(edition(built), files);
+    let mut given = ClusterConfigs::new(edition(built), files).with_defaults(earlier_defaults(scenario).collect());
     for topic in &scenario.topics {
         given.create(&topic.name, admin::topic_configs(topic).into_iter().collect());
     }
     given
+}
+
+/// Returns the defaults in which an old release differs from 2.5, whose tools print its settings.
+fn earlier_defaults(scenario: &Scenario) -> impl Iterator<Item = (String, String)> {
+    let changed = [
+        "offsets.retention.minutes",
+        "replica.lag.time.max.ms",
+        "unclean.leader.election.enable",
+        "zookeeper.session.timeout.ms",
+    ];
+    changed.into_iter().filter_map(|name| {
+        let default = scenario.default_of(name)?;
+        let recorded = node_setting(name)?.default_in(Release::Zk25)?;
+        (default != recorded).then(|| (name.to_owned(), default.to_owned()))
+    })
 }
 
 /// Returns the static settings with which brokers find their control plane.

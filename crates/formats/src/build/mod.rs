@@ -159,6 +159,7 @@ pub fn description(scenario: &Scenario) -> String {
     text = text.replacen(", store: 0, consumer_kill", ", consumer_kill", 1);
     text = text.replacen(", migration: None", "", 1);
     text = text.replacen(", features: {}, controller_settings: {}", "", 1);
+    text = text.replacen(", unclean_default: OfRelease", "", 1);
     // Stored checkpoints have the fixed order.
     if scenario.placement_order == PlacementOrder::Fixed || !order_decides_placement(scenario) {
         text = text.replacen(&format!(", placement_order: {:?}", scenario.placement_order), "", 1);

@@ -374,7 +374,10 @@ fn named(scenario: &Scenario, topic: &Topic) -> BTreeMap<String, String> {
 pub(super) fn settings(scenario: &Scenario, topic: &Topic) -> TopicSettings {
     let mut settings = TopicSettings {
         min_isr: 1,
-        unclean: UncleanElection::Refused,
+        unclean: match scenario.is_unclean_by_default() {
+            true => UncleanElection::Allowed,
+            false => UncleanElection::Refused,
+        },
     };
     for name in [MIN_ISR, UNCLEAN] {
         if let Some(value) = scenario.topic_setting(topic, name) {
@@ -422,7 +425,7 @@ pub fn min_isr_order(config: &Config, given: &ClusterConfigs, topic: Option<Topi
 pub fn holding(given: &ClusterConfigs, topic: &str) -> TopicSettings {
     let stock = TopicSettings::STOCK;
     let min_isr = given.effective(topic, MIN_ISR).and_then(|value| value.parse().ok());
-    let unclean = match given.effective(topic, UNCLEAN) {
+    let unclean = match given.effective(topic, UNCLEAN).or_else(|| given.default_of(UNCLEAN)) {
         Some("true") => UncleanElection::Allowed,
         Some(_) | None => UncleanElection::Refused,
     };

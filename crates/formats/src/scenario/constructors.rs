@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use crate::scenario::config_value::ConfigValue;
 use crate::scenario::schema::{
     Acks, Bounds, Client, Control, Expectation, FORMAT_VERSION, Faults, NEWEST_PRESET, NodeId, PlacementOrder,
-    RackAwareness, Reset, Scenario, Start, Topic, Wants,
+    RackAwareness, Reset, Scenario, Start, Topic, UncleanDefault, Wants,
 };
 use crate::scenario::start_state::StartState;
 
@@ -39,6 +39,7 @@ impl Scenario {
             zookeeper_racks: BTreeMap::new(),
             placement: RackAwareness::default(),
             placement_order: PlacementOrder::default(),
+            unclean_default: UncleanDefault::default(),
             initial_controllers: Vec::new(),
             deployment: Vec::new(),
             properties: Vec::new(),

@@ -7,8 +7,10 @@ use sim_tools::tools::configs::on_topics;
 
 use crate::scenario::config_value::ConfigValue;
 use crate::scenario::event::{AdminCommand, Event};
-use crate::scenario::schema::{Scenario, Topic};
-use crate::scenario::settings::{Release, node_setting, topic_setting};
+use crate::scenario::schema::{Scenario, Topic, UncleanDefault};
+use crate::scenario::settings::{node_setting, topic_setting};
+
+const UNCLEAN: &str = "unclean.leader.election.enable";
 
 /// The number of partitions of a topic over time.
 #[derive(Clone, Copy)]
@@ -70,9 +72,28 @@ impl Scenario {
 
     /// Returns a setting of nodes: the value of the scenario, or the default of its release.
     pub(crate) fn in_force(&self, name: &str) -> Option<String> {
-        let default = || node_setting(name)?.default_in(Release::of_preset(&self.preset));
         let given = self.setting(name).map(ToString::to_string);
-        given.or_else(|| default().map(str::to_owned))
+        given.or_else(|| self.default_of(name).map(str::to_owned))
+    }
+
+    /// Returns the value of a setting of nodes or topics where nothing sets it.
+    pub fn default_of(&self, name: &str) -> Option<&'static str> {
+        match self.unclean_default {
+            UncleanDefault::Off if name == UNCLEAN => Some("false"),
+            UncleanDefault::Off | UncleanDefault::OfRelease => node_setting(name)?.default_under(&self.preset),
+        }
+    }
+
+    /// Returns true if unclean elections are allowed where nothing sets `unclean.leader.election.enable`.
+    pub fn is_unclean_by_default(&self) -> bool {
+        self.default_of(UNCLEAN) == Some("true")
+    }
+
+    /// Keeps the elections of a run that was recorded by a build in which no release had unclean elections by default.
+    pub fn keep_clean_elections(&mut self) {
+        if self.is_unclean_by_default() {
+            self.unclean_default = UncleanDefault::Off;
+        }
     }
 
     /// Returns the value that the scenario gives a setting of this topic, or of all topics.

@@ -130,6 +130,10 @@ pub struct Scenario {
     /// A file without this field gets a warning if its replicas differ from those of release a4a986d4. Example: `placement_order: Fixed`.
     #[serde(default, skip_serializing_if = "is_default")]
     pub placement_order: PlacementOrder,
+    /// The default of `unclean.leader.election.enable`. Runs of old releases saved by 0.2.0 or earlier get `Off`, so that they still
+    /// replay. Example: `unclean_default: Off`.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub unclean_default: UncleanDefault,
     /// The first voters of the quorum (`kafka-storage format --initial-controllers`). `AddController` admits others. Default: all
     /// controllers vote, and the voters never change. Example: `initial_controllers: [101, 102]`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -228,6 +232,17 @@ pub enum RackAwareness {
     ByRacks,
     /// Replicas are placed as if no broker had a rack.
     IgnoreRacks,
+}
+
+/// The default of `unclean.leader.election.enable`.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum UncleanDefault {
+    /// That of the preset's release: on before 0.11, and off since then (KIP-106).
+    #[default]
+    OfRelease,
+    /// Off in every release.
+    Off,
 }
 
 /// State of the cluster at step 1.

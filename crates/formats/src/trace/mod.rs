@@ -58,13 +58,16 @@ pub use write::write_whole;
 pub const FORMAT_VERSION: u32 = 1;
 
 /// Revision of the rules. It is incremented by changes after which older traces may no longer fit.
-pub const RULES_REVISION: u32 = 5;
+pub const RULES_REVISION: u32 = 6;
 
 /// The first revision whose placement of replicas follows racks.
 pub const RACK_AWARE_REVISION: u32 = 4;
 
 /// The first revision whose placement of replicas has Kafka's order with ZooKeeper, and follows the seed of a shell.
 pub const KAFKA_ORDER_REVISION: u32 = 5;
+
+/// The first revision in which releases before 0.11 have unclean elections by default.
+pub const UNCLEAN_DEFAULT_REVISION: u32 = 6;
 
 /// Version of this build.
 pub const BUILD: &str = env!("CARGO_PKG_VERSION");

@@ -17,7 +17,10 @@ use sim_text::input::outline::{Flaw, Outline};
 use sim_text::input::quote::quoted;
 use sim_text::input::source::Source;
 
-use super::{FORMAT_VERSION, Header, KAFKA_ORDER_REVISION, RACK_AWARE_REVISION, TraceFile, TraceStep, Violated};
+use super::{
+    FORMAT_VERSION, Header, KAFKA_ORDER_REVISION, RACK_AWARE_REVISION, TraceFile, TraceStep, UNCLEAN_DEFAULT_REVISION,
+    Violated,
+};
 use crate::build::{names, order_decides_placement, racks_decide_placement};
 use crate::scenario::control_characters::control_character;
 use crate::scenario::load::{check, check_names};
@@ -88,6 +91,9 @@ impl TraceFile {
         }
         if trace.header.rules_revision < KAFKA_ORDER_REVISION && order_decides_placement(&trace.scenario) {
             trace.scenario.keep_fixed_placement(trace.header.seed);
+        }
+        if trace.header.rules_revision < UNCLEAN_DEFAULT_REVISION {
+            trace.scenario.keep_clean_elections();
         }
         match trace.built() {
             Ok(_) => Ok(trace),

@@ -71,6 +71,14 @@ impl fmt::Display for Release {
     }
 }
 
+/// The defaults that changed before the oldest [`Release`]: the setting, the release that changed it, and its value until then.
+const EARLIER_DEFAULTS: [(&str, (u32, u32), &str); 2] = [
+    // KIP-106
+    ("unclean.leader.election.enable", (0, 11), "true"),
+    // KIP-186
+    ("offsets.retention.minutes", (2, 0), "1440"),
+];
+
 /// Setting that selects the replica that consumers read from.
 pub const SELECTOR: &str = "replica.selector.class";
 
@@ -253,6 +261,19 @@ impl Setting {
             Defaults::ZooKeeper(value) => zookeeper.then_some(value),
             Defaults::Kraft(value) => (!zookeeper).then_some(value),
             Defaults::Each(values) => values[release as usize],
+        }
+    }
+
+    /// Returns the default under a preset. Unlike [`Self::default_in`], it also knows releases before 2.3.
+    pub fn default_under(&self, preset: &str) -> Option<&'static str> {
+        let version = release_named(preset).map(|(_, version)| version);
+        let is_earlier = |changed_in| version.is_some_and(|version| version < changed_in);
+        let earlier = EARLIER_DEFAULTS
+            .iter()
+            .find(|(name, changed_in, _)| *name == self.name && is_earlier(*changed_in));
+        match earlier {
+            Some((.., value)) => Some(value),
+            None => self.default_in(Release::of_preset(preset)),
         }
     }
 

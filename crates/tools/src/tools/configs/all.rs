@@ -152,7 +152,8 @@ impl ClusterConfigs {
                         synonyms.push(synonym(ConfigSource::StaticBrokerConfig, setting.name, &id.to_string()));
                     }
                     if ![NONE, SECRET].contains(&setting.default) {
-                        synonyms.push(synonym(ConfigSource::DefaultConfig, setting.name, setting.default));
+                        let default = self.default_of(setting.name).unwrap_or(setting.default);
+                        synonyms.push(synonym(ConfigSource::DefaultConfig, setting.name, default));
                     }
                     config(setting.name, NONE, synonyms)
                 });

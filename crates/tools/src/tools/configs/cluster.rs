@@ -35,6 +35,8 @@ const FETCHING: &str = "follower.replication.throttled.replicas";
 pub struct ClusterConfigs {
     edition: KafkaRelease,
     files: Settings,
+    /// The defaults in which the brokers differ from the oldest recorded release.
+    defaults: Settings,
     topics: BTreeMap<String, Settings>,
     brokers: BTreeMap<BrokerId, Settings>,
     everywhere: Settings,
@@ -50,11 +52,23 @@ impl ClusterConfigs {
         Self {
             edition,
             files,
+            defaults: Settings::new(),
             topics: BTreeMap::new(),
             brokers: BTreeMap::new(),
             everywhere: first.into_iter().collect(),
             has_elr,
         }
+    }
+
+    /// Replaces Kafka's defaults of these broker settings, for a release that is older than its tools.
+    #[must_use]
+    pub fn with_defaults(self, defaults: Settings) -> Self {
+        Self { defaults, ..self }
+    }
+
+    /// Returns the default of a broker setting, if [`Self::with_defaults`] has replaced it.
+    pub fn default_of(&self, name: &str) -> Option<&str> {
+        self.defaults.get(name).map(String::as_str)
     }
 
     /// Gives the cluster a dynamic `min.insync.replicas` unless it has one, and removes those of single brokers.
@@ -326,7 +340,7 @@ impl ClusterConfigs {
                 ConfigSource::StaticBrokerConfig,
                 self.files.get(name).map(String::as_str),
             ),
-            (ConfigSource::DefaultConfig, default(name)),
+            (ConfigSource::DefaultConfig, self.default_of(name).or(default(name))),
         ];
         let given = values.into_iter().filter_map(|(source, value)| {
             Some(Synonym {
