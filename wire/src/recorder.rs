@@ -29,6 +29,9 @@ pub(crate) struct Header {
     /// The number of earlier clusters at the same ports.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) generation: Option<u64>,
+    /// Whether a cluster with ELR has begun with the `min.insync.replicas` of its `settings`. In sessions of 0.2.0 it began with 1.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) inherits_min_isr: bool,
     pub(crate) seed: u64,
     /// The text of the scenario file.
     pub(crate) scenario: String,
@@ -64,6 +67,7 @@ impl Recorder {
             build: Some(BUILD.to_owned()),
             rules_revision: Some(RULES_REVISION),
             generation: Some(generation),
+            inherits_min_isr: true,
             seed,
             scenario: to_ron(scenario),
         });

@@ -274,7 +274,7 @@ impl ClusterSettings {
     }
 
     pub(crate) fn log_task_intervals(&self) -> Intervals {
-        Intervals::read(|name| self.configs().of_file(name))
+        Intervals::read(|name| self.configs().of_all_brokers(name))
     }
 
     /// Returns the data from which the bytes of fetches and their limits follow.

@@ -16,8 +16,10 @@ mod window;
 use std::fmt;
 
 use models::config::TimeModel;
+use models::rules::Switch;
 use sim_core::{Span, Stream};
-use sim_formats::build::names;
+use sim_formats::build::{MIN_ISR, names};
+use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::load::load;
 use sim_formats::scenario::schema::Scenario;
 use sim_formats::trace::{
@@ -65,6 +67,18 @@ impl fmt::Display for SessionResult {
     }
 }
 
+/// Lets a cluster with ELR begin with a dynamic `min.insync.replicas` of 1, so that a session of 0.2.0 repeats its steps.
+fn keep_stock_min_isr(scenario: &mut Scenario) {
+    let has_elr = scenario
+        .rules_in_force()
+        .is_ok_and(|rules| rules.features.elr == Switch::On);
+    if has_elr && scenario.settings.contains_key(MIN_ISR) {
+        scenario
+            .controller_settings
+            .insert(MIN_ISR.to_owned(), ConfigValue::Int(1));
+    }
+}
+
 impl Session {
     /// Returns true if a text begins like a session.
     pub fn is_one(text: &str) -> bool {
@@ -105,6 +119,9 @@ impl Session {
         }
         if header.rules_revision.unwrap_or_default() < UNCLEAN_DEFAULT_REVISION {
             loaded.scenario.keep_clean_elections();
+        }
+        if !header.inherits_min_isr {
+            keep_stock_min_isr(&mut loaded.scenario);
         }
         let mut inputs = Vec::new();
         for (at, line) in lines.filter(|(_, line)| !line.trim().is_empty()) {

@@ -63,7 +63,9 @@ fn given(built: &ClusterSetup, scenario: &Scenario) -> ClusterConfigs {
         Some((name.to_owned(), value.to_string()))
     });
     let files = control_settings(scenario).chain(files).collect();
-    let mut given = ClusterConfigs::new(edition(built), files).with_defaults(earlier_defaults(scenario).collect());
+    let mut given = ClusterConfigs::new(edition(built), files)
+        .with_defaults(earlier_defaults(scenario).collect())
+        .with_controller_min_isr(built.config.releases.controller_min_isr);
     for topic in &scenario.topics {
         given.create(&topic.name, admin::topic_configs(topic).into_iter().collect());
     }

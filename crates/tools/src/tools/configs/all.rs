@@ -139,8 +139,9 @@ impl ClusterConfigs {
             Entity::BrokerDefault => Vec::new(),
             Entity::Topic(_) => {
                 let settings = of_release(release).map(|setting| {
-                    let synonyms = on_brokers(setting.name).map(|name| self.chain(name, asked));
-                    config(setting.name, setting.default, synonyms.unwrap_or_default())
+                    // The `settings` of a scenario also take a topic setting that has no name on brokers.
+                    let synonyms = self.chain(on_brokers(setting.name).unwrap_or(setting.name), asked);
+                    config(setting.name, setting.default, synonyms)
                 });
                 settings.collect()
             }

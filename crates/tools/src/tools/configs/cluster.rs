@@ -40,6 +40,8 @@ pub struct ClusterConfigs {
     topics: BTreeMap<String, Settings>,
     brokers: BTreeMap<BrokerId, Settings>,
     everywhere: Settings,
+    /// The dynamic defaults that the controller has written when it created the cluster.
+    first_defaults: Settings,
     has_elr: bool,
 }
 
@@ -49,13 +51,15 @@ impl ClusterConfigs {
     pub fn new(edition: KafkaRelease, files: Settings) -> Self {
         let has_elr = edition.dialect() == Dialect::Kraft4_3;
         let first = has_elr.then(|| (MIN_INSYNC_REPLICAS.to_owned(), "1".to_owned()));
+        let first_defaults: Settings = first.into_iter().collect();
         Self {
             edition,
             files,
             defaults: Settings::new(),
             topics: BTreeMap::new(),
             brokers: BTreeMap::new(),
-            everywhere: first.into_iter().collect(),
+            everywhere: first_defaults.clone(),
+            first_defaults,
             has_elr,
         }
     }
@@ -69,6 +73,18 @@ impl ClusterConfigs {
     /// Returns the default of a broker setting, if [`Self::with_defaults`] has replaced it.
     pub fn default_of(&self, name: &str) -> Option<&str> {
         self.defaults.get(name).map(String::as_str)
+    }
+
+    /// Gives a new cluster with eligible leader replicas the `min.insync.replicas` in the file of its controller.
+    ///
+    /// Kafka: `ActivationRecordsGenerator.recordsForEmptyLog`, KIP-966.
+    pub fn with_controller_min_isr(mut self, min_isr: u8) -> Self {
+        if self.has_elr {
+            self.everywhere
+                .insert(MIN_INSYNC_REPLICAS.to_owned(), min_isr.to_string());
+            self.first_defaults.clone_from(&self.everywhere);
+        }
+        self
     }
 
     /// Gives the cluster a dynamic `min.insync.replicas` unless it has one, and removes those of single brokers.
@@ -126,7 +142,12 @@ impl ClusterConfigs {
 
     /// Returns the value that the brokers give a topic without its own.
     fn topic_default(&self, name: &str) -> Option<&str> {
-        let name = on_brokers(name)?;
+        // The `settings` of a scenario also take a topic setting that has no name on brokers.
+        self.of_all_brokers(on_brokers(name).unwrap_or(name))
+    }
+
+    /// Returns the dynamic default of a broker setting, or else its static value.
+    pub fn of_all_brokers(&self, name: &str) -> Option<&str> {
         self.everywhere
             .get(name)
             .or_else(|| self.files.get(name))
@@ -172,8 +193,7 @@ impl ClusterConfigs {
 
     /// Returns all settings if those of the brokers differ from a new cluster. Returns `None` otherwise.
     pub fn of_brokers(&self) -> Option<Self> {
-        let new = Self::new(self.edition, Settings::new());
-        (self.is_uneven() || self.everywhere != new.everywhere).then(|| self.clone())
+        (self.is_uneven() || self.everywhere != self.first_defaults).then(|| self.clone())
     }
 
     /// Sets and deletes settings, or refuses the whole change. `arguments` are those of the command.
