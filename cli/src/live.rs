@@ -14,7 +14,7 @@ use sim_tools::tools::pasted::PastedTopic;
 use crate::args::Live;
 use crate::call::Call;
 use crate::exit::CallError;
-use crate::input;
+use crate::{input, overrides};
 
 /// Maximum size of a properties file.
 const CONFIG_BYTES_MAX: u64 = 4 << 20;
@@ -48,6 +48,7 @@ pub fn apply_overrides_to_import(
     given: &str,
     call: &mut Call<'_>,
 ) -> Result<Scenario, CallError> {
+    overrides::warn_of_topic_settings(call);
     // A changed scenario is validated, and a real cluster has more partitions than a simulation may have.
     let (topics, state) = (
         std::mem::take(&mut imported.topics),

@@ -4,11 +4,14 @@ use models::config::TimeModel;
 use models::terms::faults::Fault;
 use sim_formats::build::{CONSUMER_FAULTS, names};
 use sim_formats::scenario::config_value::ConfigValue;
-use sim_formats::scenario::schema::{Bounds, Clock, Faults, Scenario, Start};
+use sim_formats::scenario::event::{AdminCommand, Event};
+use sim_formats::scenario::extension::Extension;
+use sim_formats::scenario::schema::{Bounds, Clock, Faults, Scenario, Start, Topic};
 use sim_formats::scenario::settings::{Release, SETTINGS, Scope, Setting, node_setting, topic_setting};
 use sim_text::input::spelling::did_you_mean;
-use sim_tools::coverage::{Owner, is_listed};
+use sim_tools::coverage::{Class, Owner, has_class, is_listed};
 
+use crate::call::Call;
 use crate::exit::{CallError, known};
 use crate::settings::Settings;
 
@@ -39,16 +42,89 @@ pub fn set(scenario: &mut Scenario, word: &str) -> Result<(), CallError> {
         return Ok(());
     }
     if is_listed(Owner::Topic, key) {
-        for topic in &mut scenario.topics {
+        for topic in named_topics(scenario) {
             topic.config.insert(key.to_owned(), ConfigValue::of_text(value));
         }
         return Ok(());
     }
     if node_setting(key).is_some() || is_listed(Owner::Broker, key) {
-        scenario.settings.insert(key.to_owned(), ConfigValue::of_text(value));
+        set_on_nodes(scenario, key, value);
         return Ok(());
     }
     Err(unknown(key))
+}
+
+/// Returns all topics whose settings stand in the scenario: those of the start, and those that it creates later.
+fn named_topics(scenario: &mut Scenario) -> impl Iterator<Item = &mut Topic> {
+    let of_script = scenario.script.iter_mut().filter_map(|event| match event {
+        Event::CreateTopic { topic, .. } => Some(topic),
+        _ => None,
+    });
+    let of_budget = scenario.faults.admin.iter_mut().filter_map(|command| match command {
+        AdminCommand::CreateTopic { topic } => Some(topic),
+        _ => None,
+    });
+    let of_commands = scenario.grown.iter_mut().filter_map(|extension| match extension {
+        Extension::Topic(topic) => Some(topic),
+        _ => None,
+    });
+    let later = of_script.chain(of_budget).chain(of_commands);
+    scenario.topics.iter_mut().chain(later)
+}
+
+/// Sets a setting of all nodes. A default for topics has two names, and the scenario may have used the other one.
+fn set_on_nodes(scenario: &mut Scenario, key: &str, value: &str) {
+    if let Some(setting) = node_setting(key) {
+        scenario.settings.retain(|name, _| !setting.is_called(name));
+    }
+    scenario.settings.insert(key.to_owned(), ConfigValue::of_text(value));
+}
+
+/// Returns the names and values of the topic settings of `--set`.
+fn topic_settings(settings: &Settings) -> impl Iterator<Item = (&str, &str)> {
+    let pairs = settings.overrides.iter().filter_map(|word| word.split_once('='));
+    pairs.filter(|(key, _)| is_listed(Owner::Topic, key))
+}
+
+/// Makes the topic settings of `--set` the defaults of the brokers, for a cluster in which commands or clients create topics.
+///
+/// A search does not call this, because it has no such topics, and its checkpoints belong to the exact scenario.
+pub fn topic_defaults(scenario: &mut Scenario, settings: &Settings) -> Result<(), CallError> {
+    for (key, value) in topic_settings(settings) {
+        // With ELR, the value of the controller would override that of the brokers.
+        scenario.controller_settings.remove(key);
+        match topic_setting(key).and_then(|setting| setting.broker_name) {
+            Some(broker_name) => set_on_nodes(scenario, broker_name, value),
+            None if has_class(Owner::Topic, key, Class::Harmless) => {}
+            // The topics of the scenario have got the setting, so the answer only has to name those that lack it.
+            None if named_topics(scenario).next().is_some() => {
+                let reason = "topics that commands create do not get it".to_owned();
+                scenario.not_modelled.insert(format!("{key}={value}"), reason);
+            }
+            None => {
+                let refusal = CallError::usage(format!(
+                    "--set {key} cannot reach the topics that commands create, because brokers have no default for it here"
+                ));
+                return Err(refusal.help(format!(
+                    "give it to each topic: `kafka-topics --create --config {key}={value}`, or `config` in a scenario"
+                )));
+            }
+        }
+    }
+    Ok(())
+}
+
+/// Warns about the topic settings of `--set`, for a command that takes its topics from a real cluster or from a table.
+pub fn warn_of_topic_settings(call: &mut Call<'_>) {
+    let ignored =
+        |(key, value)| format!("--set {key}={value} has no effect here: the topics keep the settings of the input");
+    let messages: Vec<String> = topic_settings(&call.settings).map(ignored).collect();
+    for message in messages {
+        call.ignores(
+            message,
+            "change the setting in the table, or give a scenario, which `sim new scenario --from` writes",
+        );
+    }
 }
 
 /// Returns `KEY=OWN,VALUE` for `KEY=VALUE`, where `OWN` is the scenario's value. Returns `None` if the scenario's value is

@@ -167,6 +167,10 @@ fn tables(call: &mut Call<'_>, args: &Lag) -> Result<Vec<(i64, Snapshot)>, CallE
         }
         tables.extend(read.tables);
     }
+    for word in call.settings.overrides.clone() {
+        let message = format!("--set {word} has no effect here: the tables are judged as they are");
+        call.ignores(message, "`sim lag SCENARIO` plays a scenario with it");
+    }
     let every = (args.every.micros() / 1_000_000) as i64;
     if let [only] = tables.as_slice()
         && let Some(((group, partition), _)) = only.iter().find(|(_, row)| lag(row) > Some(0))

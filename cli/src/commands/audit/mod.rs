@@ -26,7 +26,7 @@ use crate::process::interrupt;
 use crate::process::jobs::in_parallel;
 use crate::process::output::Output;
 use crate::report::Report;
-use crate::{input, live, pasted, traces};
+use crate::{input, live, overrides, pasted, traces};
 use results::{AuditReport, ChangeResult, GroupResult, Layout};
 
 pub fn run(call: &mut Call<'_>, args: &Audit) -> CommandResult {
@@ -91,6 +91,7 @@ fn layout(call: &mut Call<'_>, args: &Audit) -> Result<Layout, CallError> {
     let text = input::tables(given)?;
     if let Some(large) = text.as_deref().and_then(large) {
         let OversizedScenario { base, topics } = large.map_err(|problem| input::with_position(*problem, given))?;
+        overrides::warn_of_topic_settings(call);
         let racks = racks(args, &base)?;
         let base = Scenario {
             racks: BTreeMap::new(),

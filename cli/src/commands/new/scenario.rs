@@ -20,7 +20,7 @@ use crate::process::output::Output;
 use crate::process::output::counted;
 use crate::report::{Report, sparse};
 use crate::traces::has_folder;
-use crate::{input, pasted};
+use crate::{input, overrides, pasted};
 
 pub fn run(call: &mut Call<'_>, args: &New) -> CommandResult {
     check_name(args)?;
@@ -46,7 +46,17 @@ pub fn run(call: &mut Call<'_>, args: &New) -> CommandResult {
     let imported = files
         .scenario(&args.name)
         .map_err(|why| CallError::io(why).help("add server.properties or a table of topics"))?;
-    let scenario = input::apply_overrides(imported.scenario.clone(), &path, &call.settings, |_| Ok(()), call.out)?;
+    let for_later_topics = |scenario: &mut Scenario| match scenario.topics.is_empty() {
+        true => overrides::topic_defaults(scenario, &call.settings),
+        false => Ok(()),
+    };
+    let scenario = input::apply_overrides(
+        imported.scenario.clone(),
+        &path,
+        &call.settings,
+        for_later_topics,
+        call.out,
+    )?;
     check(&scenario, &args.from.join(", "), "no scenario was written")?;
     write_file(&path, &to_ron(&scenario))?;
     call.answer(&NewScenario { path, imported }, Exit::Expected)

@@ -65,7 +65,13 @@ pub fn first_session(
 ) -> Result<Session, CallError> {
     if is_default {
         scenario.topics.push(orders_topic(&scenario));
-        scenario = input::apply_overrides(scenario, "the cluster", &call.settings, |_| Ok(()), call.out)?;
+        scenario = input::apply_overrides(
+            scenario,
+            "the cluster",
+            &call.settings,
+            |scenario| crate::overrides::topic_defaults(scenario, &call.settings),
+            call.out,
+        )?;
     }
     Ok(Session::new(&scenario, seed))
 }

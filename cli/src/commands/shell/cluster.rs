@@ -11,7 +11,7 @@ use crate::args::Run;
 use crate::args::parse::Brokers;
 use crate::commands::Call;
 use crate::exit::CallError;
-use crate::input;
+use crate::{input, overrides};
 
 const LAST_WITH_ZOOKEEPER: &str = "zk-3.9";
 
@@ -39,26 +39,45 @@ pub fn of_notes(call: &mut Call<'_>, args: &Run, text: &str, notes: &Notes) -> R
 /// Returns the scenario with this name, or a cluster with these brokers.
 pub fn scenario(call: &mut Call<'_>, given: Option<&str>, brokers: Option<&Brokers>) -> Result<Scenario, CallError> {
     if let Some(given) = given {
-        return input::scenario(given, &call.settings, |_| Ok(()), call.out);
+        return input::scenario(
+            given,
+            &call.settings,
+            |scenario| overrides::topic_defaults(scenario, &call.settings),
+            call.out,
+        );
     }
     without_topics(call, brokers, false)
 }
 
 /// Returns a cluster with the rules for a pasted table, beside which the output of `kafka-features describe` may stand.
 pub fn for_table(call: &mut Call<'_>, file: &str, text: &str) -> Result<Scenario, CallError> {
-    let base = without_topics(call, None, false)?;
+    overrides::warn_of_topic_settings(call);
+    let base = default_cluster(call, None, false);
+    let base = input::apply_overrides(base, "the cluster", &call.settings, |_| Ok(()), call.out)?;
     match DescribedFeatures::is_in(text) {
         true => input::with_features(base, file, text, &call.settings, call.out),
         false => Ok(base),
     }
 }
 
-/// Returns a cluster with these brokers. It has ZooKeeper if the commands or the preset need it.
+/// Returns a cluster with these brokers and the changes of the command line.
 fn without_topics(
     call: &mut Call<'_>,
     brokers: Option<&Brokers>,
     needs_zookeeper: bool,
 ) -> Result<Scenario, CallError> {
+    let scenario = default_cluster(call, brokers, needs_zookeeper);
+    input::apply_overrides(
+        scenario,
+        "the cluster",
+        &call.settings,
+        |scenario| overrides::topic_defaults(scenario, &call.settings),
+        call.out,
+    )
+}
+
+/// Returns a cluster with these brokers. It has ZooKeeper if the commands or the preset need it.
+fn default_cluster(call: &Call<'_>, brokers: Option<&Brokers>, needs_zookeeper: bool) -> Scenario {
     let has_zookeeper = needs_zookeeper || call.settings.preset().is_some_and(|preset| plane(preset) == Some("zk"));
     let ids = brokers.map_or_else(|| vec![1, 2, 3], |brokers| brokers.0.clone());
     let control = match has_zookeeper {
@@ -74,5 +93,5 @@ fn without_topics(
     if has_zookeeper {
         LAST_WITH_ZOOKEEPER.clone_into(&mut scenario.preset);
     }
-    input::apply_overrides(scenario, "the cluster", &call.settings, |_| Ok(()), call.out)
+    scenario
 }

@@ -10,7 +10,7 @@ use sim_shell::notes::Notes;
 use crate::commands::Call;
 use crate::commands::new::scenario::{add, check, text};
 use crate::exit::CallError;
-use crate::input;
+use crate::{input, overrides};
 
 /// Returns the scenario of a scenario file, or of the files and folders of a real cluster.
 pub fn given(call: &mut Call<'_>, from: &[String], notes: &str) -> Result<Scenario, CallError> {
@@ -19,7 +19,12 @@ pub fn given(call: &mut Call<'_>, from: &[String], notes: &str) -> Result<Scenar
         .find(|file| file.ends_with(".ron") || input::built_in(file).is_some())
     {
         return match from.len() {
-            1 => input::scenario(file, &call.settings, |_| Ok(()), call.out),
+            1 => input::scenario(
+                file,
+                &call.settings,
+                |scenario| overrides::topic_defaults(scenario, &call.settings),
+                call.out,
+            ),
             _ => Err(CallError::usage(format!(
                 "{file} is a whole scenario, and takes no other --from"
             ))),
@@ -92,5 +97,11 @@ fn prepared(call: &mut Call<'_>, mut imported: ImportResult, source: &str) -> Re
         .for_each(|sentence| call.out.hint(format_args!("assumed: {sentence}")));
     beside_notes::prepare_for_commands(&mut imported.scenario);
     check(&imported.scenario, source, "no command has run")?;
-    input::apply_overrides(imported.scenario, source, &call.settings, |_| Ok(()), call.out)
+    input::apply_overrides(
+        imported.scenario,
+        source,
+        &call.settings,
+        |scenario| overrides::topic_defaults(scenario, &call.settings),
+        call.out,
+    )
 }

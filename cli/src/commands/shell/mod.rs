@@ -35,7 +35,7 @@ use self::session::{Session, hint_skipped};
 use super::Call;
 use crate::exit::{CallError, CommandResult};
 use crate::file_kind::{File, begins_with_a_tool};
-use crate::input;
+use crate::{input, overrides};
 
 /// Maximum size of a file with commands in bytes.
 const NOTES_BYTES_MAX: u64 = 1 << 20;
@@ -101,7 +101,12 @@ pub fn run_after_script(call: &mut Call<'_>, args: &Run) -> CommandResult {
         return Err(CallError::usage(format!("{flag} and --then cannot be used together")));
     }
     let notes = Notes::read(&args.then.join("\n"), NotesFormat::Script);
-    let scenario = input::scenario(&args.scenario, &call.settings, |_| Ok(()), call.out)?;
+    let scenario = input::scenario(
+        &args.scenario,
+        &call.settings,
+        |scenario| overrides::topic_defaults(scenario, &call.settings),
+        call.out,
+    )?;
     let session = Session::new(scenario, args.seed, pause(args.no_wait))?.of_file(Some(&args.scenario));
     hint_skipped(call.out, &notes);
     session.run(call.out, Source::notes(notes.commands), call.settings.out())
