@@ -8,8 +8,9 @@
 mod idle;
 mod suspended;
 
+use checker::settling::window;
 use models::config::TimeModel;
-use models::terms::actions::Timer;
+use models::terms::actions::{Event, Timer};
 use models::terms::ids::Node;
 use models::{Kafka, World};
 use sim_core::{Action, Instant, Span, Timed};
@@ -25,6 +26,8 @@ pub(crate) struct Quiescence {
     detector: Option<SettleDetector>,
     suspended: SuspendedTimers,
     next_idle_check: Instant,
+    /// No time is skipped before this, because the cluster may not have noticed a fault yet.
+    skips_from: Instant,
     /// The number of actions that have changed more than periodic work does.
     changes: u64,
 }
@@ -35,6 +38,7 @@ impl Quiescence {
             detector,
             suspended: SuspendedTimers::default(),
             next_idle_check: now,
+            skips_from: now,
             changes: 0,
         }
     }
@@ -67,8 +71,17 @@ impl Quiescence {
             // A broker that waits for the end of its old session registers now.
             Action::Fire(_, Timer::Session(_)) => detector.disturb(timed),
             Action::Fire(Node::Broker(leader), Timer::Lag(..)) => detector.expect_isr_check(timed, *leader),
+            Action::Environment(event) if is_silent(*event) => self.expect_timeouts(timed),
             _ => {}
         }
+    }
+
+    /// Skips no time until the timeouts that a silent fault causes keep the cluster from settling.
+    ///
+    /// The detector counts a timer once it has run for a window. The last heartbeat or fetch can still set it after the fault,
+    /// so that takes up to two windows. An earlier skip would move the timer with the clock, and it would not fire.
+    pub(crate) fn expect_timeouts(&mut self, timed: &Timed<'_, Kafka>) {
+        self.skips_from = timed.now() + window(timed) * 2;
     }
 
     pub(crate) fn changes(&self) -> u64 {
@@ -122,7 +135,8 @@ impl Quiescence {
         self.next_idle_check = now + CHECK_INTERVAL;
         // The members of a KRaft quorum and of a ZooKeeper ensemble write to their logs periodically, so they are never idle.
         let config = timed.world.config();
-        config.quorum.is_none() && config.ensemble.is_none() && config.pace == TimeModel::Clock
+        let can_idle = config.quorum.is_none() && config.ensemble.is_none() && config.pace == TimeModel::Clock;
+        can_idle && now >= self.skips_from
     }
 
     /// Moves the clock of a settled cluster to the next time at which more than periodic work happens. Returns the skipped time.
@@ -138,4 +152,12 @@ impl Quiescence {
         idle::skip_quiet_periods(timed, deadlines, changed, log_tasks_last)
             .or_else(|| idle::skip_to_deadline(timed, deadlines))
     }
+}
+
+/// Returns true if other nodes notice a fault only by a timeout, because it closes no connection.
+fn is_silent(event: Event) -> bool {
+    matches!(
+        event,
+        Event::Pause(_) | Event::PauseController(_) | Event::Stall(_) | Event::Cut(..) | Event::CutOneWay(..)
+    )
 }
