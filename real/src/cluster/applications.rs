@@ -6,7 +6,7 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use sim_formats::scenario::event::{ConsumerChange, Transacting};
-use sim_tools::command::client::{ClientCommand, Properties};
+use sim_tools::command::client::{ClientCommand, Properties, RECORD_KEY};
 
 use super::Cluster;
 use super::text::quoted;
@@ -155,6 +155,9 @@ fn transact(name: &str, action: &Transacting, properties: &Properties) -> Result
             let (mut request, line) = of_producer(name, "produce");
             (request["topic"], request["partition"], request["value"]) =
                 (json!(topic), json!(partition.0), json!(value));
+            if properties.iter().any(|(name, _)| name == RECORD_KEY) {
+                return Err("records with keys in transactions are not run");
+            }
             (request, format!("{line} {topic}-{} {}", partition.0, quoted(value)))
         }
         Transacting::Commit => of_producer(name, "commit"),

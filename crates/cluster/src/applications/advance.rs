@@ -179,7 +179,12 @@ impl<'c> ClientRuntime<'_, 'c> {
         self.applications.next = Some(now + POLL);
         let notices = self.coordinators.check_retention(self.context);
         self.deliver(notices);
-        self.for_each_consumer(|_, consumer, host| consumer.converse(host));
+        self.for_each_consumer(|_, consumer, host| {
+            if consumer.polls() {
+                host.process.last_poll = now;
+            }
+            consumer.converse(host);
+        });
         self.for_each_consumer(|_, consumer, host| host.poll(consumer));
         self.end_failed_consumers();
         let timers = self

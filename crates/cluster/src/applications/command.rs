@@ -2,7 +2,7 @@
 
 use sim_core::Span;
 use sim_formats::scenario::event::Transacting;
-use sim_tools::command::client::Properties;
+use sim_tools::command::client::{Properties, RECORD_KEY};
 use sim_tools::groups::Library;
 use sim_tools::tools::transactions::{Answer, TxnResult};
 use sim_tools::tools::{ToolOutput, TopicPartition};
@@ -23,11 +23,13 @@ pub(crate) fn transact(
 ) -> Result<Answer, NotModelled> {
     let mut library = Library::Java;
     let mut limit = TRANSACTION_TIMEOUT;
+    let mut key = None;
     for (name, value) in set {
         match (name.as_str(), value.as_str(), value.parse::<u32>()) {
             ("library", "java", _) => library = Library::Java,
             ("library", "librdkafka", _) => library = Library::Librdkafka,
             ("max.block.ms", _, Ok(ms)) => limit = Span::from_ms(ms.into()),
+            (RECORD_KEY, given, _) if matches!(does, Transacting::Write { .. }) => key = Some(given),
             _ => {
                 let valid = "library=java, library=librdkafka and max.block.ms=MILLISECONDS are";
                 return Err(NotModelled(format!("{name}={value} is not modelled: {valid}")));
@@ -45,7 +47,7 @@ pub(crate) fn transact(
             value,
         } => {
             let place = TopicPartition::new(topic, *partition);
-            produce_in_transaction(context, client, &place, value)
+            produce_in_transaction(context, client, &place, key, value)
         }
         Transacting::Offset {
             group,
@@ -62,7 +64,7 @@ pub(crate) fn transact(
 }
 
 /// Returns the output of `.transaction`, which prints only an error.
-pub(crate) fn transaction_output(client: &str, answer: Answer) -> ToolOutput {
+pub(crate) fn transaction_output(context: &dyn ApplicationContext<'_>, client: &str, answer: Answer) -> ToolOutput {
     let problem = match answer {
         Answer::Done => return ToolOutput::default(),
         Answer::Fenced => {
@@ -78,9 +80,17 @@ pub(crate) fn transaction_output(client: &str, answer: Answer) -> ToolOutput {
         Answer::Unknown => format!(
             "{client} is refused with INVALID_PRODUCER_ID_MAPPING: the coordinator does not know its transactional.id"
         ),
-        Answer::MustAbort => format!(
-            "{client} is refused with INVALID_PRODUCER_EPOCH, and must abort: its transaction has expired, or a newer client has its transactional.id"
-        ),
+        Answer::MustAbort => match context.applications().batch_error(client) {
+            Some(error @ "INVALID_RECORD") => format!(
+                "{client} is refused with {error}, and must abort: a compacted topic needs a key, as in `write t-0 --key K VALUE`"
+            ),
+            Some(error) => {
+                format!("{client} is refused with {error}, and must abort: its record is too large for the topic")
+            }
+            None => format!(
+                "{client} is refused with INVALID_PRODUCER_EPOCH, and must abort: its transaction has expired, or a newer client has its transactional.id"
+            ),
+        },
         Answer::InvalidTimeout => {
             format!("{client} is refused with INVALID_TRANSACTION_TIMEOUT: transaction.max.timeout.ms is shorter")
         }

@@ -35,6 +35,7 @@ pub(crate) fn start_consumer(
         coordinator: None,
         lookups: 0,
         is_paused: false,
+        last_poll: context.now(),
         received: Vec::new(),
         settings,
     };

@@ -31,6 +31,8 @@ const MARKER_TIMEOUT: Span = Span::from_s(1);
 struct ProducerHost<'h, 'c> {
     context: &'h mut dyn ApplicationContext<'c>,
     process: &'h mut ProducerProcess,
+    /// The key of the record that the call sends. The library passes only the value.
+    key: Option<String>,
 }
 
 impl ProducerHost<'_, '_> {
@@ -87,10 +89,21 @@ impl Host for ProducerHost<'_, '_> {
     fn write(&mut self, partition: Partition, producer: Producer, sequence: i32, version: Version, value: &str) {
         let sender = self.sender();
         let name = self.name(partition);
+        // Kafka: `LogValidator.validateKey` and the limits of `UnifiedLog.append` also apply to transactions.
+        let topic = &self.context.world().config().topic_of(partition).name;
+        let content = (self.key.as_deref(), Some(value));
+        self.process.batch_error = self.context.settings().batch_error(topic, [content]);
+        if self.process.batch_error.is_some() {
+            // The library knows only the errors of coordinators. It handles this one as any refusal by a leader.
+            let refusals = &mut self.context.applications_mut().refusals;
+            refusals.insert(self.process.number, CoordinatorError::InvalidRequest);
+            return;
+        }
         let now = self.context.now();
         let id = self.process.id.clone();
         let record = coordinators::transactional_record(
             self.context,
+            self.key.take(),
             Some(value),
             Mark::Written(producer, sequence.cast_unsigned(), now),
         );
@@ -173,10 +186,12 @@ pub(crate) fn init_transactions_of(
         id: id.to_owned(),
         transaction: context.applications_mut().next_number(),
         end: None,
+        batch_error: None,
     };
     let mut host = ProducerHost {
         context,
         process: &mut process,
+        key: None,
     };
     let producer = Transactional::init(&mut host, library, newest, timeout);
     let answer = producer.check().err().unwrap_or(Answer::Done);
@@ -197,11 +212,26 @@ pub(crate) fn produce_in_transaction(
     context: &mut dyn ApplicationContext<'_>,
     client: &str,
     partition: &TopicPartition,
+    key: Option<&str>,
     value: &str,
 ) -> Result<Answer, NotModelled> {
     let place = names::partition(context.world().config(), partition);
     let place = place.ok_or_else(|| NotModelled(format!("there is no partition {partition}")))?;
-    call(context, client, |producer, host| producer.send(host, place, value))
+    let is_invalid = context
+        .settings()
+        .batch_error(&partition.topic, [(key, Some(value))])
+        .is_some();
+    call(context, client, |producer, host| {
+        host.key = key.map(str::to_owned);
+        // librdkafka takes a refusal for a fenced epoch, which is fatal. After an invalid record it can abort, as the Java client can.
+        let library = producer.library;
+        if is_invalid {
+            producer.library = Library::Java;
+        }
+        let result = producer.send(host, place, value);
+        producer.library = library;
+        result
+    })
 }
 
 /// `sendOffsetsToTransaction`: a group gets this offset if the transaction is committed.
@@ -229,6 +259,7 @@ pub(crate) fn end_transaction(
     call(context, client, |producer, host| {
         host.process.end = Some(host.context.now() + limit);
         producer.end(host, outcome)?;
+        host.process.batch_error = None;
         host.context.ledger_mut().ended(host.process.transaction, outcome);
         host.process.transaction = host.context.applications_mut().next_number();
         Ok(())
@@ -247,6 +278,7 @@ fn call(
     let mut host = ProducerHost {
         context,
         process: &mut process,
+        key: None,
     };
     let result = call(&mut producer, &mut host);
     context

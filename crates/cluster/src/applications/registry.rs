@@ -44,6 +44,8 @@ pub(super) struct ConsumerProcess {
     /// The number of its requests for metadata.
     pub(super) lookups: usize,
     pub(super) is_paused: bool,
+    /// The time at which its application has last called `poll`.
+    pub(super) last_poll: Instant,
     pub(super) received: Vec<Received>,
 }
 
@@ -58,6 +60,8 @@ pub(super) struct ProducerProcess {
     pub(super) transaction: u32,
     /// The timeout of the call in progress. Without one, each request has its own.
     pub(super) end: Option<Instant>,
+    /// The error with which a leader has refused a record of the open transaction, because of its size or a missing key.
+    pub(super) batch_error: Option<&'static str>,
 }
 
 /// A consumer in its process.
@@ -154,13 +158,22 @@ impl Applications {
 
     /// Returns the name that the library of a client has for a result.
     pub(crate) fn answer_name(&self, client: &str, answer: Answer) -> &'static str {
+        if let (Answer::MustAbort, Some(error)) = (answer, self.batch_error(client)) {
+            return error;
+        }
         match self.producers.get(client).map(|(producer, _)| producer.library) {
             Some(Library::Java) => answer.java_name(),
             Some(Library::Librdkafka) | None => answer.name(),
         }
     }
 
-    /// Returns the next time at which a settled group changes by itself: offsets expire, or a consumer replaces outdated metadata.
+    /// Returns the error with which a leader has refused the content of a record in the open transaction of a client.
+    pub(super) fn batch_error(&self, client: &str) -> Option<&'static str> {
+        self.producers.get(client)?.1.batch_error
+    }
+
+    /// Returns the next time at which a settled group changes by itself: offsets expire, a consumer replaces outdated metadata,
+    /// or it leaves after `max.poll.interval.ms`.
     pub(crate) fn next_group_change(&self, core: &Core<'_>, coordinators: &Coordinators) -> Option<Instant> {
         let is_stale = |one: &&Consumer| {
             let has_moved = |partition| {
@@ -174,7 +187,9 @@ impl Applications {
         let stale = self.running().map(|one| &one.consumer).filter(is_stale);
         // The refresh of a consumer that does not poll stays overdue, and must not hide the others.
         let next = stale.map(|one| one.next_metadata).chain(coordinators.next_expiry(core));
-        next.filter(|at| *at > core.now()).min()
+        let stalled = self.running().filter(|one| !one.consumer.polls());
+        let leaves = stalled.map(|one| one.process.last_poll + one.consumer.settings.member.rebalance);
+        next.chain(leaves).filter(|at| *at > core.now()).min()
     }
 
     /// Returns true if no group changes, all consumers have committed what they have read, and no client waits for a response.

@@ -290,7 +290,7 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
         partition: &TopicPartition,
         value: &str,
     ) -> Result<Answer, NotModelled> {
-        applications::produce_in_transaction(self, client, partition, value)
+        applications::produce_in_transaction(self, client, partition, None, value)
     }
 
     /// `sendOffsetsToTransaction`: a group gets this offset if the transaction is committed.

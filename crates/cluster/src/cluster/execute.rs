@@ -99,9 +99,13 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
                 true => ToolOutput::default(),
                 false => return Err(NotModelled(format!("no consumer is called {name}")).into()),
             },
-            Command::Client(ClientCommand::Begin(client)) => transaction_output(client, self.begin_transaction(client)),
+            Command::Client(ClientCommand::Begin(client)) => {
+                let answer = self.begin_transaction(client);
+                transaction_output(self, client, answer)
+            }
             Command::Client(ClientCommand::Transact(client, does, set)) => {
-                transaction_output(client, applications::transact(self, client, does, set)?)
+                let answer = applications::transact(self, client, does, set)?;
+                transaction_output(self, client, answer)
             }
         })
     }
@@ -112,6 +116,9 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
         let asked = origin.asked.or_else(first).unwrap_or_default();
         self.simulation.core.settings.bootstrap.clone_from(&call.bootstrap);
         let mut output = match &call.tool {
+            Tool::Topics(flags) if operator::reads_zookeeper(self.world(), call) => {
+                operator::read_topics_from_zookeeper(self.core(), flags, asked)
+            }
             Tool::Topics(flags) => operator::run_topics(self, flags, origin.line, asked)?,
             Tool::Configs(flags) => operator::run_configs(self, flags, &call.words.args.join(" "), asked)?,
             Tool::LeaderElection(flags) => operator::run_leader_election(self, flags)?,

@@ -116,8 +116,13 @@ impl Coordinators {
 }
 
 /// Returns a new record of a transaction with its value, or a marker without one.
-pub(crate) fn transactional_record(context: &mut dyn Context<'_>, value: Option<&str>, mark: Mark) -> RecordId {
-    let record = context.records_mut().record(None, value.map(str::to_owned));
+pub(crate) fn transactional_record(
+    context: &mut dyn Context<'_>,
+    key: Option<String>,
+    value: Option<&str>,
+    mark: Mark,
+) -> RecordId {
+    let record = context.records_mut().record(key, value.map(str::to_owned));
     context.records_mut().mark(record, mark);
     let text = match mark {
         Mark::Written(..) => value.unwrap_or_default(),

@@ -165,7 +165,7 @@ impl Coordinators {
             .check_marker(marker.producer.epoch, checked)
             .map_err(producers::code)?;
         let mark = Mark::Ended(marker.producer, marker.outcome, epoch, self.now(context.core()));
-        let record = transactional_record(context, None, mark);
+        let record = transactional_record(context, None, None, mark);
         let offset = self.append_once(context, place, record);
         self.requests.respond_when_replicated(id, offset);
         Ok(())

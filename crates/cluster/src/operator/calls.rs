@@ -57,7 +57,7 @@ pub(crate) fn bootstrap_server(world: &World<'_>, call: &ToolCall) -> Result<Bro
 
 /// Lets a tool retry until the nodes that it needs are available. Returns its output if it times out.
 pub(crate) fn await_cluster(context: &mut dyn Driver<'_>, call: &ToolCall) -> Result<Option<ToolOutput>, NotModelled> {
-    let Some(needed) = Needed::by(call) else {
+    let Some(needed) = Needed::by(call).filter(|_| !reads_zookeeper(context.world(), call)) else {
         return Ok(None);
     };
     let limit = context.now() + CALL_TIMEOUT;
@@ -77,6 +77,13 @@ pub(crate) fn await_cluster(context: &mut dyn Driver<'_>, call: &ToolCall) -> Re
             (_, _, false) => context.wait(RETRY),
         }
     }
+}
+
+/// Returns true if a tool reads its answer from ZooKeeper, so that the state of brokers does not matter.
+///
+/// Kafka: `TopicCommand.ZookeeperTopicService`. It was removed before there were migrations.
+pub(crate) fn reads_zookeeper(world: &World<'_>, call: &ToolCall) -> bool {
+    call.reads_zookeeper() && tree(world).is_some() && MigrationView::of(world).is_none()
 }
 
 /// Returns true if a controller works, and reaches a majority of its quorum or of ZooKeeper.
@@ -105,6 +112,9 @@ pub(crate) fn prepare_tool(context: &mut dyn Driver<'_>, tool: &Tool) -> Result<
 
 /// Returns true if the request of a tool is handled. A broker that is down or suspended never responds.
 pub(crate) fn is_served(world: &World<'_>, request: &ToolRequest) -> bool {
+    if reads_zookeeper(world, &request.call) {
+        return has_majority(world);
+    }
     if world.config().broker_ids().any(|id| id == request.bootstrap) {
         return is_working(world, request.bootstrap);
     }
@@ -126,6 +136,9 @@ pub(crate) fn timeout_output(
     let Tool::Topics(flags) = &request.call.tool else {
         return None;
     };
+    if reads_zookeeper(context.world(), &request.call) {
+        return None;
+    }
     let (call, waited) = if flags.describe && has_lost_zookeeper(context.world(), asked) {
         // The tool also asks the controller for reassignments, and prints that error first.
         match context.choices_mut().finds_no_controller(request.line) {
@@ -158,7 +171,7 @@ pub(crate) fn with_warnings(
     mut output: ToolOutput,
 ) -> ToolOutput {
     let reads = match &request.call.tool {
-        Tool::Topics(flags) => flags.describe || flags.list,
+        Tool::Topics(flags) => (flags.describe || flags.list) && !reads_zookeeper(context.world(), &request.call),
         Tool::MetadataQuorum(_) => request.call.words.has("describe"),
         tool => matches!(tool, Tool::GetOffsets(_)),
     };
@@ -174,6 +187,10 @@ pub(crate) fn with_warnings(
 /// Returns the output of a tool that reaches no broker.
 pub(crate) fn no_response_output(edition: KafkaRelease, call: &ToolCall) -> ToolOutput {
     match &call.tool {
+        Tool::Topics(_) if call.reads_zookeeper() => {
+            let error = "kafka.zookeeper.ZooKeeperClientTimeoutException: Timed out waiting for connection while in state: CONNECTING";
+            ToolOutput::failure(Vec::new(), vec![error.to_owned()])
+        }
         Tool::Topics(flags) if flags.create => timed_out(edition, AdminCall::CreateTopics, TimeoutPhase::ForNode),
         // Kafka: all other verbs list the topics first.
         Tool::Topics(_) => timed_out(edition, AdminCall::ListTopics, TimeoutPhase::ForNode),

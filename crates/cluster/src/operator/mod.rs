@@ -27,8 +27,8 @@ mod upgrade;
 
 pub(crate) use brokers::{run_api_versions, run_cluster, run_kcat};
 pub(crate) use calls::{
-    await_cluster, bootstrap_server, is_served, no_response_output, prepare_tool, start_delay, timeout_output,
-    with_warnings,
+    await_cluster, bootstrap_server, is_served, no_response_output, prepare_tool, reads_zookeeper, start_delay,
+    timeout_output, with_warnings,
 };
 pub(crate) use configs::{FLUSH, alter_configs, check_settings, run_configs, waits_for_broker};
 pub(crate) use elections::{elect_leaders, run_leader_election};
@@ -39,7 +39,9 @@ pub(crate) use reassignments::run_reassign_partitions;
 pub(crate) use records::{run_delete_records, run_get_offsets};
 pub(crate) use session::{Operator, OperatorContext};
 pub(crate) use storage::run_storage;
-pub(crate) use topics::{AdminFailure, add_partitions, create_topic, delete_topic, run_topics};
+pub(crate) use topics::{
+    AdminFailure, add_partitions, create_topic, delete_topic, read_topics_from_zookeeper, run_topics,
+};
 pub(crate) use transactions::run_transactions;
 pub(crate) use upgrade::run_features;
 

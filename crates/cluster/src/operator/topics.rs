@@ -85,14 +85,11 @@ pub(crate) fn run_topics(
     asked: BrokerId,
 ) -> Executed {
     if flags.list {
-        let topics = broker_view(context.core(), asked, asked)
-            .topics(context.settings().release().dialect())
-            .into_iter();
-        let names: Vec<String> = topics
-            .map(|topic| topic.name)
-            .filter(|name| is_meant(flags, name))
-            .collect();
-        return Ok(list(&names));
+        return Ok(list_view(
+            context.core(),
+            flags,
+            broker_view(context.core(), asked, asked),
+        ));
     }
     if flags.describe {
         return Ok(describe_topics(context, flags, line, asked));
@@ -269,18 +266,39 @@ fn describe_topics(context: &mut dyn Context<'_>, flags: &Topics, line: usize, a
     let (choices, core) = context.choices_and_core();
     let metadata_source = choices.metadata_source(&core.timed, line, asked);
     let settings_source = choices.settings_source(&core.timed, core.settings.configs(), line, asked);
+    describe_view(core, flags, broker_view(core, metadata_source, settings_source))
+}
+
+/// `--list` and `--describe` with `--zookeeper`.
+pub(crate) fn read_topics_from_zookeeper(core: &Core<'_>, flags: &Topics, asked: BrokerId) -> ToolOutput {
+    let view = broker_view(core, asked, asked).with_committed_metadata();
+    match flags.list {
+        true => list_view(core, flags, view),
+        false => describe_view(core, flags, view),
+    }
+}
+
+/// Returns the output of `--list` for this metadata.
+fn list_view(core: &Core<'_>, flags: &Topics, view: View<'_, '_>) -> ToolOutput {
+    let topics = view.topics(core.settings.release().dialect()).into_iter();
+    let names = topics.map(|topic| topic.name).filter(|name| is_meant(flags, name));
+    list(&names.collect::<Vec<_>>())
+}
+
+/// Returns the output of `--describe` for this metadata.
+fn describe_view<'v>(core: &Core<'_>, flags: &'v Topics, view: View<'v, '_>) -> ToolOutput {
     // The table of a single topic is quicker to compute.
     let is_plain = |name: &&str| {
         name.chars()
             .all(|letter| letter.is_alphanumeric() || "_-".contains(letter))
     };
     let single = flags.topic.as_ref().map(|_| flags.name()).filter(is_plain);
-    let view = broker_view(context.core(), metadata_source, settings_source).only(single);
-    let dialect = context.settings().release().dialect();
+    let view = view.only(single);
+    let dialect = core.settings.release().dialect();
     let mut topics = view.topics(dialect);
     topics.retain(|topic| is_meant(flags, &topic.name));
     if topics.is_empty() && flags.topic.is_some() && !flags.if_exists {
-        return describe_unknown(context.settings().release(), flags.name());
+        return describe_unknown(core.settings.release(), flags.name());
     }
     if flags.topics_with_overrides {
         topics.retain(|topic| !topic.configs.is_empty());

@@ -256,6 +256,14 @@ impl<'v, 'm> View<'v, 'm> {
         }
     }
 
+    /// Shows the committed metadata in place of that of a broker.
+    pub(crate) fn with_committed_metadata(self) -> Self {
+        Self {
+            seen: Seen::ByController,
+            ..self
+        }
+    }
+
     /// Adds the dynamic settings of brokers, which topics inherit.
     pub fn with(self, given: Option<&'v ClusterConfigs>) -> Self {
         Self { given, ..self }

@@ -10,7 +10,7 @@
 //! | `.produce` | `--batches-of N`; `--with linger.ms=N` leaves out the flush; `--client NAME` keeps the producer and its metadata while its properties stay the same; a topic in place of `t-0` lets it choose the partition |
 //! | `.consume` | `read_committed` |
 //! | `.join` | `commit=each` commits after every record |
-//! | `.transaction` | `library=librdkafka` after `init`; `max.block.ms=N` after `commit` or `abort` |
+//! | `.transaction` | `library=librdkafka` after `init`; `--key K` before the value of `write`; `max.block.ms=N` after `commit` or `abort` |
 
 use std::fmt;
 
@@ -45,7 +45,8 @@ pub enum ClientCommand {
     Jobs,
     /// `.transaction p begin`. The first record begins a transaction, too.
     Begin(String),
-    /// `.transaction`: an action of the transactional producer with this name. Its properties are `library` and `max.block.ms`.
+    /// `.transaction`: an action of the transactional producer with this name. Its properties are `library`,
+    /// `max.block.ms`, and [`RECORD_KEY`] for a write.
     Transact(String, Transacting, Properties),
 }
 
@@ -146,6 +147,9 @@ pub const ACTIONS: [(&str, &str); 5] = [
     ),
 ];
 
+/// The property of [`ClientCommand::Transact`] with the key of the record, which the command line gives as `--key K`.
+pub const RECORD_KEY: &str = "key";
+
 /// The value of a tombstone.
 const NULL: &str = "(null)";
 
@@ -194,6 +198,15 @@ fn join(name: &str, topics: &str, rest: &[&str]) -> Option<ClientCommand> {
 }
 
 fn transact(name: &str, args: &[&str]) -> Option<ClientCommand> {
+    if let ["write", place, "--key", key, value, ref rest @ ..] = *args {
+        let mut all = properties(rest)?;
+        all.insert(0, (RECORD_KEY.to_owned(), key.to_owned()));
+        return Some(ClientCommand::Transact(
+            name.into(),
+            transacting(&["write", place, value])?,
+            all,
+        ));
+    }
     let is_property = |word: &&str| word.starts_with("library=") || word.starts_with("max.block.ms=");
     let (action, rest) = args.split_at(args.iter().position(is_property).unwrap_or(args.len()));
     Some(ClientCommand::Transact(
@@ -282,15 +295,18 @@ impl fmt::Display for ClientCommand {
             }
             Self::Begin(name) => (".transaction", vec![name.clone(), "begin".to_owned()]),
             Self::Transact(name, does, properties) => {
-                let args = [name.clone()].into_iter().chain(words_of(does));
-                (".transaction", args.chain(texts(properties)).collect())
+                let (keys, others): (Properties, Properties) =
+                    properties.iter().cloned().partition(|(name, _)| name == RECORD_KEY);
+                let key = keys.last().map(|(_, key)| key.as_str());
+                let args = [name.clone()].into_iter().chain(words_of(does, key));
+                (".transaction", args.chain(texts(&others)).collect())
             }
         };
         Words::new(program, args).fmt(f)
     }
 }
 
-fn words_of(does: &Transacting) -> Vec<String> {
+fn words_of(does: &Transacting, key: Option<&str>) -> Vec<String> {
     match does {
         Transacting::Init { id, timeout } => {
             let timeout = timeout.iter().map(ToString::to_string);
@@ -300,7 +316,12 @@ fn words_of(does: &Transacting) -> Vec<String> {
             topic,
             partition,
             value,
-        } => vec!["write".to_owned(), format!("{topic}-{partition}"), value.clone()],
+        } => {
+            let mut words = vec!["write".to_owned(), format!("{topic}-{partition}")];
+            words.extend(key.into_iter().flat_map(|key| ["--key", key]).map(str::to_owned));
+            words.push(value.clone());
+            words
+        }
         Transacting::Offset {
             group,
             topic,

@@ -140,6 +140,12 @@ pub struct ToolCall {
 }
 
 impl ToolCall {
+    /// Returns true for `kafka-topics --zookeeper` with `--list` or `--describe`, which connects to no broker.
+    pub fn reads_zookeeper(&self) -> bool {
+        let is_flag = |word: &String| word.split('=').next() == Some("--zookeeper");
+        matches!(&self.tool, Tool::Topics(flags) if flags.list || flags.describe) && self.words.args.iter().any(is_flag)
+    }
+
     /// Returns the flags and the settings of this call that are not modelled, and that can change an answer.
     pub fn gaps(&self) -> Vec<Gap> {
         let mut gaps: Vec<Gap> = self
