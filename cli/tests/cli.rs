@@ -30,6 +30,7 @@ mod help;
 mod ignored_flags;
 mod import_circles;
 mod input_forms;
+mod inputs;
 mod irregular_records;
 mod known;
 mod lab;
