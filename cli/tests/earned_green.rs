@@ -214,13 +214,13 @@ fn a_red_verdict_begins_with_the_failure_and_shows_each_fault() {
 #[test]
 fn each_trace_that_was_not_analysed_has_its_judgement() {
     let folder = crate::folder::Folder::new();
-    for (place, name) in [
-        ("docs", "stranded-observer"),
-        ("docs", "expired-read-replica"),
-        ("docs", "stale-expansion"),
-        ("real", "first-partition"),
+    for name in [
+        "stranded-observer",
+        "expired-read-replica",
+        "stale-expansion",
+        "first-partition",
     ] {
-        let trace = root().join(format!("{place}/findings/{name}.trace.ron"));
+        let trace = root().join(format!("docs/findings/{name}.trace.ron"));
         folder.write("t.trace.ron", std::fs::read(trace).unwrap());
         assert_eq!(answer(&folder, "explain t.trace.ron", 0)["known"]["name"], name);
     }

@@ -51,7 +51,7 @@ pub fn findings() -> impl Iterator<Item = (&'static str, &'static str)> {
         "raised-min-isr" ".trace.ron",
         "late-proposal" ".plan.ron",
         "unfinished-removal" ".trace.ron",
-        "first-partition" ".trace.ron",
+        "first-partition" ".plan.ron",
         "fenced-static-member" ".plan.ron",
         "unfinished-rebuild" ".plan.ron",
         "truncated-tiers" ".plan.ron",
