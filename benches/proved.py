@@ -147,7 +147,8 @@ and with all properties that Kafka promises.
 A cell says nothing about more faults, records or partitions, or about operator commands and snapshots.
 It is a statement about the model, which [differs from Kafka](fidelity.md) in known ways.
 
-**The tables are those of 0.2.0.** Its [excuses for a loss](excuses.md) were wider, so repeat a cell with `power`, `power-all`, `wipe` or `dir-fail` before you rely on it.
+**The tables are those of 0.2.0.** Its [excuses for a loss](excuses.md) were wider, \
+so repeat a cell with `power`, `power-all`, `wipe` or `dir-fail` before you rely on it.
 Its checks of liveness ended sooner, and charged each lag timeout as a fault.
 
 ```ron proved.ron
