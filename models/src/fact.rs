@@ -262,6 +262,18 @@ pub enum Fact {
     Upgrade(UpgradeFact),
     /// The process that has just [ended](Self::Ended) had no clean shutdown. Only announced with KRaft, if disks can lose records.
     Crashed,
+    /// The controller has accepted a command that limits the copies of a partition. Only announced if disks can lose records.
+    Limited(Partition, Limit),
+}
+
+/// The copies that an operator asks for.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum Limit {
+    /// A new `min.insync.replicas`.
+    Minimum(u8),
+    /// The size of the target of a reassignment, or `None` if that is cancelled.
+    Replicas(Option<u8>),
 }
 
 impl fmt::Display for Fact {
@@ -318,6 +330,7 @@ impl fmt::Display for Fact {
             Self::Upgrade(fact) => write!(f, "{fact}"),
             Self::Ended => f.write_str("ended"),
             Self::Crashed => f.write_str("crashed"),
+            Self::Limited(partition, limit) => write!(f, "limited {partition} to {limit:?}"),
             Self::Forgotten(partition, below) => write!(f, "forgot {partition} below {below}"),
             Self::ToldLate => f.write_str("took an older picture of who is alive"),
             Self::Deleted(partition) => write!(f, "deleted {partition}"),
@@ -350,6 +363,7 @@ impl Fact {
             | Self::Deleted(partition)
             | Self::Dropped(partition)
             | Self::Forgotten(partition, _)
+            | Self::Limited(partition, _)
             | Self::Tier(partition, _)
             | Self::Purged { partition, .. } => Some(*partition),
             Self::Wrote(_) | Self::Registered(..) | Self::GaveUp { .. } | Self::Ordered(_) | Self::Crashed => None,

@@ -211,7 +211,7 @@ pub const DEFECTS: &[Defect] = &[
         "scenarios/bugs/kip-903/story.md"),
     defect("kip-966", Kraft, &[("elr", "on"), ("unclean_shutdown", "leaves-elr"), ("hw_min_isr", "on")],
         "scenarios/bugs/kip-966-elr/story.md"),
-    defect("kafka-20732", Nothing, &[("remote_end_before_expiry", "on")],
+    defect("kafka-20732", Kraft, &[("remote_end_before_expiry", "on")],
         "docs/findings/tiered-storage.md#double-counted-size"),
 ];
 

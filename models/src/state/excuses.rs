@@ -9,8 +9,8 @@ use core::fmt;
 
 use serde::{Deserialize, Serialize};
 
-use super::ledger::{Commitment, Copies, Promises};
-use crate::fact::Stored;
+use super::promises::{Commitment, Copies, Promises};
+use crate::fact::{Limit, Stored};
 use crate::terms::{BrokerId, Brokers, Choice, LeaderEpoch, Offset, RecordId};
 
 /// The premise under which Kafka may lose a committed record.
@@ -72,6 +72,9 @@ pub(super) struct Failures {
     forfeited: BTreeMap<(Offset, RecordId), Excuse>,
     /// The leader epoch of the latest unclean election.
     unclean_epoch: Option<LeaderEpoch>,
+    /// The `min.insync.replicas` and the number of replicas that an operator has asked for. A leader may not know them yet.
+    asked_minimum: Option<u8>,
+    asked_replicas: Option<u8>,
 }
 
 impl Failures {
@@ -104,6 +107,32 @@ impl Failures {
         self.unnoticed.retain(|(other, _)| *other != broker);
     }
 
+    /// Applies a command of an operator. If it asks for fewer copies, that holds for earlier records, too.
+    pub(super) fn limit(&mut self, promises: &mut Promises, limit: Limit) {
+        match limit {
+            Limit::Minimum(minimum) => self.asked_minimum = Some(minimum),
+            Limit::Replicas(replicas) => self.asked_replicas = replicas,
+        }
+        let committed = promises.committed.values_mut().map(|known| &mut known.copies);
+        let acked = promises.acked.values_mut().map(|promise| &mut promise.copies);
+        for copies in committed.chain(acked).filter(|copies| !copies.are_lost()) {
+            self.lower(copies, &promises.electable);
+        }
+    }
+
+    /// Lowers a promise to what the operator asks for. A copy that is already lost and given up is not one of those.
+    fn lower(&self, copies: &mut Copies, electable: &Brokers) {
+        let given_up = copies.lost_by.iter().filter(|id| !electable.contains(id)).count() as u8;
+        copies.promised = copies.promised.min(self.at_most_asked(copies.promised) + given_up);
+    }
+
+    fn at_most_asked(&self, copies: u8) -> u8 {
+        self.asked_minimum
+            .into_iter()
+            .chain(self.asked_replicas)
+            .fold(copies, u8::min)
+    }
+
     /// Applies a decision of the controller.
     pub(super) fn decide(&mut self, promises: &mut Promises, decision: &Decision<'_>) {
         let elected_uncleanly = decision.election.filter(|(.., choice)| *choice != Choice::Clean);
@@ -123,15 +152,22 @@ impl Failures {
                 self.restore(promises, *broker);
             }
         }
-        let latest = promises.committed.last_key_value();
-        let promised = latest.map_or(0, |(_, known)| usize::from(known.copies.promised));
-        if decision.electable.len() >= promised {
-            self.left_last.clear();
-            self.crashed.retain(|id| decision.electable.contains(id));
-        } else if decision.can_lose_data {
+        if decision.can_lose_data {
             self.left_last.extend(before);
             self.left_last.retain(|id| !decision.electable.contains(id));
         }
+        // Before the first commit the number of copies is open, and a leader may still count a replica that has left.
+        if let Some((_, latest)) = promises.committed.last_key_value() {
+            self.release_spare(promises, latest.copies.promised, |_| true);
+        }
+    }
+
+    /// Forgets the replicas that have left and have no promised copy: all of them if enough others are electable.
+    fn release_spare(&mut self, promises: &Promises, promised: u8, has_copy: impl Fn(&BrokerId) -> bool) {
+        let is_short = promises.electable.len() < usize::from(promised);
+        self.left_last.retain(|id| is_short && has_copy(id));
+        self.crashed
+            .retain(|id| promises.electable.contains(id) || self.left_last.contains(id));
     }
 
     /// Forfeits the excused records that a new leader has lost, because its followers are going to truncate them.
@@ -154,7 +190,7 @@ impl Failures {
         stored: Stored,
         promised: u8,
     ) {
-        let key = (stored.offset, stored.record);
+        let (key, promised) = ((stored.offset, stored.record), self.at_most_asked(promised));
         let is_deposed = promises.decided.is_some_and(|(latest, _)| epoch < latest);
         let is_overruled = self.unclean_epoch.is_some_and(|unclean| epoch < unclean);
         if let Some(known) = promises.committed_at(stored.offset).copied() {
@@ -190,6 +226,9 @@ impl Failures {
         if !is_deposed {
             self.restore_counted(promises, quorum, &lost_by);
         }
+        if promises.committed.is_empty() {
+            self.release_spare(promises, promised, |id| quorum.contains(id));
+        }
         promises.insert_commitment(stored, Copies { promised, lost_by });
     }
 
@@ -222,6 +261,7 @@ impl Failures {
         for (offset, record, copies) in committed.chain(acked) {
             if !self.forfeited.contains_key(&(offset, record)) {
                 copies.lost_by.retain(|id| *id != broker);
+                self.lower(copies, &promises.electable);
             }
         }
     }

@@ -1,7 +1,7 @@
 //! The ledger: acknowledged, committed and read records, which properties check. No handler reads it. Its sets are
 //! bounded.
 
-use alloc::collections::{BTreeMap, BTreeSet};
+use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 
 use serde::{Deserialize, Serialize};
@@ -9,97 +9,10 @@ use serde::{Deserialize, Serialize};
 use super::cluster_ledger::{ClusterLedger, Commits};
 pub use super::excuses::Excuse;
 use super::excuses::{Decision, Failures};
-use super::log::Log;
-use super::sums::{CommittedSum, Derived};
+pub use super::promises::{Commitment, Copies, Promise, Promises};
 use crate::config::Config;
 use crate::fact::{Fact, Stored};
-use crate::terms::{Acks, BrokerId, Brokers, Choice, LeaderEpoch, Node, Offset, Partition, RecordId, TopicId};
-
-/// The copies behind a promise, and the disks that have lost theirs.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
-pub struct Copies {
-    /// The number of copies. The loss counts as declared when this many disks have lost the record.
-    pub promised: u8,
-    /// Brokers with one of these copies whose disks lost it in a power loss or a wipe, and that have not fetched it again.
-    pub lost_by: Brokers,
-}
-
-impl Copies {
-    /// Copies without any loss.
-    fn new(promised: u8) -> Self {
-        Self {
-            promised,
-            lost_by: Brokers::new(),
-        }
-    }
-
-    /// Whether enough disks have lost the record to end the promise.
-    pub fn are_lost(&self) -> bool {
-        self.lost_by.len() >= usize::from(self.promised)
-    }
-}
-
-/// A record that must not be lost.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
-pub struct Promise {
-    pub record: RecordId,
-    /// The copies behind the promise.
-    pub copies: Copies,
-}
-
-impl Promise {
-    /// Whether the promise still holds, because enough disks have kept the record.
-    pub fn holds(&self) -> bool {
-        !self.copies.are_lost()
-    }
-}
-
-/// A committed record.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
-pub struct Commitment {
-    /// The record as in the leader's log.
-    pub stored: Stored,
-    /// The copies that `min.insync.replicas` guaranteed at the commit, capped at the replicas that the leader counted.
-    pub copies: Copies,
-}
-
-/// The promises about one partition.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
-pub struct Promises {
-    /// By offset, the first record that a leader committed there, even if it was already replaced. A record whose loss
-    /// is declared is replaced by the next one.
-    pub committed: BTreeMap<Offset, Commitment>,
-    /// Records that a disk lost before their commit. Such a disk does not count as a copy.
-    pub lost_early: BTreeSet<(Offset, RecordId, BrokerId)>,
-    /// Offsets at which a record was replaced. Some logs may still have the earlier one.
-    pub gave_way: BTreeSet<Offset>,
-    /// Records acknowledged under acks=all, by offset.
-    pub acked: BTreeMap<Offset, Promise>,
-    /// Records acknowledged under `acks=1`, by offset. They may be lost.
-    pub acked_alone: BTreeMap<Offset, RecordId>,
-    /// Records that consumers have received, by offset.
-    pub read: BTreeMap<Offset, RecordId>,
-    /// The largest high watermark that consumers have received.
-    pub shown_end: Offset,
-    /// The largest leader epoch in which a broker became leader, and that broker.
-    pub led: Option<(LeaderEpoch, BrokerId)>,
-    /// The controller's latest decision about the leader.
-    pub decided: Option<(LeaderEpoch, Option<BrokerId>)>,
-    /// Replicas that may be elected cleanly.
-    pub electable: Brokers,
-    /// The least clean election so far. [`Ledger::excuse`] says which records it may have cost.
-    pub unclean: Choice,
-    /// The current topic id. Promises about earlier topics of this name have ended.
-    pub topic: TopicId,
-    /// Committed records of earlier topics. Their acknowledgements may still be in flight.
-    pub buried: BTreeSet<RecordId>,
-    /// The offset below which an operator has deleted records. Promises about them have ended.
-    pub purged: Offset,
-    /// A shortcut for [`Self::are_all_in`]. It is public only because a literal with `..Default::default()` needs that.
-    #[doc(hidden)]
-    #[serde(skip)]
-    pub sum: Derived<CommittedSum>,
-}
+use crate::terms::{BrokerId, Brokers, Choice, LeaderEpoch, Node, Offset, Partition, RecordId};
 
 /// The promises about all partitions.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
@@ -191,6 +104,9 @@ impl Ledger {
             Fact::Registered(broker, _) => self.register(*broker),
             Fact::Led { partition, epoch, .. } => self.lead(node, *partition, *epoch),
             Fact::Crashed => self.crash(node),
+            Fact::Limited(partition, limit) => {
+                self.with_failures(*partition, |failures, promises| failures.limit(promises, *limit));
+            }
             Fact::Committed {
                 partition,
                 epoch,
@@ -216,14 +132,7 @@ impl Ledger {
                 records,
                 end,
                 ..
-            } => {
-                let promises = self.of(*partition);
-                for (offset, record) in records {
-                    promises.compare(*offset, *record);
-                    promises.read.insert(*offset, *record);
-                }
-                promises.shown_end = promises.shown_end.max(*end);
-            }
+            } => self.of(*partition).delivered(records, *end),
             Fact::Lost { partition, records, .. } => self.lose(node, *partition, records),
             Fact::Deleted(partition) => {
                 self.remarks.failures.remove(partition);
@@ -313,111 +222,11 @@ impl Ledger {
     }
 }
 
-impl Promises {
-    /// No promises, with a sum that follows each commit. `Default` has no sum, because a literal can bring its own records.
-    fn empty() -> Self {
-        Self {
-            sum: CommittedSum::empty(),
-            ..Self::default()
-        }
-    }
-
-    /// Records a successful produce response.
-    fn acknowledged(&mut self, acks: Acks, base: Offset, records: &[RecordId]) {
-        for (at, record) in records.iter().enumerate() {
-            if !self.buried.contains(record) {
-                self.answered(acks, base.plus(at), *record);
-            }
-        }
-    }
-
-    /// Whether a log has every committed record, and so every record that clients have seen. If false, the caller has
-    /// to check each record.
-    pub fn are_all_in(&self, log: &Log) -> bool {
-        let known = self.sum.0;
-        // The tasks of tiered storage can raise the log start offset without a reason.
-        let hides_records = log.local_segments().is_some() && log.start() > self.purged;
-        known.is_plain && !hides_records && log.sum(known.start, known.end) == Some(known.sum)
-    }
-
-    /// Marks the sum as unusable if a client saw another record than the committed one.
-    fn compare(&mut self, offset: Offset, record: RecordId) {
-        let agrees = self.committed_at(offset).is_some_and(|stored| stored.record == record);
-        self.sum.0.is_plain &= agrees;
-    }
-
-    /// The committed record at this offset.
-    pub fn committed_at(&self, offset: Offset) -> Option<&Stored> {
-        self.committed.get(&offset).map(|known| &known.stored)
-    }
-
-    /// Ends all promises, because the topic is deleted.
-    fn bury(&mut self) {
-        let mut buried = core::mem::take(&mut self.buried);
-        buried.extend(self.committed.values().map(|known| known.stored.record));
-        *self = Self {
-            topic: TopicId(self.topic.0 + 1),
-            buried,
-            ..Self::empty()
-        };
-    }
-
-    /// Ends the promises about deleted records. Committed records stay, because they show how far the log has reached.
-    fn purge(&mut self, below: Offset) {
-        self.purged = self.purged.max(below);
-        self.acked.retain(|offset, _| *offset >= below);
-        self.acked_alone.retain(|offset, _| *offset >= below);
-    }
-
-    /// Drops all entries about deleted records below an offset.
-    fn forget(&mut self, offset: Offset) {
-        let below = offset.min(self.purged);
-        let kept = self.committed.split_off(&below);
-        for Commitment { stored, .. } in core::mem::replace(&mut self.committed, kept).values() {
-            self.sum.0.forget(stored.offset, stored.record, stored.epoch);
-        }
-        self.read = self.read.split_off(&below);
-        self.gave_way = self.gave_way.split_off(&below);
-        self.lost_early.retain(|(offset, ..)| *offset >= below);
-    }
-
-    /// Records the first commit of a record, in place of any other one at its offset.
-    pub(super) fn insert_commitment(&mut self, stored: Stored, copies: Copies) {
-        self.committed.insert(stored.offset, Commitment { stored, copies });
-        self.sum.0.commit(stored.offset, stored.record, stored.epoch);
-    }
-
-    /// Records the acknowledgement of one record.
-    fn answered(&mut self, acks: Acks, offset: Offset, record: RecordId) {
-        if offset < self.purged {
-            return;
-        }
-        match acks {
-            Acks::All => self.acknowledge(offset, record),
-            Acks::Leader => {
-                self.acked_alone.insert(offset, record);
-            }
-            Acks::None => {}
-        }
-    }
-
-    /// The acknowledgement promises as many copies as the commit. Losses since the commit count, too.
-    fn acknowledge(&mut self, offset: Offset, record: RecordId) {
-        let known = self
-            .committed
-            .get(&offset)
-            .filter(|known| known.stored.record == record);
-        let copies = known.map_or_else(|| Copies::new(1), |known| known.copies.clone());
-        self.compare(offset, record);
-        self.acked.insert(offset, Promise { record, copies });
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::rules::Features;
-    use crate::terms::ClientId;
+    use crate::terms::{Acks, ClientId, TopicId};
 
     const P: Partition = Partition(0);
     const M1: Stored = stored(0, 1);

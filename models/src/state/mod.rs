@@ -15,6 +15,7 @@ pub mod ledger;
 pub mod log;
 pub mod migration;
 pub mod missed_heartbeats;
+mod promises;
 pub mod raft_host;
 pub mod replica;
 pub mod sender;

@@ -134,7 +134,7 @@ impl Model for Kafka {
     }
 
     fn is_effect(fact: &Fact) -> bool {
-        !matches!(fact, Fact::Crashed)
+        !matches!(fact, Fact::Crashed | Fact::Limited(..))
     }
 
     fn queue(from: Node, to: Node, msg: &Msg) -> Slot {

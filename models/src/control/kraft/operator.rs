@@ -7,6 +7,7 @@ use super::ControllerSide;
 use super::controller::{Batch, Decision, PartitionTarget, announce_decision};
 use crate::Context;
 use crate::config::{Creation, Placement};
+use crate::control::command_result;
 use crate::decisions::partition_change::default_election;
 use crate::decisions::placement::{self, Origin};
 use crate::fact::Fact;
@@ -42,8 +43,7 @@ pub fn on_command(mut at: ControllerSide<'_>, cx: &mut Context<'_>, command: &Co
         | Command::Refresh
         | Command::Relay(..) => Err(Code::InvalidRequest),
     };
-    cx.config().note_result(command, result);
-    cx.announce(Fact::Ordered(result));
+    command_result::announce(cx, command, result);
 }
 
 impl ControllerSide<'_> {

@@ -12,7 +12,7 @@ use alloc::vec::Vec;
 use sim_core::Since;
 
 use crate::Context;
-use crate::fact::Fact;
+use crate::control::command_result;
 use crate::message::zookeeper::{Request, Watch, ZkResponse};
 use crate::message::{AlterPartition, Altered, Command, Msg};
 use crate::rules::{ExpiredController, ZkWriteFencing};
@@ -128,8 +128,7 @@ pub fn on_controlled_shutdown(
 pub fn on_command(mut at: KafkaControllerSide<'_>, cx: &mut Context<'_>, command: &Command) {
     if at.controller.active.is_some() {
         let result = at.judge(cx, command);
-        cx.config().note_result(command, result);
-        cx.announce(Fact::Ordered(result));
+        command_result::announce(cx, command, result);
         if result.is_ok() {
             at.event(cx, ControllerEvent::Order(command.clone()));
         }
