@@ -2,9 +2,10 @@
 //!
 //! A search charges a lag timeout to the fault budget, because a follower is usually just about to fetch. In a quiescent state none is,
 //! so the timeout is no fault but the cluster's own way to recover. The timeouts of a producer are not among these: they would end
-//! every write that hangs, and so hide it.
+//! every write that hangs, and so hide it. Nor is that of a follower outside the ISR, for which no write should wait (KAFKA-15021).
 
 use models::config::TimeModel;
+use models::state::replica::Role;
 use models::state::slots::{Slot, Value};
 use models::terms::actions::Timer;
 use models::terms::ids::Node;
@@ -39,17 +40,17 @@ pub(super) fn after_lag_timeouts(
     Err(failure)
 }
 
-/// Returns the first lag timeout, as an action that costs no fault.
+/// Returns the first lag timeout of a member of an ISR, as an action that costs no fault.
 fn lag_timeout(world: &World<'_>) -> Option<Offer<Kafka>> {
     world.slots().iter().zip(world.values()).find_map(|pair| {
         let (Slot::Replica(leader, _), Value::Replica(replica)) = pair else {
             return None;
         };
-        let timer = replica
-            .timers
-            .ready()
-            .iter()
-            .find(|timer| matches!(timer, Timer::Lag(..)))?;
+        let Role::Leader(leading) = &replica.role else {
+            return None;
+        };
+        let is_of_member = |timer: &&Timer| matches!(timer, Timer::Lag(_, follower) if leading.isr.contains(follower));
+        let timer = replica.timers.ready().iter().find(is_of_member)?;
         let action = Action::Fire(Node::Broker(*leader), *timer);
         let mut offer = Offers::find(world.config(), *pair.0, pair.1, &action)?;
         offer.spends = None;
