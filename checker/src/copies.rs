@@ -104,6 +104,13 @@ impl Copies {
         copy_on(self.by_record.entry(record).or_default(), broker).removal = Some(cause);
     }
 
+    /// Returns the brokers whose disks have lost a record.
+    pub(crate) fn lost_by_disks(&self, record: (Partition, RecordId)) -> impl Iterator<Item = BrokerId> {
+        let is_of_disk = |copy: &&LostCopy| matches!(copy.removal, Some(CopyLossCause::Power | CopyLossCause::Wipe));
+        let copies = self.by_record.get(&record).into_iter().flatten();
+        copies.filter(is_of_disk).map(|copy| copy.broker)
+    }
+
     /// Notes the brokers that have a record when a leader without it begins.
     pub(crate) fn note_holders(&mut self, world: &World<'_>, record: (Partition, RecordId), holders: &[BrokerId]) {
         let mut copies = self.by_record.remove(&record).unwrap_or_default();

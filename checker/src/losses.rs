@@ -283,7 +283,7 @@ impl Acknowledged {
                 acked.lost = None;
             } else if acked.lost.is_none() {
                 let at = (partition, acked.offset, *record);
-                let of_replicas = || reason(ledger, disks, at, acked.acks, (Some(leader), choice));
+                let of_replicas = || reason(ledger, (disks, &self.copies), at, acked.acks, (Some(leader), choice));
                 acked.lost = Some(remote_loss(log, acked).unwrap_or_else(of_replicas));
                 let holders = holders(world, partition, acked.offset, *record);
                 self.copies.note_holders(world, (partition, *record), &holders);
@@ -333,7 +333,7 @@ impl Acknowledged {
                         let at = (*partition, acked.offset, *record);
                         let ledger = ledger(world.get(Slot::Ledger));
                         let choice = ledger.promises(*partition).unclean;
-                        let found = || reason(ledger, &self.disks, at, acked.acks, (leader, choice));
+                        let found = || reason(ledger, (&self.disks, &self.copies), at, acked.acks, (leader, choice));
                         let remote = || logs.iter().find_map(|(_, log, _)| remote_loss(log, acked));
                         let (reason, promised) = acked.lost.clone().or_else(remote).unwrap_or_else(found);
                         Fate::Gone { reason, promised }
@@ -355,7 +355,7 @@ impl Acknowledged {
 /// Returns why a record is gone, and whether Kafka promised to keep it.
 fn reason(
     ledger: &Ledger,
-    disks: &Disks,
+    (disks, history): (&Disks, &Copies),
     (partition, offset, record): (Partition, Offset, RecordId),
     acks: Acks,
     (leader, choice): (Option<BrokerId>, Choice),
@@ -373,14 +373,17 @@ fn reason(
     let copies = promise
         .map(|promise| &promise.copies)
         .or(committed.map(|known| &known.copies));
-    let Some(copies) = copies.filter(|copies| !copies.lost_by.is_empty()) else {
+    // The ledger has only the disks that count for an excuse.
+    let counted = copies.into_iter().flat_map(|copies| copies.lost_by.iter().copied());
+    let brokers: BTreeSet<BrokerId> = counted.chain(history.lost_by_disks((partition, record))).collect();
+    if brokers.is_empty() {
         return (Reason::Protocol, acks == Acks::All);
-    };
-    let lost = copies.lost_by.iter().filter_map(|id| disks.get(&(*id, partition)));
+    }
+    let lost = brokers.iter().filter_map(|id| disks.get(&(*id, partition)));
     let reason = Reason::Disks {
-        brokers: copies.lost_by.clone(),
+        brokers: brokers.iter().copied().collect(),
         how: lost.clone().map(|(how, _)| *how).max().unwrap_or(DiskLoss::Power),
-        was_alone: copies.lost_by.len() == 1 && lost.clone().any(|(_, was_alone)| *was_alone),
+        was_alone: brokers.len() == 1 && lost.clone().any(|(_, was_alone)| *was_alone),
     };
     (
         reason,

@@ -117,7 +117,7 @@ fn of_fact(config: &Config, fact: &Fact) -> u32 {
         Fact::Progress(Progress::OffsetCommitted(..)) => bit(15, true),
         Fact::Progress(Progress::Commit(_, Ending::Confirmed)) => bit(16, true),
         Fact::Tier(_, TierFact::CopyStarted(_)) => bit(17, true),
-        Fact::Forgotten(..) | Fact::Progress(_) | Fact::Crashed => 0,
+        Fact::Forgotten(..) | Fact::Progress(_) | Fact::Crashed | Fact::Limited(..) => 0,
         Fact::Upgrade(_) => 0,
         Fact::Ordered(_) | Fact::Ended | Fact::ToldLate | Fact::Deleted(_) | Fact::WrittenBy { .. } => 0,
         Fact::Purged { .. } | Fact::Tier(..) => 0,

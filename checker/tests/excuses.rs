@@ -1,14 +1,15 @@
 //! Each excuse of `docs/excuses.md` for a lost record applies just inside its premise, and not just outside it.
 
 use checker::losses::{Premise, premise};
+use models::World;
 use models::config::Config;
 use models::decisions::partition_change::Choice;
-use models::fact::Fact;
+use models::fact::{Fact, Limit};
 use models::state::ledger::Excuse;
 use models::terms::faults::Fault;
-use models::terms::ids::{BrokerId, Node};
+use models::terms::ids::{BrokerId, Node, Partition};
 
-use crate::properties::{Bench, acked, broker, committed, config, decided, fails, lost, registered};
+use crate::properties::{Bench, PRODUCER, acked, broker, committed, config, decided, fails, lost, registered};
 
 const CONTROLLER: Node = Node::Controller;
 const BOTH_DESTROYED: Excuse = Excuse::CopiesDestroyed {
@@ -175,4 +176,34 @@ fn an_unclean_election_excuses_the_records_before_it_and_not_those_after_it() {
         .told(broker(3), acked(0, 2));
     let reason = "m2 was committed in e1 at offset 0, but leader 3 ends at offset 0";
     fails(later.judge("leader-complete"), "m2", reason);
+}
+
+#[test]
+fn a_replica_that_left_before_the_first_commit_has_a_promised_copy_only_if_the_leader_counted_it() {
+    let config = fragile();
+    let excuse_with = |quorum: &[u32]| {
+        let all = Bench(World::new(&config)).electable(1, 0, &[1, 2, 3]);
+        let alone = all.told(broker(2), Fact::Crashed).electable(1, 0, &[1]);
+        let bench = alone
+            .told(broker(1), committed(0, quorum, 0, 1))
+            .told(PRODUCER, acked(0, 1));
+        bench.loses_m1(1).registers(1).elects_last_known(1).excuse_of_m1()
+    };
+    assert!(matches!(excuse_with(&[1, 2]), Some(Excuse::UncleanShutdowns { .. })));
+    assert_eq!(excuse_with(&[1, 3]), None);
+}
+
+#[test]
+fn an_operator_who_asks_for_one_copy_lowers_the_promise_of_earlier_records() {
+    let config = fragile();
+    let after = |limit| Bench::with_m1(&config).told(CONTROLLER, Fact::Limited(Partition(0), limit));
+    for limit in [Limit::Minimum(1), Limit::Replicas(Some(1))] {
+        assert!(after(limit).electable(1, 0, &[1]).loses_m1(1).excuse_of_m1().is_some());
+    }
+    for limit in [Limit::Minimum(2), Limit::Replicas(Some(2)), Limit::Replicas(None)] {
+        assert_eq!(after(limit).electable(1, 0, &[1]).loses_m1(1).excuse_of_m1(), None);
+    }
+    let replaced = Bench::with_m1(&config).loses_m1(2).electable(1, 0, &[1]);
+    let lowered = replaced.told(CONTROLLER, Fact::Limited(Partition(0), Limit::Minimum(1)));
+    assert_eq!(lowered.excuse_of_m1(), None, "the copy that is promised now is intact");
 }

@@ -18,7 +18,7 @@ use models::{Kafka, World};
 use sim_core::{Action, Failure, Model, Op, Scratch};
 
 pub(crate) const P: Partition = Partition(0);
-const PRODUCER: Node = Node::Client(ClientId(0));
+pub(crate) const PRODUCER: Node = Node::Client(ClientId(0));
 const CONSUMER: Node = Node::Client(ClientId(1));
 
 /// Three brokers with min.insync.replicas=2, a producer, a consumer, and some faults for the test cases.
@@ -521,7 +521,8 @@ fn partition_recovers_fails_where_min_isr_is_set_while_nobody_leads() {
     settle(&mut world, &mut Scratch::default());
     fails(in_the_end("partition-recovers", &world), "p0", reason);
     assert_eq!(in_the_end("leader-returns", &world), Ok(()), "nobody may be elected");
-    let told = Bench(world).told(broker(1), committed(0, &[1, 2], 0, 1));
+    let told = Bench(world).told(Node::Controller, decided(1, 0, &[1, 2], Choice::Clean));
+    let told = told.told(broker(1), committed(0, &[1, 2], 0, 1));
     let told = told.told(broker(1), lost()).told(broker(2), lost());
     let declared = in_the_end("partition-recovers", &told.0);
     assert_eq!(declared, Ok(()), "the loss is declared");
@@ -686,8 +687,10 @@ fn no_cut_below_hw_fails_when_a_follower_cuts_what_it_knew_to_be_committed() {
     let reason = "m1 was committed at offset 0, below the high watermark 1 of broker 2, which cuts its log to 0";
     fails(bench.announce("no-cut-below-hw", broker(2), cut(1)), "m1", reason);
     assert_eq!(bench.announce("no-cut-below-hw", broker(2), cut(0)), Ok(()));
-    let lossy = bench.told(broker(1), lost());
-    assert_eq!(lossy.announce("no-cut-below-hw", broker(2), cut(1)), Ok(()));
+    let one_left = bench.told(broker(1), lost());
+    fails(one_left.announce("no-cut-below-hw", broker(2), cut(1)), "m1", reason);
+    let none_left = one_left.told(broker(2), lost());
+    assert_eq!(none_left.announce("no-cut-below-hw", broker(2), cut(1)), Ok(()));
 }
 
 #[test]

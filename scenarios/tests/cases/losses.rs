@@ -64,7 +64,7 @@ fn records_on_empty_disks_are_gone() {
            Start(broker: 3, disk: Wiped)"#,
         expect![[r#"
             12 acknowledged records are gone: a1, a2, a3, a4, a5, a6, a7, a8, a9, a10, ... (t-0, offsets 0 to 11)
-            Kafka does not promise to keep such records: brokers 1, 2 and 3 got an empty disk"#]],
+            Kafka does not promise to keep such records: brokers 1, 2 and 3 got an empty disk (1 copy was promised, and 1 was destroyed)"#]],
     );
 }
 
@@ -77,7 +77,7 @@ fn records_that_new_ones_replaced_are_gone() {
            Produce(topic: "t", partition: 0, value: "c")"#,
         expect![[r#"
             2 acknowledged records are gone: a, b (t-0, offsets 0 to 1)
-            Kafka does not promise to keep such records: broker 2 lost unflushed records in a power loss; brokers 1 and 3 had a copy, but were not eligible after their unclean shutdown, and truncated it to match the log of leader 2"#]],
+            Kafka does not promise to keep such records: broker 2 lost unflushed records in a power loss (2 of the 2 promised copies were on brokers with an unclean shutdown, so the last known leader, broker 2, was elected without it); brokers 1 and 3 had a copy, but were not eligible after their unclean shutdown, and truncated it to match the log of leader 2"#]],
     );
 }
 
@@ -91,7 +91,7 @@ fn the_last_replica_in_sync_after_a_planned_stop_is_named() {
         script,
         expect![[r#"
             3 acknowledged records are gone: paid1, paid2, paid3 (t-0, offsets 0 to 2)
-            Kafka does not promise to keep such records: broker 1 was the only replica in sync, and lost unflushed records in a power loss; brokers 2 and 3 had a copy, but were down at the election, and truncated it to match the log of leader 1"#]],
+            Kafka does not promise to keep such records: broker 1 was the only replica in sync, and lost unflushed records in a power loss (1 copy was promised, and 1 was destroyed); brokers 2 and 3 had a copy, but were down at the election, and truncated it to match the log of leader 1"#]],
     );
     check(r#""min.insync.replicas": 2"#, script, expect![""]);
 }
@@ -138,7 +138,7 @@ fn in_a_compacted_topic_only_the_newest_record_of_a_key_counts() {
            Start(broker: 1, disk: Wiped), Start(broker: 2, disk: Wiped), Start(broker: 3, disk: Wiped)"#,
         expect![[r#"
             1 acknowledged record is gone: b (t-0, offset 1)
-            Kafka does not promise to keep such records: brokers 1, 2 and 3 got an empty disk"#]],
+            Kafka does not promise to keep such records: brokers 1, 2 and 3 got an empty disk (1 copy was promised, and 1 was destroyed)"#]],
     );
 }
 
@@ -153,7 +153,7 @@ fn records_of_an_aborted_transaction_are_not_lost() {
            Start(broker: 1, disk: Wiped), Start(broker: 2, disk: Wiped), Start(broker: 3, disk: Wiped)"#,
         expect![[r#"
             1 acknowledged record is gone: b (t-0, offset 2)
-            Kafka does not promise to keep such records: brokers 1, 2 and 3 got an empty disk"#]],
+            Kafka does not promise to keep such records: brokers 1, 2 and 3 got an empty disk (1 copy was promised, and 1 was destroyed)"#]],
     );
 }
 

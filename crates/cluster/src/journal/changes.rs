@@ -248,7 +248,7 @@ fn sentence(
         Fact::Ended if !matches!(action, Action::Environment(_)) => Some(format!("{who} has stopped")),
         Fact::Delivered { .. } | Fact::Truncated { .. } | Fact::Ended | Fact::Crashed | Fact::Decided { .. } => None,
         Fact::Registered(..) | Fact::Led { .. } | Fact::Committed { .. } | Fact::Promised { .. } => None,
-        Fact::TookLate { .. } | Fact::Assigned { .. } | Fact::WrittenBy { .. } => None,
+        Fact::TookLate { .. } | Fact::Assigned { .. } | Fact::WrittenBy { .. } | Fact::Limited(..) => None,
         Fact::Dropped(p) => Some(format!("{}  {who} deletes its replica", partition(p))),
         Fact::Purged {
             partition: p, below, ..
