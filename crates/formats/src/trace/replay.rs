@@ -66,10 +66,12 @@ impl Violated {
 }
 
 impl Replayed {
-    /// Whether the recorded violation occurred again: the same property about the same object.
+    /// Whether the recorded violation occurred again: the same property, about the same object or for the same reason.
     pub fn confirms(&self, recorded: &Violated) -> bool {
         self.violation.as_ref().is_some_and(|(_, violation)| {
-            violation.property == recorded.property && violation.failure.about == recorded.about
+            // Earlier releases named the record that an unclean election had discarded, and not the one in its place.
+            let is_same = violation.failure.about == recorded.about || violation.failure.reason == recorded.reason;
+            violation.property == recorded.property && is_same
         })
     }
 }
