@@ -3,6 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use scenarios::bugs::Catalogue;
+use sim_cluster::compare::under_preset;
 use sim_diagnosis::case::Case;
 use sim_diagnosis::known::{self, identify};
 use sim_diagnosis::search::{Effort, search};
@@ -11,6 +12,7 @@ use sim_diagnosis::sweep::clusters;
 use sim_formats::build::names;
 use sim_formats::scenario::changes::changed;
 use sim_formats::scenario::load;
+use sim_formats::scenario::schema::Control;
 use sim_formats::trace::TraceFile;
 use sim_text::input::diagnostic::Severity;
 
@@ -45,7 +47,8 @@ fn stored(name: &str) -> Case {
 
 #[test]
 fn each_signature_fits_the_trace_of_its_defect_and_its_fix_leaves_nothing_to_find() {
-    for known in known::all().iter().filter(|known| known.signature.is_some()) {
+    let open = known::all().iter().filter(|known| !known.is_historic());
+    for known in open.filter(|known| known.signature.is_some()) {
         let case = stored(&known.name);
         assert_eq!(identify(&case).map(|found| &found.name), Some(&known.name));
         if !known.fix().is_empty() {
@@ -57,6 +60,29 @@ fn each_signature_fits_the_trace_of_its_defect_and_its_fix_leaves_nothing_to_fin
             let searched = search(&changed(&small_scenario(&case), &known.fix()), effort).unwrap();
             assert_eq!(searched.unknown().map(|judged| judged.name()), None, "{}", known.name);
         }
+    }
+}
+
+#[test]
+fn a_famous_loss_is_named_under_the_plain_name_of_its_release() {
+    let catalogue = Catalogue::embedded().unwrap();
+    for (name, release) in [("kip-101", "zk-0.10"), ("kafka-7128", "zk-1.1")] {
+        let mut scenario = under_preset(&catalogue.find(name).unwrap().scenario, release);
+        // Otherwise an unclean election loses a record first, and the search goes on without that property.
+        scenario.keep_clean_elections();
+        scenario.control = Control::ZooKeeper {
+            ensemble: 1,
+            protocol: None,
+            session: None,
+        };
+        let effort = Effort {
+            events: 300_000,
+            work: 0,
+            seed: 0,
+        };
+        let found = search(&scenario, effort).unwrap().violations;
+        let names: Vec<&str> = found.iter().map(|judged| judged.name()).collect();
+        assert!(names.contains(&name), "{release}: {names:?}");
     }
 }
 

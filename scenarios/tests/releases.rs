@@ -139,6 +139,8 @@ fn the_list_of_defects_agrees_with_the_cards_of_the_catalogue() {
             let is_unfixed = |scenario: &Scenario| defect.is_unfixed(&scenario.rules_in_force().unwrap());
             let cluster = cluster_of(preset);
             let is_as_on_card = match named(bug, preset) {
+                // With ZooKeeper it was never fixed, so there it has the entry `stale-expansion`.
+                Some(_) if defect.name == "kip-903" && preset.starts_with("zk") => !is_unfixed(&cluster),
                 Some(range) => is_unfixed(&changed(&cluster, &range.with)),
                 None => !exact.contains(defect) || !is_unfixed(&cluster),
             };

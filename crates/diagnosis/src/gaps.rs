@@ -5,12 +5,11 @@ use std::fmt;
 use checker::properties::tiered::tiered_readable;
 use checker::properties::{exactly_once, offsets_kept};
 use checker::witness::Reached;
-use models::config::Config;
+use models::config::{Config, PartitionConfig};
 use models::message::Command;
 use models::rules::defects::behind_closed_races;
 use models::rules::{Exercised, plane};
 use models::terms::Fault;
-use serde::ser::{Serialize, SerializeStruct, Serializer};
 use sim_formats::build::{ClusterSetup, commands};
 use sim_formats::scenario::event::AdminCommand;
 use sim_formats::scenario::schema::Scenario;
@@ -108,8 +107,9 @@ impl Gaps {
 
         // An election is only needed after a fault, so it is no question of its own.
         let is_change = |command: &&&AdminCommand| !matches!(command, AdminCommand::Elect { .. });
+        let has_nothing_else = !exercise.reached.has("record-acked") && config.partitions.iter().any(is_replicated);
         let is_main = |mechanism: &&Mechanism| {
-            scenario.properties.iter().any(|name| name == mechanism.property) || !exercise.reached.has("record-acked")
+            has_nothing_else || scenario.properties.iter().any(|name| name == mechanism.property)
         };
         let main_question = if fired.is_empty() && !unused.is_empty() && others.is_empty() {
             Some("no fault of the budget ever happens".to_owned())
@@ -161,9 +161,13 @@ fn unjudged(reached: Reached) -> impl Iterator<Item = Gap> {
         .map(|(_, gap)| gap)
 }
 
+fn is_replicated(partition: &PartitionConfig) -> bool {
+    partition.hosts.len() > 1
+}
+
 /// Only the name of a release promises its bugs, and both need followers.
 fn closed_races(scenario: &Scenario, config: &Config) -> Vec<Gap> {
-    let has_followers = config.partitions.iter().any(|partition| partition.hosts.len() > 1);
+    let has_followers = config.partitions.iter().any(is_replicated);
     let brokers = config
         .brokers
         .iter()
@@ -177,7 +181,7 @@ fn closed_races(scenario: &Scenario, config: &Config) -> Vec<Gap> {
 
 impl Gap {
     /// Returns its kind and its subject, as the JSON has them.
-    fn kind_and_name(&self) -> (&'static str, &str) {
+    pub fn kind_and_name(&self) -> (&'static str, &str) {
         match self {
             Self::Fault(fault) => ("fault", fault.name()),
             Self::Command(command) => ("command", command),
@@ -211,16 +215,5 @@ impl fmt::Display for Gap {
                 write!(f, "after {known}, the search went on without {property}")
             }
         }
-    }
-}
-
-impl Serialize for Gap {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let (kind, name) = self.kind_and_name();
-        let mut gap = serializer.serialize_struct("Gap", 3)?;
-        gap.serialize_field("kind", kind)?;
-        gap.serialize_field("name", name)?;
-        gap.serialize_field("text", &self.to_string())?;
-        gap.end()
     }
 }

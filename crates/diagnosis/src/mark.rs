@@ -16,7 +16,7 @@ use models::state::ledger::{Excuse, Ledger};
 use models::state::log::Log;
 use models::state::slots::{Slot, Value};
 use models::terms::tiered::{TierChange, TierCommand, TierFact};
-use models::terms::{BrokerId, Choice, Code, Event, Fault, Lane, Node, Partition, Timer};
+use models::terms::{BrokerId, Choice, Code, Event, Fault, Lane, Node, Partition, Timer, UncleanElection};
 use models::{Kafka, World, authority};
 use serde::Deserialize;
 use sim_core::trace::perform;
@@ -34,10 +34,14 @@ pub enum Mark {
     MinIsrSet,
     /// An operator sets `min.insync.replicas` to a higher value.
     MinIsrRaised,
+    /// An operator sets `min.insync.replicas` while some partition has an ELR.
+    MinIsrSetWithElr,
     TopicCreated,
     PartitionsAdded,
     /// The disk of a broker is replaced.
     Wipe,
+    /// A wipe or a reassignment gives a partition an empty replica.
+    EmptyReplica,
     /// A timeout of a running node expires.
     Timeout,
     /// A request of a client is handled after its connection has closed.
@@ -65,6 +69,10 @@ pub enum Mark {
     LostWithLastKnownLeader,
     /// That record was committed before an unclean election.
     LostByUncleanElection,
+    /// The violation is about no record that has an excuse.
+    NoExcuse,
+    /// In the end, a partition that allows unclean elections has no leader.
+    UncleanElectionIsDue,
     /// A follower truncates a committed record to its own high watermark.
     TruncatedToHighWatermark,
     /// A replica joins the ISR without a committed record, although its disk has lost nothing.
@@ -202,15 +210,31 @@ impl Marks {
         self.found
             .extend(has_observer_ahead(world).then_some(Mark::ObserverAheadOfLeader));
         self.found
-            .extend(premise(world, subject).and_then(|premise| match premise {
-                Premise::NotCommitted => Some(Mark::NotCommitted),
-                Premise::Committed(Excuse::CopiesDestroyed { .. }) => Some(Mark::CopiesLost),
-                Premise::Committed(Excuse::UncleanShutdowns { .. }) => Some(Mark::LostWithLastKnownLeader),
-                Premise::Committed(Excuse::UncleanElection) => Some(Mark::LostByUncleanElection),
-                _ => None,
-            }));
+            .extend(awaits_unclean_election(world).then_some(Mark::UncleanElectionIsDue));
+        self.found.extend(match premise(world, subject) {
+            Some(Premise::NotCommitted) => Some(Mark::NotCommitted),
+            Some(Premise::Committed(Excuse::CopiesDestroyed { .. })) => Some(Mark::CopiesLost),
+            Some(Premise::Committed(Excuse::UncleanShutdowns { .. })) => Some(Mark::LostWithLastKnownLeader),
+            Some(Premise::Committed(Excuse::UncleanElection)) => Some(Mark::LostByUncleanElection),
+            Some(_) => None,
+            None => Some(Mark::NoExcuse),
+        });
         self.found
     }
+}
+
+fn awaits_unclean_election(world: &World<'_>) -> bool {
+    let (config, cluster) = (world.config(), authority(world));
+    config.all_partitions().any(|partition| {
+        let is_offline = cluster.partition(partition).is_some_and(|state| state.leader.is_none());
+        is_offline && cluster.unclean(config, partition) == UncleanElection::Allowed
+    })
+}
+
+fn has_any_elr(world: &World<'_>) -> bool {
+    let states = world.config().all_partitions();
+    let mut states = states.filter_map(|partition| authority(world).partition(partition));
+    states.any(|state| !state.elr.is_empty())
 }
 
 /// Returns the marks of an action that is about to happen.
@@ -219,10 +243,12 @@ fn of_action(world: &World<'_>, action: &Action<Kafka>) -> Vec<Mark> {
         let is_raised =
             |(topic, value): &(_, u8)| authority(world).topic(*topic).is_some_and(|now| now.min_isr < *value);
         let raised = values.iter().any(is_raised).then_some(Mark::MinIsrRaised);
-        raised.into_iter().chain([Mark::MinIsrSet]).collect()
+        let with_elr = has_any_elr(world).then_some(Mark::MinIsrSetWithElr);
+        raised.into_iter().chain(with_elr).chain([Mark::MinIsrSet]).collect()
     };
     match action {
-        Action::Command(_, Command::Reassign(..) | Command::CancelReassignment(_)) => vec![Mark::Reassignment],
+        Action::Command(_, Command::Reassign(..)) => vec![Mark::Reassignment, Mark::EmptyReplica],
+        Action::Command(_, Command::CancelReassignment(_)) => vec![Mark::Reassignment],
         Action::Command(_, Command::SetMinIsr { values, .. }) => setting(values),
         Action::Command(_, Command::AlterTopic(topic, settings)) => setting(&[(*topic, settings.min_isr)]),
         Action::Command(_, Command::CreateTopic(_)) => vec![Mark::TopicCreated],
@@ -245,7 +271,7 @@ fn of_action(world: &World<'_>, action: &Action<Kafka>) -> Vec<Mark> {
             Value::Client(client) if !client.is_idle() => vec![Mark::ReadReplicaExpiredInFlight],
             _ => Vec::new(),
         },
-        Action::Environment(Event::Wipe(_)) => vec![Mark::Wipe],
+        Action::Environment(Event::Wipe(_)) => vec![Mark::Wipe, Mark::EmptyReplica],
         _ => Vec::new(),
     }
 }
