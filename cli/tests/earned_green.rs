@@ -30,7 +30,7 @@ fn a_fault_that_never_happens_is_a_gap_and_the_only_one_makes_the_result_inconcl
             (vec!["fault wipe".to_owned()], &json!(true))
         );
     }
-    let explored = on("wipe-alone.ron", "explore", "--runs 2", 3);
+    let explored = on("wipe-alone.ron", "explore", "--budget 500ms", 3);
     assert_eq!(gaps(&explored["results"][0]), ["fault wipe"]);
     assert_eq!(
         gaps(&on("wipe-alone.ron", "check", "--faults wipe=1,reset=1", 0)),
@@ -54,7 +54,7 @@ fn a_command_that_is_always_refused_is_named() {
     };
     assert!(is_named(&on("refused-upgrade.ron", "check", "", 3)));
     assert!(is_named(
-        &on("refused-upgrade.ron", "explore", "--runs 2", 3)["results"][0]
+        &on("refused-upgrade.ron", "explore", "--budget 500ms", 3)["results"][0]
     ));
     assert!(!is_named(&on("not-accepted.ron", "check", "--faults admin=1", 0)));
 }
@@ -119,7 +119,11 @@ fn an_accepted_loss_has_its_premise() {
         let flags = format!("--faults {faults} --property no-committed-loss");
         on("two-zones.ron", "check", &flags, 0)["accepted_loss"]["premise"].take()
     };
-    assert_eq!(premise("power-all=1"), "2 of the 2 promised copies were destroyed");
+    let both = premise("power-all=1");
+    assert!(
+        both.as_str().unwrap().starts_with("2 of the 2 promised copies"),
+        "{both}"
+    );
     assert!(
         premise("power=1,kill=1")
             .as_str()

@@ -156,7 +156,7 @@ fn an_explanation_says_that_kafka_accepts_a_risk() {
 }
 
 #[test]
-fn a_sweep_shows_that_half_of_a_fix_breaks_what_the_whole_one_cures() {
+fn a_sweep_shows_that_half_of_a_fix_breaks_what_the_whole_one_does_not() {
     let folder = folder_with("kept-elr.ron");
     let scenario = folder.read("kept-elr.ron");
     folder.write(
@@ -174,12 +174,12 @@ fn a_sweep_shows_that_half_of_a_fix_breaks_what_the_whole_one_cures() {
     };
     let line = "sweep case.ron --events 50000 --change elr_leaderless=on";
     let half = answer(&folder, &format!("{line} --jobs 1"), 1);
-    assert_eq!(effects(&half), ["breaks quorum-superset", "cures min-isr"]);
+    assert_eq!(effects(&half), ["breaks quorum-superset", "unseen min-isr"]);
     assert_eq!(answer(&folder, &format!("{line} --jobs 3"), 1), half);
     let whole = answer(&folder, &format!("{line},elr_cleared_by_election=on"), 0);
     assert_eq!(
         (effects(&whole), &whole["cells"]),
-        (vec!["cures min-isr".to_owned()], &json!(4))
+        (vec!["unseen min-isr".to_owned()], &json!(4))
     );
 }
 

@@ -158,17 +158,14 @@ fn too_little_memory_does_not_turn_an_endless_loop_into_a_verdict_that_holds() {
     let folder = Folder::new();
     let (text, _) = check(&folder, "kafka-10706 --small --expect holds --max-mem 16MiB", 3);
     assert_first_line(&text, "INCONCLUSIVE");
+}
+
+#[test]
+fn fair_cycles_are_decided_in_a_world_whose_graph_would_not_fit_the_memory() {
     let both = "--property no-committed-loss --property leader-returns";
-    let (text, answer) = check(
-        &folder,
-        &format!("tour --faults kill=1 --set min.insync.replicas=2 {both} --max-mem 1GiB"),
-        3,
-    );
-    assert_first_line(&text, "INCONCLUSIVE: safety holds, but fair cycles are undecided");
-    assert_eq!(
-        [&answer["verdict"], &answer["safety"], &answer["liveness"]],
-        ["inconclusive", "holds", "inconclusive"]
-    );
+    let line = format!("tour --faults kill=1 --set min.insync.replicas=2 {both} --max-mem 1GiB");
+    let (_, answer) = check(&Folder::new(), &line, 0);
+    assert_eq!([&answer["safety"], &answer["liveness"]], ["holds", "holds"]);
 }
 
 #[test]

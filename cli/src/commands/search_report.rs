@@ -1,6 +1,7 @@
 //! The parts of an answer that `sim check` and `sim spec` share.
 
 use serde_json::{Value, json};
+use sim_diagnosis::gaps::Gap;
 use sim_search::engine::SearchReport;
 use sim_search::engine::{Counted, SearchVerdict};
 use sim_text::input::wrap;
@@ -44,7 +45,7 @@ pub fn print_wrapped(out: &mut Output, heading: &str, text: &str) {
     writeln!(out, "{heading}{}", lines.join(&indent));
 }
 
-/// Prints what a search has not exercised, one gap a line.
+/// Returns a gap as JSON.
 ///
 /// # JSON: Gaps
 ///
@@ -54,6 +55,12 @@ pub fn print_wrapped(out: &mut Output, heading: &str, text: &str) {
 ///   was not judged. `bug` for a bug of the release that needs a switch. `without-fault` or `without-property` if the search gave that
 ///   up to get past a known defect.
 /// - `name`, `text`: Its subject, and the sentence that the text has.
+pub fn gap_json(gap: &Gap) -> serde_json::Value {
+    let (kind, name) = gap.kind_and_name();
+    serde_json::json!({ "kind": kind, "name": name, "text": gap.to_string() })
+}
+
+/// Prints what a search has not exercised, one gap a line.
 pub fn print_gaps(out: &mut Output, gaps: impl IntoIterator<Item = impl std::fmt::Display>) {
     for (position, gap) in gaps.into_iter().enumerate() {
         let heading = if position == 0 { "gaps       " } else { "           " };

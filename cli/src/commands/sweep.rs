@@ -9,7 +9,7 @@ use sim_formats::scenario::schema::Scenario;
 use super::Call;
 use super::explore::refuse_ignored_fields;
 use super::known::SavedViolation;
-use super::search_report::print_gaps;
+use super::search_report::{gap_json, print_gaps};
 use crate::args::Sweep as Args;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::process::output::{Output, Tone, counted, grouped};
@@ -246,7 +246,7 @@ impl Report for SweepReport<'_> {
             "decided": swept.decided,
             "affected": swept.affected,
             "gaps": each(&swept.gaps, |(gap, cells)| {
-                let mut gap = json!(gap);
+                let mut gap = gap_json(gap);
                 gap["cells"] = json!(cells);
                 gap
             }),

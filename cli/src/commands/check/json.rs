@@ -8,6 +8,7 @@ use sim_formats::build::{left_out, uncounted_losses};
 use super::answer::{Bounds, CheckReport};
 use super::outcome::{AcceptedLoss, Cycles};
 use super::verdict::Verdict;
+use crate::commands::search_report::gap_json;
 use crate::report::{each, sparse};
 
 /// # JSON: sim.check/1
@@ -77,7 +78,7 @@ pub fn answer(searched: &CheckReport<'_>) -> Value {
         "liveness": verdicts.liveness().map(Verdict::word),
         "accepted_loss": accepted_loss(searched),
         "promised_loss": promised_loss(searched),
-        "gaps": verdicts.gaps.all,
+        "gaps": each(&verdicts.gaps.all, gap_json),
         "left_out": each(left_out(scenario, TimeModel::Free), |left| json!({ "name": left.name, "promised": left.is_promised })),
         "dropped_faults": faults(&searched.subject.dropped_faults),
         "decided_faults": symbolic.map(|symbolic| each(&symbolic.decided_faults, |budget| faults(budget))),

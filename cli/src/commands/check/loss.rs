@@ -12,6 +12,7 @@ use sim_diagnosis::known::{Known, identify};
 use sim_formats::build::{build, left_out};
 use sim_formats::scenario::schema::Scenario;
 
+use super::counterexample::{save, shortened};
 use super::outcome::Counterexample;
 use crate::commands::Call;
 use crate::exit::CallError;
@@ -54,14 +55,14 @@ impl UncheckedLoss {
             ..scenario.clone()
         };
         let built = build(&scenario, Some(TimeModel::Free)).expect("the same cluster was built with other properties");
-        let found = super::shortened(call, &built, trace);
+        let found = shortened(call, &built, trace);
         let case = Case { scenario, found };
         let premise = premise_of(&case);
         let kind = if premise.is_some() { "accepted-loss" } else { "loss" };
         Ok(Self {
             premise,
             known: premise.is_none().then(|| identify(&case)).flatten(),
-            found: super::save(call, &case.scenario, case.found, &format!("{name}-{kind}"))?,
+            found: save(call, &case.scenario, case.found, &format!("{name}-{kind}"))?,
         })
     }
 }

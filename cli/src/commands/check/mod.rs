@@ -2,6 +2,7 @@
 
 mod answer;
 mod checkpoint;
+mod counterexample;
 mod explicit;
 mod gaps;
 mod json;
@@ -18,17 +19,12 @@ mod verdict;
 mod workers;
 
 use checker::exact::Question;
-use checker::explore::Found;
-use checker::reduction;
 use checker::witness::{self, Reached};
 use models::Kafka;
 use models::config::TimeModel;
 use models::rules::Exercised;
-use models::settle::settled;
 use models::terms::Event;
 use sim_core::Action;
-use sim_core::trace::Decision;
-use sim_diagnosis::case::Case;
 use sim_formats::build::{ClusterSetup, build};
 use sim_formats::expect::Verdict;
 use sim_formats::scenario::schema::Scenario;
@@ -43,6 +39,7 @@ use crate::process::output::grouped;
 use crate::process::{crash, interrupt};
 use crate::{input, overrides, traces};
 use answer::{BROKER_KILL, CheckReport};
+use counterexample::{save, shortened};
 use loss::UncheckedLoss;
 use outcome::{AcceptedLoss, Counterexample, Cycles, SearchOutcome};
 use past_known::PastKnown;
@@ -248,22 +245,4 @@ fn counterexample(
     let mut found = save(call, scenario, found, name)?;
     let past_known = PastKnown::search(call, (scenario, name), (&mut found, answer), is_expected)?;
     Ok(Some((found, past_known)))
-}
-
-fn save(call: &mut Call<'_>, scenario: &Scenario, found: Found, name: &str) -> Result<Counterexample, CallError> {
-    let trace = traces::record(scenario, 0, &found)?;
-    let folder = call.settings.out().to_owned();
-    let path = traces::keep(&trace, &folder, name, call.out);
-    let scenario = scenario.clone();
-    Ok(Counterexample {
-        case: Case { scenario, found },
-        path,
-    })
-}
-
-/// Returns the first violation of a trace without the steps that it does not need.
-fn shortened(call: &Call<'_>, built: &ClusterSetup, decisions: &[Decision<Kafka>]) -> Found {
-    let watch = built.watch(&settled(&built.config));
-    let found = reduction::shortened(&built.config, &watch, decisions, call.settings.number("max-tries"));
-    found.expect("a search replays its own trace to the violation")
 }

@@ -14,6 +14,7 @@ use sim_search::search::Traces;
 use super::outcome::{Counterexample, Cycles, SearchOutcome};
 use crate::commands::Call;
 use crate::commands::known::SavedViolation;
+use crate::commands::search_report::gap_json;
 use crate::commands::search_report::{print_gaps, print_wrapped};
 use crate::exit::CallError;
 use crate::process::output::{Output, grouped};
@@ -117,7 +118,7 @@ impl PastKnown {
             Coverage::AllStates(_) => "none",
             Coverage::Events(_) => "undecided",
         });
-        json!({ "violations": each(&self.violations, |violation| violation.json([])), "others": others, "fixes": self.fixes, "gaps": self.gaps })
+        json!({ "violations": each(&self.violations, |violation| violation.json([])), "others": others, "fixes": self.fixes, "gaps": each(&self.gaps, gap_json) })
     }
 }
 

@@ -45,10 +45,8 @@ pub fn search(
     };
     let mut announce = |states: u128| {
         if states >= STATES_WORTH_A_WAIT && question.property_count() > question.liveness.len() {
-            call.out.hint(format_args!(
-                "safety holds in all {} states; now searching the fair cycles",
-                grouped(states)
-            ));
+            let safety = format!("safety holds in all {} states", grouped(states));
+            call.out.hint(format_args!("{safety}; now searching the fair cycles"));
         }
     };
     let before_cycles = (!question.liveness.is_empty()).then_some(&mut announce as &mut dyn FnMut(u128));
@@ -77,10 +75,8 @@ pub fn search(
         grouped(symbolic.memory >> 20)
     ));
     outcome.exercise.fired = exact::fired(question.config, &symbolic.decided);
-    let mut tolerated = losses
-        .iter()
-        .filter_map(|loss| symbolic.tolerated.iter().find(|(name, _)| *name == loss.name));
-    outcome.accepted_loss = match tolerated.next() {
+    let trace_of = |loss: &Registered<Kafka>| symbolic.tolerated.iter().find(|(name, _)| *name == loss.name);
+    outcome.accepted_loss = match losses.iter().find_map(trace_of) {
         Some((property, trace)) => AcceptedLoss::Found(property, trace.clone()),
         None if !losses.is_empty() && symbolic.verdict == SearchVerdict::Holds => AcceptedLoss::None,
         None => AcceptedLoss::Undecided,

@@ -19,6 +19,7 @@ use super::rules::CLAIMED;
 use super::small_world::SmallWorldSearch;
 use super::{TOUR, groups, seeds};
 use crate::args::Explore;
+use crate::commands::search_report::gap_json;
 use crate::exit::Exit;
 use crate::overrides;
 use crate::process::output::Output;
@@ -526,7 +527,7 @@ fn row_json(row: &Row) -> Value {
         "known": lost.and_then(|lost| lost.known),
         "violations": groups::json(&row.groups),
         "hollow": row.hollow(),
-        "gaps": row.gaps.all,
+        "gaps": each(&row.gaps.all, gap_json),
         "explorations": row.is_explored.then_some(row.tried.runs),
     });
     sparse(&OPTIONAL, json)
