@@ -207,3 +207,15 @@ fn an_operator_who_asks_for_one_copy_lowers_the_promise_of_earlier_records() {
     let lowered = replaced.told(CONTROLLER, Fact::Limited(Partition(0), Limit::Minimum(1)));
     assert_eq!(lowered.excuse_of_m1(), None, "the copy that is promised now is intact");
 }
+
+#[test]
+fn an_unclean_shutdown_outside_the_isr_counts_only_if_the_broker_is_admitted_before_it_registers() {
+    let config = fragile();
+    let crashed = || Bench::with_m1(&config).told(broker(3), Fact::Crashed);
+    let excuse_after = |bench: Bench<'_>| {
+        let admitted = bench.electable(1, 0, &[1, 2, 3]).electable(1, 0, &[1, 3]);
+        admitted.loses_m1(1).registers(1).elects_last_known(1).excuse_of_m1()
+    };
+    assert!(matches!(excuse_after(crashed()), Some(Excuse::UncleanShutdowns { .. })));
+    assert_eq!(excuse_after(crashed().registers(3)), None);
+}

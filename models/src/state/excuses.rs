@@ -64,6 +64,8 @@ pub(super) struct Failures {
     left_last: BTreeSet<BrokerId>,
     /// Brokers with a promised copy that had an unclean shutdown, and are not back in sync.
     crashed: BTreeSet<BrokerId>,
+    /// Brokers that had an unclean shutdown, and have not registered again. It counts if the controller admits them before that.
+    restarting: BTreeSet<BrokerId>,
     /// Brokers whose loss of a record counts, and that are not back in sync.
     damaged: BTreeSet<BrokerId>,
     /// Losses of other brokers that have not registered again. They count if the controller admits the broker before that.
@@ -86,6 +88,7 @@ impl Failures {
 
     /// Notes the unclean shutdown of a broker.
     pub(super) fn crash(&mut self, promises: &Promises, broker: BrokerId) {
+        self.restarting.insert(broker);
         if promises.electable.contains(&broker) || self.left_last.contains(&broker) {
             self.crashed.insert(broker);
         }
@@ -105,6 +108,7 @@ impl Failures {
     /// From now on the controller knows that the broker has a new process, so it must not admit it on the strength of its old log.
     pub(super) fn register(&mut self, broker: BrokerId) {
         self.unnoticed.retain(|(other, _)| *other != broker);
+        self.restarting.remove(&broker);
     }
 
     /// Applies a command of an operator. If it asks for fewer copies, that holds for earlier records, too.
@@ -151,6 +155,7 @@ impl Failures {
             } else {
                 self.restore(promises, *broker);
             }
+            self.crashed.extend(self.restarting.get(broker));
         }
         if decision.can_lose_data {
             self.left_last.extend(before);

@@ -178,12 +178,11 @@ impl Ledger {
     }
 
     fn register(&mut self, broker: BrokerId) {
-        if self.lossy.remove(&broker) {
-            self.remarks.failures.retain(|_, failures| {
-                failures.register(broker);
-                *failures != Failures::default()
-            });
-        }
+        self.lossy.remove(&broker);
+        self.remarks.failures.retain(|_, failures| {
+            failures.register(broker);
+            *failures != Failures::default()
+        });
     }
 
     fn decide(&mut self, partition: Partition, electable: &Brokers, election: Option<(BrokerId, LeaderEpoch, Choice)>) {
