@@ -14,7 +14,7 @@ use crate::config::roster::Voters;
 use crate::consensus::net;
 use crate::consensus::raft::rules::VoterIdentity;
 use crate::consensus::raft::{self, Log, Member};
-use crate::message::Msg;
+use crate::message::{Msg, Standing};
 use crate::metadata::Cluster;
 use crate::terms::members::{Epoch, NodeId, NodeSet};
 use crate::terms::{BrokerEpoch, BrokerId, Mark, Offset, Partition, Silence, Timer};
@@ -192,6 +192,10 @@ impl QuorumController {
                 if why == Silence::Missed {
                     // Drops the early requests of a process that has ended.
                     self.early.retain(|(from, _)| *from != id);
+                    // Its connection is closed, so the next process must not get the order to shut down.
+                    let is_order = |answer: &Msg| matches!(answer, Msg::HeartbeatAnswer(_, Standing::ShutDownNow));
+                    self.pending
+                        .retain(|pending| pending.to != id || !pending.answer.as_ref().is_some_and(is_order));
                 }
                 silent.begin(id, why);
             }
