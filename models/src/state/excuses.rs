@@ -88,7 +88,10 @@ impl Failures {
 
     /// Notes the unclean shutdown of a broker.
     pub(super) fn crash(&mut self, promises: &Promises, broker: BrokerId) {
-        self.restarting.insert(broker);
+        // A cluster that grows gets its partitions late, and must end in the same state as one that had room for them.
+        if promises.decided.is_some() {
+            self.restarting.insert(broker);
+        }
         if promises.electable.contains(&broker) || self.left_last.contains(&broker) {
             self.crashed.insert(broker);
         }
