@@ -52,7 +52,7 @@ pub fn findings() -> impl Iterator<Item = (&'static str, &'static str)> {
         "late-proposal" ".plan.ron",
         "unfinished-removal" ".trace.ron",
         "first-partition" ".plan.ron",
-        "cleared-elr" ".plan.ron",
+        "forgotten-elr" ".plan.ron",
         "fenced-static-member" ".plan.ron",
         "unfinished-rebuild" ".plan.ron",
         "truncated-tiers" ".plan.ron",
