@@ -11,7 +11,7 @@ use models::decisions::partition_change::Choice;
 use models::fact::{Fact, Stored};
 use models::message::Acks;
 use models::replication::{Role, read_remote, remote_store};
-use models::state::ledger::{Excuse, Ledger};
+use models::state::ledger::{Excuse, Ledger, Promises};
 use models::state::log::Log;
 use models::state::slots::{Slot, Value};
 use models::terms::actions::Event;
@@ -138,15 +138,7 @@ impl Acknowledged {
         let mut records = BTreeMap::new();
         for partition in world.config().all_partitions() {
             let promises = ledger.promises(partition);
-            let by_all = promises
-                .acked
-                .iter()
-                .map(|(at, promise)| (*at, promise.record, Acks::All));
-            let by_one = promises
-                .acked_alone
-                .iter()
-                .map(|(at, record)| (*at, *record, Acks::Leader));
-            let acked = by_all.chain(by_one).map(|(offset, record, acks)| {
+            let acked = acknowledgements(promises).map(|(offset, record, acks)| {
                 let lost = None;
                 (record, Acked { offset, acks, lost })
             });
@@ -352,6 +344,19 @@ impl Acknowledged {
     }
 }
 
+/// Returns the acknowledged records of a partition, each with its offset and the `acks` of its producer.
+fn acknowledgements(promises: &Promises) -> impl Iterator<Item = (Offset, RecordId, Acks)> {
+    let by_all = promises
+        .acked
+        .iter()
+        .map(|(at, promise)| (*at, promise.record, Acks::All));
+    let by_one = promises
+        .acked_alone
+        .iter()
+        .map(|(at, record)| (*at, *record, Acks::Leader));
+    by_all.chain(by_one)
+}
+
 /// Returns why a record is gone, and whether Kafka promised to keep it.
 fn reason(
     ledger: &Ledger,
@@ -473,15 +478,7 @@ pub fn premise(world: &World<'_>, name: &str) -> Option<Premise> {
     let ledger = ledger(world.get(Slot::Ledger));
     world.config().all_partitions().find_map(|partition| {
         let promises = ledger.promises(partition);
-        let by_all = promises
-            .acked
-            .iter()
-            .map(|(offset, promise)| (*offset, promise.record, Acks::All));
-        let by_one = promises
-            .acked_alone
-            .iter()
-            .map(|(offset, record)| (*offset, *record, Acks::Leader));
-        let (offset, record, acks) = by_all.chain(by_one).find(|(_, record, _)| record.to_string() == name)?;
+        let (offset, record, acks) = acknowledgements(promises).find(|(_, record, _)| record.to_string() == name)?;
         let is_committed = promises
             .committed_at(offset)
             .is_some_and(|stored| stored.record == record);
