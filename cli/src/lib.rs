@@ -6,6 +6,7 @@
 
 pub mod args;
 mod call;
+mod classes;
 mod commands;
 mod evidence;
 mod exit;

@@ -3,6 +3,7 @@
 use models::config::TimeModel;
 use models::terms::faults::Fault;
 use sim_formats::build::{CONSUMER_FAULTS, names};
+use sim_formats::scenario::RACE;
 use sim_formats::scenario::schema::{Bounds, Clock, Faults, Scenario, Start};
 use sim_formats::scenario::settings::{Release, SETTINGS, Scope, Setting, node_setting, topic_setting};
 use sim_text::input::spelling::did_you_mean;
@@ -193,11 +194,13 @@ fn fault(budget: &mut Faults, kind: &str, number: &str, word: &str) -> Result<()
         .iter()
         .map(|fault| fault.name())
         .chain(of_consumers)
+        .chain([RACE.0])
         .collect();
     let kind = kind.replace('_', "-");
     known("fault", "faults", &kind, &names)?;
     let left = match Fault::ALL.iter().find(|fault| fault.name() == kind) {
         Some(known) => budget.number_mut(*known),
+        None if kind == RACE.0 => Some(&mut budget.race),
         None if kind == CONSUMER_FAULTS[0].0 => Some(&mut budget.consumer_kill),
         None => Some(&mut budget.consumer_pause),
     };

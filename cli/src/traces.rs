@@ -281,6 +281,11 @@ pub fn keep_session(session: &Session, folder: &str, name: &str, out: &mut Outpu
     keep_text(&session.to_text(), folder, (name, ".session", "session"), Some(out))
 }
 
+/// Writes a file of steps to a folder as [`keep`] writes a trace.
+pub fn keep_steps(text: &str, folder: &str, name: &str, out: &mut Output) -> Result<String, CallError> {
+    keep_text(text, folder, (name, sim_steps::ENDING, "file of steps"), Some(out))
+}
+
 fn keep_text(
     text: &str,
     folder: &str,

@@ -1,14 +1,17 @@
 //! Finds or fetches the jars of a release of Kafka, and compiles Java sources against them.
 
+use std::collections::BTreeMap;
 use std::ffi::OsString;
 use std::hash::{BuildHasher, Hash};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
+use std::time::SystemTime;
 use std::{env, fs};
 
 use rustc_hash::FxBuildHasher;
 
-use crate::Error;
+use crate::maven::{self, Artifact};
+use crate::{Error, checkout};
 
 /// Flags with which a short-lived JVM needs the least CPU time.
 const QUICK: [&str; 4] = [
@@ -28,7 +31,7 @@ pub struct Kafka {
 }
 
 impl Kafka {
-    /// Finds the Kafka that `--kafka` names: an unpacked release, a folder of jars, or a version such as `4.4.0`.
+    /// Finds the Kafka that `--kafka` names: an unpacked release, a folder of jars, a built checkout, or a version such as `4.4.0`.
     ///
     /// Maven fetches a version that is not in the [`cache`]. Before that, `progress` gets a line for the user.
     ///
@@ -36,6 +39,7 @@ impl Kafka {
     /// If there is no such Kafka, or the JDK or Maven is missing.
     pub fn find(name: &str, progress: &mut dyn FnMut(&str)) -> Result<Self, Error> {
         let kafka = match Path::new(name) {
+            folder if checkout::is_one(folder) => Self::in_folder(&checkout::libs(folder)?)?,
             folder if folder.is_dir() => Self::in_folder(folder)?,
             _ if is_version(name) => Self::of_version(&full_version(name), progress)?,
             _ => {
@@ -96,7 +100,10 @@ impl Kafka {
     /// If there is no JDK.
     pub fn java(&self, classes: Option<&Path>) -> Result<Command, Error> {
         let mut command = Command::new(jdk("java")?);
-        command.args(QUICK).arg("-cp").arg(self.class_path(classes));
+        command
+            .args(QUICK)
+            .arg("-cp")
+            .arg(self.class_path(classes.map(Path::to_owned).as_slice()));
         Ok(command)
     }
 
@@ -107,6 +114,16 @@ impl Kafka {
     /// # Errors
     /// If there is no JDK, or the sources do not compile against this release.
     pub fn compile(&self, name: &str, sources: &[(&str, &str)]) -> Result<PathBuf, Error> {
+        self.compile_with(name, sources, &[])
+    }
+
+    /// Like [`Kafka::compile`], with further entries of the class path.
+    pub(crate) fn compile_with(
+        &self,
+        name: &str,
+        sources: &[(&str, &str)],
+        libraries: &[PathBuf],
+    ) -> Result<PathBuf, Error> {
         let classes = self.cached(name, sources)?;
         if classes.is_dir() {
             return Ok(classes);
@@ -115,7 +132,7 @@ impl Kafka {
         let mut javac = Command::new(jdk("javac")?);
         javac.args(QUICK.map(|flag| format!("-J{flag}")));
         javac.args(["-nowarn", "-proc:none", "-encoding", "UTF-8", "-d", "classes", "-cp"]);
-        javac.arg(self.class_path(None)).current_dir(work.path());
+        javac.arg(self.class_path(libraries)).current_dir(work.path());
         for (file, text) in sources {
             let path = work.path().join(file);
             let folder = path.parent().unwrap_or(work.path());
@@ -138,31 +155,26 @@ impl Kafka {
     /// # Errors
     /// If the cache has no place.
     pub fn cached(&self, name: &str, inputs: impl Hash) -> Result<PathBuf, Error> {
-        let digest = FxBuildHasher.hash_one((&self.libs, inputs));
+        // A committer replaces the jars in a folder with each build.
+        let jars = fs::read_dir(&self.libs).map_err(Error::at(&self.libs))?.flatten();
+        let stamps: BTreeMap<_, _> = jars.map(|jar| (jar.file_name(), stamp(&jar.path()))).collect();
+        let digest = FxBuildHasher.hash_one((&self.libs, stamps, inputs));
         let name = format!("{}-{digest:016x}", name.replace(' ', "-"));
         Ok(cache()?.join(&self.version).join(name))
     }
 
-    fn class_path(&self, classes: Option<&Path>) -> OsString {
-        let mut path = self.libs.join("*").into_os_string();
-        if let Some(classes) = classes {
-            path.push(if cfg!(windows) { ";" } else { ":" });
-            path.push(classes);
-        }
-        path
+    fn class_path(&self, further: &[PathBuf]) -> OsString {
+        class_path(&[&[self.libs.join("*")], further].concat())
     }
 
     fn of_version(version: &str, progress: &mut dyn FnMut(&str)) -> Result<Self, Error> {
         let libs = cache()?.join(version).join("libs");
-        if !libs.is_dir() {
-            jdk("java")?;
-            let maven = on_path(if cfg!(windows) { "mvn.cmd" } else { "mvn" }).ok_or_else(|| {
-                Error::new(format!("Kafka {version} must be fetched, and there is no `mvn`"))
-                    .help("install Maven, or name an unpacked release: --kafka FOLDER")
-            })?;
-            progress(&format!("Maven fetches Kafka {version} into {}", libs.display()));
-            fetch(&maven, version, &libs)?;
-        }
+        maven::fetch(&format!("Kafka {version}"), &artifacts(version), &libs, progress).map_err(|mut error| {
+            if let Some(help) = error.help.as_mut().filter(|help| *help != NEEDS_JDK) {
+                help.push_str(", or name an unpacked release: --kafka FOLDER");
+            }
+            error
+        })?;
         Self::in_folder(&libs)
     }
 }
@@ -177,6 +189,18 @@ pub fn cache() -> Result<PathBuf, Error> {
     let folder = named.map(PathBuf::from).or_else(at_home);
     let folder = folder.ok_or_else(|| Error::new("there is no home folder").help("set REAL_KAFKA_HOME to a folder"))?;
     std::path::absolute(&folder).map_err(Error::at(&folder))
+}
+
+/// Joins the entries of a class path.
+pub(crate) fn class_path(entries: &[PathBuf]) -> OsString {
+    let entries: Vec<_> = entries.iter().map(|entry| entry.as_os_str()).collect();
+    entries.join(std::ffi::OsStr::new(if cfg!(windows) { ";" } else { ":" }))
+}
+
+/// Returns the size of a file, and the time of its last change.
+pub(crate) fn stamp(file: &Path) -> Option<(u64, SystemTime)> {
+    let metadata = fs::metadata(file).ok()?;
+    Some((metadata.len(), metadata.modified().ok()?))
 }
 
 /// Returns the path of a program on `PATH`.
@@ -225,42 +249,23 @@ fn broker_version(file: &str) -> Option<String> {
 }
 
 /// Returns a temporary folder on the file system of `target`.
-fn temp_dir_next_to(target: &Path) -> Result<tempfile::TempDir, Error> {
+pub(crate) fn temp_dir_next_to(target: &Path) -> Result<tempfile::TempDir, Error> {
     let parent = target.parent().expect("it is inside the cache");
     let made = fs::create_dir_all(parent).and_then(|()| tempfile::tempdir_in(parent));
     made.map_err(Error::at(parent))
 }
 
 /// Moves a complete folder into the cache. Another process may have done so first.
-fn publish(made: &Path, target: &Path) -> Result<(), Error> {
+pub(crate) fn publish(made: &Path, target: &Path) -> Result<(), Error> {
     match fs::rename(made, target) {
         Err(why) if !target.is_dir() => Err(Error::at(target)(why)),
         _ => Ok(()),
     }
 }
 
-fn fetch(maven: &Path, version: &str, libs: &Path) -> Result<(), Error> {
-    let work = temp_dir_next_to(libs)?;
-    let file = work.path().join("pom.xml");
-    fs::write(&file, pom(version)).map_err(Error::at(&file))?;
-    let mut command = Command::new(maven);
-    command.args(["--quiet", "--batch-mode", "dependency:copy-dependencies"]);
-    command.args(["-DoutputDirectory=libs", "-DincludeScope=runtime"]);
-    command.current_dir(work.path());
-    if let Err(why) = finish(command) {
-        drop(work);
-        // The folder of the version goes only if it is empty.
-        let _ = libs.parent().map(fs::remove_dir);
-        let first = why.lines().next().unwrap_or_default();
-        return Err(Error::new(format!("Maven cannot fetch Kafka {version}: {first}"))
-            .help("check the version and the network, or name an unpacked release: --kafka FOLDER"));
-    }
-    publish(&work.path().join("libs"), libs)
-}
-
-/// Returns a Maven project that depends on the broker, its tools, and the logging of its release.
-fn pom(version: &str) -> String {
-    let logging: &[(&str, &str, &str)] = match version.split('.').next() {
+/// Returns the broker, its tools, and the logging of its release.
+fn artifacts(version: &str) -> Vec<Artifact<'_>> {
+    let logging: &[Artifact<'_>] = match version.split('.').next() {
         Some("2") => &[("org.slf4j", "slf4j-log4j12", "1.7.30")],
         Some("3") => &[("org.slf4j", "slf4j-reload4j", "1.7.36")],
         _ => &[
@@ -269,16 +274,5 @@ fn pom(version: &str) -> String {
         ],
     };
     let kafka = ["kafka_2.13", "kafka-tools"].map(|name| ("org.apache.kafka", name, version));
-    let dependencies = kafka.iter().chain(logging).map(|(group, name, version)| {
-        format!(
-            "<dependency><groupId>{group}</groupId><artifactId>{name}</artifactId>\
-             <version>{version}</version></dependency>\n"
-        )
-    });
-    format!(
-        "<project xmlns=\"http://maven.apache.org/POM/4.0.0\"><modelVersion>4.0.0</modelVersion>\n\
-         <groupId>real</groupId><artifactId>kafka</artifactId><version>1</version>\n\
-         <dependencies>\n{}</dependencies></project>\n",
-        dependencies.collect::<String>()
-    )
+    [&kafka[..], logging].concat()
 }

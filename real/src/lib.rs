@@ -2,17 +2,22 @@
 //!
 //! | module | job |
 //! |---|---|
+//! | [`classes`] | starts the JVMs in which Kafka's own classes run under the scheduler of `sim-classes` |
 //! | [`cluster`] | a real cluster on loopback that executes commands and writes a transcript |
 //! | [`confirm`] | turns a counterexample into a plan, and plays it on a cluster |
 //! | [`record`] | records notes, repeats recordings, and compares those of two releases |
 //! | [`script`] | writes a shell script that repeats a trace on containers |
-//! | [`kafka`] | finds or fetches the jars of a release, and compiles Java sources against them |
+//! | [`kafka`], `maven`, `checkout` | finds or fetches the jars of a release, and compiles Java sources against them |
 //! | [`plane`] | compares the decisions of the model with those of Kafka's own classes |
 
+mod checkout;
+pub mod classes;
 pub mod cluster;
 pub mod confirm;
 mod error;
 pub mod kafka;
+mod line_process;
+mod maven;
 pub mod plane;
 pub mod record;
 pub mod script;

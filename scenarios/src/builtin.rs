@@ -14,6 +14,9 @@ pub struct Builtin {
     pub text: &'static str,
 }
 
+/// The name and the text of the scenario that Kafka's own classes run by default.
+pub const FOR_KAFKA_CLASSES: (&str, &str) = ("kafka-classes", include_str!("../worlds/kafka-classes.ron"));
+
 macro_rules! builtins {
     ($($folder:literal,)*) => {
         /// All embedded scenarios, ordered by folder.

@@ -183,6 +183,7 @@ fn items(call: &Call<'_>, what: ListKind) -> Result<(&'static str, Vec<Item>), C
                 .iter()
                 .map(|fault| (fault.name(), fault.about()))
                 .chain(CONSUMER_FAULTS)
+                .chain([sim_formats::scenario::RACE])
                 .map(|(name, about)| Item::new(name, about))
                 .collect(),
         ),

@@ -2,10 +2,9 @@
 
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
-use std::io::{BufRead, BufReader, Read, Seek, Write};
-use std::process::{Child, ChildStdout, Command, Stdio};
 
 use super::{ControlPlane, Part};
+use crate::line_process::LineProcess;
 use crate::{Error, Kafka};
 
 /// The first release whose controller has the classes that the sources need.
@@ -43,7 +42,7 @@ fn program(part: Part) -> (&'static str, &'static [(&'static str, &'static str)]
 /// The control plane of one release. Its processes end with this value.
 pub struct Processes {
     kafka: Kafka,
-    running: BTreeMap<Part, Process>,
+    running: BTreeMap<Part, LineProcess>,
     /// Runs of a cluster repeat many questions.
     known: BTreeMap<String, String>,
 }
@@ -82,16 +81,19 @@ impl ControlPlane for Processes {
                 let classes = self.kafka.compile("control plane", sources)?;
                 let mut java = self.kafka.java(Some(&classes))?;
                 java.args(["-Dorg.apache.logging.log4j.level=OFF", "plane.Plane", class]);
-                place.insert(Process::start(java).map_err(|why| Error::new(format!("cannot start `java`: {why}")))?)
+                place.insert(LineProcess::start(java)?)
             }
         };
-        let response = process.ask(question).map_err(|printed| {
-            let version = self.kafka.version();
+        let mut response = String::new();
+        let sent = process.send(&format!("{question}\n"));
+        sent.and_then(|()| process.receive(&mut response)).map_err(|printed| {
+            let (version, printed) = (self.kafka.version(), printed.join(" "));
             Error::new(format!(
                 "the process with the {} of Kafka {version} has ended: {printed}",
                 part.name()
             ))
         })?;
+        response.truncate(response.trim_end().len());
         if self.known.len() == KNOWN_MAX {
             self.known.clear();
         }
@@ -99,70 +101,5 @@ impl ControlPlane for Processes {
             self.known.insert(question.to_owned(), response.clone());
         }
         Ok(response)
-    }
-}
-
-/// A process that responds to each line with one line.
-struct Process {
-    child: Child,
-    responses: BufReader<ChildStdout>,
-    errors: std::fs::File,
-}
-
-impl Process {
-    fn start(mut command: Command) -> std::io::Result<Self> {
-        let errors = tempfile::tempfile()?;
-        command.stdin(Stdio::piped()).stdout(Stdio::piped());
-        let mut child = command.stderr(errors.try_clone()?).spawn()?;
-        let responses = BufReader::new(child.stdout.take().expect("its output is a pipe"));
-        Ok(Self {
-            child,
-            responses,
-            errors,
-        })
-    }
-
-    /// The error has the first lines that the process has printed before its end.
-    fn ask(&mut self, question: &str) -> Result<String, String> {
-        let input = self.child.stdin.as_mut().expect("its input is a pipe");
-        let mut response = String::new();
-        let sent = input.write_all(format!("{question}\n").as_bytes());
-        if sent.and_then(|()| self.responses.read_line(&mut response)).is_ok() && response.ends_with('\n') {
-            return Ok(response.trim_end().to_owned());
-        }
-        let mut printed = String::new();
-        let _ = self
-            .errors
-            .rewind()
-            .and_then(|()| self.errors.read_to_string(&mut printed));
-        let lines = printed
-            .lines()
-            .filter(|line| !line.starts_with("SLF4J") && !line.starts_with("log4j"));
-        Err(lines.take(8).map(str::trim).collect::<Vec<_>>().join(" "))
-    }
-}
-
-impl Drop for Process {
-    fn drop(&mut self) {
-        let _ = self.child.kill();
-        let _ = self.child.wait();
-    }
-}
-
-#[cfg(unix)]
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_process_responds_line_by_line_and_its_last_words_explain_its_end() {
-        let mut shell = Command::new("sh");
-        shell.args([
-            "-c",
-            "read -r line; echo \"got $line\"; read -r line; echo 'no such method' >&2",
-        ]);
-        let mut process = Process::start(shell).unwrap();
-        assert_eq!(process.ask("{}"), Ok("got {}".to_owned()));
-        assert_eq!(process.ask("{}"), Err("no such method".to_owned()));
     }
 }

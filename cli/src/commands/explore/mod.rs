@@ -1,6 +1,7 @@
 //! `sim explore`: runs many seeds, then shrinks and saves the trace of the lowest seed with a violation. If the runs miss a
 //! catalogued bug, searches its small world.
 
+mod classes;
 mod control_plane;
 mod control_plane_report;
 mod findings;
@@ -45,6 +46,9 @@ pub use rules::{TOUR, expected_on_tour, refuse_ignored_fields};
 
 /// Explores one scenario, or the tour.
 pub fn run(call: &mut Call<'_>, args: &Explore) -> CommandResult {
+    if let Some(name) = &args.kafka {
+        return classes::run(call, args, name);
+    }
     if let Some(name) = &args.control_plane {
         refuse_explorer(args, "--control-plane")?;
         return control_plane::run(call, args, name);

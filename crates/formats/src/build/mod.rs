@@ -165,6 +165,7 @@ fn may_place_differently(one: &Scenario, other: &Scenario) -> bool {
 pub fn description(scenario: &Scenario) -> String {
     let mut text = format!("{scenario:?}").replacen(&format!(", deployment: {:?}", scenario.deployment), "", 1);
     text = text.replacen(", store: 0, consumer_kill", ", consumer_kill", 1);
+    text = text.replacen(", race: 0", "", 1);
     text = text.replacen(", migration: None", "", 1);
     text = text.replacen(", prelude: None", "", 1);
     text = text.replacen(", features: {}, controller_settings: {}", "", 1);

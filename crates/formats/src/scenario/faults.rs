@@ -18,6 +18,12 @@ pub const CONSUMER_FAULTS: [(&str, &str); 2] = [
     ),
 ];
 
+/// The fault that only Kafka's own classes have: name and description.
+pub const RACE: (&str, &str) = (
+    "race",
+    "A thread of a broker stalls at a lock, and other steps overtake it; needs --kafka.",
+);
+
 /// Declares [`Faults`] with a field for each kind of the model.
 macro_rules! budget {
     ($($field:ident: $kind:ident,)*) => {
@@ -44,6 +50,9 @@ macro_rules! budget {
             /// A consumer of a group is paused, possibly for longer than its session. It needs a script.
             #[serde(skip_serializing_if = "is_default")]
             pub consumer_pause: u8,
+            /// A thread of a broker stalls at a lock, and other steps overtake it. It needs Kafka's own classes (`--kafka`).
+            #[serde(skip_serializing_if = "is_default")]
+            pub race: u8,
             /// Operator commands. Each happens at most once, at a moment that the search chooses. Example:
             /// `admin: [Elect(topic: "t", kind: Preferred)]`.
             #[serde(skip_serializing_if = "Vec::is_empty")]

@@ -59,7 +59,7 @@ pub mod syntax;
 mod topic;
 pub mod validate;
 
-pub use faults::CONSUMER_FAULTS;
+pub use faults::{CONSUMER_FAULTS, RACE};
 
 // Names of earlier releases.
 #[doc(hidden)]

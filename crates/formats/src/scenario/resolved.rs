@@ -55,6 +55,10 @@ impl Scenario {
             .chain(of_topics.filter_map(|(name, value)| of(Owner::Topic, name, value)))
             .chain(of_events)
             .chain(imported)
+            .chain((self.faults.race > 0).then(|| Gap {
+                name: "the fault race".to_owned(),
+                reason: "a step of the model is atomic, so it needs --kafka".to_owned(),
+            }))
             .chain(self.gaps_of_defaults())
             .chain(self.upgraded_coordinators())
             .collect()

@@ -1,0 +1,138 @@
+//! `sim explore --kafka`: searches Kafka's own classes in place of the model, and saves the steps of each violation.
+
+mod report;
+
+use std::ops::ControlFlow;
+
+use real::classes::Duration;
+use sim_classes::harness::Harness;
+use sim_classes::search::{Outcome, Plan, search};
+use sim_classes::setup::Setup;
+use sim_formats::build::names;
+use sim_formats::scenario::load::load;
+use sim_formats::scenario::schema::{Expectation, Scenario};
+
+use super::limits::apply_flags;
+use super::rules::changes;
+use crate::args::Explore;
+use crate::call::Call;
+use crate::exit::{CallError, CommandResult, Exit};
+use crate::expected::ExpectedVerdict;
+use crate::process::interrupt;
+use crate::process::output::grouped;
+use crate::process::progress::Progress;
+use crate::settings::Source;
+use crate::{classes, input, overrides, traces};
+use report::{ClassesReport, Saved};
+
+/// The default number of runs. They take about a minute of one core.
+const RUNS: u64 = 3_000;
+/// Each JVM needs half a gigabyte, and a round of the search has no work for more of them.
+const JOBS_MAX: usize = 12;
+
+/// Searches the classes of the release with this name.
+pub fn run(call: &mut Call<'_>, args: &Explore, name: &str) -> CommandResult {
+    apply_flags(call, args)?;
+    let scenario = scenario(call, args)?;
+    let kafka = classes::find(call, name)?;
+    let setup = classes::setup(call, &scenario, &kafka)?;
+    let compiled = classes::prepare(call, &kafka)?;
+    let expected = ExpectedVerdict::of(&scenario, args.expect);
+    let plan = plan(call, args, &setup, &expected);
+    let duration = if plan.runs > RUNS {
+        Duration::Minutes
+    } else {
+        Duration::Seconds
+    };
+    let jobs = call.settings.jobs().min(JOBS_MAX);
+    let mut harnesses = (0..jobs)
+        .map(|_| compiled.start(duration))
+        .collect::<Result<Vec<_>, _>>()?;
+
+    let mut progress = Progress::new(call.settings.verbosity);
+    let mut so_far = Outcome::default();
+    let searched = search(&setup, &mut harnesses, &plan, &mut |outcome| {
+        let (runs, steps) = (grouped(outcome.runs), grouped(outcome.steps));
+        progress.tick(|_| format!("{runs} runs, {steps} steps, {} findings", outcome.findings.len()));
+        so_far.clone_from(outcome);
+        match args.budget {
+            Some(budget) if progress.elapsed() >= budget => ControlFlow::Break(()),
+            Some(_) | None => interrupt::flow(),
+        }
+    });
+    let elapsed = progress.elapsed();
+    drop(progress);
+    // Ctrl-C also ends the JVMs, so the steps of the findings so far need a new one.
+    let (outcome, mut harness) = match interrupt::is_requested() {
+        true => (searched.unwrap_or(so_far), compiled.start(Duration::Seconds)?),
+        false => (searched?, harnesses.swap_remove(0)),
+    };
+    let saved = save(call, (&setup, &mut harness), &outcome, args.seed)?;
+    let report = ClassesReport::new(args, (&setup, kafka.version()), (&outcome, saved), &expected);
+    let report = report.timed(&call.settings, elapsed);
+    let exit = if interrupt::is_requested() {
+        Exit::Interrupted
+    } else {
+        report.exit()
+    };
+    let missing = report.unsaved().cloned();
+    let exit = traces::exit_with(missing.as_ref(), exit);
+    crate::report::print(call.out, &report, Some(exit));
+    if let Some(Err(refusal)) = missing {
+        call.out.problems(&refusal.0);
+    }
+    Ok(exit)
+}
+
+fn scenario(call: &mut Call<'_>, args: &Explore) -> Result<Scenario, CallError> {
+    let scenario = match args.scenario.as_deref() {
+        Some(given) => input::scenario(given, &call.settings, changes(args), call.out)?,
+        None => {
+            let (name, text) = scenarios::builtin::FOR_KAFKA_CLASSES;
+            let default = load(name, text.as_bytes(), &names())?.scenario;
+            input::apply_overrides(default, name, &call.settings, changes(args), call.out)?
+        }
+    };
+    overrides::applicable(&scenario, &args.property, models::config::TimeModel::Free)?;
+    Ok(scenario)
+}
+
+fn plan(call: &Call<'_>, args: &Explore, setup: &Setup, expected: &ExpectedVerdict) -> Plan {
+    let mut plan = Plan::default();
+    plan.seed = args.seed;
+    plan.runs = match (args.budget, call.settings.source("runs")) {
+        _ if setup.built().checks_nothing() => 0,
+        (Some(_), _) => u64::MAX,
+        (None, Source::Default) => RUNS,
+        (None, _) => call.settings.number("runs"),
+    };
+    plan.keeps_going = args.keep_going;
+    plan.skips_shrinking = args.no_shrink;
+    plan.ends_at_any = *expected == ExpectedVerdict::SomeViolation;
+    if let ExpectedVerdict::Claim(Expectation::Violates(property)) = expected {
+        plan.expected = Some(property.clone());
+    }
+    plan
+}
+
+/// Saves the steps of each finding. Returns the unknown ones first.
+fn save<'o>(
+    call: &mut Call<'_>,
+    (setup, harness): (&Setup, &mut Harness),
+    outcome: &'o Outcome,
+    seed: u64,
+) -> Result<Vec<Saved<'o>>, CallError> {
+    let mut saved = Vec::new();
+    for (run, finding) in &outcome.findings {
+        let text = sim_classes::steps::write(finding, setup, harness)?;
+        let name = format!("{}-{seed}-{}", setup.scenario().name, finding.name());
+        let folder = call.settings.out().to_owned();
+        saved.push(Saved {
+            run: *run,
+            finding,
+            file: traces::keep_steps(&text, &folder, &name, call.out),
+        });
+    }
+    saved.sort_by_key(|own| own.finding.known.is_some());
+    Ok(saved)
+}

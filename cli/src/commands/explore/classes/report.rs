@@ -1,0 +1,288 @@
+//! The answer of `sim explore --kafka`. Its JSON has the keys of a search of the model.
+
+use std::time::Duration;
+
+use models::terms::Fault;
+use serde_json::{Value, json};
+use sim_classes::finding::Finding;
+use sim_classes::run::Cost;
+use sim_classes::search::Outcome;
+use sim_classes::setup::Setup;
+use sim_diagnosis::known::unexplained_omissions;
+use sim_formats::build::uncounted_losses;
+use sim_formats::expect::Verdict;
+use sim_text::input::quote::quoted;
+
+use crate::args::Explore;
+use crate::commands::explore::findings::is_loss;
+use crate::commands::known::SavedViolation;
+use crate::commands::search_report::{print_gaps, print_wrapped};
+use crate::commands::witnesses::required_witnesses;
+use crate::exit::{CallError, Exit};
+use crate::expected::ExpectedVerdict;
+use crate::process::output::{Output, Tone, counted, grouped};
+use crate::report::{Report, each, sparse};
+use crate::settings::{Settings, Timing};
+
+/// A finding with the file of its steps.
+pub struct Saved<'s> {
+    /// The number of the run that has found it, from 1.
+    pub run: u64,
+    pub finding: &'s Finding,
+    pub file: Result<String, CallError>,
+}
+
+pub struct ClassesReport<'r> {
+    args: &'r Explore,
+    setup: &'r Setup,
+    version: &'r str,
+    outcome: &'r Outcome,
+    saved: Vec<Saved<'r>>,
+    expected: &'r ExpectedVerdict,
+    milliseconds: Option<u64>,
+}
+
+/// Something that the search does not cover.
+struct Gap {
+    kind: &'static str,
+    name: String,
+    text: String,
+}
+
+impl<'r> ClassesReport<'r> {
+    pub fn new(
+        args: &'r Explore,
+        (setup, version): (&'r Setup, &'r str),
+        (outcome, saved): (&'r Outcome, Vec<Saved<'r>>),
+        expected: &'r ExpectedVerdict,
+    ) -> Self {
+        Self {
+            args,
+            setup,
+            version,
+            outcome,
+            saved,
+            expected,
+            milliseconds: None,
+        }
+    }
+
+    /// Adds the time of the search, if the call asks for it.
+    pub fn timed(mut self, settings: &Settings, elapsed: Duration) -> Self {
+        self.milliseconds = (settings.timing == Timing::Shown).then_some(elapsed.as_millis() as u64);
+        self
+    }
+
+    pub fn exit(&self) -> Exit {
+        let judge = |saved: &Saved<'_>| self.expected.judge(Verdict::Violated(saved.finding.violation.property));
+        match self.saved.iter().map(judge).min_by_key(|exit| *exit != Exit::Expected) {
+            Some(exit) => exit,
+            None if self.hollow().is_some() => self.expected.judge(Verdict::Inconclusive),
+            None => self.expected.judge(Verdict::NoneFound),
+        }
+    }
+
+    /// Returns the first file that could not be written.
+    pub fn unsaved(&self) -> Option<&Result<String, CallError>> {
+        self.saved.iter().map(|saved| &saved.file).find(|file| file.is_err())
+    }
+
+    /// Returns why the absence of a violation says nothing.
+    fn hollow(&self) -> Option<String> {
+        let (scenario, built, outcome) = (self.setup.scenario(), self.setup.built(), self.outcome);
+        let mut missing = required_witnesses(scenario, built);
+        missing.retain(|name| !outcome.reached.has(name));
+        let has_budget = scenario.faults != Default::default();
+        match outcome.exceptions.keys().next() {
+            _ if !self.saved.is_empty() => None,
+            _ if built.checks_nothing() => Some("no property applies to this scenario".to_owned()),
+            _ if !missing.is_empty() => Some(format!("no run reaches {}", missing.join(", "))),
+            _ if has_budget && outcome.spent.is_empty() => Some("no fault of the budget ever happens".to_owned()),
+            Some(kind) => Some(format!("Kafka's classes have thrown {kind}")),
+            None => None,
+        }
+    }
+
+    fn gaps(&self) -> Vec<Gap> {
+        let (scenario, outcome) = (self.setup.scenario(), self.outcome);
+        let gap = |kind, name: &dyn ToString, text| Gap {
+            kind,
+            name: name.to_string(),
+            text,
+        };
+        let faults = scenario.faults.listed().filter(|(fault, _)| *fault != Fault::Admin);
+        let faults = faults.map(|(fault, _)| (Cost::Fault(fault), fault.name()));
+        let faults = faults.chain((scenario.faults.race > 0).then_some((Cost::Race, "race")));
+        let unused = faults.filter(|(cost, _)| !outcome.spent.contains(cost));
+        let mut gaps: Vec<Gap> = unused
+            .map(|(_, name)| gap("fault", &name, format!("the fault {name} never happened")))
+            .collect();
+        for command in self
+            .setup
+            .config()
+            .admin
+            .iter()
+            .filter(|own| !outcome.accepted.contains(own))
+        {
+            gaps.push(gap(
+                "command",
+                command,
+                format!("the command `{command}` never succeeded"),
+            ));
+        }
+        for (property, finding) in &outcome.given_up {
+            let text = format!("after {finding}, the search went on without {property}");
+            gaps.push(gap("without-property", property, text));
+        }
+        for property in self.setup.not_checked() {
+            let text = format!("{property} is not checked, because the consumer is not Kafka's");
+            gaps.push(gap("omitted", property, text));
+        }
+        for property in unexplained_omissions(scenario) {
+            let text = sim_diagnosis::gaps::Gap::Omitted(property.to_owned()).to_string();
+            gaps.push(gap("omitted", &property, text));
+        }
+        for (kind, text) in &outcome.exceptions {
+            gaps.push(gap(
+                "exception",
+                kind,
+                format!("Kafka's classes have thrown {kind}: {text}"),
+            ));
+        }
+        gaps
+    }
+
+    fn verdict_line(&self, out: &Output) -> String {
+        let unknown = self.saved.iter().filter(|saved| saved.finding.known.is_none()).count();
+        let known = counted(self.saved.len() - unknown, "known cause");
+        match (self.saved.first(), self.hollow()) {
+            (Some(first), _) => {
+                let word = if is_loss(first.finding.violation.property) {
+                    "LOST"
+                } else {
+                    "VIOLATED"
+                };
+                let unknown = counted(unknown, "unknown violation");
+                format!("{}: {unknown}, {known}", out.paint(Tone::Bad, word))
+            }
+            (None, Some(why)) => format!("{}: {why}", out.paint(Tone::Open, "INCONCLUSIVE")),
+            (None, None) => {
+                let gaps = match self.gaps().len() {
+                    0 => String::new(),
+                    count => format!(", with {}", counted(count, "gap")),
+                };
+                let word = out.paint(Tone::Good, "NONE FOUND");
+                format!("{word}{gaps}. This is not a proof: other runs exist.")
+            }
+        }
+    }
+
+    fn violation(&self, saved: &Saved<'_>) -> SavedViolation {
+        let finding = saved.finding;
+        let added = finding.fixes.iter().filter(|own| !self.setup.fixes().contains(*own));
+        SavedViolation {
+            known: finding.known,
+            property: finding.violation.property,
+            reason: finding.violation.failure.reason.clone(),
+            steps: finding.actions.len(),
+            fixes: added.map(|defect| format!("fix:{defect}")).collect(),
+            trace: saved.file.clone(),
+        }
+    }
+}
+
+impl Report for ClassesReport<'_> {
+    const SCHEMA: &'static str = "sim.explore/1";
+
+    fn text(&self, out: &mut Output) {
+        let (name, version, outcome) = (&self.setup.scenario().name, self.version, self.outcome);
+        let line = self.verdict_line(out);
+        out.line(line);
+        let (runs, steps) = (counted(outcome.runs, "run"), counted(outcome.steps, "step"));
+        writeln!(
+            out,
+            "{name}   the classes of Kafka {version}   seed {}   {runs}, {steps}\n",
+            self.args.seed
+        );
+        for saved in &self.saved {
+            let (run, steps) = (grouped(saved.run), counted(saved.finding.actions.len(), "step"));
+            let violation = self.violation(saved);
+            violation.print(out, violation.label(), &format!(" in run {run}, {steps}"));
+        }
+        print_gaps(out, self.gaps().iter().map(|gap| &gap.text));
+        if let Some(sentence) = uncounted_losses(self.setup.scenario()).filter(|_| self.saved.is_empty()) {
+            print_wrapped(out, "losses     ", &sentence);
+        }
+        if !self.saved.is_empty() && self.saved.iter().all(|saved| saved.finding.known.is_some()) {
+            out.line("The search went on past each of these, and found no other violation. This is not a proof.");
+        }
+        out.note(format_args!(
+            "{} features, digest {:016x}",
+            grouped(outcome.features),
+            outcome.digest
+        ));
+        if let Some(milliseconds) = self.milliseconds {
+            let speed = grouped(outcome.steps * 1000 / milliseconds.max(1));
+            writeln!(
+                out,
+                "Time (differs from run to run): {milliseconds} ms, {speed} steps/s."
+            );
+        }
+        if let Some(file) = self.saved.first().and_then(|saved| saved.file.as_deref().ok()) {
+            let (file, kafka) = (quoted(file), quoted(self.args.kafka.as_deref().unwrap_or(version)));
+            writeln!(out, "\n  see it      sim replay {file} --kafka {kafka}");
+        }
+    }
+
+    /// # JSON: sim.explore/1
+    ///
+    /// With `--kafka`, there is one result. The `trace` of a violation is a file of steps, and `run` is the number of the run that has
+    /// found it. Its `switches` are `fix:NAME` for each known defect that had to be fixed. A gap can have the kind `exception`.
+    ///
+    /// - `kafka`: The version whose classes have run.
+    /// - `digest`: A hash of all events of all runs. It does not depend on `--jobs`.
+    fn json(&self) -> Value {
+        let first = self.saved.first();
+        let violation = |saved: &Saved<'_>| {
+            let further = [
+                ("seeds", 1.into()),
+                ("first_seed", self.args.seed.into()),
+                ("run", saved.run.into()),
+            ];
+            self.violation(saved).json(further)
+        };
+        let result = json!({
+            "rule_set": self.setup.scenario().preset,
+            "verdict": match (first, self.hollow()) {
+                (Some(_), _) => "violated",
+                (None, _) if self.setup.built().checks_nothing() => "not-applicable",
+                (None, Some(_)) => "inconclusive",
+                (None, None) => "none-found",
+            },
+            "expected": self.exit() == Exit::Expected,
+            "seed": first.map(|_| self.args.seed),
+            "property": first.map(|saved| saved.finding.violation.property),
+            "steps": first.map(|saved| saved.finding.actions.len()),
+            "steps_before": first.map(|saved| saved.finding.steps_before),
+            "trace": first.and_then(|saved| saved.file.as_deref().ok()),
+            "token": null,
+            "known": first.and_then(|saved| saved.finding.known),
+            "violations": each(&self.saved, violation),
+            "hollow": self.hollow(),
+            "gaps": each(self.gaps(), |gap| json!({ "kind": gap.kind, "name": gap.name, "text": gap.text })),
+            "not_applicable": self.setup.built().not_applicable,
+            "not_counted": uncounted_losses(self.setup.scenario()).filter(|_| first.is_none()),
+        });
+        let optional = ["known", "violations", "hollow", "gaps", "not_applicable", "not_counted"];
+        let json = json!({
+            "scenario": self.setup.scenario().name,
+            "kafka": self.version,
+            "results": [sparse(&optional, result)],
+            "runs": self.outcome.runs,
+            "events": self.outcome.steps,
+            "digest": format!("{:016x}", self.outcome.digest),
+            "timing": self.milliseconds.map(|milliseconds| json!({ "milliseconds": milliseconds })),
+        });
+        sparse(&["timing"], json)
+    }
+}

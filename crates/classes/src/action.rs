@@ -1,0 +1,133 @@
+//! The steps of a run of Kafka's classes. They name no number of the JVM, so they keep their meaning if other steps are removed.
+
+use std::sync::Arc;
+
+use models::message::Command;
+use models::terms::{BrokerId, ClientId, Node, Partition};
+
+/// A kind of request.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[non_exhaustive]
+pub enum Api {
+    Produce,
+    Fetch,
+    ListOffsets,
+    AlterPartition,
+    AssignReplicasToDirs,
+    BrokerRegistration,
+    BrokerHeartbeat,
+}
+
+impl Api {
+    pub const ALL: [Self; 7] = [
+        Self::Produce,
+        Self::Fetch,
+        Self::ListOffsets,
+        Self::AlterPartition,
+        Self::AssignReplicasToDirs,
+        Self::BrokerRegistration,
+        Self::BrokerHeartbeat,
+    ];
+
+    /// Returns its name in Kafka's protocol.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Produce => "Produce",
+            Self::Fetch => "Fetch",
+            Self::ListOffsets => "ListOffsets",
+            Self::AlterPartition => "AlterPartition",
+            Self::AssignReplicasToDirs => "AssignReplicasToDirs",
+            Self::BrokerRegistration => "BrokerRegistration",
+            Self::BrokerHeartbeat => "BrokerHeartbeat",
+        }
+    }
+}
+
+/// The requests of one kind from one node to another, and their responses.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Link {
+    pub from: Node,
+    pub to: Node,
+    pub api: Api,
+}
+
+/// A timeout or a task of a broker.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[non_exhaustive]
+pub enum Timer {
+    /// The lifecycle manager sends its next heartbeat or registration.
+    Heartbeat,
+    /// The fetcher for this leader ends its backoff.
+    Backoff(BrokerId),
+    /// The process ends after its controlled shutdown.
+    Exit,
+    /// A task of Kafka's scheduler, such as `highwatermark-checkpoint`.
+    Task(Arc<str>),
+}
+
+/// A periodic task of the controller.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[non_exhaustive]
+pub enum ControllerTask {
+    ElectPreferred,
+    ElectUnclean,
+}
+
+/// The batches of the metadata log that a broker applies as one delta.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Batches {
+    /// The next ones. For a new process, all that existed at its start count as the first.
+    Next(u32),
+    All,
+}
+
+/// One step. If several messages or timers fit, it is about the oldest.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[non_exhaustive]
+pub enum Action {
+    /// A request arrives.
+    Request(Link),
+    /// A request arrives after its connection has broken.
+    LateRequest(Link),
+    /// A response arrives, or the sender of the request detects that its connection has broken.
+    Response(Link),
+    /// A request that waits in a purgatory times out.
+    Timeout(Link),
+    /// A connection breaks, and its message is lost.
+    Reset(Link),
+    /// A connection breaks, but its request can still arrive.
+    Late(Link),
+    Metadata(BrokerId, Batches),
+    Fire(BrokerId, Timer),
+    SessionEnds(BrokerId),
+    /// `replica.lag.time.max.ms` has passed for one follower, and its leader checks the ISR.
+    Lag {
+        leader: BrokerId,
+        partition: Partition,
+        follower: BrokerId,
+    },
+    Controller(ControllerTask),
+    Kill(BrokerId),
+    /// Each log of the broker loses at most this number of unflushed records.
+    Power(BrokerId, u32),
+    PowerAll(u32),
+    Wipe(BrokerId),
+    /// A controlled shutdown begins.
+    Stop(BrokerId),
+    Start(BrokerId),
+    Pause(BrokerId),
+    Resume(BrokerId),
+    Cut(Node, Node),
+    CutOneWay(Node, Node),
+    Heal(Node, Node),
+    /// A client sends its next request to this broker.
+    Send(ClientId, BrokerId),
+    /// A command of an operator. `DeleteRecords` goes to the leader that the controller has elected.
+    Command(Command),
+    /// The next thread of the broker is going to stall at its lock with this number, from 1.
+    Stall(BrokerId, u32),
+    /// The stalled thread runs to the end of its step.
+    Continue(BrokerId),
+    /// All faults end, and the cluster runs until it is at rest. Then the properties of liveness are checked.
+    Settle,
+}

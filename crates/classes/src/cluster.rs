@@ -1,0 +1,368 @@
+//! The state of Kafka's processes and of the messages between them, as the events of the JVM describe it.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use models::config::Config;
+use models::fact::Stored;
+use models::metadata::{BrokerState, PartitionState};
+use models::terms::{BrokerId, Brokers, LeaderEpoch, Node, Offset, Partition, PartitionEpoch, TopicSettings};
+
+use crate::action::{Link, Timer};
+use crate::event::{Event, PendingId};
+
+/// All that is known of a run's processes.
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct Cluster {
+    pub brokers: BTreeMap<BrokerId, Broker>,
+    /// The controller's state of each partition.
+    pub partitions: BTreeMap<Partition, PartitionState>,
+    /// The settings of each partition's topic, at the controller.
+    pub settings: BTreeMap<Partition, TopicSettings>,
+    /// The number of batches in the metadata log.
+    pub batches: u32,
+    pub calls: BTreeMap<PendingId, Call>,
+    pub timers: BTreeMap<PendingId, ArmedTimer>,
+    /// The directions in which no message arrives.
+    pub cuts: BTreeSet<(Node, Node)>,
+    pub race: Option<Race>,
+}
+
+/// A broker with its disk, and with the controller's view of it.
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct Broker {
+    pub stage: Stage,
+    /// How its last process has ended.
+    pub ending: Option<Ending>,
+    /// The number of its processes so far.
+    pub life: u16,
+    /// The broker epoch of the running process, once that is registered.
+    pub epoch: Option<u32>,
+    /// The number of batches of metadata that it has applied.
+    pub applied: u32,
+    /// The number of batches that existed when it started. Its first delta has at least these.
+    pub backlog: u32,
+    pub is_paused: bool,
+    /// The broker epoch and the state in the controller's metadata.
+    pub registration: Option<(u32, BrokerState)>,
+    pub session: Session,
+    /// The replicas that the running process has loaded.
+    pub replicas: BTreeMap<Partition, Replica>,
+    /// The records in its segments, whether or not it is running.
+    pub records: BTreeMap<Partition, Vec<Stored>>,
+}
+
+/// The stage of a broker's process.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub enum Stage {
+    #[default]
+    Down,
+    /// It has no metadata yet.
+    Starting,
+    /// It has loaded its logs, and may fetch, but accepts no connections.
+    Loaded,
+    Serving,
+    /// It serves, but is in a controlled shutdown.
+    Stopping,
+}
+
+/// The end of a broker's process.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Ending {
+    Exited,
+    Killed,
+    /// Kafka has ended its own process.
+    Halted,
+}
+
+/// The session of a broker at the controller.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub enum Session {
+    #[default]
+    None,
+    Live,
+    /// The process that has registered is not running, so the session is certain to end.
+    Orphaned,
+}
+
+/// A loaded replica.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Replica {
+    /// The leader in its metadata.
+    pub leader: Option<BrokerId>,
+    pub leader_epoch: LeaderEpoch,
+    pub partition_epoch: PartitionEpoch,
+    pub start: Offset,
+    pub high_watermark: Offset,
+    pub end: Offset,
+    /// `min.insync.replicas` of its log.
+    pub min_isr: u8,
+    /// The leader epochs in its cache, with their first offsets.
+    pub epochs: Vec<(LeaderEpoch, Offset)>,
+    pub leadership: Option<Leadership>,
+}
+
+/// The state of a replica that acts as the leader. Its lists are in ascending order.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Leadership {
+    pub isr: Brokers,
+    /// The ISR with the followers that it has proposed.
+    pub maximal_isr: Brokers,
+    /// The ISR whose confirmation it waits for. Without one, the list is empty.
+    pub proposal: Brokers,
+    pub followers: Vec<Follower>,
+}
+
+/// A leader's view of another replica.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Follower {
+    pub id: BrokerId,
+    /// The offset of its last fetch.
+    pub end: Option<Offset>,
+    /// Whether it has been at the leader's log end within `replica.lag.time.max.ms`.
+    pub was_caught_up: bool,
+    /// The broker epoch of its last fetch.
+    pub broker_epoch: Option<u32>,
+}
+
+/// A request, with its response if there is one.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Call {
+    pub link: Link,
+    pub stage: CallStage,
+    pub request: Message,
+    pub response: Message,
+    /// Whether the process that has responded has ended since.
+    pub is_orphaned: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum CallStage {
+    Request,
+    /// The request is in flight, but its connection has broken.
+    Late,
+    /// A thread of the target has the request.
+    Handled,
+    /// The request waits in a purgatory.
+    Parked,
+    Response,
+    /// The connection has broken, and the sender has yet to detect that.
+    Closed,
+}
+
+/// The main fields of a request or a response.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Message {
+    pub error: Option<String>,
+    /// The offset in the response to `Produce` or `ListOffsets`.
+    pub offset: Option<Offset>,
+    /// The broker epoch of a follower.
+    pub broker_epoch: Option<u32>,
+    /// Whether a heartbeat asks for a controlled shutdown.
+    pub wants_shutdown: bool,
+    /// A fetch session omits the partitions for which nothing has changed.
+    pub partitions: Vec<PartitionFields>,
+}
+
+/// The fields of one partition in `Fetch` or `AlterPartition`, or in their responses.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct PartitionFields {
+    pub partition: Partition,
+    pub error: Option<String>,
+    pub offset: Option<Offset>,
+    pub epoch: Option<LeaderEpoch>,
+    pub partition_epoch: Option<PartitionEpoch>,
+    pub high_watermark: Option<Offset>,
+    /// The end of the epoch at which the follower's log diverges.
+    pub diverging_end: Option<Offset>,
+    pub isr: Brokers,
+    pub records: Vec<Stored>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ArmedTimer {
+    pub broker: BrokerId,
+    pub timer: Timer,
+    /// Whether it only cleans up, or runs periodically.
+    pub is_background: bool,
+}
+
+/// A race between two threads of a broker.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum Race {
+    /// Its next thread is going to stall at the lock with this number.
+    Armed(BrokerId, u32),
+    Stalled {
+        broker: BrokerId,
+        /// The method of Kafka in which the thread is.
+        method: String,
+        /// Whether it is the only thread that applies metadata.
+        applies_metadata: bool,
+    },
+}
+
+impl Cluster {
+    /// Returns the brokers of a configuration, before the first event.
+    pub(crate) fn new(config: &Config) -> Self {
+        Self {
+            brokers: config.broker_ids().map(|id| (id, Broker::default())).collect(),
+            ..Self::default()
+        }
+    }
+
+    pub fn broker(&self, id: BrokerId) -> &Broker {
+        &self.brokers[&id]
+    }
+
+    pub fn replica(&self, id: BrokerId, partition: Partition) -> Option<&Replica> {
+        self.broker(id).replicas.get(&partition)
+    }
+
+    pub fn records(&self, id: BrokerId, partition: Partition) -> &[Stored] {
+        self.broker(id).records.get(&partition).map_or(&[], Vec::as_slice)
+    }
+
+    /// Returns all replicas that act as leaders, whatever the controller has decided.
+    pub fn leaders(&self) -> impl Iterator<Item = (BrokerId, Partition, &Replica, &Leadership)> {
+        self.brokers.iter().flat_map(|(id, broker)| {
+            let replicas = broker.replicas.iter();
+            replicas.filter_map(|(partition, replica)| Some((*id, *partition, replica, replica.leadership.as_ref()?)))
+        })
+    }
+
+    /// Returns the oldest call of a link that is in one of these stages.
+    pub fn oldest(&self, link: Link, stages: &[CallStage]) -> Option<(PendingId, &Call)> {
+        let mut calls = self.calls.iter();
+        let found = calls.find(|(_, call)| call.link == link && stages.contains(&call.stage));
+        found.map(|(id, call)| (*id, call))
+    }
+
+    /// Returns true if a thread of this broker has stalled.
+    pub fn has_stalled(&self, id: BrokerId) -> bool {
+        matches!(self.race, Some(Race::Stalled { broker, .. }) if broker == id)
+    }
+
+    pub(crate) fn broker_mut(&mut self, id: BrokerId) -> &mut Broker {
+        self.brokers.get_mut(&id).expect("the JVM has the brokers of the setup")
+    }
+
+    pub(crate) fn apply(&mut self, event: &Event) {
+        match event {
+            Event::Call(id, call) => self.advance(*id, call),
+            Event::Timer {
+                id,
+                broker,
+                timer,
+                is_background,
+            } => {
+                let armed = ArmedTimer {
+                    broker: *broker,
+                    timer: timer.clone(),
+                    is_background: *is_background,
+                };
+                self.timers.insert(*id, armed);
+            }
+            Event::Done(id) => {
+                self.calls.remove(id);
+                self.timers.remove(id);
+            }
+            Event::Process {
+                broker,
+                stage,
+                epoch,
+                applied,
+            } => {
+                let batches = self.batches;
+                let broker = self.broker_mut(*broker);
+                if broker.stage == Stage::Down {
+                    broker.life += 1;
+                    broker.backlog = batches;
+                }
+                (broker.stage, broker.epoch, broker.applied) = (*stage, *epoch, *applied);
+            }
+            Event::Ended(id, ending) => self.end(*id, *ending),
+            Event::Records(id, partition, records) => {
+                self.broker_mut(*id).records.insert(*partition, records.clone());
+            }
+            Event::Replica(id, partition, Some(replica)) => {
+                self.broker_mut(*id).replicas.insert(*partition, replica.clone());
+            }
+            Event::Replica(id, partition, None) => {
+                self.broker_mut(*id).replicas.remove(partition);
+            }
+            Event::Registration(id, epoch, state) => self.broker_mut(*id).registration = Some((*epoch, *state)),
+            Event::Settings(partition, settings) => {
+                self.settings.insert(*partition, *settings);
+            }
+            Event::Decision(partition, state) => {
+                self.partitions.insert(*partition, state.clone());
+            }
+            Event::Metadata(batches) => self.batches = *batches,
+            Event::Sessions { all, orphaned } => {
+                for (id, broker) in &mut self.brokers {
+                    broker.session = match (all.contains(id), orphaned.contains(id)) {
+                        (_, true) => Session::Orphaned,
+                        (true, false) => Session::Live,
+                        (false, false) => Session::None,
+                    };
+                }
+            }
+            Event::Continued => self.race = None,
+            // The run knows which step has stalled.
+            Event::Stalled(_) => {}
+            Event::Result(_) | Event::Defect(_) | Event::Exception { .. } => {}
+        }
+    }
+
+    fn advance(&mut self, id: PendingId, call: &Call) {
+        match self.calls.get_mut(&id) {
+            Some(known) => {
+                known.stage = call.stage;
+                known.response.clone_from(&call.response);
+            }
+            None => drop(self.calls.insert(id, call.clone())),
+        }
+    }
+
+    fn end(&mut self, id: BrokerId, ending: Ending) {
+        let broker = self.broker_mut(id);
+        (broker.stage, broker.ending) = (Stage::Down, Some(ending));
+        (broker.epoch, broker.applied, broker.is_paused) = (None, 0, false);
+        broker.replicas.clear();
+        for call in self.calls.values_mut() {
+            call.is_orphaned |= call.link.to == Node::Broker(id) && call.stage == CallStage::Response;
+        }
+    }
+}
+
+impl Broker {
+    pub fn is_up(&self) -> bool {
+        self.stage != Stage::Down
+    }
+
+    /// Returns true if it accepts connections.
+    pub fn is_serving(&self) -> bool {
+        matches!(self.stage, Stage::Serving | Stage::Stopping)
+    }
+
+    /// Returns true if the controller lets it lead and join an ISR.
+    pub fn is_active(&self) -> bool {
+        matches!(self.registration, Some((_, BrokerState::Unfenced)))
+    }
+}
+
+impl Leadership {
+    pub fn follower(&self, id: BrokerId) -> Option<&Follower> {
+        self.followers.iter().find(|follower| follower.id == id)
+    }
+}
+
+impl PartitionFields {
+    pub(crate) fn of(partition: Partition) -> Self {
+        Self {
+            partition,
+            ..Self::default()
+        }
+    }
+}

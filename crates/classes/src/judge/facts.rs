@@ -1,0 +1,360 @@
+//! Derives the facts of the ledger from the events of a step. It trusts no claim of Kafka that it can check itself.
+
+use std::collections::BTreeMap;
+
+use models::config::Config;
+use models::fact::{Fact, Limit, Moved, Stored};
+use models::message::Command;
+use models::metadata::PartitionState;
+use models::state::ledger::Ledger;
+use models::terms::{
+    Acks, BrokerEpoch, BrokerId, Brokers, Choice, Election, LeaderEpoch, Node, Offset, Partition, TopicId,
+    UncleanElection,
+};
+
+use crate::action::{Action, Api, Timer};
+use crate::clients::Client;
+use crate::cluster::{CallStage, Cluster, Ending, Leadership, Replica, Session};
+use crate::event::Event;
+
+/// The parts of the cluster that a step has changed.
+#[derive(Default)]
+pub(crate) struct Changes {
+    pub(super) has_metadata: bool,
+    /// The replicas, as they were before.
+    pub(super) replicas: BTreeMap<(BrokerId, Partition), Before>,
+}
+
+pub(super) struct Before {
+    replica: Option<Replica>,
+    records: Vec<Stored>,
+    was_serving: bool,
+}
+
+/// Collects the facts of one step.
+pub(crate) struct Facts<'f> {
+    config: &'f Config,
+    action: &'f Action,
+    pub(crate) changes: Changes,
+    pub(crate) all: Vec<(Node, Fact)>,
+    /// The brokers with a new registration.
+    registered: Brokers,
+    /// The leaders that have sent a successful response to a producer with `acks=all`.
+    promised: Vec<(BrokerId, Partition)>,
+}
+
+impl<'f> Facts<'f> {
+    pub(crate) fn new(config: &'f Config, action: &'f Action) -> Self {
+        Self {
+            config,
+            action,
+            changes: Changes::default(),
+            all: Vec::new(),
+            registered: Brokers::new(),
+            promised: Vec::new(),
+        }
+    }
+
+    /// Looks at an event before it changes the cluster.
+    pub(crate) fn note(&mut self, event: &Event, cluster: &Cluster, clients: &[Client]) {
+        match event {
+            Event::Decision(partition, state) => {
+                self.changes.has_metadata = true;
+                let fact = self.decision(cluster, *partition, state);
+                self.all.push((Node::Controller, fact));
+            }
+            Event::Registration(id, epoch, _) => {
+                self.changes.has_metadata = true;
+                let is_new = cluster
+                    .broker(*id)
+                    .registration
+                    .is_none_or(|(known, _)| known != *epoch);
+                self.registered.extend(is_new.then_some(*id));
+            }
+            Event::Settings(..) => self.changes.has_metadata = true,
+            Event::Records(id, partition, _) | Event::Replica(id, partition, _) => self.keep(cluster, *id, *partition),
+            Event::Process { broker, stage, .. } if *stage != cluster.broker(*broker).stage => {
+                let partitions = cluster.broker(*broker).replicas.keys();
+                partitions.for_each(|partition| self.keep(cluster, *broker, *partition));
+            }
+            Event::Ended(id, ending) => {
+                self.all.push((Node::Broker(*id), Fact::Ended));
+                self.all
+                    .extend((*ending != Ending::Exited).then_some((Node::Broker(*id), Fact::Crashed)));
+            }
+            Event::Result(None) => self.limits(),
+            Event::Call(_, call) if call.link.api == Api::Produce && call.stage == CallStage::Response => {
+                let (Node::Client(client), Node::Broker(leader)) = (call.link.from, call.link.to) else {
+                    return;
+                };
+                let client = &clients[usize::from(client.0)];
+                if call.response.error.is_none() && matches!(client.batch(), Some((_, Acks::All))) {
+                    self.promised.push((leader, client.partition));
+                }
+            }
+            _ => {}
+        }
+    }
+
+    /// Adds the facts that only the state after the step shows. `image_epoch` returns a leader epoch in a broker's metadata.
+    pub(crate) fn finish(
+        &mut self,
+        cluster: &Cluster,
+        ledger: &Ledger,
+        image_epoch: impl Fn(BrokerId, Partition) -> LeaderEpoch,
+    ) {
+        for id in &self.registered {
+            let broker = cluster.broker(*id);
+            // The late registration of an earlier process tells the controller nothing about the disk as it is now.
+            if broker.session == Session::Live {
+                self.all
+                    .push((Node::Controller, Fact::Registered(*id, BrokerEpoch(broker.life))));
+            }
+        }
+        let changes = std::mem::take(&mut self.changes);
+        for (&(id, partition), before) in &changes.replicas {
+            let change = ReplicaChange {
+                id,
+                partition,
+                before,
+                now: cluster.replica(id, partition),
+                records: cluster.records(id, partition),
+                is_serving: cluster.broker(id).is_serving(),
+            };
+            let newest = image_epoch(id, partition);
+            let facts = [
+                self.removal(&change),
+                change.led(),
+                change.committed(ledger),
+                self.purged(&change),
+                change.took_late(newest).filter(|_| !cluster.has_stalled(id)),
+            ];
+            self.all
+                .extend(facts.into_iter().flatten().map(|fact| (Node::Broker(id), fact)));
+        }
+        for &(id, partition) in &self.promised {
+            let before = changes
+                .replicas
+                .get(&(id, partition))
+                .and_then(|own| own.replica.as_ref());
+            let Some(now) = cluster.replica(id, partition) else {
+                continue;
+            };
+            // A thread that has stalled after its decision responds in a later state.
+            let leadership = now
+                .leadership
+                .as_ref()
+                .filter(|_| !matches!(self.action, Action::Continue(_)));
+            self.all.extend(leadership.map(|leadership| {
+                let isr = leadership.maximal_isr.clone();
+                let min_isr = min_isr(before, now, leadership);
+                (
+                    Node::Broker(id),
+                    Fact::Promised {
+                        partition,
+                        isr,
+                        min_isr,
+                    },
+                )
+            }));
+        }
+        self.changes = changes;
+    }
+
+    fn keep(&mut self, cluster: &Cluster, id: BrokerId, partition: Partition) {
+        self.changes.replicas.entry((id, partition)).or_insert_with(|| Before {
+            replica: cluster.replica(id, partition).cloned(),
+            records: cluster.records(id, partition).to_vec(),
+            was_serving: cluster.broker(id).is_serving(),
+        });
+    }
+
+    fn decision(&self, cluster: &Cluster, partition: Partition, state: &PartitionState) -> Fact {
+        let before = cluster.partitions.get(&partition).unwrap_or(state);
+        let is_proposal =
+            matches!(self.action, Action::Request(link) | Action::LateRequest(link) if link.api == Api::AlterPartition);
+        let added = state.isr.iter().filter(|id| is_proposal && !before.isr.contains(id));
+        let admitted: Brokers = added.copied().collect();
+        let is_moving = |own: &PartitionState| !own.adding.is_empty() || !own.removing.is_empty();
+        // A command that ends a reassignment cancels or replaces it.
+        let is_completed = is_moving(before) && !is_moving(state) && !matches!(self.action, Action::Command(_));
+        Fact::Decided {
+            partition,
+            leader: state.leader,
+            epoch: state.leader_epoch,
+            electable: state.isr.iter().chain(&state.elr).copied().collect(),
+            choice: self.choice(
+                cluster,
+                partition,
+                before,
+                state.leader.filter(|id| !admitted.contains(id)),
+            ),
+            admitted,
+            moved: is_completed.then(|| Moved {
+                before: before.isr.iter().filter(|id| !before.adding.contains(id)).count() as u8,
+                after: state.isr.len() as u8,
+                replicas: state.replicas.len() as u8,
+            }),
+        }
+    }
+
+    /// An election from outside the ISR and the ELR has an excuse only if its premise holds. Otherwise it is judged as a clean one.
+    fn choice(
+        &self,
+        cluster: &Cluster,
+        partition: Partition,
+        before: &PartitionState,
+        leader: Option<BrokerId>,
+    ) -> Choice {
+        let outsider = leader.filter(|id| !before.isr.contains(id) && !before.elr.contains(id));
+        let Some(outsider) = outsider else { return Choice::Clean };
+        let is_ordered = *self.action == Action::Command(Command::Elect(partition, Election::Unclean));
+        if before.isr.is_empty() && before.elr.is_empty() && before.last_known_elr[..] == [outsider] {
+            Choice::LastKnown
+        } else if is_ordered || cluster.settings[&partition].unclean == UncleanElection::Allowed {
+            Choice::Unclean
+        } else {
+            Choice::Clean
+        }
+    }
+
+    /// Adds what an accepted command of an operator means for the promised copies.
+    fn limits(&mut self) {
+        let Action::Command(command) = self.action else { return };
+        let limits: Vec<(Partition, Limit)> = match command {
+            Command::SetMinIsr { values, .. } => {
+                let each = |(topic, value): &(_, u8)| {
+                    let limit = Limit::Minimum(*value);
+                    self.config
+                        .partitions_of(*topic)
+                        .map(move |partition| (partition, limit))
+                };
+                values.iter().flat_map(each).collect()
+            }
+            Command::Reassign(partition, target) => vec![(*partition, Limit::Replicas(Some(target.len() as u8)))],
+            Command::CancelReassignment(partition) => vec![(*partition, Limit::Replicas(None))],
+            _ => Vec::new(),
+        };
+        let facts = limits
+            .into_iter()
+            .map(|(partition, limit)| Fact::Limited(partition, limit));
+        self.all.extend(facts.map(|fact| (Node::Controller, fact)));
+    }
+
+    /// Returns the fact for the records that a replica no longer has.
+    fn removal(&self, change: &ReplicaChange<'_>) -> Option<Fact> {
+        let partition = change.partition;
+        let removed = change
+            .before
+            .records
+            .iter()
+            .filter(|stored| !change.records.contains(stored));
+        if matches!(self.action, Action::Power(..) | Action::PowerAll(_) | Action::Wipe(_)) {
+            let records: sim_core::SmallVec<[Stored; 1]> = removed.copied().collect();
+            let end = change.records.last().map_or(Offset::ZERO, |last| last.offset.plus(1));
+            return Some(Fact::Lost {
+                partition,
+                from: records.first().map_or(end, |first| first.offset),
+                records,
+            });
+        }
+        let before = change.before.replica.as_ref()?;
+        let Some(now) = change.now else {
+            return Some(Fact::Dropped(partition));
+        };
+        // The records below the log start went with their segments.
+        let records: sim_core::SmallVec<[Stored; 1]> = removed.filter(|own| own.offset >= now.start).copied().collect();
+        Some(Fact::Truncated {
+            partition,
+            to: records.first()?.offset,
+            covered: before.high_watermark,
+            records,
+        })
+    }
+
+    /// Only an operator and retention may raise a log start by themselves. Followers adopt it from their leader.
+    fn purged(&self, change: &ReplicaChange<'_>) -> Option<Fact> {
+        let is_allowed = match self.action {
+            Action::Command(Command::DeleteRecords(..)) => true,
+            Action::Fire(_, Timer::Task(name)) => name.contains("retention"),
+            _ => false,
+        };
+        let (before, now) = (change.before.replica.as_ref()?, change.now?);
+        (is_allowed && now.start > before.start).then_some(Fact::Purged {
+            partition: change.partition,
+            topic: TopicId(0),
+            below: now.start,
+        })
+    }
+}
+
+/// One replica before and after a step.
+struct ReplicaChange<'c> {
+    id: BrokerId,
+    partition: Partition,
+    before: &'c Before,
+    now: Option<&'c Replica>,
+    records: &'c [Stored],
+    is_serving: bool,
+}
+
+impl ReplicaChange<'_> {
+    fn led(&self) -> Option<Fact> {
+        let now = self
+            .now
+            .filter(|now| now.leadership.is_some() && now.leader == Some(self.id))?;
+        let before = self.before.replica.as_ref();
+        let has_led = before.is_some_and(|own| own.leadership.is_some() && own.leader_epoch == now.leader_epoch);
+        (!has_led).then_some(Fact::Led {
+            partition: self.partition,
+            topic: TopicId(0),
+            epoch: now.leader_epoch,
+        })
+    }
+
+    fn committed(&self, ledger: &Ledger) -> Option<Fact> {
+        let now = self.now?;
+        let leadership = now.leadership.as_ref()?;
+        let committed = &ledger.promises(self.partition).committed;
+        let known_end = committed
+            .last_key_value()
+            .map_or(Offset::ZERO, |(last, _)| last.plus(1));
+        let before = self.before.replica.as_ref();
+        // A new process raises its high watermark from an old checkpoint, which no client sees. And a follower's high watermark is a
+        // commit as soon as that replica leads, if no leader has reached it before.
+        let from = match before.filter(|_| self.before.was_serving && self.is_serving) {
+            Some(before) => before.high_watermark.min(known_end),
+            None => known_end,
+        };
+        let records = self.records.iter().copied();
+        let records: sim_core::SmallVec<[Stored; 1]> = records
+            .filter(|stored| (from.max(now.start)..now.high_watermark).contains(&stored.offset))
+            .collect();
+        (!records.is_empty()).then(|| Fact::Committed {
+            partition: self.partition,
+            topic: TopicId(0),
+            epoch: now.leader_epoch,
+            isr: leadership.isr.len() as u8,
+            min_isr: min_isr(before, now, leadership),
+            quorum: leadership.maximal_isr.clone(),
+            high_watermark: now.high_watermark,
+            records,
+        })
+    }
+
+    fn took_late(&self, newest: LeaderEpoch) -> Option<Fact> {
+        let (before, now) = (self.before.replica.as_ref()?, self.now?);
+        let has_appended = before.leadership.is_some() && now.leadership.is_some() && now.end > before.end;
+        (has_appended && now.leader_epoch < newest).then_some(Fact::TookLate {
+            partition: self.partition,
+            epoch: now.leader_epoch,
+            newest,
+        })
+    }
+}
+
+/// Returns the minimum under which a leader has acted. A delta can change it before or after the commit of the same step.
+fn min_isr(before: Option<&Replica>, now: &Replica, leadership: &Leadership) -> u8 {
+    let replicas = leadership.followers.len() as u8 + 1;
+    now.min_isr.min(before.map_or(u8::MAX, |own| own.min_isr)).min(replicas)
+}

@@ -1,0 +1,165 @@
+//! Writes the state of Kafka's classes into the slots that properties read.
+
+use models::World;
+use models::broker::{Life, Stage as LifeStage};
+use models::client::{Sending, Work};
+use models::metadata::{Record, Recovery, Registration};
+use models::replication::{Following, Leading, Replica, Role};
+use models::state::log::{Batch, Log};
+use models::state::replica::Peer;
+use models::state::slots::{Slot, Value};
+use models::terms::{BrokerEpoch, BrokerId, ClientId, Directory, Offset, Partition};
+
+use super::Changes;
+use crate::clients::Client;
+use crate::cluster::{Broker, Cluster, Ending, Stage};
+
+/// Updates what the properties of safety read: the logs and the controller's metadata. Returns true if any of it has changed.
+pub(super) fn update(world: &mut World<'_>, cluster: &Cluster, changes: &Changes) -> bool {
+    let mut has_news = changes.has_metadata;
+    if changes.has_metadata {
+        update_controller(world, cluster);
+    }
+    for (id, partition) in changes
+        .replicas
+        .keys()
+        .filter(|(id, partition)| world.has(Slot::Log(*id, *partition)))
+        .collect::<Vec<_>>()
+    {
+        let place = world.index(Slot::Log(*id, *partition));
+        let Value::Log(before) = &world.values()[place] else {
+            panic!("the slot of a log holds a log")
+        };
+        let log = log(cluster, (*id, *partition), before);
+        if log != *before {
+            world.set(place, Value::Log(log));
+            has_news = true;
+        }
+    }
+    has_news
+}
+
+/// Updates what only the properties of liveness read: processes, roles and clients.
+pub(super) fn complete(world: &mut World<'_>, cluster: &Cluster, clients: &[Client]) {
+    for (id, broker) in &cluster.brokers {
+        world.set(world.index(Slot::Life(*id)), Value::Life(life(broker)));
+        for partition in cluster.partitions.keys() {
+            if world.has(Slot::Replica(*id, *partition)) {
+                let replica = broker.replicas.get(partition).filter(|_| broker.is_serving());
+                let value = Value::Replica(replica.map(role).unwrap_or_default());
+                world.set(world.index(Slot::Replica(*id, *partition)), value);
+            }
+        }
+    }
+    for (index, client) in (0..).zip(clients) {
+        let Some((records, acks)) = client.batch() else {
+            continue;
+        };
+        let sending = client.is_waiting.then_some(Sending {
+            partition: client.partition,
+            records,
+            acks,
+            retries: 0,
+            failures: 0,
+            error: None,
+        });
+        let mirrored = models::client::Client {
+            work: Work::Producer { left: 0, sending },
+            ..Default::default()
+        };
+        world.set(world.index(Slot::Client(ClientId(index))), Value::Client(mirrored));
+    }
+}
+
+fn update_controller(world: &mut World<'_>, cluster: &Cluster) {
+    let place = world.index(Slot::Controller);
+    let Value::Controller(mut controller) = world.values()[place].clone() else {
+        panic!("`Setup` admits only a single KRaft controller")
+    };
+    for (id, broker) in &cluster.brokers {
+        if let Some((_, state)) = broker.registration {
+            let registration = Registration {
+                epoch: BrokerEpoch(broker.life),
+                state,
+                directory: Directory::default(),
+            };
+            controller.cluster.apply(&Record::Broker(*id, registration));
+        }
+    }
+    for (partition, state) in &cluster.partitions {
+        let topic = world.config().placed(*partition).topic;
+        controller
+            .cluster
+            .apply(&Record::Topic(topic, cluster.settings[partition]));
+        controller.cluster.apply(&Record::Partition(*partition, state.clone()));
+    }
+    world.set(place, Value::Controller(controller));
+}
+
+/// Returns the records that a consumer could read from a replica. One that is not loaded keeps its last offsets.
+fn log(cluster: &Cluster, (id, partition): (BrokerId, Partition), before: &Log) -> Log {
+    let records = cluster.records(id, partition);
+    let (start, high_watermark) = match cluster.replica(id, partition) {
+        Some(replica) => (replica.start, replica.high_watermark),
+        None if records.is_empty() => (Offset::ZERO, Offset::ZERO),
+        None => (before.start(), before.high_watermark()),
+    };
+    let mut readable = records.iter().filter(|stored| stored.offset >= start).peekable();
+    let mut log = Log::default();
+    log.begin_at(readable.peek().map_or(start, |first| first.offset));
+    // The model's log has no gaps, so the records behind one count as missing.
+    while let Some(stored) = readable.next_if(|stored| stored.offset == log.end()) {
+        log.append(Batch::new(
+            stored.offset,
+            stored.epoch,
+            [stored.record].into_iter().collect(),
+            None,
+        ));
+    }
+    log.set_high_watermark(high_watermark);
+    log
+}
+
+fn life(broker: &Broker) -> Life {
+    Life {
+        stage: match broker.stage {
+            Stage::Down => LifeStage::Down,
+            Stage::Starting => LifeStage::Registering(None),
+            Stage::Loaded => LifeStage::Loaded,
+            Stage::Serving => LifeStage::Serving,
+            Stage::Stopping => LifeStage::Stopping,
+        },
+        epoch: BrokerEpoch(broker.life),
+        gave_up: !broker.is_up() && broker.ending == Some(Ending::Halted),
+        ..Life::default()
+    }
+}
+
+fn role(replica: &crate::cluster::Replica) -> Replica {
+    let role = match &replica.leadership {
+        Some(leadership) => Role::Leader(Leading {
+            isr: leadership.isr.clone(),
+            pending: None,
+            asked: false,
+            turn: 0,
+            epoch_start: Offset::ZERO,
+            recovery: Recovery::Recovered,
+            peers: leadership
+                .followers
+                .iter()
+                .map(|own| (own.id, Peer::default()))
+                .collect(),
+            waiting: Default::default(),
+        }),
+        None => Role::Follower(Following {
+            leader: replica.leader,
+            ..Following::default()
+        }),
+    };
+    Replica {
+        role,
+        leader_epoch: replica.leader_epoch,
+        partition_epoch: replica.partition_epoch,
+        ..Replica::default()
+    }
+}

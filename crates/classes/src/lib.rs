@@ -1,0 +1,35 @@
+//! Runs of Kafka's own classes: what they can do next, which of that happens, and whether it violates a property.
+//!
+//! The classes run in a JVM, whose sources are in `real/harness/`. It makes no choice and checks nothing. It executes one order at a
+//! time, and reports what has changed. No handler of the model takes part, so a run can show what the model lacks.
+//!
+//! | module | job |
+//! |---|---|
+//! | [`harness`] | the connection to the JVM |
+//! | `order`, [`event`] | the lines that go to it, and those that come back |
+//! | [`setup`] | the cluster of a scenario, and what this mode refuses |
+//! | [`cluster`] | the state that the events describe |
+//! | `clients` | the producers and consumers, which are ours |
+//! | [`action`], `offers` | the steps of a run, and those that are possible in a state |
+//! | `judge` | shows that state to the properties of `checker` |
+//! | [`run`], `settle` | one run, and its end without faults |
+//! | [`search`] | chooses the steps of many runs |
+//! | [`finding`] | shrinks a violation, and recognises a known defect |
+
+pub mod action;
+mod clients;
+pub mod cluster;
+mod error;
+pub mod event;
+pub mod finding;
+pub mod harness;
+mod judge;
+mod offers;
+mod order;
+pub mod run;
+pub mod search;
+mod settle;
+pub mod setup;
+pub mod steps;
+
+pub use error::Error;

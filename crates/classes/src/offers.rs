@@ -1,0 +1,270 @@
+//! The steps that are possible in a state, and the faults that they spend. They follow from what Kafka's code waits for.
+
+use models::message::Command;
+use models::terms::{BrokerId, ClientId, Fault, Node, Partition, UncleanElection};
+
+use crate::action::{Action, Api, Batches, ControllerTask, Link, Timer};
+use crate::cluster::{Broker, CallStage, Cluster, Race, Session, Stage};
+use crate::run::Run;
+
+/// The stages in which a connection has something to lose.
+pub(crate) const BREAKABLE: [CallStage; 4] = [
+    CallStage::Request,
+    CallStage::Handled,
+    CallStage::Parked,
+    CallStage::Response,
+];
+
+/// What a step takes from the budget.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Cost {
+    Free,
+    Fault(Fault),
+    /// A race at a lock, which the model does not have.
+    Race,
+}
+
+impl Run<'_> {
+    /// Returns the cost of a step, or `None` if it is not possible now. It does not consider the budget.
+    pub fn cost(&self, action: &Action) -> Option<Cost> {
+        let cluster = self.cluster();
+        let broker = |id: &BrokerId| cluster.brokers.get(id);
+        let can_run = |id: &BrokerId| broker(id).is_some_and(|own| own.is_up() && !own.is_paused);
+        // The process of a stalled thread could end, too, but that thread cannot be unwound.
+        let can_end = |id: &BrokerId| broker(id).is_some_and(Broker::is_up) && !cluster.has_stalled(*id);
+        let is_down = |id: &BrokerId| broker(id).is_some_and(|own| !own.is_up());
+        let free = |is_possible: bool| is_possible.then_some(Cost::Free);
+        let spends = |fault, is_possible: bool| is_possible.then_some(Cost::Fault(fault));
+        let has = |link: &Link, stages: &[CallStage]| cluster.oldest(*link, stages).is_some();
+        match action {
+            Action::Request(link) => free(has(link, &[CallStage::Request]) && arrives(cluster, link.from, link.to)),
+            Action::LateRequest(link) => free(has(link, &[CallStage::Late]) && arrives(cluster, link.from, link.to)),
+            Action::Response(link) => {
+                free(has(link, &[CallStage::Response, CallStage::Closed]) && arrives(cluster, link.to, link.from))
+            }
+            Action::Timeout(link) => {
+                let is_possible = has(link, &[CallStage::Parked]) && !is_paused(cluster, link.to);
+                match link.api {
+                    Api::Fetch => free(is_possible),
+                    _ => spends(Fault::Expiry, is_possible),
+                }
+            }
+            Action::Reset(link) => cluster
+                .oldest(*link, &BREAKABLE)
+                .map(|(_, call)| match call.is_orphaned {
+                    true => Cost::Free,
+                    false => Cost::Fault(Fault::Reset),
+                }),
+            Action::Late(link) => spends(Fault::Late, has(link, &[CallStage::Request])),
+            Action::Metadata(id, batches) => free(can_run(id) && batches_of(cluster, *id, *batches).is_some()),
+            Action::Fire(id, timer) => {
+                let is_armed = cluster
+                    .timers
+                    .values()
+                    .any(|own| own.broker == *id && own.timer == *timer);
+                free(is_armed && can_run(id) && (*timer != Timer::Exit || can_end(id)))
+            }
+            Action::SessionEnds(id) => session_cost(cluster, *id, broker(id)?),
+            Action::Lag {
+                leader,
+                partition,
+                follower,
+            } => lag_cost(cluster, *leader, *partition, *follower).filter(|_| can_run(leader)),
+            Action::Controller(task) => free(self.has_work(*task)),
+            Action::Kill(id) => spends(Fault::Kill, can_end(id)),
+            Action::Power(id, _) => spends(Fault::Power, can_end(id)),
+            Action::PowerAll(_) => spends(Fault::PowerAll, !matches!(cluster.race, Some(Race::Stalled { .. }))),
+            Action::Wipe(id) => spends(Fault::Wipe, is_down(id)),
+            Action::Stop(id) => spends(Fault::Stop, can_run(id) && cluster.broker(*id).stage == Stage::Serving),
+            Action::Start(id) => free(is_down(id)),
+            Action::Pause(id) => spends(Fault::Pause, can_run(id) && can_end(id)),
+            Action::Resume(id) => free(broker(id)?.is_paused),
+            Action::Cut(a, b) => spends(Fault::Cut, a != b && !is_cut(cluster, *a, *b)),
+            Action::CutOneWay(a, b) => spends(Fault::CutOneWay, a != b && !is_cut(cluster, *a, *b)),
+            Action::Heal(a, b) => free(is_cut(cluster, *a, *b)),
+            Action::Send(client, to) => free(self.client(*client)?.can_send() && broker(to).is_some()),
+            Action::Command(command) => spends(Fault::Admin, can_order(cluster, command)),
+            Action::Stall(id, _) => (can_run(id) && cluster.race.is_none()).then_some(Cost::Race),
+            Action::Continue(id) => free(cluster.has_stalled(*id)),
+            Action::Settle => Some(Cost::Free),
+        }
+    }
+
+    /// Returns the messages and timers that can arrive or fire now without a fault, the oldest first, and the brokers' next metadata.
+    pub fn deliveries(&self) -> Vec<Action> {
+        let cluster = self.cluster();
+        let metadata = cluster.brokers.keys().map(|id| Action::Metadata(*id, Batches::All));
+        let calls = cluster.calls.values().filter_map(|call| match call.stage {
+            CallStage::Request => Some(Action::Request(call.link)),
+            CallStage::Late => Some(Action::LateRequest(call.link)),
+            CallStage::Response | CallStage::Closed => Some(Action::Response(call.link)),
+            CallStage::Parked => Some(Action::Timeout(call.link)),
+            CallStage::Handled => None,
+        });
+        let timers = cluster.timers.values().filter(|armed| !armed.is_background);
+        let timers = timers.map(|armed| Action::Fire(armed.broker, armed.timer.clone()));
+        self.free(metadata.chain(calls).chain(timers))
+    }
+
+    /// Returns the steps without a fault that end one, or that follow from one when enough time passes.
+    pub fn recoveries(&self) -> Vec<Action> {
+        let cluster = self.cluster();
+        let of_brokers = cluster.brokers.keys().flat_map(|id| {
+            [Action::Continue, Action::Resume, Action::SessionEnds, Action::Start].map(|action| action(*id))
+        });
+        let heals = cluster.cuts.iter().map(|(from, to)| Action::Heal(*from, *to));
+        let tasks = [ControllerTask::ElectUnclean, ControllerTask::ElectPreferred].map(Action::Controller);
+        self.free(heals.chain(of_brokers).chain(self.lags()).chain(tasks))
+    }
+
+    /// Returns the periodic tasks of the brokers, and those that only clean up.
+    pub fn background(&self) -> Vec<Action> {
+        let timers = self.cluster().timers.values().filter(|armed| armed.is_background);
+        self.free(timers.map(|armed| Action::Fire(armed.broker, armed.timer.clone())))
+    }
+
+    /// Returns the requests that clients can send to the brokers that act as leaders.
+    pub fn sends(&self) -> Vec<Action> {
+        let cluster = self.cluster();
+        let leaders = cluster.leaders().filter(|(id, ..)| cluster.broker(*id).is_serving());
+        self.free(leaders.flat_map(|(leader, partition, ..)| {
+            let config = self.setup().config();
+            let clients = config.client_ids().filter(move |id| config.target(*id) == partition);
+            clients.map(move |id: ClientId| Action::Send(id, leader))
+        }))
+    }
+
+    /// Returns the steps that would spend a fault of this kind. A power loss has the damage 0, and a race the lock 1.
+    pub fn faults(&self, cost: Cost) -> Vec<Action> {
+        let cluster = self.cluster();
+        let each = |action: fn(BrokerId) -> Action| cluster.brokers.keys().map(move |id| action(*id));
+        let links = |action: fn(Link) -> Action| cluster.calls.values().map(move |call| action(call.link));
+        let nodes = || {
+            cluster
+                .brokers
+                .keys()
+                .map(|id| Node::Broker(*id))
+                .chain([Node::Controller])
+        };
+        let pairs = || nodes().flat_map(|a| nodes().map(move |b| (a, b)));
+        let mut actions: Vec<Action> = match cost {
+            Cost::Free => Vec::new(),
+            Cost::Race => each(|id| Action::Stall(id, 1)).collect(),
+            Cost::Fault(Fault::Kill) => each(Action::Kill).collect(),
+            Cost::Fault(Fault::Power) => each(|id| Action::Power(id, 0)).collect(),
+            Cost::Fault(Fault::PowerAll) => vec![Action::PowerAll(0)],
+            Cost::Fault(Fault::Wipe) => each(Action::Wipe).collect(),
+            Cost::Fault(Fault::Pause) => each(Action::Pause).collect(),
+            Cost::Fault(Fault::Stop) => each(Action::Stop).collect(),
+            Cost::Fault(Fault::Reset) => links(Action::Reset).collect(),
+            Cost::Fault(Fault::Late) => links(Action::Late).collect(),
+            Cost::Fault(Fault::Cut) => pairs().filter(|(a, b)| a < b).map(|(a, b)| Action::Cut(a, b)).collect(),
+            Cost::Fault(Fault::CutOneWay) => pairs().map(|(a, b)| Action::CutOneWay(a, b)).collect(),
+            Cost::Fault(Fault::Expiry) => {
+                let sessions = each(Action::SessionEnds);
+                sessions.chain(self.lags()).chain(links(Action::Timeout)).collect()
+            }
+            Cost::Fault(Fault::Admin) => self.commands_left().iter().cloned().map(Action::Command).collect(),
+            // `Setup` refuses the others.
+            Cost::Fault(_) => Vec::new(),
+        };
+        actions.retain(|action| self.cost(action) == Some(cost));
+        actions
+    }
+
+    /// Returns a lag timeout for each follower, whether or not it is possible.
+    pub(crate) fn lags(&self) -> impl Iterator<Item = Action> {
+        self.cluster().leaders().flat_map(|(leader, partition, _, leadership)| {
+            leadership.followers.iter().map(move |follower| Action::Lag {
+                leader,
+                partition,
+                follower: follower.id,
+            })
+        })
+    }
+
+    fn free(&self, actions: impl Iterator<Item = Action>) -> Vec<Action> {
+        actions.filter(|action| self.cost(action) == Some(Cost::Free)).collect()
+    }
+
+    fn has_work(&self, task: ControllerTask) -> bool {
+        let cluster = self.cluster();
+        cluster.partitions.iter().any(|(partition, state)| match task {
+            ControllerTask::ElectPreferred => {
+                self.setup().balances_leaders() && state.leader != state.replicas.first().copied()
+            }
+            ControllerTask::ElectUnclean => {
+                state.leader.is_none() && cluster.settings[partition].unclean == UncleanElection::Allowed
+            }
+        })
+    }
+}
+
+/// Returns the number of batches that a broker applies, if it can.
+pub(crate) fn batches_of(cluster: &Cluster, id: BrokerId, batches: Batches) -> Option<u32> {
+    let broker = cluster.broker(id);
+    let is_busy = matches!(cluster.race, Some(Race::Stalled { broker, applies_metadata: true, .. }) if broker == id);
+    let behind = cluster.batches - broker.applied;
+    let count = match batches {
+        Batches::All => behind,
+        Batches::Next(count) => count.saturating_add(broker.backlog.saturating_sub(broker.applied + 1)),
+    };
+    let arrives = arrives(cluster, Node::Controller, Node::Broker(id));
+    (arrives && !is_busy && (1..=behind).contains(&count)).then_some(count)
+}
+
+fn arrives(cluster: &Cluster, from: Node, to: Node) -> bool {
+    !is_paused(cluster, to) && !cluster.cuts.contains(&(from, to))
+}
+
+fn is_paused(cluster: &Cluster, node: Node) -> bool {
+    matches!(node, Node::Broker(id) if cluster.broker(id).is_paused)
+}
+
+fn is_cut(cluster: &Cluster, a: Node, b: Node) -> bool {
+    cluster.cuts.contains(&(a, b)) || cluster.cuts.contains(&(b, a))
+}
+
+/// A timeout is no fault if another fault keeps the messages away that would prevent it.
+fn session_cost(cluster: &Cluster, id: BrokerId, broker: &Broker) -> Option<Cost> {
+    match broker.session {
+        Session::None => None,
+        Session::Orphaned => Some(Cost::Free),
+        Session::Live if broker.is_paused || is_cut(cluster, Node::Broker(id), Node::Controller) => Some(Cost::Free),
+        Session::Live => Some(Cost::Fault(Fault::Expiry)),
+    }
+}
+
+fn lag_cost(cluster: &Cluster, leader: BrokerId, partition: Partition, id: BrokerId) -> Option<Cost> {
+    let replica = cluster.brokers.get(&leader)?.replicas.get(&partition)?;
+    let leadership = replica.leadership.as_ref()?;
+    let follower = leadership.follower(id)?;
+    // Kafka counts a follower at the leader's log end as caught up, however old its fetch is.
+    let is_behind = follower.end != Some(replica.end);
+    if !is_behind || !(follower.was_caught_up || leadership.isr.contains(&id) && leadership.proposal.is_empty()) {
+        return None;
+    }
+    let own = cluster.broker(id);
+    let is_kept_away = !own.is_up() || own.is_paused || is_cut(cluster, Node::Broker(id), Node::Broker(leader));
+    // The time of this follower is up already, and only the periodic check is missing.
+    let is_overdue = !follower.was_caught_up && follower.end.is_some();
+    Some(match is_kept_away || is_overdue {
+        true => Cost::Free,
+        false => Cost::Fault(Fault::Expiry),
+    })
+}
+
+fn can_order(cluster: &Cluster, command: &Command) -> bool {
+    let Command::DeleteRecords(partition, _) = command else {
+        return crate::setup::is_supported(command);
+    };
+    let leader = cluster.partitions.get(partition).and_then(|state| state.leader);
+    leader.is_some_and(|id| {
+        let broker = cluster.broker(id);
+        let leads = broker
+            .replicas
+            .get(partition)
+            .is_some_and(|own| own.leadership.is_some());
+        leads && broker.is_serving() && !broker.is_paused && !cluster.has_stalled(id)
+    })
+}

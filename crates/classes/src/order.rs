@@ -1,0 +1,103 @@
+//! The orders that make the JVM take a step. Each is a line of words, which `Commands.java` executes.
+
+use models::config::Config;
+use models::message::Command;
+use models::terms::{BrokerId, Election, Listed, Node, TopicIndex, UncleanElection};
+use sim_formats::build::{MIN_ISR, UNCLEAN};
+
+use crate::action::{Action, ControllerTask, Link, Timer};
+use crate::cluster::{CallStage, Cluster};
+use crate::offers::{BREAKABLE, batches_of};
+
+/// Returns the orders for a step that is possible. A step that only holds messages back has none, and that of a client has its own.
+pub(crate) fn of(action: &Action, cluster: &Cluster, config: &Config) -> Vec<String> {
+    let call = |verb: &str, link: &Link, stages: &[CallStage]| {
+        let (id, _) = cluster.oldest(*link, stages).expect("the step is possible");
+        format!("{verb} {}", id.0)
+    };
+    let power = |id: BrokerId, records: u32| {
+        let kill = cluster.broker(id).is_up().then(|| format!("kill {id}"));
+        kill.into_iter().chain([format!("power {id} {records}")])
+    };
+    vec![match action {
+        Action::Request(link) => call("take", link, &[CallStage::Request]),
+        Action::LateRequest(link) => call("take", link, &[CallStage::Late]),
+        Action::Response(link) => call("take", link, &[CallStage::Response, CallStage::Closed]),
+        Action::Timeout(link) => call("take", link, &[CallStage::Parked]),
+        Action::Reset(link) => call("reset", link, &BREAKABLE),
+        Action::Late(link) => call("late", link, &[CallStage::Request]),
+        Action::Metadata(id, batches) => {
+            let count = batches_of(cluster, *id, *batches).expect("the step is possible");
+            format!("metadata {id} {count}")
+        }
+        Action::Fire(broker, timer) => {
+            let mut timers = cluster.timers.iter();
+            let found = timers.find(|(_, armed)| armed.broker == *broker && armed.timer == *timer);
+            format!("take {}", found.expect("the step is possible").0.0)
+        }
+        Action::SessionEnds(id) => format!("expire {id}"),
+        Action::Lag {
+            leader,
+            partition,
+            follower,
+        } => format!("lag {leader} {} {follower}", partition.0),
+        Action::Controller(ControllerTask::ElectPreferred) => "task electPreferred".to_owned(),
+        Action::Controller(ControllerTask::ElectUnclean) => "task electUnclean".to_owned(),
+        Action::Kill(id) => format!("kill {id}"),
+        Action::Power(id, records) => return power(*id, *records).collect(),
+        Action::PowerAll(records) => return cluster.brokers.keys().flat_map(|id| power(*id, *records)).collect(),
+        Action::Wipe(id) => format!("wipe {id}"),
+        Action::Stop(id) => format!("stop {id}"),
+        Action::Start(id) => format!("start {id}"),
+        Action::Command(command) => return of_operator(command, cluster, config),
+        Action::Continue(_) => "continue".to_owned(),
+        Action::Pause(_) | Action::Resume(_) | Action::Cut(..) | Action::CutOneWay(..) | Action::Heal(..) => {
+            return Vec::new();
+        }
+        Action::Send(..) | Action::Stall(..) | Action::Settle => return Vec::new(),
+    }]
+}
+
+/// Returns the broker of a step in which a thread can stall.
+pub(crate) fn thread_of(action: &Action, cluster: &Cluster) -> Option<BrokerId> {
+    let node = match action {
+        Action::Request(link) | Action::LateRequest(link) | Action::Timeout(link) => link.to,
+        Action::Response(link) => link.from,
+        Action::Metadata(id, _) | Action::Lag { leader: id, .. } => Node::Broker(*id),
+        Action::Fire(id, Timer::Task(name)) if !name.contains("retention") => Node::Broker(*id),
+        _ => return None,
+    };
+    match node {
+        // A broker that is loading its logs has nothing to overtake.
+        Node::Broker(id) if cluster.broker(id).applied > 0 => Some(id),
+        _ => None,
+    }
+}
+
+fn of_operator(command: &Command, cluster: &Cluster, config: &Config) -> Vec<String> {
+    let set = |topic: TopicIndex, name: &str, value: &dyn std::fmt::Display| {
+        format!(
+            "operator set {} {name} {value}",
+            config.topics[usize::from(topic.0)].name
+        )
+    };
+    vec![match command {
+        Command::Elect(partition, Election::Unclean) => format!("operator elect {} UNCLEAN", partition.0),
+        Command::Elect(partition, _) => format!("operator elect {} PREFERRED", partition.0),
+        Command::Reassign(partition, target) => format!("operator reassign {} {}", partition.0, Listed(target)),
+        Command::CancelReassignment(partition) => format!("operator cancel {}", partition.0),
+        Command::SetMinIsr { values, .. } => {
+            return values
+                .iter()
+                .map(|(topic, value)| set(*topic, MIN_ISR, value))
+                .collect();
+        }
+        Command::AlterTopic(topic, settings) => set(*topic, UNCLEAN, &(settings.unclean == UncleanElection::Allowed)),
+        Command::DeleteRecords(partition, below) => {
+            let leader = cluster.partitions[partition].leader.expect("the step is possible");
+            let below = below.map_or(-1, |offset| i64::from(offset.0));
+            format!("client operator {leader} {} delete {below}", partition.0)
+        }
+        other => panic!("`Setup` refuses the command {other}"),
+    }]
+}

@@ -1,0 +1,383 @@
+//! One run of Kafka's classes: takes steps, follows their events, and checks the properties after each.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::hash::Hasher;
+
+use checker::losses::Premise;
+use checker::watch::Violation;
+use checker::witness::Reached;
+use models::World;
+use models::fact::Fact;
+use models::message::Command;
+use models::state::ledger::Ledger;
+use models::terms::{BrokerId, ClientId, Faults, LeaderEpoch, Node, Partition, Records};
+use rustc_hash::FxHasher;
+
+use crate::action::Action;
+use crate::clients::Client;
+use crate::cluster::{Cluster, Race};
+use crate::event::{self, Event, PendingId};
+use crate::harness::Harness;
+use crate::judge::{Facts, Judge};
+use crate::setup::Setup;
+use crate::{Error, order};
+
+pub use crate::offers::Cost;
+
+/// A cluster in a JVM, with its history.
+pub struct Run<'r> {
+    setup: &'r Setup,
+    harness: &'r mut Harness,
+    cluster: Cluster,
+    clients: Vec<Client>,
+    judge: Judge<'r>,
+    budget: Budget,
+    history: History,
+    /// The first batch of metadata with each leader epoch.
+    epochs: Vec<(u32, Partition, LeaderEpoch)>,
+    /// The number of steps that have changed any state, and that number at the last firing of each timer.
+    changes: u32,
+    fired: BTreeMap<Action, u32>,
+    last: Step,
+}
+
+/// The faults that a run has left.
+struct Budget {
+    faults: Faults,
+    races: u8,
+    commands: Vec<Command>,
+}
+
+/// What a run has done so far.
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct History {
+    /// The steps. Those of [`Action::Settle`] are not listed one by one.
+    pub actions: Vec<Action>,
+    /// The number of all steps.
+    pub steps: u64,
+    /// The orders that the JVM has got.
+    pub orders: Vec<String>,
+    /// The faults that it has spent, in order.
+    pub spent: Vec<Cost>,
+    /// The commands that the controller has accepted.
+    pub accepted: BTreeSet<Command>,
+    /// The known defects whose places it has reached.
+    pub defects: BTreeSet<String>,
+    /// The first text of each kind of exception that Kafka has logged or not handled.
+    pub exceptions: BTreeMap<String, String>,
+    /// The first violation.
+    pub violation: Option<Violation>,
+    /// A hash of all events.
+    pub digest: u64,
+}
+
+/// The effects of one step.
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct Step {
+    pub events: Vec<Event>,
+    pub facts: Vec<(Node, Fact)>,
+    /// A violation of a property in this step, or in the state after it.
+    pub violation: Option<Violation>,
+}
+
+impl<'r> Run<'r> {
+    /// Starts a settled cluster on empty disks.
+    ///
+    /// # Errors
+    /// If the JVM fails.
+    pub fn start(setup: &'r Setup, harness: &'r mut Harness) -> Result<Self, Error> {
+        Self::repeating(setup, harness, &[])
+    }
+
+    /// Like [`Run::start`], for a run whose first steps are going to have the orders of an earlier one.
+    pub(crate) fn repeating(setup: &'r Setup, harness: &'r mut Harness, orders: &[String]) -> Result<Self, Error> {
+        harness.discard_ahead()?;
+        harness.send_ahead(std::iter::once(&setup.order).chain(orders).map(String::as_str))?;
+        let config = setup.config();
+        let mut run = Self {
+            setup,
+            harness,
+            cluster: Cluster::new(config),
+            clients: config.client_ids().map(|id| Client::new(config, id)).collect(),
+            judge: Judge::new(setup),
+            budget: Budget {
+                faults: config.faults.clone(),
+                races: setup.races(),
+                commands: config.admin.clone(),
+            },
+            history: History::default(),
+            epochs: Vec::new(),
+            changes: 0,
+            fired: BTreeMap::new(),
+            last: Step::default(),
+        };
+        run.execute(&Action::Settle, std::slice::from_ref(&setup.order))?;
+        Ok(run)
+    }
+
+    pub fn setup(&self) -> &'r Setup {
+        self.setup
+    }
+
+    pub fn cluster(&self) -> &Cluster {
+        &self.cluster
+    }
+
+    pub fn history(&self) -> &History {
+        &self.history
+    }
+
+    pub fn into_history(self) -> History {
+        self.history
+    }
+
+    /// Returns the effects of the last step. Before the first one, they are those of the cluster's start.
+    pub fn last_step(&self) -> &Step {
+        &self.last
+    }
+
+    /// Returns the world that the properties read. It has Kafka's logs and metadata, and the ledger.
+    pub fn world(&self) -> &World<'r> {
+        self.judge.world()
+    }
+
+    pub fn ledger(&self) -> &Ledger {
+        self.judge.ledger()
+    }
+
+    pub fn reached(&self) -> Reached {
+        self.judge.reached
+    }
+
+    /// Returns why Kafka may lose the record of a violation.
+    pub fn premise(&self, violation: &Violation) -> Option<Premise> {
+        self.judge.premise(violation)
+    }
+
+    /// Returns the records that a producer has in flight, or is going to send next.
+    pub fn batch_of(&self, client: ClientId) -> Option<Records> {
+        self.client(client)?.batch().map(|(records, _)| records)
+    }
+
+    /// Returns true if the budget has a fault of this kind left.
+    pub fn affords(&self, cost: Cost) -> bool {
+        match cost {
+            Cost::Free => true,
+            Cost::Fault(fault) => self.budget.faults.left(fault).allows(),
+            Cost::Race => self.budget.races > 0,
+        }
+    }
+
+    /// Returns true for a timer that has fired, if no step has changed any state since. It would probably change nothing again.
+    pub fn is_idle(&self, action: &Action) -> bool {
+        self.fired.get(action) == Some(&self.changes)
+    }
+
+    /// Takes a step, even if the budget has no fault left for it. Returns false if it is not possible.
+    ///
+    /// # Errors
+    /// If the JVM fails.
+    pub fn take(&mut self, action: &Action) -> Result<bool, Error> {
+        self.take_showing(action, &mut |_, _| {})
+    }
+
+    /// Like [`Run::take`]. `show` gets the run after the step, or after each one of [`Action::Settle`].
+    ///
+    /// # Errors
+    /// If the JVM fails.
+    pub fn take_showing(&mut self, action: &Action, show: &mut dyn FnMut(&Action, &Self)) -> Result<bool, Error> {
+        let Some(cost) = self.cost(action) else {
+            return Ok(false);
+        };
+        self.spend(cost, action);
+        self.history.actions.push(action.clone());
+        if *action == Action::Settle {
+            self.settle(show)?;
+        } else {
+            self.perform(action)?;
+            show(action, self);
+        }
+        Ok(true)
+    }
+
+    pub(crate) fn client(&self, id: ClientId) -> Option<&Client> {
+        self.clients.get(usize::from(id.0))
+    }
+
+    pub(crate) fn commands_left(&self) -> &[Command] {
+        &self.budget.commands
+    }
+
+    /// Lets all timers count as useful again.
+    pub(crate) fn wake_timers(&mut self) {
+        self.fired.clear();
+    }
+
+    /// Returns the property of liveness that fails if the cluster stays as it is.
+    pub(crate) fn unmet(&mut self) -> Option<Violation> {
+        self.judge.in_the_end(&self.cluster, &self.clients)
+    }
+
+    pub(crate) fn fail(&mut self, violation: Violation) {
+        self.history.violation.get_or_insert_with(|| violation.clone());
+        self.last.violation = Some(violation);
+    }
+
+    /// Takes a step that is possible, without listing it.
+    pub(crate) fn perform(&mut self, action: &Action) -> Result<(), Error> {
+        self.history.steps += 1;
+        let mut orders = order::of(action, &self.cluster, self.setup.config());
+        orders.extend(self.perform_own_part(action));
+        let armed = match self.cluster.race {
+            Some(Race::Armed(id, lock)) if order::thread_of(action, &self.cluster) == Some(id) => Some((id, lock)),
+            _ => None,
+        };
+        if let Some((id, lock)) = armed {
+            self.cluster.race = None;
+            orders[0] = format!("stall {id} {lock} {}", orders[0]);
+        }
+        self.execute(action, &orders)?;
+        self.history.orders.extend(orders);
+        if let Some((broker, _)) = armed {
+            self.note_stall(broker, action);
+        }
+        if matches!(
+            action,
+            Action::Fire(..) | Action::Timeout(_) | Action::Controller(_) | Action::Lag { .. }
+        ) {
+            self.fired.insert(action.clone(), self.changes);
+        }
+        Ok(())
+    }
+
+    /// Changes the state that the JVM does not have. Returns the order of a client.
+    fn perform_own_part(&mut self, action: &Action) -> Option<String> {
+        match action {
+            Action::Pause(id) => self.cluster.broker_mut(*id).is_paused = true,
+            Action::Resume(id) => self.cluster.broker_mut(*id).is_paused = false,
+            Action::Cut(a, b) => self.cluster.cuts.extend([(*a, *b), (*b, *a)]),
+            Action::CutOneWay(from, to) => self.cluster.cuts.extend([(*from, *to)]),
+            Action::Heal(a, b) => self.cluster.cuts.retain(|cut| *cut != (*a, *b) && *cut != (*b, *a)),
+            Action::Stall(id, lock) => self.cluster.race = Some(Race::Armed(*id, *lock)),
+            Action::Send(id, to) => {
+                let client = &mut self.clients[usize::from(id.0)];
+                let epoch = self.cluster.replica(*to, client.partition).map(|own| own.leader_epoch);
+                let request = client.send(epoch.unwrap_or_default());
+                return Some(format!("client {id} {to} {} {request}", client.partition.0));
+            }
+            _ => {}
+        }
+        None
+    }
+
+    fn spend(&mut self, cost: Cost, action: &Action) {
+        match cost {
+            Cost::Free => return,
+            Cost::Fault(_) if !self.affords(cost) => {}
+            Cost::Fault(fault) => self.budget.faults.spend(fault),
+            Cost::Race => self.budget.races = self.budget.races.saturating_sub(1),
+        }
+        self.history.spent.push(cost);
+        let mut commands = self.budget.commands.iter();
+        if let Some(at) = commands.position(|own| matches!(action, Action::Command(command) if command == own)) {
+            self.budget.commands.remove(at);
+        }
+    }
+
+    /// Sends the orders of a step, follows their events, and judges the result.
+    fn execute(&mut self, action: &Action, orders: &[String]) -> Result<(), Error> {
+        let mut events = Vec::new();
+        for order in orders {
+            let line = self.harness.ask(order)?;
+            let mut hasher = FxHasher::with_seed(self.history.digest as usize);
+            hasher.write(line.as_bytes());
+            self.history.digest = hasher.finish();
+            events.extend(event::parse(line)?);
+        }
+        let mut facts = Facts::new(self.setup.config(), action);
+        for event in &events {
+            facts.note(event, &self.cluster, &self.clients);
+            if let Event::Done(id) = event {
+                facts.all.extend(self.end_call(*id));
+            }
+            self.remember(event, action);
+            self.cluster.apply(event);
+        }
+        facts.finish(&self.cluster, self.judge.ledger(), |id, partition| {
+            self.image_epoch(id, partition)
+        });
+        let violation = self.judge.after(&self.cluster, &facts.changes, &facts.all);
+        self.last = Step {
+            events,
+            facts: facts.all,
+            violation: None,
+        };
+        violation.into_iter().for_each(|violation| self.fail(violation));
+        Ok(())
+    }
+
+    /// Gives a client the result of its call.
+    fn end_call(&mut self, id: PendingId) -> Option<(Node, Fact)> {
+        let call = self.cluster.calls.get(&id)?;
+        let (Node::Client(client), Node::Broker(from)) = (call.link.from, call.link.to) else {
+            return None;
+        };
+        // The client has given up the connection of a late request before.
+        if call.stage == crate::cluster::CallStage::Late {
+            return None;
+        }
+        let client = &mut self.clients[usize::from(client.0)];
+        let log_start = self.judge.ledger().promises(client.partition).purged;
+        Some((call.link.from, client.receive(call, (from, log_start))?))
+    }
+
+    fn remember(&mut self, event: &Event, action: &Action) {
+        match event {
+            Event::Decision(partition, state) => {
+                self.epochs
+                    .push((self.cluster.batches + 1, *partition, state.leader_epoch));
+            }
+            Event::Defect(name) => drop(self.history.defects.insert(name.clone())),
+            Event::Exception { kind, text } => {
+                self.history
+                    .exceptions
+                    .entry(kind.clone())
+                    .or_insert_with(|| text.clone());
+            }
+            Event::Result(None) => {
+                if let Action::Command(command) = action {
+                    self.history.accepted.insert(command.clone());
+                }
+            }
+            _ => {}
+        }
+        let is_state = !matches!(
+            event,
+            Event::Call(..) | Event::Timer { .. } | Event::Done(_) | Event::Defect(_)
+        );
+        self.changes += u32::from(is_state && !matches!(event, Event::Exception { .. }));
+    }
+
+    fn note_stall(&mut self, broker: BrokerId, action: &Action) {
+        let method = self.last.events.iter().rev().find_map(|event| match event {
+            Event::Stalled(method) => Some(Some(method.clone())),
+            Event::Continued => Some(None),
+            _ => None,
+        });
+        self.cluster.race = method.flatten().map(|method| Race::Stalled {
+            broker,
+            method,
+            applies_metadata: matches!(action, Action::Metadata(..)),
+        });
+    }
+
+    /// Returns the leader epoch of a partition in the metadata that a broker has applied.
+    fn image_epoch(&self, id: BrokerId, partition: Partition) -> LeaderEpoch {
+        let applied = self.cluster.broker(id).applied;
+        let mut epochs = self.epochs.iter().rev();
+        let found = epochs.find(|(batch, own, _)| *batch <= applied && *own == partition);
+        found.map_or(LeaderEpoch(0), |(.., epoch)| *epoch)
+    }
+}

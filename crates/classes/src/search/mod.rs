@@ -1,0 +1,229 @@
+//! The search for a violation in Kafka's classes. Each run continues an earlier one from a state that few runs have reached.
+//!
+//! Runs come in rounds. Those of a round see the archive as it was before, and are merged in their order, so the result does not
+//! depend on the number of JVMs.
+
+mod archive;
+mod features;
+mod trial;
+mod walk;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::ControlFlow;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicUsize, Ordering};
+
+use checker::witness::Reached;
+use models::message::Command;
+use sim_core::{Purpose, Stream};
+use sim_diagnosis::known::KnownKind;
+
+use crate::Error;
+use crate::action::Action;
+use crate::finding::Finding;
+use crate::harness::Harness;
+use crate::run::Cost;
+use crate::setup::Setup;
+use archive::{Archive, Prefix};
+use trial::{Origin, Trial};
+
+const ROUND_RUNS: u64 = 24;
+/// One run in so many begins with the settled cluster.
+const FRESH_ONE_IN: u64 = 16;
+/// One run in so many begins with proposed steps, while there are any.
+const PROPOSED_ONE_IN: u64 = 8;
+
+/// The extent of a search.
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct Plan {
+    pub seed: u64,
+    pub runs: u64,
+    /// Whether it goes on after an unknown violation, without that property.
+    pub keeps_going: bool,
+    /// Whether it ends at the first violation, as that was found.
+    pub skips_shrinking: bool,
+    /// A violation of this property ends the search, even if it is a known defect.
+    pub expected: Option<String>,
+    /// Whether any violation ends it.
+    pub ends_at_any: bool,
+    /// Beginnings of runs from elsewhere, such as the ways to the rare states of the model.
+    pub proposals: Vec<Vec<Action>>,
+}
+
+/// What a search has done so far.
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct Outcome {
+    pub runs: u64,
+    pub steps: u64,
+    /// The number of features in its archive.
+    pub features: usize,
+    /// A hash of the events of all runs.
+    pub digest: u64,
+    /// The first violation of each kind, with the number of its run, from 1.
+    pub findings: Vec<(u64, Finding)>,
+    pub reached: Reached,
+    /// The kinds of faults that have happened.
+    pub spent: BTreeSet<Cost>,
+    /// The commands that the controller has accepted.
+    pub accepted: BTreeSet<Command>,
+    /// The properties that it has stopped checking, each after the finding with this name.
+    pub given_up: Vec<(&'static str, String)>,
+    /// The first text of each kind of exception in Kafka's classes.
+    pub exceptions: BTreeMap<String, String>,
+}
+
+/// Searches with one thread for each JVM. After each round, `progress` decides whether it goes on.
+///
+/// # Errors
+/// If a JVM fails.
+pub fn search(
+    setup: &Setup,
+    harnesses: &mut [Harness],
+    plan: &Plan,
+    progress: &mut dyn FnMut(&Outcome) -> ControlFlow<()>,
+) -> Result<Outcome, Error> {
+    let mut search = Search {
+        plan,
+        setup: setup.clone(),
+        archive: Archive::default(),
+        random: Stream::new(plan.seed, Purpose::Choices),
+        proposals: plan.proposals.iter(),
+        outcome: Outcome::default(),
+    };
+    while search.outcome.runs < plan.runs {
+        let origins = search.next_round();
+        let trials = search.run_all(harnesses, &origins)?;
+        if search.merge(trials, &mut harnesses[0])?.is_break() || progress(&search.outcome).is_break() {
+            break;
+        }
+    }
+    Ok(search.outcome)
+}
+
+struct Search<'s> {
+    plan: &'s Plan,
+    /// The scenario with the fixes of the defects that were found so far.
+    setup: Setup,
+    archive: Archive,
+    random: Stream,
+    proposals: std::slice::Iter<'s, Vec<Action>>,
+    outcome: Outcome,
+}
+
+impl Search<'_> {
+    /// Returns the beginning and the seed of each run.
+    fn next_round(&mut self) -> Vec<(Origin, u64)> {
+        let count = ROUND_RUNS.min(self.plan.runs - self.outcome.runs);
+        let origin = |at: u64| {
+            let proposal = at.is_multiple_of(PROPOSED_ONE_IN).then(|| self.proposals.next());
+            let origin = match proposal.flatten() {
+                Some(actions) => Origin::Proposed(actions.clone()),
+                None if self.random.below(FRESH_ONE_IN) == 0 => Origin::Archived(Prefix::default()),
+                None => Origin::Archived(self.archive.choose(&mut self.random).unwrap_or_default()),
+            };
+            (origin, self.random.word())
+        };
+        (0..count).map(origin).collect()
+    }
+
+    fn run_all(&self, harnesses: &mut [Harness], origins: &[(Origin, u64)]) -> Result<Vec<Trial>, Error> {
+        let next = AtomicUsize::new(0);
+        // A configuration notes which switches are read, so each thread needs its own.
+        let work = |harness: &mut Harness, setup: Setup, archive: &Archive| {
+            let claimed = std::iter::repeat_with(|| next.fetch_add(1, Ordering::Relaxed));
+            let own = claimed.map_while(|at| Some((at, origins.get(at)?)));
+            own.map(|(at, (origin, seed))| Ok((at, trial::run(&setup, harness, archive, origin, *seed)?)))
+                .collect::<Result<Vec<_>, Error>>()
+        };
+        let parts: Vec<_> = std::thread::scope(|scope| {
+            let spawn = |harness| {
+                let (setup, archive) = (self.setup.clone(), &self.archive);
+                scope.spawn(move || work(harness, setup, archive))
+            };
+            let threads: Vec<_> = harnesses.iter_mut().map(spawn).collect();
+            let results = threads.into_iter().map(std::thread::ScopedJoinHandle::join);
+            results
+                .map(|result| result.unwrap_or_else(|panic| std::panic::resume_unwind(panic)))
+                .collect()
+        });
+        let parts: Vec<Vec<(usize, Trial)>> = parts.into_iter().collect::<Result<_, _>>()?;
+        let trials: BTreeMap<usize, Trial> = parts.into_iter().flatten().collect();
+        Ok(trials.into_values().collect())
+    }
+
+    fn merge(&mut self, trials: Vec<Trial>, harness: &mut Harness) -> Result<ControlFlow<()>, Error> {
+        let (first_run, setup) = (self.outcome.runs + 1, self.setup.clone());
+        trials.iter().for_each(|trial| self.count(trial));
+        for (number, trial) in (first_run..).zip(trials) {
+            let history = &trial.history;
+            let Some(violation) = &history.violation else { continue };
+            // An earlier run of this round may have added a fix, or given up the property.
+            let is_outdated = history
+                .defects
+                .iter()
+                .any(|own| self.setup.fixes().contains(own) && !setup.fixes().contains(own))
+                || self
+                    .outcome
+                    .given_up
+                    .iter()
+                    .any(|(property, _)| *property == violation.property);
+            if is_outdated {
+                continue;
+            }
+            let mut finding = Finding::raw(&self.setup, violation.clone(), history.actions.clone());
+            if !self.plan.skips_shrinking {
+                finding = finding.judge(&self.setup, harness)?;
+            }
+            let flow = self.go_past(&finding);
+            self.outcome.findings.push((number, finding));
+            if flow.is_break() {
+                return Ok(flow);
+            }
+        }
+        self.outcome.features = self.archive.len();
+        Ok(ControlFlow::Continue(()))
+    }
+
+    fn count(&mut self, trial: &Trial) {
+        let (outcome, history) = (&mut self.outcome, &trial.history);
+        outcome.runs += 1;
+        outcome.steps += history.steps;
+        outcome.digest = outcome.digest.rotate_left(5) ^ history.digest;
+        outcome.reached.0 |= trial.reached.0;
+        outcome.spent.extend(&history.spent);
+        outcome.accepted.extend(history.accepted.iter().cloned());
+        for (kind, text) in &history.exceptions {
+            outcome.exceptions.entry(kind.clone()).or_insert_with(|| text.clone());
+        }
+        for (feature, mark) in &trial.features {
+            let way = mark.clone().map(|mark| Prefix {
+                run: Arc::clone(history),
+                mark,
+            });
+            self.archive.visit(*feature, way);
+        }
+    }
+
+    /// Changes the setup so that later runs do not have this finding, unless the search ends with it.
+    fn go_past(&mut self, finding: &Finding) -> ControlFlow<()> {
+        let property = finding.violation.property;
+        match finding.known {
+            _ if self.plan.ends_at_any || self.plan.expected.as_deref() == Some(property) => {
+                return ControlFlow::Break(());
+            }
+            Some(known) if known.kind == KnownKind::Defect => {
+                let fixes = self.setup.fixes().iter().cloned().chain([known.name.clone()]);
+                self.setup = self.setup.with_fixes(fixes.collect());
+                self.archive.forget(&known.name);
+            }
+            None if !self.plan.keeps_going => return ControlFlow::Break(()),
+            Some(_) | None => {
+                self.setup = self.setup.without(property);
+                self.outcome.given_up.push((property, finding.name().to_owned()));
+            }
+        }
+        ControlFlow::Continue(())
+    }
+}

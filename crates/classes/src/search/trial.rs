@@ -1,0 +1,145 @@
+//! One run of a search: repeats the beginning of an earlier one, walks on from there, and notes the features that it reaches.
+
+use std::sync::Arc;
+
+use checker::witness::Reached;
+use rustc_hash::FxHashSet;
+use sim_core::{Purpose, Stream};
+
+use super::archive::{Archive, Mark, Prefix};
+use super::features::{self, Feature};
+use super::walk::{Held, Walk};
+use crate::Error;
+use crate::action::Action;
+use crate::harness::Harness;
+use crate::run::{History, Run};
+use crate::setup::Setup;
+
+const WALK_STEPS_MAX: usize = 120;
+/// The end of a run takes as long as its walk, so only some runs have one.
+const SETTLE_PERCENT: u64 = 25;
+// The price of a way, in steps.
+const PRICE_OF_FAULT: usize = 25;
+const PRICE_OF_SEND: usize = 8;
+
+/// The beginning of a run.
+pub(super) enum Origin {
+    Archived(Prefix),
+    /// Steps from elsewhere, of which those happen that are possible.
+    Proposed(Vec<Action>),
+}
+
+pub(super) struct Trial {
+    pub(super) history: Arc<History>,
+    pub(super) reached: Reached,
+    /// Each feature of the walk, with its first point if that is cheaper than the archive's way.
+    pub(super) features: Vec<(Feature, Option<Mark>)>,
+}
+
+pub(super) fn run(
+    setup: &Setup,
+    harness: &mut Harness,
+    archive: &Archive,
+    origin: &Origin,
+    seed: u64,
+) -> Result<Trial, Error> {
+    let mut notes = Notes {
+        archive,
+        seen: FxHashSet::default(),
+        features: Vec::new(),
+        buffer: Vec::new(),
+    };
+    let (mut run, held) = match origin {
+        Origin::Archived(prefix) => (repeat(setup, harness, prefix)?, Arc::clone(&prefix.mark.held)),
+        Origin::Proposed(actions) => (follow(setup, harness, actions, &mut notes)?, Arc::default()),
+    };
+    // The features of the first state count as old, so that a run does not credit itself with what it has inherited.
+    notes.skip(&run);
+    let mut walk = Walk::new(Stream::new(seed, Purpose::Schedule), &run, &held);
+    for _ in 0..WALK_STEPS_MAX {
+        let next = run.history().violation.is_none().then(|| walk.next(&run));
+        let Some(action) = next.flatten() else { break };
+        run.take(&action)?;
+        notes.look(&run, &walk.held);
+    }
+    if run.history().violation.is_none() && walk.chance(SETTLE_PERCENT) {
+        run.take(&Action::Settle)?;
+    }
+    Ok(Trial {
+        reached: run.reached(),
+        history: Arc::new(run.into_history()),
+        features: notes.features,
+    })
+}
+
+fn repeat<'r>(setup: &'r Setup, harness: &'r mut Harness, prefix: &Prefix) -> Result<Run<'r>, Error> {
+    let Prefix { run: earlier, mark } = prefix;
+    let mut run = Run::repeating(setup, harness, &earlier.orders[..mark.orders])?;
+    for action in &earlier.actions[..mark.actions] {
+        run.take(action)?;
+    }
+    match mark.actions == 0 || run.history().digest == mark.digest {
+        true => Ok(run),
+        false => Err(Error::NotDeterministic),
+    }
+}
+
+fn follow<'r>(
+    setup: &'r Setup,
+    harness: &'r mut Harness,
+    actions: &[Action],
+    notes: &mut Notes<'_>,
+) -> Result<Run<'r>, Error> {
+    let mut run = Run::start(setup, harness)?;
+    for action in actions {
+        if run.history().violation.is_none() && run.cost(action).is_some_and(|cost| run.affords(cost)) {
+            run.take(action)?;
+            notes.look(&run, &Held::new());
+        }
+    }
+    Ok(run)
+}
+
+struct Notes<'n> {
+    archive: &'n Archive,
+    seen: FxHashSet<Feature>,
+    features: Vec<(Feature, Option<Mark>)>,
+    buffer: Vec<Feature>,
+}
+
+impl Notes<'_> {
+    fn skip(&mut self, run: &Run<'_>) {
+        features::collect(run, &mut self.buffer);
+        self.seen.extend(self.buffer.drain(..));
+    }
+
+    fn look(&mut self, run: &Run<'_>, held: &Held) {
+        let history = run.history();
+        if history.violation.is_some() {
+            return;
+        }
+        features::collect(run, &mut self.buffer);
+        let sends = history
+            .actions
+            .iter()
+            .filter(|action| matches!(action, Action::Send(..)));
+        let price =
+            (history.actions.len() + PRICE_OF_FAULT * history.spent.len() + PRICE_OF_SEND * sends.count()) as u32;
+        let mut mark = None;
+        for feature in self.buffer.drain(..).filter(|feature| self.seen.insert(*feature)) {
+            let is_better = self.archive.price(feature).is_none_or(|known| price < known);
+            let way = is_better.then(|| {
+                let new = || Mark {
+                    actions: history.actions.len(),
+                    orders: history.orders.len(),
+                    digest: history.digest,
+                    price,
+                    held: Arc::new(held.clone()),
+                    defects: Arc::new(history.defects.clone()),
+                };
+                mark.get_or_insert_with(new).clone()
+            });
+            self.features.push((feature, way));
+        }
+    }
+}

@@ -1,0 +1,183 @@
+//! Continues a run at random. Most messages arrive promptly, a few connections are held back, and a few faults happen.
+
+use std::collections::BTreeSet;
+
+use models::terms::{BrokerId, Fault};
+use sim_core::Stream;
+
+use crate::action::{Action, Batches, Timer};
+use crate::cluster::Stage;
+use crate::run::{Cost, Run};
+
+/// A step takes up to some dozen locks.
+const LOCKS_MAX: [u64; 3] = [6, 16, 48];
+const RACE_WEIGHT: u32 = 16;
+
+/// The deliveries that a walk holds back. That of all metadata stands for any of a broker.
+pub(super) type Held = BTreeSet<Action>;
+
+/// The choices of one run, with the odds that it has drawn for them.
+pub(super) struct Walk {
+    random: Stream,
+    pub(super) held: Held,
+    /// The number of steps and holds that are not prompt deliveries.
+    moves_left: u64,
+    /// The chance of a move while a delivery is possible, and that of holding a delivery back, in percent.
+    move_percent: u64,
+    hold_percent: u64,
+}
+
+#[derive(Clone, Copy)]
+enum Move {
+    Fault,
+    Send,
+    Recovery,
+    /// All that was held back on one connection arrives from now on.
+    Release,
+    /// One message that was held back arrives.
+    Leak,
+    /// A periodic task, or a timer of a healthy broker.
+    Background,
+}
+
+impl Walk {
+    /// Begins a walk in the state of a run, which an earlier one has left with these deliveries held back.
+    pub(super) fn new(mut random: Stream, run: &Run<'_>, inherited: &Held) -> Self {
+        let keep_percent = *random.pick(&[100, 100, 70, 0]).expect("it has items");
+        let mut held = inherited.clone();
+        held.retain(|_| random.below(100) < keep_percent);
+        // What makes a state rare is often in flight, and would be gone after the next few deliveries.
+        let freeze_percent = *random.pick(&[0, 30, 60, 100]).expect("it has items");
+        let in_flight = run.deliveries().into_iter().filter(|action| !Run::is_periodic(action));
+        held.extend(in_flight.filter(|_| random.below(100) < freeze_percent));
+        Self {
+            held,
+            moves_left: random.range(2..=12),
+            move_percent: *random.pick(&[3, 10, 30]).expect("it has items"),
+            hold_percent: *random.pick(&[0, 5, 15, 30]).expect("it has items"),
+            random,
+        }
+    }
+
+    pub(super) fn chance(&mut self, percent: u64) -> bool {
+        self.random.below(100) < percent
+    }
+
+    /// Returns the next step, or `None` at the end of the walk.
+    pub(super) fn next(&mut self, run: &Run<'_>) -> Option<Action> {
+        loop {
+            let mut prompt = run.deliveries();
+            prompt.retain(|action| !self.held.contains(action) && is_prompt(run, action));
+            let wants_move = self.moves_left > 0 && (prompt.is_empty() || self.chance(self.move_percent));
+            if wants_move {
+                self.moves_left -= 1;
+                match self.make_move(run) {
+                    Some(action) => return Some(self.vary(run, action)),
+                    None => continue,
+                }
+            }
+            let action = self.random.pick(&prompt)?.clone();
+            if self.moves_left > 0 && self.chance(self.hold_percent) {
+                self.held.insert(action);
+            } else {
+                return Some(self.vary(run, action));
+            }
+        }
+    }
+
+    fn make_move(&mut self, run: &Run<'_>) -> Option<Action> {
+        let (waiting, others): (Vec<Action>, Vec<Action>) = run
+            .deliveries()
+            .into_iter()
+            .partition(|action| self.held.contains(action));
+        let (sends, recoveries) = (run.sends(), run.recoveries());
+        let weight = |actions: &[Action], weight: u32| if actions.is_empty() { 0 } else { weight };
+        let moves = [
+            (Move::Fault, 10),
+            (Move::Send, weight(&sends, 7)),
+            (Move::Recovery, weight(&recoveries, 8)),
+            (Move::Release, weight(&waiting, 5)),
+            (Move::Leak, weight(&waiting, 8)),
+            (Move::Background, 1),
+        ];
+        let (kind, _) = moves[self.random.weighted(&moves.map(|(_, weight)| weight))?];
+        match kind {
+            Move::Fault => self.fault(run),
+            Move::Send => self.random.pick(&sends).cloned(),
+            Move::Recovery => self.random.pick(&recoveries).cloned(),
+            Move::Release => {
+                let action = self.random.pick(&waiting)?.clone();
+                self.held.take(&action)
+            }
+            Move::Leak => self.random.pick(&waiting).cloned(),
+            Move::Background => self.random.pick(&[others, run.background()].concat()).cloned(),
+        }
+    }
+
+    fn fault(&mut self, run: &Run<'_>) -> Option<Action> {
+        let kinds = Fault::ALL.iter().map(|fault| (Cost::Fault(*fault), fault.weight()));
+        let kinds = kinds
+            .chain([(Cost::Race, RACE_WEIGHT)])
+            .filter(|(cost, _)| run.affords(*cost));
+        let mut kinds: Vec<(Cost, u32)> = kinds.collect();
+        loop {
+            let weights: Vec<u32> = kinds.iter().map(|(_, weight)| *weight).collect();
+            let (cost, _) = kinds.remove(self.random.weighted(&weights)?);
+            if let Some(action) = self.random.pick(&run.faults(cost)) {
+                return Some(action.clone());
+            }
+        }
+    }
+
+    /// Draws the number of a step that has one.
+    fn vary(&mut self, run: &Run<'_>, action: Action) -> Action {
+        let cluster = run.cluster();
+        let longest = |id: &BrokerId| cluster.broker(*id).records.values().map(Vec::len).max().unwrap_or(0) as u64;
+        let mut damage = |longest: u64| self.random.range(longest.min(1)..=longest) as u32;
+        match action {
+            Action::Power(id, _) => Action::Power(id, damage(longest(&id))),
+            Action::PowerAll(_) => Action::PowerAll(damage(cluster.brokers.keys().map(longest).max().unwrap_or(0))),
+            Action::Stall(id, _) => {
+                let most = *self.random.pick(&LOCKS_MAX).expect("it has items");
+                Action::Stall(id, self.random.range(1..=most) as u32)
+            }
+            Action::Metadata(id, _) => {
+                let broker = cluster.broker(id);
+                let deltas = u64::from(cluster.batches + 1 - broker.backlog.max(broker.applied + 1));
+                match self.random.range(1..=2 * deltas) {
+                    count if count < deltas => Action::Metadata(id, Batches::Next(count as u32)),
+                    _ => action,
+                }
+            }
+            _ => action,
+        }
+    }
+}
+
+/// Returns false for a timer that probably changes nothing. Each would add three steps, so only a move in the background fires it.
+fn is_prompt(run: &Run<'_>, action: &Action) -> bool {
+    if !Run::is_periodic(action) {
+        return true;
+    }
+    let cluster = run.cluster();
+    let is_needed = match action {
+        Action::Fire(id, Timer::Heartbeat) => {
+            let broker = cluster.broker(*id);
+            // The controller lets a broker shut down only after the heartbeats of all others.
+            let is_awaited = cluster.brokers.values().any(|other| other.stage == Stage::Stopping);
+            broker.stage != Stage::Serving || !broker.is_active() || is_awaited
+        }
+        // A follower joins the ISR only with a new fetch.
+        Action::Timeout(link) => cluster.leaders().any(|(leader, .., leadership)| {
+            let mut outside = leadership
+                .followers
+                .iter()
+                .filter(|own| !leadership.maximal_isr.contains(&own.id));
+            link.to == models::terms::Node::Broker(leader)
+                && outside
+                    .any(|own| link.from == models::terms::Node::Broker(own.id) && cluster.broker(own.id).is_active())
+        }),
+        _ => true,
+    };
+    is_needed && !run.is_idle(action)
+}

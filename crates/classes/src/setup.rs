@@ -1,0 +1,250 @@
+//! The cluster of a scenario as the JVM builds it, and the parts of a scenario that Kafka's classes cannot run with.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use checker::properties::{no_silent_skip, reads_catch_up};
+use models::config::{Balance, ClientKind, Config, Control, Creation, TimeModel};
+use models::message::Command;
+use models::settle::settled;
+use models::state::slots::Value;
+use models::terms::{Election, Fault, TopicIndex, UncleanElection};
+use serde_json::json;
+use sim_diagnosis::known;
+use sim_formats::build::{ClusterSetup, MIN_ISR, UNCLEAN, build};
+use sim_formats::scenario::schema::{Scenario, Start};
+
+use crate::Error;
+
+/// These judge a consumer's own code, and the consumer is ours.
+const OF_OUR_CLIENTS: [&str; 2] = [no_silent_skip::ABOUT.name, reads_catch_up::ABOUT.name];
+const UNSUPPORTED_FAULTS: [Fault; 5] = [
+    Fault::SlowDisk,
+    Fault::DirFail,
+    Fault::FullDisk,
+    Fault::Snapshot,
+    Fault::Store,
+];
+/// The only switch of the model that is a feature of a real cluster.
+const ELR: &str = "elr";
+/// The limit keeps a run within some tenths of a second.
+const REPLICAS_MAX: usize = 200;
+
+/// A scenario, ready to run on Kafka's classes.
+#[derive(Clone)]
+pub struct Setup {
+    scenario: Scenario,
+    built: ClusterSetup,
+    /// The known defects whose fixes Kafka's classes get.
+    fixes: BTreeSet<String>,
+    not_checked: Vec<&'static str>,
+    /// The slots of a settled cluster, which the judge overwrites with Kafka's state.
+    pub(crate) slots: Vec<Value>,
+    /// The order that starts a run.
+    pub(crate) order: String,
+}
+
+impl Setup {
+    /// Prepares a scenario. A switch that fixes a known defect of the model gives Kafka's classes that fix, if it is in `fixable`.
+    ///
+    /// # Errors
+    /// If the scenario has anything that this mode lacks. The error names all of it.
+    pub fn new(scenario: &Scenario, fixable: &[&str]) -> Result<Self, Error> {
+        let mut unsupported = of_scenario(scenario);
+        let (fixes, other_switches) = fixes_of(scenario, fixable);
+        unsupported.extend(other_switches.iter().map(|switch| format!("the switch `{switch}`")));
+        let built = build(scenario, Some(TimeModel::Free));
+        let mut built = match built {
+            Ok(built) => built,
+            Err(_) if !unsupported.is_empty() => return Err(Error::Unsupported(unsupported)),
+            Err(problem) => return Err(Error::Unsupported(vec![problem.message.to_string()])),
+        };
+        unsupported.extend(of_config(&built.config));
+        if !unsupported.is_empty() {
+            return Err(Error::Unsupported(unsupported));
+        }
+        let not_checked = OF_OUR_CLIENTS.into_iter().filter(|name| leave_out(&mut built, name));
+        let mut setup = Self {
+            not_checked: not_checked.collect(),
+            scenario: scenario.clone(),
+            slots: settled(&built.config).into_values(),
+            built,
+            fixes,
+            order: String::new(),
+        };
+        setup.order = setup.cluster_order();
+        Ok(setup)
+    }
+
+    pub fn scenario(&self) -> &Scenario {
+        &self.scenario
+    }
+
+    pub fn built(&self) -> &ClusterSetup {
+        &self.built
+    }
+
+    pub fn config(&self) -> &Config {
+        &self.built.config
+    }
+
+    pub fn fixes(&self) -> &BTreeSet<String> {
+        &self.fixes
+    }
+
+    /// Returns the properties of the scenario that this mode does not check.
+    pub fn not_checked(&self) -> &[&'static str] {
+        &self.not_checked
+    }
+
+    /// Returns the same cluster with the fixes of exactly these defects.
+    #[must_use]
+    pub fn with_fixes(&self, fixes: BTreeSet<String>) -> Self {
+        let mut setup = Self { fixes, ..self.clone() };
+        setup.order = setup.cluster_order();
+        setup
+    }
+
+    /// Returns the same cluster without the check of a property.
+    #[must_use]
+    pub fn without(&self, property: &str) -> Self {
+        let mut setup = self.clone();
+        leave_out(&mut setup.built, property);
+        setup
+    }
+
+    /// Returns the number of races at locks that a run may have.
+    pub(crate) fn races(&self) -> u8 {
+        self.scenario.faults.race
+    }
+
+    pub(crate) fn balances_leaders(&self) -> bool {
+        self.config().balance == Balance::Automatic
+    }
+
+    fn cluster_order(&self) -> String {
+        let config = self.config();
+        let settings = self.scenario.settings.iter();
+        let settings: BTreeMap<_, _> = settings.map(|(name, value)| (name, value.to_string())).collect();
+        let topics = (0..config.topics.len()).map(|index| self.topic(TopicIndex(index as u16)));
+        let cluster = json!({
+            "brokers": config.broker_ids().map(|id| id.0).collect::<Vec<_>>(),
+            "settings": settings,
+            "hasElr": config.controller.elr.is_on(),
+            "topics": topics.collect::<Vec<_>>(),
+            "fixes": self.fixes,
+        });
+        format!("cluster {cluster}")
+    }
+
+    fn topic(&self, index: TopicIndex) -> serde_json::Value {
+        let config = self.config();
+        let topic = &config.topics[usize::from(index.0)];
+        let declared = self.scenario.topics.iter().filter(|own| own.name == topic.name);
+        let declared = declared.flat_map(|own| &own.config);
+        let mut settings: BTreeMap<_, _> = declared
+            .map(|(name, value)| (name.as_str(), value.to_string()))
+            .collect();
+        settings.insert(MIN_ISR, topic.settings.min_isr.to_string());
+        settings.insert(
+            UNCLEAN,
+            (topic.settings.unclean == UncleanElection::Allowed).to_string(),
+        );
+        let replicas = |partition| config.placed(partition).assignment.iter().map(|id| id.0).collect();
+        let assignment: Vec<Vec<u32>> = config.partitions_of(index).map(replicas).collect();
+        json!({ "name": topic.name, "assignment": assignment, "settings": settings })
+    }
+}
+
+/// Returns the defects that the scenario's switches fix, and the switches that mean nothing to Kafka's classes.
+fn fixes_of(scenario: &Scenario, fixable: &[&str]) -> (BTreeSet<String>, BTreeSet<String>) {
+    let mut others: BTreeSet<String> = scenario.switches.keys().filter(|name| *name != ELR).cloned().collect();
+    let mut fixes = BTreeSet::new();
+    for known in known::all()
+        .iter()
+        .filter(|known| fixable.contains(&known.name.as_str()))
+    {
+        let fix = known.fix();
+        let is_asked_for = fix.keys().any(|switch| scenario.switches.contains_key(switch));
+        if is_asked_for && known.missing_fixes(scenario).is_empty() {
+            fixes.insert(known.name.clone());
+            others.retain(|switch| !fix.contains_key(switch));
+        }
+    }
+    (fixes, others)
+}
+
+/// Stops checking a property. Returns true if it was checked.
+fn leave_out(built: &mut ClusterSetup, property: &str) -> bool {
+    let count = |built: &ClusterSetup| built.properties.len() + built.step_properties.len() + built.liveness.len();
+    let before = count(built);
+    built.properties.retain(|own| own.name != property);
+    built.step_properties.retain(|own| own.name != property);
+    built.liveness.retain(|own| own.name != property);
+    count(built) < before
+}
+
+fn of_scenario(scenario: &Scenario) -> Vec<String> {
+    let fields = [
+        ("script", !scenario.script.is_empty() || !scenario.meanwhile.is_empty()),
+        ("clock", scenario.script.is_empty() && scenario.has_time()),
+        ("start", scenario.start == Start::Cold),
+        ("state", scenario.state != Default::default()),
+        ("migration", scenario.migration.is_some()),
+        ("grown", !scenario.grown.is_empty()),
+        ("first_partition", !scenario.first_partition.is_empty()),
+        ("broker_presets", !scenario.broker_presets.is_empty()),
+        ("features", !scenario.features.is_empty()),
+        ("controller_settings", !scenario.controller_settings.is_empty()),
+        ("bounds.leader_epochs", scenario.bounds.leader_epochs.is_some()),
+    ];
+    let fields = fields.into_iter().filter(|(_, is_used)| *is_used);
+    let mut found: Vec<String> = fields.map(|(name, _)| format!("the field `{name}`")).collect();
+    let faults = UNSUPPORTED_FAULTS.into_iter();
+    let faults = faults.filter(|fault| scenario.faults.number(*fault) > 0);
+    found.extend(faults.map(|fault| format!("the fault `{fault}`")));
+    let named = OF_OUR_CLIENTS.into_iter();
+    let named = named.filter(|name| scenario.properties.iter().any(|own| own == name));
+    found.extend(named.map(|name| format!("the property `{name}`")));
+    if scenario.prelude.is_some() {
+        found.push("steps of the model before the search".to_owned());
+    }
+    found
+}
+
+fn of_config(config: &Config) -> Vec<String> {
+    let reads_from_follower = config.clients.iter().any(|client| match &client.kind {
+        ClientKind::Consumer(consumer) => !consumer.nearby.is_empty(),
+        ClientKind::Producer(_) => false,
+    });
+    let is_created_later = config.topics.iter().any(|topic| !topic.exists)
+        || config.partitions.iter().any(|own| own.birth == Creation::Added);
+    let replicas: usize = config.partitions.iter().map(|own| own.hosts.len()).sum();
+    let parts = [
+        ("ZooKeeper", config.has_zookeeper()),
+        ("a quorum of controllers", config.control == Control::Quorum),
+        ("groups, transactions or `Idempotent`", config.coordination.is_some()),
+        ("`KafkaProducer`", !config.senders.is_empty()),
+        ("a consumer that reads from a follower", reads_from_follower),
+        ("tiered storage", !config.tiers.is_empty()),
+        ("topics or partitions that are created later", is_created_later),
+        ("more than 200 replicas", replicas > REPLICAS_MAX),
+    ];
+    let parts = parts.into_iter().filter(|(_, is_used)| *is_used);
+    let mut found: Vec<String> = parts.map(|(name, _)| name.to_owned()).collect();
+    let commands = config.admin.iter().filter(|command| !is_supported(command));
+    found.extend(commands.map(|command| format!("the command `{command}`")));
+    found
+}
+
+/// Returns true if the JVM can execute a command of an operator.
+pub fn is_supported(command: &Command) -> bool {
+    matches!(
+        command,
+        Command::Elect(_, Election::Preferred | Election::Unclean)
+            | Command::Reassign(..)
+            | Command::CancelReassignment(_)
+            | Command::SetMinIsr { topic: Some(_), .. }
+            | Command::AlterTopic(..)
+            | Command::DeleteRecords(..)
+    )
+}

@@ -1,0 +1,48 @@
+package harness;
+
+import harness.cluster.Commands;
+import java.io.BufferedReader;
+import java.io.BufferedWriter;
+import java.io.File;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.OutputStreamWriter;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+
+/** Responds to each line of its input with one line, until the input ends. */
+public final class Main {
+    private Main() {}
+
+    /** The argument is an empty folder for the disks of the brokers. */
+    public static void main(String[] arguments) throws IOException {
+        BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+        Writer output = new BufferedWriter(new OutputStreamWriter(new FileOutputStream(FileDescriptor.out), StandardCharsets.UTF_8));
+        // A patched Kafka may print.
+        System.setOut(System.err);
+        Commands commands = new Commands(new File(arguments[0]));
+        try {
+            for (String line = input.readLine(); line != null; line = input.readLine()) {
+                output.append(commands.execute(line)).append('\n');
+                // The simulator sends the known beginning of a run at once.
+                if (!input.ready()) {
+                    output.flush();
+                }
+            }
+            commands.close();
+        } catch (LinkageError | RuntimeException e) {
+            System.err.println(reason(e));
+            e.printStackTrace();
+            System.exit(1);
+        }
+        System.exit(0);
+    }
+
+    private static String reason(Throwable failure) {
+        Throwable cause = failure instanceof ExceptionInInitializerError ? failure.getCause() : failure;
+        boolean isOurs = cause.getStackTrace().length > 0 && cause.getStackTrace()[0].getClassName().startsWith("harness.");
+        return isOurs && cause.getMessage() != null ? cause.getMessage() : cause + " in " + java.util.Arrays.stream(cause.getStackTrace()).findFirst().orElse(null);
+    }
+}

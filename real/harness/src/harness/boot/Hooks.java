@@ -1,0 +1,110 @@
+package harness.boot;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AnnotationNode;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.MethodNode;
+
+/** All methods with a {@link Hook}. They are read from class files, because loading them would load Kafka's classes too early. */
+final class Hooks {
+    enum Kind {
+        BEFORE,
+        AFTER,
+        REPLACES
+    }
+
+    /** A static method of the harness. */
+    record Callee(String owner, String name, String descriptor) {}
+
+    /** A hook with the method of Kafka to which it is attached. */
+    record Advice(Kind kind, String method, boolean isOptional, Callee callee) {
+        boolean fits(String name, String descriptor) {
+            if (method.equals("*")) {
+                return !name.startsWith("<") && Type.getReturnType(descriptor).equals(Type.VOID_TYPE);
+            }
+            // Scala prefixes a private member with its class if a closure uses it.
+            return name.equals(method) || name.endsWith("$$" + method);
+        }
+    }
+
+    private static final Map<String, Kind> KINDS = Map.of(
+            Type.getDescriptor(Hook.Before.class), Kind.BEFORE,
+            Type.getDescriptor(Hook.After.class), Kind.AFTER,
+            Type.getDescriptor(Hook.Replaces.class), Kind.REPLACES);
+
+    private final Map<String, List<Advice>> adviceByClass = new TreeMap<>();
+    private final Map<String, Callee> redirects = new HashMap<>();
+
+    Hooks(Path classes) throws IOException {
+        try (Stream<Path> files = Files.walk(classes)) {
+            for (Path file : files.filter(Hooks::isClassFile).sorted().toList()) {
+                ClassNode owner = new ClassNode();
+                new ClassReader(Files.readAllBytes(file)).accept(owner, ClassReader.SKIP_CODE);
+                owner.methods.forEach(method -> add(owner, method));
+            }
+        }
+    }
+
+    /** Returns the hooks of the classes with this name, which has no package. */
+    List<Advice> of(String simpleName) {
+        return adviceByClass.getOrDefault(simpleName, List.of());
+    }
+
+    /** Returns the hook for a call of the JDK, or null. The descriptor includes the receiver. */
+    Callee redirect(String owner, String name, String descriptor) {
+        return redirects.get(owner + "." + name + descriptor);
+    }
+
+    /** Returns the targets that are required, and that these jars lack. */
+    List<String> missingIn(Jars jars) {
+        List<String> missing = new ArrayList<>();
+        adviceByClass.forEach((simpleName, all) -> {
+            List<Advice> required = all.stream().filter(advice -> !advice.isOptional()).toList();
+            List<MethodNode> methods = required.isEmpty() ? List.of() : jars.methodsOf(simpleName);
+            for (Advice advice : required) {
+                if (methods.stream().noneMatch(method -> advice.fits(method.name, method.desc))) {
+                    missing.add(simpleName + "." + advice.method());
+                }
+            }
+        });
+        return missing;
+    }
+
+    private static boolean isClassFile(Path file) {
+        return file.toString().endsWith(".class");
+    }
+
+    private void add(ClassNode owner, MethodNode method) {
+        if (method.invisibleAnnotations == null) {
+            return;
+        }
+        Callee callee = new Callee(owner.name, method.name, method.desc);
+        for (AnnotationNode annotation : method.invisibleAnnotations) {
+            if (annotation.desc.equals(Type.getDescriptor(Hook.Redirects.class))) {
+                targets(annotation).forEach(type -> redirects.put(type + "." + method.name + method.desc, callee));
+            } else if (KINDS.containsKey(annotation.desc)) {
+                targets(annotation).forEach(target -> attach(KINDS.get(annotation.desc), target, callee));
+            }
+        }
+    }
+
+    private void attach(Kind kind, String target, Callee callee) {
+        String[] parts = target.replace("?", "").split("\\.");
+        Advice advice = new Advice(kind, parts[1], target.endsWith("?"), callee);
+        adviceByClass.computeIfAbsent(parts[0], name -> new ArrayList<>()).add(advice);
+    }
+
+    private static Stream<String> targets(AnnotationNode annotation) {
+        return ((List<?>) annotation.values.get(1)).stream().map(String.class::cast);
+    }
+}

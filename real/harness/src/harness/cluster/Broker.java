@@ -1,0 +1,213 @@
+package harness.cluster;
+
+import harness.release.Members;
+import harness.release.Unchecked;
+import harness.release.Values;
+import harness.report.ReplicaObserver;
+import harness.report.Report;
+import harness.runtime.Disk;
+import harness.runtime.Loop;
+import harness.runtime.Race;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import kafka.cluster.Partition;
+import kafka.server.AbstractFetcherThread;
+import org.apache.kafka.clients.ClientResponse;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.requests.AbstractRequest;
+
+/** One life of a broker. It starts and stops its {@link BrokerParts} in the order of {@code BrokerServer}. */
+final class Broker extends Node {
+    /** The prefix of the thread of the lifecycle manager. */
+    static final String LIFECYCLE = "broker-";
+    /** A longer wait is for the timeout of the first registration, which never ends here. */
+    private static final long WAIT_MS_MAX = 3_600_000;
+
+    private final Host host;
+    private final Requests requests = new Requests();
+    private final List<ReplicaObserver> observers = new ArrayList<>();
+    private BrokerParts parts;
+    /** The number of batches of the metadata log that it has applied. */
+    private int applied;
+
+    private boolean isServing;
+    private boolean isStopping;
+    private boolean hasRun;
+    private String reported = "";
+
+    Broker(Cluster cluster, Host host) {
+        super(cluster);
+        this.host = host;
+        for (int partition = 0; partition < cluster.topics().count(); partition++) {
+            observers.add(new ReplicaObserver(host.id(), partition, host.folderOf(partition)));
+        }
+    }
+
+    int id() {
+        return host.id();
+    }
+
+    Requests requests() {
+        return requests;
+    }
+
+    int applied() {
+        return applied;
+    }
+
+    Uuid incarnation() {
+        return Members.get(parts.lifecycle, "incarnationId");
+    }
+
+    /** Runs code of this broker, which is looked at afterwards. */
+    void step(Unchecked.Code code) {
+        hasRun = true;
+        run(code);
+    }
+
+    void start() {
+        step(() -> {
+            parts = new BrokerParts(this, host.config());
+            parts.register(() -> cluster().metadata().lastOffsetOf(applied));
+            future("initialCatchUpFuture")
+                    .thenCompose(caughtUp -> parts.publisher.firstPublishFuture())
+                    .thenCompose(published -> future("setReadyToUnfence"))
+                    .thenRun(() -> isServing = true);
+        });
+    }
+
+    /** Publishes the next batches of the metadata log as one delta. */
+    void applyMetadata(int count) {
+        step(() -> {
+            cluster().metadata().load(parts.loader, applied, count);
+            applied += count;
+        });
+    }
+
+    /** Begins a controlled shutdown. */
+    void stop() {
+        isStopping = true;
+        step(() -> {
+            parts.replicas.beginControlledShutdown();
+            Members.call(parts.lifecycle, "beginControlledShutdown");
+            future("controlledShutdownFuture").thenRun(() -> Timer.arm(this, "exit", this::exit));
+        });
+    }
+
+    /** Ends the process without running any of Kafka's code. */
+    void kill() {
+        disconnect("killed");
+        host.disk().closeAll();
+    }
+
+    /** Lets {@code replica.lag.time.max.ms} pass since a follower's last fetch, and checks the ISR of that partition. */
+    void lag(int index, int follower) {
+        Partition partition = partition(index);
+        AtomicReference<Object> state = Members.get(partition.getReplica(follower).get(), "replicaState");
+        state.set(Values.copy(state.get(), Map.of("lastFetchTimeMs", 0L, "lastCaughtUpTimeMs", 0L)));
+        step(partition::maybeShrinkIsr);
+    }
+
+    Call call(String to, AbstractRequest.Builder<?> request, Consumer<ClientResponse> receiver) {
+        return new Call(cluster(), this, Envelope.of(String.valueOf(id()), to, request), receiver);
+    }
+
+    /** Reports what has changed since the last call. */
+    void observe() {
+        if (!isAlive() || !hasRun && !Race.isIn(this)) {
+            return;
+        }
+        // The stalled thread can go on during a step of another broker.
+        hasRun = Race.isIn(this);
+        String stage = isStopping ? "stopping" : isServing ? "serving" : applied > 0 ? "loaded" : "starting";
+        String now = id() + " " + stage + " " + parts.brokerEpoch() + " " + applied;
+        if (!now.equals(reported)) {
+            reported = now;
+            Report.add("process").word(now);
+        }
+        for (int index = 0; applied > 0 && index < observers.size(); index++) {
+            observers.get(index).look(partition(index));
+        }
+        String failedDirectory = host.disk().folder().getAbsolutePath();
+        if (parts.failures.hasOfflineLogDir(failedDirectory)) {
+            // Kafka: `ReplicaManager.LogDirFailureHandler`, whose thread is not started.
+            halted("its only log directory has failed");
+        }
+    }
+
+    @Override
+    public Disk disk() {
+        return host.disk();
+    }
+
+    @Override
+    boolean isServing() {
+        return isAlive() && isServing;
+    }
+
+    @Override
+    void handle(Call call) {
+        step(() -> requests.handle(parts.apis, call));
+    }
+
+    /** The other threads expire timeouts and throttles, or wait for a disk to fail. */
+    @Override
+    protected void adopt(Thread thread) {
+        if (thread instanceof AbstractFetcherThread fetcher) {
+            loops().add(new Fetcher(this, fetcher));
+        }
+    }
+
+    @Override
+    protected Runnable wakeAt(long timeMs, Loop loop) {
+        Unchecked.Code fire = () -> {
+            advanceTo(timeMs);
+            loop.wake();
+        };
+        if (loop instanceof Fetcher fetcher) {
+            return Timer.arm(this, "backoff " + fetcher.leader(), fire)::cancel;
+        }
+        if (timeMs - nowMs() > WAIT_MS_MAX) {
+            return null;
+        }
+        if (loop.name().startsWith(LIFECYCLE + "lifecycle")) {
+            return Timer.arm(this, "heartbeat", fire)::cancel;
+        }
+        // The manager of directory assignments only waits to collect more of them, and its request can be delayed anyway.
+        Unchecked.run(fire);
+        return null;
+    }
+
+    @Override
+    protected void halted(String reason) {
+        Report.add("exception").word("Halt").word("BrokerServer").text("broker " + id() + " has halted: " + reason);
+        disconnect("halted");
+        host.disk().closeAll();
+    }
+
+    private void exit() {
+        disconnect("exited");
+        parts.replicas.shutdown(true);
+        Members.call(parts.logs, "shutdown", parts.brokerEpoch());
+        host.disk().closeAll();
+    }
+
+    private void disconnect(String how) {
+        die();
+        cluster().ended(this);
+        Report.add("ended").number(id()).word(how);
+    }
+
+    private Partition partition(int index) {
+        var found = parts.replicas.onlinePartition(cluster().topics().get(index));
+        return found.isDefined() ? found.get() : null;
+    }
+
+    private CompletableFuture<Void> future(String method) {
+        return Members.call(parts.lifecycle, method);
+    }
+}

@@ -1,0 +1,124 @@
+package harness.cluster;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import harness.fixes.Fixes;
+import harness.release.Unchecked;
+import harness.report.Report;
+import harness.runtime.Race;
+import java.io.File;
+import java.util.Arrays;
+import java.util.List;
+import org.apache.kafka.common.ElectionType;
+
+/** Executes the lines that the simulator sends. {@code crates/classes/src/order.rs} describes them. */
+public final class Commands {
+    private final File root;
+    private String setupText = "";
+    private Setup setup;
+    private Cluster cluster;
+
+    /** Each broker gets a folder in {@code root}. */
+    public Commands(File root) {
+        this.root = root;
+    }
+
+    /** Executes one command, and returns its events. */
+    public String execute(String line) {
+        if (line.startsWith("cluster ")) {
+            begin(line.substring(line.indexOf(' ') + 1));
+        } else {
+            step(new Words(line));
+        }
+        cluster.observe();
+        return Report.take();
+    }
+
+    /** Ends the current run. */
+    public void close() {
+        if (cluster != null) {
+            cluster.close();
+        }
+        Report.take();
+    }
+
+    private void begin(String json) {
+        close();
+        if (!json.equals(setupText)) {
+            setup = Unchecked.get(() -> new ObjectMapper().readValue(json, Setup.class));
+            setupText = json;
+        }
+        Fixes.choose(setup.fixes());
+        cluster = new Cluster(setup, root);
+        cluster.settle(setup);
+    }
+
+    private void step(Words words) {
+        String verb = words.next();
+        switch (verb) {
+            case "take" -> cluster.pending(words.number()).take();
+            case "metadata" -> broker(words).applyMetadata(words.number());
+            case "reset", "late" -> ((Call) cluster.pending(words.number())).reset(verb.equals("late"));
+            case "start" -> cluster.start(words.number());
+            case "stop" -> broker(words).stop();
+            case "kill" -> broker(words).kill();
+            case "power" -> cluster.host(words.number()).losePower(words.number());
+            case "wipe" -> cluster.host(words.number()).format();
+            case "lag" -> broker(words).lag(words.number(), words.number());
+            case "expire" -> cluster.controller().expire(words.number());
+            case "task" -> cluster.controller().runTask(words.next());
+            case "stall" -> Race.begin(broker(words), words.number(), () -> step(words));
+            case "continue" -> Race.finish();
+            case "client" -> ofClient(new Clients(cluster, words.next(), words.next(), words.number()), words);
+            case "operator" -> ofOperator(new Operator(cluster), words);
+            default -> throw new IllegalArgumentException("there is no command " + verb);
+        }
+    }
+
+    private static void ofClient(Clients client, Words words) {
+        String verb = words.next();
+        switch (verb) {
+            case "produce" -> client.produce((short) words.number(), words.number(), words.number(), new Clients.Sequence(words.number(), (short) words.number(), words.number()));
+            case "fetch" -> client.fetch(words.number(), words.number());
+            case "end" -> client.askForEnd(words.number());
+            case "delete" -> client.deleteRecords(words.number());
+            default -> throw new IllegalArgumentException("a client has no command " + verb);
+        }
+    }
+
+    private static void ofOperator(Operator operator, Words words) {
+        String verb = words.next();
+        switch (verb) {
+            case "elect" -> operator.elect(words.number(), ElectionType.valueOf(words.next()));
+            case "reassign" -> operator.reassign(words.number(), words.list());
+            case "cancel" -> operator.reassign(words.number(), null);
+            case "set" -> operator.set(words.next(), words.next(), words.next());
+            default -> throw new IllegalArgumentException("an operator has no command " + verb);
+        }
+    }
+
+    private Broker broker(Words words) {
+        return cluster.broker(words.number());
+    }
+
+    /** The words of a command that are not read yet. */
+    private static final class Words {
+        private final String[] all;
+        private int read;
+
+        Words(String line) {
+            all = line.split(" ");
+        }
+
+        String next() {
+            return all[read++];
+        }
+
+        int number() {
+            return Integer.parseInt(next());
+        }
+
+        List<Integer> list() {
+            return Arrays.stream(next().split(",")).map(Integer::valueOf).toList();
+        }
+    }
+}

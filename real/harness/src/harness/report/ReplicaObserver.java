@@ -1,0 +1,91 @@
+package harness.report;
+
+import harness.release.Members;
+import harness.release.Values;
+import java.io.File;
+import java.util.List;
+import kafka.cluster.Partition;
+import org.apache.kafka.metadata.LeaderAndIsr;
+
+/** Reports the changes of one replica. It takes no lock, because a stalled thread may hold one. */
+public final class ReplicaObserver {
+    private static final String ABSENT = "none";
+
+    private final String name;
+    private final File folder;
+    private String state = ABSENT;
+    /** The values that change whenever the records do. Reading the files after each step would take most of a run. */
+    private List<Long> outline;
+
+    /** The folder is that of the partition on the broker's disk. */
+    public ReplicaObserver(int broker, int partition, File folder) {
+        name = broker + " " + partition;
+        this.folder = folder;
+    }
+
+    /** Looks at a partition of a broker that has loaded its logs. It is null if the broker has no such replica. */
+    public void look(Partition partition) {
+        boolean isPresent = partition != null && partition.log().isDefined();
+        String now = isPresent ? stateOf(partition) : ABSENT;
+        List<Long> outlineNow = isPresent ? outlineOf(partition) : List.of();
+        if (!outlineNow.equals(outline)) {
+            outline = outlineNow;
+            Report.add("records").word(name).word(Batches.text(folder));
+        }
+        if (!now.equals(state)) {
+            state = now;
+            Report.add("replica").word(name).word(now);
+        }
+    }
+
+    private static List<Long> outlineOf(Partition partition) {
+        var log = partition.log().get();
+        return List.of(log.logEndOffset(), log.size(), (long) partition.getLeaderEpoch());
+    }
+
+    private static String stateOf(Partition partition) {
+        var log = partition.log().get();
+        StringBuilder text = new StringBuilder(96).append(partition.isLeader() ? "leader " : "follower ");
+        text.append(Values.number(partition.leaderReplicaIdOpt(), -1)).append(' ');
+        text.append(partition.getLeaderEpoch()).append(' ');
+        text.append(partition.getPartitionEpoch()).append(' ');
+        text.append(log.logStartOffset()).append(' ');
+        text.append(log.highWatermark()).append(' ');
+        text.append(log.logEndOffset()).append(' ');
+        text.append(log.config().minInSyncReplicas).append(' ');
+        appendEpochs(text, Members.get(log.leaderEpochCache(), "epochs"));
+        if (partition.isLeader()) {
+            appendLeadership(text.append(' '), partition);
+        }
+        return text.toString();
+    }
+
+    private static void appendEpochs(StringBuilder text, java.util.Map<Integer, Object> epochs) {
+        text.append(epochs.isEmpty() ? "-" : "");
+        String separator = "";
+        for (var entry : epochs.entrySet()) {
+            text.append(separator).append(entry.getKey()).append(':').append(Members.<Long>get(entry.getValue(), "startOffset"));
+            separator = ",";
+        }
+    }
+
+    private static void appendLeadership(StringBuilder text, Partition partition) {
+        var state = partition.partitionState();
+        LeaderAndIsr proposal = state.isInflight() ? Members.call(state, "sentLeaderAndIsr") : null;
+        Report.appendList(text, Values.ids(state.isr())).append(' ');
+        Report.appendList(text, Values.ids(state.maximalIsr())).append(' ');
+        Report.appendList(text, proposal == null ? null : Values.ids(proposal.isr())).append(' ');
+        String separator = "";
+        for (int id : Values.ids(partition.assignmentState().replicas())) {
+            var follower = partition.getReplica(id);
+            if (follower.isDefined()) {
+                var seen = follower.get().stateSnapshot();
+                text.append(separator).append(id).append(':').append(seen.logEndOffset());
+                text.append(':').append(seen.lastCaughtUpTimeMs() == 0 ? 0 : 1);
+                text.append(':').append(Values.number(seen.brokerEpoch(), -1));
+                separator = ",";
+            }
+        }
+        text.append(separator.isEmpty() ? "-" : "");
+    }
+}

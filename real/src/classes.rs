@@ -1,0 +1,123 @@
+//! Starts the JVMs in which Kafka's own broker and controller classes run under the scheduler of `sim-classes`.
+
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::sync::LazyLock;
+
+use regex_lite::Regex;
+use sim_classes::harness::{Harness, Jvm};
+
+use crate::kafka::{class_path, jdk};
+use crate::line_process::LineProcess;
+use crate::maven::{self, Artifact};
+use crate::{Error, Kafka};
+
+/// The sources in `real/harness/src/`, each with its path.
+const SOURCES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/harness.rs"));
+/// The first release that has the classes which the harness connects.
+const OLDEST: (u32, u32) = (4, 0);
+const ASM_VERSION: &str = "9.9.1";
+/// `asm-commons` depends on the other parts of ASM.
+const ASM: Artifact<'_> = ("org.ow2.asm", "asm-commons", ASM_VERSION);
+/// A folder in memory. The brokers' files are written and deleted thousands of times a second.
+const MEMORY_FOLDER: &str = "/dev/shm";
+
+/// How long the JVMs are going to run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Duration {
+    /// The optimising compiler would cost more than it saves.
+    Seconds,
+    Minutes,
+}
+
+/// The harness, compiled for one release.
+pub struct Classes {
+    kafka: Kafka,
+    compiled: PathBuf,
+    asm: PathBuf,
+}
+
+impl Classes {
+    /// Fetches ASM and compiles the harness, unless the cache has both. Before a fetch, `progress` gets a line for the user.
+    ///
+    /// # Errors
+    /// If the release is too old, if its classes do not fit, or if the JDK or Maven is missing.
+    pub fn prepare(kafka: &Kafka, progress: &mut dyn FnMut(&str)) -> Result<Self, Error> {
+        if kafka.release() < OLDEST {
+            let (major, minor) = OLDEST;
+            let message = format!(
+                "the classes of Kafka {} do not run in the simulator, which needs {major}.{minor} or later",
+                kafka.version()
+            );
+            return Err(Error::new(message).help("`sim confirm` plays a trace on a real cluster of that release"));
+        }
+        let asm = crate::kafka::cache()?.join(format!("asm-{ASM_VERSION}"));
+        maven::fetch(&format!("ASM {ASM_VERSION}"), &[ASM], &asm, progress)?;
+        Ok(Self {
+            kafka: kafka.clone(),
+            compiled: kafka.compile_with("harness", SOURCES, &[asm.join("*")])?,
+            asm,
+        })
+    }
+
+    /// Returns the names of the known defects for which the harness has a fix.
+    pub fn fixable() -> &'static [&'static str] {
+        static NAMES: LazyLock<Vec<&str>> = LazyLock::new(|| {
+            let call = Regex::new(r#"Fixes\.applies\("([a-z0-9-]+)"\)"#).expect("a test uses this pattern");
+            let calls = SOURCES.iter().flat_map(|(_, text)| call.captures_iter(text));
+            let mut names: Vec<&str> = calls.filter_map(|found| Some(found.get(1)?.as_str())).collect();
+            names.sort_unstable();
+            names.dedup();
+            names
+        });
+        &NAMES
+    }
+
+    /// Starts a JVM. It ends with the harness, and its files are removed then.
+    ///
+    /// # Errors
+    /// If it cannot be started.
+    pub fn start(&self, duration: Duration) -> Result<Harness, Error> {
+        let mut folder = tempfile::Builder::new();
+        let folder = folder.prefix("sim-classes-");
+        let disks = folder.tempdir_in(MEMORY_FOLDER).or_else(|_| folder.tempdir());
+        let disks = disks.map_err(Error::at(&std::env::temp_dir()))?;
+        let process = LineProcess::start(self.command(disks.path(), duration)?)?;
+        Ok(Harness::new(Box::new(Running { process, _disks: disks })))
+    }
+
+    fn command(&self, disks: &Path, duration: Duration) -> Result<Command, Error> {
+        let mut java = Command::new(jdk("java")?);
+        java.args(["-XX:+UseSerialGC", "-XX:-UsePerfData", "-Xms256m", "-Xmx1g"]);
+        // Kafka throws an exception for each error in a response, and nobody reads most of its stack.
+        java.arg("-XX:MaxJavaStackTraceDepth=16");
+        java.args((duration == Duration::Seconds).then_some("-XX:TieredStopAtLevel=1"));
+        java.arg("-cp")
+            .arg(class_path(&[self.compiled.clone(), self.asm.join("*")]));
+        java.arg("harness.boot.Boot").arg(&self.compiled).arg(self.kafka.libs());
+        java.arg("harness.Main").arg(disks);
+        Ok(java)
+    }
+}
+
+/// The process has to end before its files are removed, so it is the first field.
+struct Running {
+    process: LineProcess,
+    _disks: tempfile::TempDir,
+}
+
+impl Jvm for Running {
+    fn send(&mut self, orders: &str) -> Result<(), sim_classes::Error> {
+        self.process.send(orders).map_err(ended)
+    }
+
+    fn receive(&mut self, line: &mut String) -> Result<(), sim_classes::Error> {
+        self.process.receive(line).map_err(ended)
+    }
+}
+
+/// The harness prints its reason first, and then a stack trace.
+fn ended(last_lines: Vec<String>) -> sim_classes::Error {
+    let reason = last_lines.into_iter().next();
+    sim_classes::Error::Ended(reason.unwrap_or_else(|| "its JVM has ended".to_owned()))
+}

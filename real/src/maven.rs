@@ -1,0 +1,59 @@
+//! Fetches Java libraries with Maven into folders of the cache.
+
+use std::fs;
+use std::path::Path;
+use std::process::Command;
+
+use crate::Error;
+use crate::kafka::{finish, jdk, on_path, publish, temp_dir_next_to};
+
+/// The group, the name and the version of a library.
+pub(crate) type Artifact<'a> = (&'a str, &'a str, &'a str);
+
+/// Fills a folder with the jars of some libraries and of their dependencies, unless it exists. `name` stands for them in messages.
+pub(crate) fn fetch(
+    name: &str,
+    artifacts: &[Artifact<'_>],
+    libs: &Path,
+    progress: &mut dyn FnMut(&str),
+) -> Result<(), Error> {
+    if libs.is_dir() {
+        return Ok(());
+    }
+    jdk("java")?;
+    let maven = on_path(if cfg!(windows) { "mvn.cmd" } else { "mvn" });
+    let maven = maven
+        .ok_or_else(|| Error::new(format!("{name} must be fetched, and there is no `mvn`")).help("install Maven"))?;
+    progress(&format!("Maven fetches {name} into {}", libs.display()));
+    let work = temp_dir_next_to(libs)?;
+    let file = work.path().join("pom.xml");
+    fs::write(&file, pom(artifacts)).map_err(Error::at(&file))?;
+    let mut command = Command::new(maven);
+    command.args(["--quiet", "--batch-mode", "dependency:copy-dependencies"]);
+    command.args(["-DoutputDirectory=libs", "-DincludeScope=runtime"]);
+    command.current_dir(work.path());
+    if let Err(why) = finish(command) {
+        drop(work);
+        // The folder around it goes only if it is empty.
+        let _ = libs.parent().map(fs::remove_dir);
+        let first = why.lines().next().unwrap_or_default();
+        return Err(Error::new(format!("Maven cannot fetch {name}: {first}")).help("check the version and the network"));
+    }
+    publish(&work.path().join("libs"), libs)
+}
+
+/// Returns a Maven project that depends on these libraries.
+fn pom(artifacts: &[Artifact<'_>]) -> String {
+    let dependencies = artifacts.iter().map(|(group, name, version)| {
+        format!(
+            "<dependency><groupId>{group}</groupId><artifactId>{name}</artifactId>\
+             <version>{version}</version></dependency>\n"
+        )
+    });
+    format!(
+        "<project xmlns=\"http://maven.apache.org/POM/4.0.0\"><modelVersion>4.0.0</modelVersion>\n\
+         <groupId>real</groupId><artifactId>kafka</artifactId><version>1</version>\n\
+         <dependencies>\n{}</dependencies></project>\n",
+        dependencies.collect::<String>()
+    )
+}
