@@ -19,7 +19,8 @@ public final class Main {
     /** The argument is an empty folder for the disks of the brokers. */
     public static void main(String[] arguments) throws IOException {
         BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-        Writer output = new BufferedWriter(new OutputStreamWriter(new FileOutputStream(FileDescriptor.out), StandardCharsets.UTF_8));
+        Writer output = new BufferedWriter(
+                new OutputStreamWriter(new FileOutputStream(FileDescriptor.out), StandardCharsets.UTF_8));
         // A patched Kafka may print.
         System.setOut(System.err);
         Commands commands = new Commands(new File(arguments[0]));
@@ -42,7 +43,13 @@ public final class Main {
 
     private static String reason(Throwable failure) {
         Throwable cause = failure instanceof ExceptionInInitializerError ? failure.getCause() : failure;
-        boolean isOurs = cause.getStackTrace().length > 0 && cause.getStackTrace()[0].getClassName().startsWith("harness.");
-        return isOurs && cause.getMessage() != null ? cause.getMessage() : cause + " in " + java.util.Arrays.stream(cause.getStackTrace()).findFirst().orElse(null);
+        boolean isOurs = cause.getStackTrace().length > 0
+                && cause.getStackTrace()[0].getClassName().startsWith("harness.");
+        return isOurs && cause.getMessage() != null
+                ? cause.getMessage()
+                : cause + " in "
+                        + java.util.Arrays.stream(cause.getStackTrace())
+                                .findFirst()
+                                .orElse(null);
     }
 }

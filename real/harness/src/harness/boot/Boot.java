@@ -41,7 +41,10 @@ public final class Boot extends URLClassLoader implements Function<String, List<
 
     @Override
     public List<String> apply(String simpleName) {
-        return jars.named(simpleName).stream().map(name -> name.replace('/', '.')).sorted().toList();
+        return jars.named(simpleName).stream()
+                .map(name -> name.replace('/', '.'))
+                .sorted()
+                .toList();
     }
 
     @Override
@@ -57,7 +60,9 @@ public final class Boot extends URLClassLoader implements Function<String, List<
 
     private static List<Path> librariesIn(Path folder) throws IOException {
         try (Stream<Path> files = Files.list(folder)) {
-            return files.filter(file -> isLibrary(file.getFileName().toString())).sorted().toList();
+            return files.filter(file -> isLibrary(file.getFileName().toString()))
+                    .sorted()
+                    .toList();
         }
     }
 

@@ -69,7 +69,8 @@ final class Hooks {
     List<String> missingIn(Jars jars) {
         List<String> missing = new ArrayList<>();
         adviceByClass.forEach((simpleName, all) -> {
-            List<Advice> required = all.stream().filter(advice -> !advice.isOptional()).toList();
+            List<Advice> required =
+                    all.stream().filter(advice -> !advice.isOptional()).toList();
             List<MethodNode> methods = required.isEmpty() ? List.of() : jars.methodsOf(simpleName);
             for (Advice advice : required) {
                 if (methods.stream().noneMatch(method -> advice.fits(method.name, method.desc))) {

@@ -81,7 +81,9 @@ final class Jars {
         }
         String name = entry.substring(0, entry.length() - ".class".length());
         if (jarOf.putIfAbsent(name, jar) == null) {
-            bySimpleName.computeIfAbsent(simpleName(name), key -> new ArrayList<>()).add(name);
+            bySimpleName
+                    .computeIfAbsent(simpleName(name), key -> new ArrayList<>())
+                    .add(name);
         }
     }
 }

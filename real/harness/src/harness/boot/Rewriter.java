@@ -41,13 +41,16 @@ final class Rewriter {
         boolean isOfLog = name.contains("/storage/") || name.startsWith("kafka/log/");
         ClassVisitor visitor = new ClassVisitor(Opcodes.ASM9, writer) {
             @Override
-            public MethodVisitor visitMethod(int access, String method, String descriptor, String signature, String[] thrown) {
+            public MethodVisitor visitMethod(
+                    int access, String method, String descriptor, String signature, String[] thrown) {
                 MethodVisitor out = super.visitMethod(access, method, descriptor, signature, thrown);
                 if ((access & (Opcodes.ACC_ABSTRACT | Opcodes.ACC_BRIDGE)) != 0) {
                     return out;
                 }
                 GeneratorAdapter code = new GeneratorAdapter(out, access, method, descriptor);
-                List<Advice> own = ofClass.stream().filter(advice -> advice.fits(method, descriptor)).toList();
+                List<Advice> own = ofClass.stream()
+                        .filter(advice -> advice.fits(method, descriptor))
+                        .toList();
                 for (Advice advice : own) {
                     if (advice.kind() == Kind.REPLACES) {
                         replace(code, reader.getSuperName(), advice.callee());
@@ -140,14 +143,19 @@ final class Rewriter {
                 callStatic(THREADS, "start", "(Ljava/lang/Thread;)V");
             } else {
                 super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
-                if (isStatic && SHUFFLING.contains(name) && (owner.equals("java/util/Set") || owner.equals("java/util/Map"))) {
+                if (isStatic
+                        && SHUFFLING.contains(name)
+                        && (owner.equals("java/util/Set") || owner.equals("java/util/Map"))) {
                     callStatic(ORDER, "fixed", "(L" + owner + ";)L" + owner + ";");
                 }
             }
         }
 
         private List<Callee> callees(Kind kind) {
-            return advice.stream().filter(own -> own.kind() == kind).map(Advice::callee).toList();
+            return advice.stream()
+                    .filter(own -> own.kind() == kind)
+                    .map(Advice::callee)
+                    .toList();
         }
 
         private void callStatic(String owner, String name, String descriptor) {

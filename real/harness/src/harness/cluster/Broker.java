@@ -107,7 +107,8 @@ final class Broker extends Node {
     /** Lets {@code replica.lag.time.max.ms} pass since a follower's last fetch, and checks the ISR of that partition. */
     void lag(int index, int follower) {
         Partition partition = partition(index);
-        AtomicReference<Object> state = Members.get(partition.getReplica(follower).get(), "replicaState");
+        AtomicReference<Object> state =
+                Members.get(partition.getReplica(follower).get(), "replicaState");
         state.set(Values.copy(state.get(), Map.of("lastFetchTimeMs", 0L, "lastCaughtUpTimeMs", 0L)));
         step(partition::maybeShrinkIsr);
     }
@@ -177,7 +178,8 @@ final class Broker extends Node {
         if (loop.name().startsWith(LIFECYCLE + "lifecycle")) {
             return Timer.arm(this, "heartbeat", fire)::cancel;
         }
-        // The manager of directory assignments only waits to collect more of them, and its request can be delayed anyway.
+        // The manager of directory assignments only waits to collect more of them, and its request can be delayed
+        // anyway.
         Unchecked.run(fire);
         return null;
     }

@@ -35,7 +35,8 @@ final class BrokerParts {
     private static final int PORT = 9092;
     private static final int FETCH_SESSIONS = 1000;
     private static final long FETCH_SESSION_EVICTION_MS = 120_000;
-    private static final Map<String, ?> FEATURES = BrokerFeatures.createDefaultFeatureMap(BrokerFeatures.createDefault(false));
+    private static final Map<String, ?> FEATURES =
+            BrokerFeatures.createDefaultFeatureMap(BrokerFeatures.createDefault(false));
 
     final Object logs;
     final Object lifecycle;
@@ -67,17 +68,35 @@ final class BrokerParts {
         lifecycle = lifecycleManager();
         Supplier<Long> epoch = this::brokerEpoch;
         scala.Function0<Object> scalaEpoch = this::brokerEpoch;
-        Object proposals = Wiring.of(new ControllerChannel(broker), scheduler, time, id, epoch, scalaEpoch).make("DefaultAlterPartitionManager");
-        replicas = Wiring.of(config, metrics, time, scheduler, logs, quotas, cache, failures, proposals, stats, scalaEpoch, directories(), new DelayedActionQueue())
+        Object proposals = Wiring.of(new ControllerChannel(broker), scheduler, time, id, epoch, scalaEpoch)
+                .make("DefaultAlterPartitionManager");
+        replicas = Wiring.of(
+                        config,
+                        metrics,
+                        time,
+                        scheduler,
+                        logs,
+                        quotas,
+                        cache,
+                        failures,
+                        proposals,
+                        stats,
+                        scalaEpoch,
+                        directories(),
+                        new DelayedActionQueue())
                 .with("isShuttingDown", new java.util.concurrent.atomic.AtomicBoolean())
                 .with("delayedProducePurgatoryParam", Requests.purgatory("Produce", id))
                 .with("delayedFetchPurgatoryParam", Requests.purgatory("Fetch", id))
                 .with("delayedDeleteRecordsPurgatoryParam", Requests.purgatory("DeleteRecords", id))
                 .make(ReplicaManager.class);
-        apis = Wiring.of(replicas, id, config, cache, metrics, quotas, fetchManager(), stats, Cluster.ID, time).make(KafkaApis.class);
-        var handlers = new scala.collection.immutable.Map.Map1<>(ConfigType.TOPIC, Wiring.of(replicas, config, quotas).make(TopicConfigHandler.class));
-        DynamicConfigPublisher settings = Wiring.of(config, Node.FAULTS, handlers, "broker").make(DynamicConfigPublisher.class);
-        publisher = Wiring.of(config, cache, logs, replicas, settings, Node.FAULTS).make(BrokerMetadataPublisher.class);
+        apis = Wiring.of(replicas, id, config, cache, metrics, quotas, fetchManager(), stats, Cluster.ID, time)
+                .make(KafkaApis.class);
+        var handlers = new scala.collection.immutable.Map.Map1<>(
+                ConfigType.TOPIC, Wiring.of(replicas, config, quotas).make(TopicConfigHandler.class));
+        DynamicConfigPublisher settings =
+                Wiring.of(config, Node.FAULTS, handlers, "broker").make(DynamicConfigPublisher.class);
+        publisher =
+                Wiring.of(config, cache, logs, replicas, settings, Node.FAULTS).make(BrokerMetadataPublisher.class);
         loader = MetadataLog.loader(publisher::onMetadataUpdate);
     }
 
@@ -88,32 +107,53 @@ final class BrokerParts {
     /** Lets the lifecycle manager register the broker. */
     void register(Supplier<Long> appliedOffset) {
         ListenerCollection listeners = new ListenerCollection();
-        listeners.add(new Listener().setName(Envelope.LISTENER).setHost("broker" + broker.id()).setPort(PORT));
+        listeners.add(new Listener()
+                .setName(Envelope.LISTENER)
+                .setHost("broker" + broker.id())
+                .setPort(PORT));
         OptionalLong previousEpoch = Members.call(logs, "readBrokerEpochFromCleanShutdownFiles");
         scala.Function0<Object> scalaOffset = appliedOffset::get;
-        Wiring.of(appliedOffset, scalaOffset, new ControllerChannel(broker), Cluster.ID, listeners, FEATURES, previousEpoch).call(lifecycle, "start");
+        Wiring.of(
+                        appliedOffset,
+                        scalaOffset,
+                        new ControllerChannel(broker),
+                        Cluster.ID,
+                        listeners,
+                        FEATURES,
+                        previousEpoch)
+                .call(lifecycle, "start");
     }
 
     private Object lifecycleManager() {
         Object found = Members.call(logs, "directoryIds");
-        Map<String, Uuid> byPath = found instanceof Map<?, ?> ? Values.cast(found) : CollectionConverters.asJava(Values.<scala.collection.Map<String, Uuid>>cast(found));
+        Map<String, Uuid> byPath = found instanceof Map<?, ?>
+                ? Values.cast(found)
+                : CollectionConverters.asJava(Values.<scala.collection.Map<String, Uuid>>cast(found));
         Object ids = CollectionConverters.asScala(byPath.values()).toSet();
         Supplier<Boolean> canCordon = () -> false;
         return Wiring.of(config, time, Broker.LIFECYCLE, byPath, ids, canCordon).make("BrokerLifecycleManager");
     }
 
     private DirectoryEventHandler directories() {
-        AssignmentsManager assignments = new AssignmentsManager(time, new ControllerChannel(broker), broker.id(), () -> Members.call(cache, "getImage"), Uuid::toString);
+        AssignmentsManager assignments = new AssignmentsManager(
+                time,
+                new ControllerChannel(broker),
+                broker.id(),
+                () -> Members.call(cache, "getImage"),
+                Uuid::toString);
         return Blanks.implement(DirectoryEventHandler.class, (handler, method, arguments) -> {
             if (method.getName().equals("handleAssignment")) {
-                assignments.onAssignment((TopicIdPartition) arguments[0], (Uuid) arguments[1], (String) arguments[2], (Runnable) arguments[3]);
+                assignments.onAssignment(
+                        (TopicIdPartition) arguments[0], (Uuid) arguments[1], (String) arguments[2], (Runnable)
+                                arguments[3]);
             }
             return null;
         });
     }
 
     private Object fetchManager() {
-        Object shard = Members.construct("FetchSessionCacheShard", FETCH_SESSIONS, FETCH_SESSION_EVICTION_MS, Integer.MAX_VALUE, 0);
+        Object shard = Members.construct(
+                "FetchSessionCacheShard", FETCH_SESSIONS, FETCH_SESSION_EVICTION_MS, Integer.MAX_VALUE, 0);
         return Members.construct("FetchManager", time, shard);
     }
 }

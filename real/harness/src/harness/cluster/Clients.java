@@ -37,7 +37,13 @@ final class Clients {
     private static final int TIMEOUT_MS = 30_000;
     private static final int FETCH_BYTES_MAX = 1 << 20;
     private static final Method WITH_RECORDS = Unchecked.get(() -> Members.type("MemoryRecords")
-            .getMethod("withIdempotentRecords", Compression.class, long.class, short.class, int.class, Members.type("SimpleRecord").arrayType()));
+            .getMethod(
+                    "withIdempotentRecords",
+                    Compression.class,
+                    long.class,
+                    short.class,
+                    int.class,
+                    Members.type("SimpleRecord").arrayType()));
 
     private final Cluster cluster;
     private final String client;
@@ -60,16 +66,23 @@ final class Clients {
             byte[] value = ("m" + (first + offset)).getBytes(StandardCharsets.UTF_8);
             Array.set(records, offset, Members.construct("SimpleRecord", Batches.timestampOf(first + offset), value));
         }
-        Object batch = Unchecked.get(() -> WITH_RECORDS.invoke(null, Compression.NONE, sequence.producerId(), sequence.epoch(), sequence.first(), records));
-        var data = new ProduceRequestData.PartitionProduceData().setIndex(partition.partition()).setRecords(Values.cast(batch));
+        Object batch = Unchecked.get(() -> WITH_RECORDS.invoke(
+                null, Compression.NONE, sequence.producerId(), sequence.epoch(), sequence.first(), records));
+        var data = new ProduceRequestData.PartitionProduceData()
+                .setIndex(partition.partition())
+                .setRecords(Values.cast(batch));
         ProduceRequestData request = new ProduceRequestData().setAcks(acks).setTimeoutMs(TIMEOUT_MS);
-        request.topicData().add(new ProduceRequestData.TopicProduceData().setName(partition.topic()).setPartitionData(List.of(data)));
+        request.topicData()
+                .add(new ProduceRequestData.TopicProduceData()
+                        .setName(partition.topic())
+                        .setPartitionData(List.of(data)));
         send(new ProduceRequest.Builder(PRODUCE_VERSION, PRODUCE_VERSION, request));
     }
 
     /** Sends the fetch of a consumer, which does not wait for records. */
     void fetch(long offset, int leaderEpoch) {
-        var position = new FetchRequest.PartitionData(cluster.topics().idOf(index), offset, -1, FETCH_BYTES_MAX, Optional.of(leaderEpoch));
+        var position = new FetchRequest.PartitionData(
+                cluster.topics().idOf(index), offset, -1, FETCH_BYTES_MAX, Optional.of(leaderEpoch));
         send(FetchRequest.Builder.forConsumer(ApiKeys.FETCH.latestVersion(false), 0, 0, Map.of(partition, position)));
     }
 
@@ -78,15 +91,21 @@ final class Clients {
                 .setPartitionIndex(partition.partition())
                 .setCurrentLeaderEpoch(leaderEpoch)
                 .setTimestamp(ListOffsetsRequest.LATEST_TIMESTAMP);
-        ListOffsetsTopic topic = new ListOffsetsTopic().setName(partition.topic()).setPartitions(List.of(latest));
-        send(ListOffsetsRequest.Builder.forConsumer(false, IsolationLevel.READ_UNCOMMITTED).setTargetTimes(List.of(topic)));
+        ListOffsetsTopic topic =
+                new ListOffsetsTopic().setName(partition.topic()).setPartitions(List.of(latest));
+        send(ListOffsetsRequest.Builder.forConsumer(false, IsolationLevel.READ_UNCOMMITTED)
+                .setTargetTimes(List.of(topic)));
     }
 
     /** Deletes the records below an offset, or with -1 below the high watermark. The leader handles it now, and nobody waits. */
     void deleteRecords(long below) {
-        DeleteRecordsPartition bound = new DeleteRecordsPartition().setPartitionIndex(partition.partition()).setOffset(below);
-        DeleteRecordsTopic topic = new DeleteRecordsTopic().setName(partition.topic()).setPartitions(List.of(bound));
-        var request = new DeleteRecordsRequest.Builder(new DeleteRecordsRequestData().setTimeoutMs(TIMEOUT_MS).setTopics(List.of(topic)));
+        DeleteRecordsPartition bound = new DeleteRecordsPartition()
+                .setPartitionIndex(partition.partition())
+                .setOffset(below);
+        DeleteRecordsTopic topic =
+                new DeleteRecordsTopic().setName(partition.topic()).setPartitions(List.of(bound));
+        var request = new DeleteRecordsRequest.Builder(
+                new DeleteRecordsRequestData().setTimeoutMs(TIMEOUT_MS).setTopics(List.of(topic)));
         new Call(cluster, null, Envelope.of(client, broker, request), null).exchange();
     }
 

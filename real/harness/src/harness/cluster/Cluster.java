@@ -139,6 +139,7 @@ final class Cluster {
                 }
             }
         }
-        throw new IllegalStateException("its brokers do not start:" + Report.take().replaceAll("\\|(?!exception)[^|]*", ""));
+        throw new IllegalStateException(
+                "its brokers do not start:" + Report.take().replaceAll("\\|(?!exception)[^|]*", ""));
     }
 }

@@ -77,7 +77,12 @@ public final class Commands {
     private static void ofClient(Clients client, Words words) {
         String verb = words.next();
         switch (verb) {
-            case "produce" -> client.produce((short) words.number(), words.number(), words.number(), new Clients.Sequence(words.number(), (short) words.number(), words.number()));
+            case "produce" ->
+                client.produce(
+                        (short) words.number(),
+                        words.number(),
+                        words.number(),
+                        new Clients.Sequence(words.number(), (short) words.number(), words.number()));
             case "fetch" -> client.fetch(words.number(), words.number());
             case "end" -> client.askForEnd(words.number());
             case "delete" -> client.deleteRecords(words.number());

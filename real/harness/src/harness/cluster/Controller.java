@@ -47,7 +47,8 @@ final class Controller extends Node {
     private static final long PERIOD_MS = TimeUnit.DAYS.toMillis(1);
 
     private static final long IMMEDIATE_DELAY_MS = 10;
-    private static final QuorumFeatures FEATURES = new QuorumFeatures(ID, QuorumFeatures.defaultSupportedFeatureMap(false), List.of(ID));
+    private static final QuorumFeatures FEATURES =
+            new QuorumFeatures(ID, QuorumFeatures.defaultSupportedFeatureMap(false), List.of(ID));
 
     private final MetadataLog log;
     private QuorumController kafka;
@@ -65,7 +66,8 @@ final class Controller extends Node {
                 .copyWithFeatureRecord("eligible.leader.replicas.version", (short) (hasElr ? 1 : 0));
         run(() -> {
             kafka = new QuorumController.Builder(ID, Cluster.ID)
-                    .setRaftClient(Values.cast(Blanks.implement(RaftClient.class, (client, method, arguments) -> raft(method.getName(), arguments))))
+                    .setRaftClient(Values.cast(Blanks.implement(
+                            RaftClient.class, (client, method, arguments) -> raft(method.getName(), arguments))))
                     .setConfigSchema(KafkaRaftServer.configSchema())
                     .setQuorumFeatures(FEATURES)
                     .setBootstrapMetadata(bootstrap)
@@ -82,7 +84,8 @@ final class Controller extends Node {
     /** Calls a method of the controller for an operator, and returns its result or its exception. */
     Object command(String method, Object... arguments) {
         RequestHeaderData header = new RequestHeaderData().setRequestApiVersion((short) 4);
-        ControllerRequestContext context = new ControllerRequestContext(header, KafkaPrincipal.ANONYMOUS, OptionalLong.empty());
+        ControllerRequestContext context =
+                new ControllerRequestContext(header, KafkaPrincipal.ANONYMOUS, OptionalLong.empty());
         Object[] result = new Object[1];
         run(() -> Wiring.of(arguments)
                 .and(context)
@@ -104,14 +107,19 @@ final class Controller extends Node {
     /** Runs one of the periodic tasks now. */
     void runTask(String name) {
         Object tasks = Members.get(kafka, "periodicControl");
-        run(() -> Members.call(tasks, "reschedule", Members.<Map<String, ?>>get(tasks, "tasks").get(name), true, false));
+        run(() -> Members.call(
+                tasks, "reschedule", Members.<Map<String, ?>>get(tasks, "tasks").get(name), true, false));
         advanceTo(nowMs() + IMMEDIATE_DELAY_MS);
         run(() -> loops().forEach(Loop::wake));
     }
 
     /** Reports the brokers that have a session, and those of them whose registered process is not running. */
     void observe() {
-        int[] all = contactTimes().keySet().stream().filter(this::isRegistered).mapToInt(session -> Members.get(session, "id")).sorted().toArray();
+        int[] all = contactTimes().keySet().stream()
+                .filter(this::isRegistered)
+                .mapToInt(session -> Members.get(session, "id"))
+                .sorted()
+                .toArray();
         int[] orphaned = java.util.Arrays.stream(all).filter(this::isOrphaned).toArray();
         String now = java.util.Arrays.toString(all) + java.util.Arrays.toString(orphaned);
         if (!now.equals(sessions)) {
@@ -134,8 +142,10 @@ final class Controller extends Node {
     void handle(Call call) {
         Envelope envelope = call.envelope();
         AbstractRequest request = envelope.context().parseRequest(envelope.bytes()).request;
-        ControllerRequestContext context = new ControllerRequestContext(envelope.context().header.data(), KafkaPrincipal.ANONYMOUS, OptionalLong.empty());
-        run(() -> decide(context, request).whenComplete((response, e) -> call.respond(e == null ? response : request.getErrorResponse(0, e))));
+        ControllerRequestContext context = new ControllerRequestContext(
+                envelope.context().header.data(), KafkaPrincipal.ANONYMOUS, OptionalLong.empty());
+        run(() -> decide(context, request)
+                .whenComplete((response, e) -> call.respond(e == null ? response : request.getErrorResponse(0, e))));
     }
 
     @Override
@@ -161,7 +171,8 @@ final class Controller extends Node {
         }
         if (request.data() instanceof BrokerRegistrationRequestData data) {
             return kafka.registerBroker(context, data)
-                    .thenApply(reply -> new BrokerRegistrationResponse(new BrokerRegistrationResponseData().setBrokerEpoch(reply.epoch())));
+                    .thenApply(reply -> new BrokerRegistrationResponse(
+                            new BrokerRegistrationResponseData().setBrokerEpoch(reply.epoch())));
         }
         return kafka.processBrokerHeartbeat(context, (BrokerHeartbeatRequestData) request.data())
                 .thenApply(reply -> new BrokerHeartbeatResponse(new BrokerHeartbeatResponseData()
@@ -202,6 +213,8 @@ final class Controller extends Node {
 
     private boolean isOrphaned(int id) {
         Broker running = cluster().broker(id);
-        return !running.isAlive() || !running.incarnation().equals(log.image().cluster().broker(id).incarnationId());
+        return !running.isAlive()
+                || !running.incarnation()
+                        .equals(log.image().cluster().broker(id).incarnationId());
     }
 }

@@ -24,7 +24,8 @@ final class ControllerChannel implements NodeToControllerChannelManager {
     }
 
     @Override
-    public void sendRequest(AbstractRequest.Builder<? extends AbstractRequest> request, ControllerRequestCompletionHandler handler) {
+    public void sendRequest(
+            AbstractRequest.Builder<? extends AbstractRequest> request, ControllerRequestCompletionHandler handler) {
         queue.add(new Item(request, handler));
         if (queue.size() == 1) {
             sendFirst();
@@ -51,7 +52,8 @@ final class ControllerChannel implements NodeToControllerChannelManager {
 
     private void sendFirst() {
         if (isOpen && !queue.isEmpty()) {
-            broker.call(Controller.NAME, queue.getFirst().request(), this::received).send();
+            broker.call(Controller.NAME, queue.getFirst().request(), this::received)
+                    .send();
         }
     }
 

@@ -25,7 +25,8 @@ record Envelope(String header, String to, AbstractRequest request, RequestContex
 
     /** Builds a request in the newest stable version. */
     static Envelope of(String from, String to, AbstractRequest.Builder<?> builder) {
-        short version = (short) Math.min(builder.latestAllowedVersion(), builder.apiKey().latestVersion(false));
+        short version = (short)
+                Math.min(builder.latestAllowedVersion(), builder.apiKey().latestVersion(false));
         AbstractRequest request = builder.build(version);
         RequestContext context = new RequestContext(
                 new RequestHeader(builder.apiKey(), version, from, 0),
@@ -43,7 +44,9 @@ record Envelope(String header, String to, AbstractRequest request, RequestContex
 
     /** Returns the bytes of the request. They are a copy, because a leader writes offsets into the batches that it receives. */
     ByteBuffer bytes() {
-        return ByteBuffer.allocate(serialized.remaining()).put(serialized.duplicate()).flip();
+        return ByteBuffer.allocate(serialized.remaining())
+                .put(serialized.duplicate())
+                .flip();
     }
 
     /** Returns a response as the sender parses it, or null if another thread has truncated or closed a segment since it was read. */

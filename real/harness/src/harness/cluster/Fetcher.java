@@ -55,7 +55,9 @@ public final class Fetcher extends Loop {
     public static Object send(Object sender, Object[] arguments) throws IOException {
         Fetcher fetcher = (Fetcher) Loop.current();
         AbstractRequest.Builder<?> request = (AbstractRequest.Builder<?>) arguments[0];
-        ClientResponse response = request.apiKey() == ApiKeys.FETCH ? fetcher.response : fetcher.call(request).exchange();
+        ClientResponse response = request.apiKey() == ApiKeys.FETCH
+                ? fetcher.response
+                : fetcher.call(request).exchange();
         if (response == null) {
             throw new IOException("the connection to broker " + fetcher.leader + " is closed");
         }

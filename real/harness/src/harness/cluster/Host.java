@@ -51,7 +51,8 @@ final class Host {
         disk.erase();
         // The first hundred ids are reserved.
         Uuid directory = new Uuid(id + 1L, 100 + formats++);
-        String identity = "version=1\nnode.id=" + id + "\ncluster.id=" + Cluster.ID + "\ndirectory.id=" + directory + "\n";
+        String identity =
+                "version=1\nnode.id=" + id + "\ncluster.id=" + Cluster.ID + "\ndirectory.id=" + directory + "\n";
         Unchecked.run(() -> Files.writeString(new File(disk.folder(), "meta.properties").toPath(), identity));
         reportRecords();
     }

@@ -30,7 +30,8 @@ final class MetadataLog {
     }
 
     static MetadataBatchLoader loader(MetadataBatchLoader.MetadataUpdater updater) {
-        return Wiring.of(Wiring.of().make("LogContext"), Time.SYSTEM, Node.FAULTS, updater).make(MetadataBatchLoader.class);
+        return Wiring.of(Wiring.of().make("LogContext"), Time.SYSTEM, Node.FAULTS, updater)
+                .make(MetadataBatchLoader.class);
     }
 
     /** Returns the metadata after the last batch. */

@@ -31,16 +31,29 @@ final class Operator {
     }
 
     void create(Setup.Topic described) {
-        CreatableTopic topic = new CreatableTopic().setName(described.name()).setNumPartitions(-1).setReplicationFactor((short) -1);
+        CreatableTopic topic = new CreatableTopic()
+                .setName(described.name())
+                .setNumPartitions(-1)
+                .setReplicationFactor((short) -1);
         for (List<Integer> replicas : described.assignment()) {
-            topic.assignments().add(new CreatableReplicaAssignment().setPartitionIndex(topic.assignments().size()).setBrokerIds(replicas));
+            topic.assignments()
+                    .add(new CreatableReplicaAssignment()
+                            .setPartitionIndex(topic.assignments().size())
+                            .setBrokerIds(replicas));
         }
-        described.settings().forEach((name, value) -> topic.configs().add(new CreatableTopicConfig().setName(name).setValue(value)));
+        described
+                .settings()
+                .forEach((name, value) -> topic.configs()
+                        .add(new CreatableTopicConfig().setName(name).setValue(value)));
         CreateTopicsRequestData request = new CreateTopicsRequestData();
         request.topics().add(topic);
-        var result = this.<CreateTopicsResponseData>ask("createTopics", request, Set.of()).topics().iterator().next();
+        var result = this.<CreateTopicsResponseData>ask("createTopics", request, Set.of())
+                .topics()
+                .iterator()
+                .next();
         if (result.errorCode() != Errors.NONE.code()) {
-            throw new IllegalArgumentException("it refuses the topic " + described.name() + ": " + result.errorMessage());
+            throw new IllegalArgumentException(
+                    "it refuses the topic " + described.name() + ": " + result.errorMessage());
         }
         cluster.topics().created(described.name(), result.topicId());
     }
@@ -48,7 +61,10 @@ final class Operator {
     void elect(int index, ElectionType type) {
         TopicPartition partition = cluster.topics().get(index);
         ElectLeadersRequestData request = new ElectLeadersRequestData().setElectionType(type.value);
-        request.topicPartitions().add(new ElectLeadersRequestData.TopicPartitions().setTopic(partition.topic()).setPartitions(List.of(partition.partition())));
+        request.topicPartitions()
+                .add(new ElectLeadersRequestData.TopicPartitions()
+                        .setTopic(partition.topic())
+                        .setPartitions(List.of(partition.partition())));
         ElectLeadersResponseData response = ask("electLeaders", request);
         report(response.replicaElectionResults().get(0).partitionResult().get(0).errorCode());
     }
@@ -56,15 +72,20 @@ final class Operator {
     /** Starts a reassignment, or cancels it if the target is null. */
     void reassign(int index, List<Integer> target) {
         TopicPartition partition = cluster.topics().get(index);
-        ReassignablePartition move = new ReassignablePartition().setPartitionIndex(partition.partition()).setReplicas(target);
-        ReassignableTopic topic = new ReassignableTopic().setName(partition.topic()).setPartitions(List.of(move));
-        AlterPartitionReassignmentsResponseData response = ask("alterPartitionReassignments", new AlterPartitionReassignmentsRequestData().setTopics(List.of(topic)));
+        ReassignablePartition move = new ReassignablePartition()
+                .setPartitionIndex(partition.partition())
+                .setReplicas(target);
+        ReassignableTopic topic =
+                new ReassignableTopic().setName(partition.topic()).setPartitions(List.of(move));
+        AlterPartitionReassignmentsResponseData response = ask(
+                "alterPartitionReassignments", new AlterPartitionReassignmentsRequestData().setTopics(List.of(topic)));
         report(response.responses().get(0).partitions().get(0).errorCode());
     }
 
     void set(String topic, String name, String value) {
         ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
-        Map<ConfigResource, ApiError> errors = ask("incrementalAlterConfigs", Map.of(resource, Map.of(name, Map.entry(AlterConfigOp.OpType.SET, value))));
+        Map<ConfigResource, ApiError> errors = ask(
+                "incrementalAlterConfigs", Map.of(resource, Map.of(name, Map.entry(AlterConfigOp.OpType.SET, value))));
         report(errors.get(resource).error().code());
     }
 

@@ -25,7 +25,8 @@ public final class Requests {
 
     void handle(Object apis, Call call) {
         Envelope envelope = call.envelope();
-        Object request = Wiring.of(envelope.context(), MemoryPool.NONE, envelope.bytes()).make("RequestChannel$Request|Request");
+        Object request =
+                Wiring.of(envelope.context(), MemoryPool.NONE, envelope.bytes()).make("RequestChannel$Request|Request");
         open.put(request, call);
         HANDLED.set(call);
         try {
@@ -36,7 +37,8 @@ public final class Requests {
     }
 
     static scala.Option<?> purgatory(String name, int broker) {
-        return scala.Option.apply(new DelayedOperationPurgatory<DelayedOperation>(name, new Timeouts(), broker, PURGE_INTERVAL, false, true));
+        return scala.Option.apply(new DelayedOperationPurgatory<DelayedOperation>(
+                name, new Timeouts(), broker, PURGE_INTERVAL, false, true));
     }
 
     @Hook.Replaces("RequestChannel.sendResponse")

@@ -12,15 +12,24 @@ import java.util.Set;
 /** Values for the parts of a broker that have nothing to do with replication, such as its coordinators. */
 public final class Blanks {
     private static final Map<Class<?>, Object> BY_TYPE = new HashMap<>(Map.of(
-            boolean.class, false,
-            int.class, 0,
-            long.class, 0L,
-            String.class, "",
-            Optional.class, Optional.empty(),
-            List.class, List.of(),
-            Set.class, Set.of(),
-            scala.Option.class, scala.Option.empty(),
-            scala.collection.Seq.class, scala.collection.immutable.Nil$.MODULE$));
+            boolean.class,
+            false,
+            int.class,
+            0,
+            long.class,
+            0L,
+            String.class,
+            "",
+            Optional.class,
+            Optional.empty(),
+            List.class,
+            List.of(),
+            Set.class,
+            Set.of(),
+            scala.Option.class,
+            scala.Option.empty(),
+            scala.collection.Seq.class,
+            scala.collection.immutable.Nil$.MODULE$));
 
     private Blanks() {}
 
@@ -37,7 +46,8 @@ public final class Blanks {
     private static Object make(Class<?> type) {
         if (type.isInterface()) {
             // The only question to such a part is whether a request or a setting is allowed.
-            return implement(type, (self, method, arguments) -> method.getReturnType() == boolean.class ? Boolean.TRUE : null);
+            return implement(
+                    type, (self, method, arguments) -> method.getReturnType() == boolean.class ? Boolean.TRUE : null);
         }
         return Modifier.isAbstract(type.getModifiers()) ? null : Memory.allocate(type);
     }

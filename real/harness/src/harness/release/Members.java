@@ -89,7 +89,8 @@ public final class Members {
     private static boolean takes(Constructor<?> constructor, Object[] arguments) {
         Class<?>[] types = constructor.getParameterTypes();
         return types.length == arguments.length
-                && IntStream.range(0, types.length).allMatch(index -> types[index].isPrimitive() || types[index].isInstance(arguments[index]));
+                && IntStream.range(0, types.length)
+                        .allMatch(index -> types[index].isPrimitive() || types[index].isInstance(arguments[index]));
     }
 
     private static Method findMethod(Class<?> type, String name, int parameters) {

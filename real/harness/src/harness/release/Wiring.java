@@ -48,7 +48,8 @@ public final class Wiring {
 
     /** Calls the public constructor with the most parameters. */
     public <T> T make(Class<T> type) {
-        Callee callee = CALLEES.computeIfAbsent(new Key(type, "new"), key -> widest(key, List.of(type.getConstructors())));
+        Callee callee =
+                CALLEES.computeIfAbsent(new Key(type, "new"), key -> widest(key, List.of(type.getConstructors())));
         return type.cast(Unchecked.get(() -> ((Constructor<?>) callee.executable()).newInstance(arguments(callee))));
     }
 

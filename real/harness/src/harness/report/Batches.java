@@ -53,7 +53,8 @@ public final class Batches {
             }
             long firstRecord = (bytes.getLong(position + BASE_TIMESTAMP) - FIRST_TIMESTAMP_MS) / RECORD_DISTANCE_MS;
             int count = bytes.getInt(position + RECORD_COUNT);
-            batches.add(new Batch(bytes.getLong(position), bytes.getInt(position + LEADER_EPOCH), firstRecord, count, position));
+            batches.add(new Batch(
+                    bytes.getLong(position), bytes.getInt(position + LEADER_EPOCH), firstRecord, count, position));
             position += size;
         }
         return batches;

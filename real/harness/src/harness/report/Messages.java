@@ -36,7 +36,8 @@ public final class Messages {
         } else if (message instanceof AlterPartitionResponseData response) {
             fields.decision(response);
         } else if (message instanceof BrokerHeartbeatRequestData request) {
-            event.word(request.wantShutDown() ? "wants=shutdown" : request.wantFence() ? "wants=fence" : "wants=unfence");
+            event.word(
+                    request.wantShutDown() ? "wants=shutdown" : request.wantFence() ? "wants=fence" : "wants=unfence");
         } else if (message instanceof BrokerHeartbeatResponseData response) {
             fields.error(response.errorCode());
         } else if (message instanceof BrokerRegistrationResponseData response) {
@@ -67,7 +68,9 @@ public final class Messages {
                 add("high_watermark", partition.highWatermark());
                 add("end_offset", partition.divergingEpoch().endOffset());
                 if (partition.records() != null && partition.records().sizeInBytes() > 0) {
-                    event.word("records=" + Batches.text(Batches.of(Members.<java.nio.ByteBuffer>call(partition.records(), "buffer"))));
+                    event.word("records="
+                            + Batches.text(
+                                    Batches.of(Members.<java.nio.ByteBuffer>call(partition.records(), "buffer"))));
                 }
             }
         }
@@ -79,7 +82,9 @@ public final class Messages {
                 add("partition", topics.index(topic.topicId(), partition.partitionIndex()));
                 add("epoch", partition.leaderEpoch());
                 add("partition_epoch", partition.partitionEpoch());
-                isr(partition.newIsrWithEpochs().stream().map(member -> member.brokerId()).toList());
+                isr(partition.newIsrWithEpochs().stream()
+                        .map(member -> member.brokerId())
+                        .toList());
             }
         }
     }
@@ -98,7 +103,8 @@ public final class Messages {
     /** The request of a client is about one partition, which the sender of the command knows. */
     private void ofClient(ApiMessage message) {
         if (message instanceof ProduceResponseData response) {
-            var partition = response.responses().iterator().next().partitionResponses().get(0);
+            var partition =
+                    response.responses().iterator().next().partitionResponses().get(0);
             error(partition.errorCode());
             add("offset", partition.baseOffset());
         } else if (message instanceof ListOffsetsResponseData response) {
@@ -106,7 +112,13 @@ public final class Messages {
             error(partition.errorCode());
             add("offset", partition.offset());
         } else if (message instanceof DeleteRecordsResponseData response) {
-            error(response.topics().iterator().next().partitions().iterator().next().errorCode());
+            error(response.topics()
+                    .iterator()
+                    .next()
+                    .partitions()
+                    .iterator()
+                    .next()
+                    .errorCode());
         }
     }
 

@@ -17,7 +17,10 @@ public final class MetadataObserver {
         for (BrokerRegistration broker : new TreeMap<>(after.cluster().brokers()).values()) {
             if (!broker.equals(before.cluster().broker(broker.id()))) {
                 String state = broker.fenced() ? "fenced" : broker.inControlledShutdown() ? "stopping" : "unfenced";
-                Report.add("registration").number(broker.id()).number(broker.epoch()).word(state);
+                Report.add("registration")
+                        .number(broker.id())
+                        .number(broker.epoch())
+                        .word(state);
             }
         }
         for (int index = 0; index < topics.count(); index++) {
@@ -38,7 +41,8 @@ public final class MetadataObserver {
     }
 
     private static void reportSettings(MetadataImage image, Topics topics, int index) {
-        ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, topics.get(index).topic());
+        ConfigResource topic =
+                new ConfigResource(ConfigResource.Type.TOPIC, topics.get(index).topic());
         Map<String, String> settings = image.configs().configMapForResource(topic);
         if (!settings.isEmpty()) {
             Report.add("settings")

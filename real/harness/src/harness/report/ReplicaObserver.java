@@ -64,7 +64,10 @@ public final class ReplicaObserver {
         text.append(epochs.isEmpty() ? "-" : "");
         String separator = "";
         for (var entry : epochs.entrySet()) {
-            text.append(separator).append(entry.getKey()).append(':').append(Members.<Long>get(entry.getValue(), "startOffset"));
+            text.append(separator)
+                    .append(entry.getKey())
+                    .append(':')
+                    .append(Members.<Long>get(entry.getValue(), "startOffset"));
             separator = ",";
         }
     }
@@ -74,7 +77,8 @@ public final class ReplicaObserver {
         LeaderAndIsr proposal = state.isInflight() ? Members.call(state, "sentLeaderAndIsr") : null;
         Report.appendList(text, Values.ids(state.isr())).append(' ');
         Report.appendList(text, Values.ids(state.maximalIsr())).append(' ');
-        Report.appendList(text, proposal == null ? null : Values.ids(proposal.isr())).append(' ');
+        Report.appendList(text, proposal == null ? null : Values.ids(proposal.isr()))
+                .append(' ');
         String separator = "";
         for (int id : Values.ids(partition.assignmentState().replicas())) {
             var follower = partition.getReplica(id);

@@ -78,12 +78,14 @@ public final class Disk {
     }
 
     @Hook.Redirects(CHANNEL)
-    public static FileChannel open(Path path, Set<? extends OpenOption> options, FileAttribute<?>... attributes) throws IOException {
+    public static FileChannel open(Path path, Set<? extends OpenOption> options, FileAttribute<?>... attributes)
+            throws IOException {
         return own().opened(path, FileChannel.open(path, options, attributes));
     }
 
     @Hook.Redirects(CHANNEL)
-    public static MappedByteBuffer map(FileChannel channel, FileChannel.MapMode mode, long position, long size) throws IOException {
+    public static MappedByteBuffer map(FileChannel channel, FileChannel.MapMode mode, long position, long size)
+            throws IOException {
         MappedByteBuffer index = channel.map(mode, position, size);
         own().indexes.add(index);
         return index;

@@ -145,7 +145,8 @@ public final class Race {
         boolean hasSynchronizedMethods = second.monitors.stream()
                 .flatMap(monitor -> Arrays.stream(monitor.getClass().getDeclaredMethods()))
                 .anyMatch(method -> Modifier.isSynchronized(method.getModifiers()));
-        ThreadInfo info = ManagementFactory.getThreadMXBean().getThreadInfo(new long[] {thread.getId()}, true, false)[0];
+        ThreadInfo info =
+                ManagementFactory.getThreadMXBean().getThreadInfo(new long[] {thread.getId()}, true, false)[0];
         return hasSynchronizedMethods || info.getLockedMonitors().length > second.monitors.size();
     }
 
@@ -155,7 +156,8 @@ public final class Race {
                 .walk(frames -> frames.filter(Race::isOfKafka).findFirst())
                 .orElseThrow();
         String type = frame.getClassName();
-        return type.substring(type.lastIndexOf('.') + 1) + "." + frame.getMethodName().replaceFirst(".*\\$\\$", "");
+        return type.substring(type.lastIndexOf('.') + 1) + "."
+                + frame.getMethodName().replaceFirst(".*\\$\\$", "");
     }
 
     private static boolean isOfKafka(StackWalker.StackFrame frame) {

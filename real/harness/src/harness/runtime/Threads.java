@@ -72,14 +72,17 @@ public final class Threads {
         private final Object queue;
 
         EventQueue(Object queue) {
-            super(Machine.current, Members.<Thread>get(queue, "eventHandlerThread").getName());
+            super(
+                    Machine.current,
+                    Members.<Thread>get(queue, "eventHandlerThread").getName());
             this.queue = queue;
         }
 
         @Override
         protected void body() throws Exception {
             Members.call(Members.get(queue, "eventHandler"), "handleEvents");
-            Members.<org.apache.kafka.queue.EventQueue.Event>get(queue, "cleanupEvent").run();
+            Members.<org.apache.kafka.queue.EventQueue.Event>get(queue, "cleanupEvent")
+                    .run();
         }
     }
 
