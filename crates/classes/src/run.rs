@@ -346,7 +346,8 @@ impl<'r> Run<'r> {
                     .entry(kind.clone())
                     .or_insert_with(|| text.clone());
             }
-            Event::Result(None) => {
+            // A deletion of records has no result, but it changes a replica if it succeeds.
+            Event::Result(None) | Event::Replica(..) => {
                 if let Action::Command(command) = action {
                     self.history.accepted.insert(command.clone());
                 }

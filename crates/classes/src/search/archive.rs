@@ -12,6 +12,7 @@ use crate::run::History;
 
 /// The best of so many random features is continued.
 const TOURNAMENT: usize = 8;
+const RARE_VISITS_MAX: u32 = 3;
 
 /// The beginning of a run.
 #[derive(Clone, Default)]
@@ -55,6 +56,12 @@ impl Archive {
     /// Returns the price of the best known way to a feature.
     pub(super) fn price(&self, feature: Feature) -> Option<u32> {
         self.index.get(&feature).map(|at| self.cells[*at].prefix.mark.price)
+    }
+
+    pub(super) fn is_rare(&self, feature: Feature) -> bool {
+        self.index
+            .get(&feature)
+            .is_none_or(|at| self.cells[*at].visits <= RARE_VISITS_MAX)
     }
 
     /// Picks a feature that few runs have reached, and returns the way to it.

@@ -15,6 +15,7 @@ use crate::harness::Harness;
 use crate::run::{History, Run};
 use crate::setup::Setup;
 
+const WALKS_MAX: usize = 4;
 const WALK_STEPS_MAX: usize = 120;
 /// The end of a run takes as long as its walk, so only some runs have one.
 const SETTLE_PERCENT: u64 = 25;
@@ -48,6 +49,7 @@ pub(super) fn run(
         seen: FxHashSet::default(),
         features: Vec::new(),
         buffer: Vec::new(),
+        rare: 0,
     };
     let (mut run, held) = match origin {
         Origin::Archived(prefix) => (repeat(setup, harness, prefix)?, Arc::clone(&prefix.mark.held)),
@@ -55,14 +57,23 @@ pub(super) fn run(
     };
     // The features of the first state count as old, so that a run does not credit itself with what it has inherited.
     notes.skip(&run);
-    let mut walk = Walk::new(Stream::new(seed, Purpose::Schedule), &run, &held);
-    for _ in 0..WALK_STEPS_MAX {
-        let next = run.history().violation.is_none().then(|| walk.next(&run));
-        let Some(action) = next.flatten() else { break };
-        run.take(&action)?;
-        notes.look(&run, &walk.held);
+    let (mut random, mut held) = (Stream::new(seed, Purpose::Schedule), Held::clone(&held));
+    for _ in 0..WALKS_MAX {
+        let before = notes.rare;
+        let mut walk = Walk::new(&mut random, &run, held);
+        for _ in 0..WALK_STEPS_MAX {
+            let next = run.history().violation.is_none().then(|| walk.next(&run));
+            let Some(action) = next.flatten() else { break };
+            run.take(&action)?;
+            notes.look(&run, &walk.held);
+        }
+        held = walk.held;
+        // A new cluster costs as much as a hundred steps, so a run that is on to something goes on.
+        if notes.rare == before {
+            break;
+        }
     }
-    if run.history().violation.is_none() && walk.chance(SETTLE_PERCENT) {
+    if run.history().violation.is_none() && random.below(100) < SETTLE_PERCENT {
         run.take(&Action::Settle)?;
     }
     Ok(Trial {
@@ -105,6 +116,8 @@ struct Notes<'n> {
     seen: FxHashSet<Feature>,
     features: Vec<(Feature, Option<Mark>)>,
     buffer: Vec<Feature>,
+    /// The number of those that hardly any earlier run has reached.
+    rare: usize,
 }
 
 impl Notes<'_> {
@@ -127,6 +140,7 @@ impl Notes<'_> {
             (history.actions.len() + PRICE_OF_FAULT * history.spent.len() + PRICE_OF_SEND * sends.count()) as u32;
         let mut mark = None;
         for feature in self.buffer.drain(..).filter(|feature| self.seen.insert(*feature)) {
+            self.rare += usize::from(self.archive.is_rare(feature));
             let is_better = self.archive.price(feature).is_none_or(|known| price < known);
             let way = is_better.then(|| {
                 let new = || Mark {

@@ -17,8 +17,8 @@ const RACE_WEIGHT: u32 = 16;
 pub(super) type Held = BTreeSet<Action>;
 
 /// The choices of one run, with the odds that it has drawn for them.
-pub(super) struct Walk {
-    random: Stream,
+pub(super) struct Walk<'w> {
+    random: &'w mut Stream,
     pub(super) held: Held,
     /// The number of steps and holds that are not prompt deliveries.
     moves_left: u64,
@@ -40,11 +40,10 @@ enum Move {
     Background,
 }
 
-impl Walk {
+impl<'w> Walk<'w> {
     /// Begins a walk in the state of a run, which an earlier one has left with these deliveries held back.
-    pub(super) fn new(mut random: Stream, run: &Run<'_>, inherited: &Held) -> Self {
+    pub(super) fn new(random: &'w mut Stream, run: &Run<'_>, mut held: Held) -> Self {
         let keep_percent = *random.pick(&[100, 100, 70, 0]).expect("it has items");
-        let mut held = inherited.clone();
         held.retain(|_| random.below(100) < keep_percent);
         // What makes a state rare is often in flight, and would be gone after the next few deliveries.
         let freeze_percent = *random.pick(&[0, 30, 60, 100]).expect("it has items");
@@ -59,7 +58,7 @@ impl Walk {
         }
     }
 
-    pub(super) fn chance(&mut self, percent: u64) -> bool {
+    fn chance(&mut self, percent: u64) -> bool {
         self.random.below(100) < percent
     }
 

@@ -107,6 +107,7 @@ final class Cluster {
 
     void ended(Node node) {
         List.copyOf(pending.values()).forEach(item -> item.ended(node));
+        controller.brokerEnded();
     }
 
     /** Reports the state that the last command has changed. */

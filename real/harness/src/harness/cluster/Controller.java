@@ -55,6 +55,7 @@ final class Controller extends Node {
     private RaftClient.Listener<ApiMessageAndVersion> listener;
     private int committed;
     private String sessions = "";
+    private boolean mayHaveNews;
 
     Controller(Cluster cluster) {
         super(cluster);
@@ -106,6 +107,7 @@ final class Controller extends Node {
 
     /** Runs one of the periodic tasks now. */
     void runTask(String name) {
+        mayHaveNews = true;
         Object tasks = Members.get(kafka, "periodicControl");
         run(() -> Members.call(
                 tasks, "reschedule", Members.<Map<String, ?>>get(tasks, "tasks").get(name), true, false));
@@ -113,8 +115,17 @@ final class Controller extends Node {
         run(() -> loops().forEach(Loop::wake));
     }
 
+    /** Notes that a session may have lost its process. */
+    void brokerEnded() {
+        mayHaveNews = true;
+    }
+
     /** Reports the brokers that have a session, and those of them whose registered process is not running. */
     void observe() {
+        if (!mayHaveNews) {
+            return;
+        }
+        mayHaveNews = false;
         int[] all = contactTimes().keySet().stream()
                 .filter(this::isRegistered)
                 .mapToInt(session -> Members.get(session, "id"))
@@ -140,6 +151,7 @@ final class Controller extends Node {
 
     @Override
     void handle(Call call) {
+        mayHaveNews = true;
         Envelope envelope = call.envelope();
         AbstractRequest request = envelope.context().parseRequest(envelope.bytes()).request;
         ControllerRequestContext context = new ControllerRequestContext(
