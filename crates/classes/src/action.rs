@@ -131,3 +131,13 @@ pub enum Action {
     /// All faults end, and the cluster runs until it is at rest. Then the properties of liveness are checked.
     Settle,
 }
+
+impl Action {
+    /// Returns true for a timeout or a task that needs no fault of its own to fire again and again.
+    pub(crate) fn is_timer(&self) -> bool {
+        matches!(
+            self,
+            Self::Fire(..) | Self::Timeout(_) | Self::Controller(_) | Self::Lag { .. }
+        )
+    }
+}

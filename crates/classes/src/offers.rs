@@ -172,6 +172,26 @@ impl Run<'_> {
         actions
     }
 
+    /// Returns false for a timer that probably changes nothing. Most would add three steps to a run.
+    pub(crate) fn is_useful(&self, action: &Action) -> bool {
+        let cluster = self.cluster();
+        let is_needed = match action {
+            Action::Fire(id, Timer::Heartbeat) => {
+                let broker = cluster.broker(*id);
+                // The controller lets a broker shut down only after the heartbeats of all others.
+                let is_awaited = cluster.brokers.values().any(|other| other.stage == Stage::Stopping);
+                broker.stage != Stage::Serving || !broker.is_active() || is_awaited
+            }
+            // A follower joins the ISR only with a new fetch.
+            Action::Timeout(link) => cluster.leaders().any(|(leader, .., leadership)| {
+                let may_join = |id: BrokerId| !leadership.maximal_isr.contains(&id) && cluster.broker(id).is_active();
+                link.to == Node::Broker(leader) && matches!(link.from, Node::Broker(id) if may_join(id))
+            }),
+            _ => true,
+        };
+        is_needed && !self.is_idle(action)
+    }
+
     /// Returns a lag timeout for each follower, whether or not it is possible.
     pub(crate) fn lags(&self) -> impl Iterator<Item = Action> {
         self.cluster().leaders().flat_map(|(leader, partition, _, leadership)| {

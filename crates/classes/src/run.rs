@@ -35,7 +35,7 @@ pub struct Run<'r> {
     history: History,
     /// The first batch of metadata with each leader epoch.
     epochs: Vec<(u32, Partition, LeaderEpoch)>,
-    /// The number of steps that have changed any state, and that number at the last firing of each timer.
+    /// The number of changes of any state, and that number at the last firing of each timer.
     changes: u32,
     fired: BTreeMap<Action, u32>,
     last: Step,
@@ -210,6 +210,11 @@ impl<'r> Run<'r> {
         &self.budget.commands
     }
 
+    /// Returns the number of changes of any state so far.
+    pub(crate) fn changes(&self) -> u32 {
+        self.changes
+    }
+
     /// Lets all timers count as useful again.
     pub(crate) fn wake_timers(&mut self) {
         self.fired.clear();
@@ -243,10 +248,7 @@ impl<'r> Run<'r> {
         if let Some((broker, _)) = armed {
             self.note_stall(broker, action);
         }
-        if matches!(
-            action,
-            Action::Fire(..) | Action::Timeout(_) | Action::Controller(_) | Action::Lag { .. }
-        ) {
+        if action.is_timer() {
             self.fired.insert(action.clone(), self.changes);
         }
         Ok(())

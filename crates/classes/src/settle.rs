@@ -3,94 +3,94 @@
 use models::terms::Node;
 
 use crate::Error;
-use crate::action::{Action, Api, Timer};
-use crate::cluster::{Ending, Race, Stage};
+use crate::action::Action;
+use crate::cluster::{Ending, Stage};
 use crate::run::Run;
 
-/// A cluster that is still busy after so many steps for each broker repeats itself.
-const STEPS_PER_BROKER_MAX: usize = 200;
+/// A cluster that still changes after so many rounds repeats itself.
+const ROUNDS_MAX: usize = 150;
 /// A heartbeat can have an effect that no event shows, as in a controlled shutdown. So all timers fire this often without any.
 const IDLE_ROUNDS: usize = 3;
+/// Messages that answer each other for so many rounds without any change must not keep the timers from firing.
+const BUSY_ROUNDS_MAX: usize = 4;
 
 impl Run<'_> {
     /// Runs until the properties of liveness hold, and records a violation if they never do.
+    ///
+    /// Each round takes all steps of one kind that were possible at its start, so that no loop starves another step.
     pub(crate) fn settle(&mut self, show: &mut dyn FnMut(&Action, &Self)) -> Result<(), Error> {
         let had_violation = self.history().violation.is_some();
-        let mut idle_rounds = 0;
-        for _ in 0..STEPS_PER_BROKER_MAX * self.cluster().brokers.len() {
-            let action = match self.next_certain() {
-                Some(action) => action,
-                None if self.unmet().is_none() && self.is_steady() => return Ok(()),
-                None => match self.next_timer() {
-                    Some(action) => action,
-                    None if idle_rounds == IDLE_ROUNDS => break,
-                    None => {
-                        idle_rounds += 1;
-                        self.wake_timers();
-                        continue;
-                    }
-                },
-            };
-            self.perform(&action)?;
-            show(&action, self);
-            if !had_violation && self.history().violation.is_some() {
-                return Ok(());
+        let (mut idle_rounds, mut busy_rounds) = (0, 0);
+        for _ in 0..ROUNDS_MAX {
+            let mut round = self.certain();
+            if round.is_empty() || busy_rounds >= BUSY_ROUNDS_MAX {
+                if self.is_steady() && self.unmet().is_none() {
+                    return Ok(());
+                }
+                let timers = self.timers();
+                if timers.is_empty() && idle_rounds == IDLE_ROUNDS {
+                    break;
+                }
+                if timers.is_empty() {
+                    idle_rounds += 1;
+                    self.wake_timers();
+                }
+                round.extend(timers);
+                busy_rounds = 0;
             }
+            let changes = self.changes();
+            for action in round {
+                if self.cost(&action).is_some() {
+                    self.perform(&action)?;
+                    show(&action, self);
+                }
+                if !had_violation && self.history().violation.is_some() {
+                    return Ok(());
+                }
+            }
+            busy_rounds = if self.changes() == changes { busy_rounds + 1 } else { 0 };
         }
-        self.unmet().into_iter().for_each(|violation| self.fail(violation));
+        if let Some(violation) = self.unmet() {
+            self.fail(violation);
+        }
         Ok(())
     }
 
-    /// Returns true for a timer that fires again and again in a healthy cluster.
-    pub(crate) fn is_periodic(action: &Action) -> bool {
-        match action {
-            Action::Fire(_, timer) => matches!(timer, Timer::Heartbeat | Timer::Backoff(_)),
-            Action::Timeout(link) => link.api == Api::Fetch,
-            _ => false,
-        }
-    }
-
-    /// Returns a step that ends a fault, or a message or a task that does not repeat.
-    fn next_certain(&self) -> Option<Action> {
+    /// Returns the steps that end a fault, the messages and tasks that probably change something, and the retries of producers.
+    fn certain(&self) -> Vec<Action> {
         let cluster = self.cluster();
-        let is_certain = |action: &Action| match action {
+        let mut steps = self.recoveries();
+        steps.retain(|action| match action {
             // It would halt again, and the properties report it.
             Action::Start(id) => cluster.broker(*id).ending != Some(Ending::Halted),
             Action::Lag { .. } | Action::Controller(_) => false,
             _ => true,
-        };
-        let retry = || {
-            let mut sends = self.sends().into_iter();
-            sends.find(
-                |send| matches!(send, Action::Send(id, _) if self.client(*id).is_some_and(|own| own.must_retry())),
-            )
-        };
-        let delivery = || self.deliveries().into_iter().find(|action| !Self::is_periodic(action));
-        self.recoveries()
-            .into_iter()
-            .find(is_certain)
-            .or_else(delivery)
-            .or_else(retry)
+        });
+        steps.extend(self.deliveries().into_iter().filter(|action| self.is_useful(action)));
+        let must_retry = |id| self.client(id).is_some_and(|client| client.must_retry());
+        let mut sends = self.sends().into_iter();
+        steps.extend(sends.find(|send| matches!(send, Action::Send(id, _) if must_retry(*id))));
+        steps
     }
 
-    /// Returns a timer that has not fired since the last change. A lag timeout comes last, because it is certain only if all else rests.
-    fn next_timer(&self) -> Option<Action> {
+    /// Returns the timers that have not fired since the last change. A lag timeout is certain only if all else rests.
+    fn timers(&self) -> Vec<Action> {
         let tasks = self.recoveries().into_iter();
         let tasks = tasks.filter(|action| matches!(action, Action::Controller(_)));
-        let lags = self.lags().filter(|lag| self.cost(lag).is_some());
-        let mut timers = self.deliveries().into_iter().chain(tasks).chain(lags);
-        timers.find(|action| !self.is_idle(action))
+        let mut timers: Vec<Action> = self.deliveries().into_iter().chain(tasks).collect();
+        timers.retain(|action| action.is_timer() && !self.is_idle(action));
+        if timers.is_empty() {
+            timers.extend(self.lags().find(|lag| self.cost(lag).is_some() && !self.is_idle(lag)));
+        }
+        timers
     }
 
     /// Returns true if no broker is on its way to serve, so that the properties of liveness have been put to the test.
     fn is_steady(&self) -> bool {
         let cluster = self.cluster();
-        let is_racing = matches!(cluster.race, Some(Race::Stalled { .. }));
-        let is_waiting = cluster
-            .calls
-            .values()
-            .any(|call| matches!(call.link.from, Node::Client(_)));
+        let mut calls = cluster.calls.values();
+        let is_waiting = calls.any(|call| matches!(call.link.from, Node::Client(_)));
         let mut brokers = cluster.brokers.values();
-        !is_racing && !is_waiting && brokers.all(|own| own.stage == Stage::Serving && own.is_active())
+        !is_waiting && brokers.all(|own| own.stage == Stage::Serving && own.is_active())
     }
 }

@@ -209,7 +209,12 @@ impl<'f> Facts<'f> {
         let outsider = leader.filter(|id| !before.isr.contains(id) && !before.elr.contains(id));
         let Some(outsider) = outsider else { return Choice::Clean };
         let is_ordered = *self.action == Action::Command(Command::Elect(partition, Election::Unclean));
-        if before.isr.is_empty() && before.elr.is_empty() && before.last_known_elr[..] == [outsider] {
+        // The registration after an unclean shutdown removes a broker from the ELR, and elects in the same decision.
+        let leaves_elr = |id: &BrokerId| {
+            matches!(self.action, Action::Request(link) | Action::LateRequest(link)
+                if link.api == Api::BrokerRegistration && link.from == Node::Broker(*id))
+        };
+        if before.isr.is_empty() && before.elr.iter().all(leaves_elr) && before.last_known_elr[..] == [outsider] {
             Choice::LastKnown
         } else if is_ordered || cluster.settings[&partition].unclean == UncleanElection::Allowed {
             Choice::Unclean

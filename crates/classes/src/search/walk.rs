@@ -5,8 +5,7 @@ use std::collections::BTreeSet;
 use models::terms::{BrokerId, Fault};
 use sim_core::Stream;
 
-use crate::action::{Action, Batches, Timer};
-use crate::cluster::Stage;
+use crate::action::{Action, Batches};
 use crate::run::{Cost, Run};
 
 /// A step takes up to some dozen locks.
@@ -47,7 +46,7 @@ impl<'w> Walk<'w> {
         held.retain(|_| random.below(100) < keep_percent);
         // What makes a state rare is often in flight, and would be gone after the next few deliveries.
         let freeze_percent = *random.pick(&[0, 30, 60, 100]).expect("it has items");
-        let in_flight = run.deliveries().into_iter().filter(|action| !Run::is_periodic(action));
+        let in_flight = run.deliveries().into_iter().filter(|action| !action.is_timer());
         held.extend(in_flight.filter(|_| random.below(100) < freeze_percent));
         Self {
             held,
@@ -66,7 +65,7 @@ impl<'w> Walk<'w> {
     pub(super) fn next(&mut self, run: &Run<'_>) -> Option<Action> {
         loop {
             let mut prompt = run.deliveries();
-            prompt.retain(|action| !self.held.contains(action) && is_prompt(run, action));
+            prompt.retain(|action| !self.held.contains(action) && run.is_useful(action));
             let wants_move = self.moves_left > 0 && (prompt.is_empty() || self.chance(self.move_percent));
             if wants_move {
                 self.moves_left -= 1;
@@ -151,32 +150,4 @@ impl<'w> Walk<'w> {
             _ => action,
         }
     }
-}
-
-/// Returns false for a timer that probably changes nothing. Each would add three steps, so only a move in the background fires it.
-fn is_prompt(run: &Run<'_>, action: &Action) -> bool {
-    if !Run::is_periodic(action) {
-        return true;
-    }
-    let cluster = run.cluster();
-    let is_needed = match action {
-        Action::Fire(id, Timer::Heartbeat) => {
-            let broker = cluster.broker(*id);
-            // The controller lets a broker shut down only after the heartbeats of all others.
-            let is_awaited = cluster.brokers.values().any(|other| other.stage == Stage::Stopping);
-            broker.stage != Stage::Serving || !broker.is_active() || is_awaited
-        }
-        // A follower joins the ISR only with a new fetch.
-        Action::Timeout(link) => cluster.leaders().any(|(leader, .., leadership)| {
-            let mut outside = leadership
-                .followers
-                .iter()
-                .filter(|own| !leadership.maximal_isr.contains(&own.id));
-            link.to == models::terms::Node::Broker(leader)
-                && outside
-                    .any(|own| link.from == models::terms::Node::Broker(own.id) && cluster.broker(own.id).is_active())
-        }),
-        _ => true,
-    };
-    is_needed && !run.is_idle(action)
 }
