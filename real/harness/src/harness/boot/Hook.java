@@ -8,8 +8,9 @@ import java.lang.annotation.Target;
 /**
  * The annotations by which a public static method of the harness is attached to Kafka's classes.
  *
- * <p>A target is {@code Class.method} without a package, because Kafka moves its classes between releases. {@code Class.*} stands for
- * all methods without a result. A release that lacks a target is refused, unless the target ends with a question mark.
+ * <p>A target is {@code Class.method} without a package, because Kafka moves its classes between releases. A class that
+ * has been renamed is {@code New|Old}. {@code Class.*} stands for all methods without a result. A release that lacks a
+ * target is refused, unless the target ends with a question mark.
  */
 public final class Hook {
     private Hook() {}

@@ -26,8 +26,8 @@ final class Hooks {
     /** A static method of the harness. */
     record Callee(String owner, String name, String descriptor) {}
 
-    /** A hook with the method of Kafka to which it is attached. */
-    record Advice(Kind kind, String method, boolean isOptional, Callee callee) {
+    /** A hook with the method of Kafka to which it is attached, and the names that its class has in any release. */
+    record Advice(Kind kind, List<String> classes, String method, boolean isOptional, Callee callee) {
         boolean fits(String name, String descriptor) {
             if (method.equals("*")) {
                 return !name.startsWith("<") && Type.getReturnType(descriptor).equals(Type.VOID_TYPE);
@@ -67,18 +67,16 @@ final class Hooks {
 
     /** Returns the targets that are required, and that these jars lack. */
     List<String> missingIn(Jars jars) {
-        List<String> missing = new ArrayList<>();
-        adviceByClass.forEach((simpleName, all) -> {
-            List<Advice> required =
-                    all.stream().filter(advice -> !advice.isOptional()).toList();
-            List<MethodNode> methods = required.isEmpty() ? List.of() : jars.methodsOf(simpleName);
-            for (Advice advice : required) {
-                if (methods.stream().noneMatch(method -> advice.fits(method.name, method.desc))) {
-                    missing.add(simpleName + "." + advice.method());
-                }
-            }
-        });
-        return missing;
+        Map<String, List<MethodNode>> methods = new HashMap<>();
+        return adviceByClass.values().stream()
+                .flatMap(List::stream)
+                .filter(advice -> !advice.isOptional())
+                .filter(advice -> advice.classes().stream()
+                        .flatMap(name -> methods.computeIfAbsent(name, jars::methodsOf).stream())
+                        .noneMatch(method -> advice.fits(method.name, method.desc)))
+                .map(advice -> advice.classes().get(0) + "." + advice.method())
+                .distinct()
+                .toList();
     }
 
     private static boolean isClassFile(Path file) {
@@ -101,8 +99,10 @@ final class Hooks {
 
     private void attach(Kind kind, String target, Callee callee) {
         String[] parts = target.replace("?", "").split("\\.");
-        Advice advice = new Advice(kind, parts[1], target.endsWith("?"), callee);
-        adviceByClass.computeIfAbsent(parts[0], name -> new ArrayList<>()).add(advice);
+        Advice advice = new Advice(kind, List.of(parts[0].split("\\|")), parts[1], target.endsWith("?"), callee);
+        for (String simpleName : advice.classes()) {
+            adviceByClass.computeIfAbsent(simpleName, name -> new ArrayList<>()).add(advice);
+        }
     }
 
     private static Stream<String> targets(AnnotationNode annotation) {

@@ -4,7 +4,7 @@ import harness.report.Report;
 import java.util.List;
 
 /**
- * The known defects whose fixes the current run has. Each other class of this package is the fix of one defect, as hooks.
+ * The known defects whose fixes the current run has. Each other public class of this package fixes one defect.
  *
  * <p>A fix has no effect unless it is chosen, but it always reports that a run has reached its defect.
  */
@@ -13,8 +13,10 @@ public final class Fixes {
 
     private Fixes() {}
 
+    /** Begins a run. */
     public static void choose(List<String> defects) {
         chosen = defects;
+        Notes.clearAll();
     }
 
     /** Returns true if a fix has to act. Call it only where Kafka is about to do what the fix prevents. */

@@ -40,6 +40,16 @@ public final class Members {
         return (T) Unchecked.get(() -> field(target.getClass(), name).get(target));
     }
 
+    /** Returns true if an object has a field with this name. */
+    public static boolean has(Object target, String name) {
+        return findField(target.getClass(), name) != null;
+    }
+
+    /** Returns the object that encloses one of an inner class of Java or Scala. */
+    public static Object outer(Object inner) {
+        return get(inner, has(inner, "$outer") ? "$outer" : "this$0");
+    }
+
     public static void set(Object target, String name, Object value) {
         Unchecked.run(() -> field(target.getClass(), name).set(target, value));
     }
@@ -101,20 +111,34 @@ public final class Members {
     }
 
     private static Field field(Class<?> type, String name) {
-        Field known = FIELDS.get(type).get(name);
-        if (known != null) {
-            return known;
+        Field field = findField(type, name);
+        if (field == null) {
+            throw new Misfit("field " + type.getName() + "." + name);
         }
+        return field;
+    }
+
+    /** Returns a field, or null. */
+    private static Field findField(Class<?> type, String name) {
+        Map<String, Field> known = FIELDS.get(type);
+        Field field = known.get(name);
+        if (field == null && !known.containsKey(name)) {
+            field = searchField(type, name);
+            known.put(name, field);
+        }
+        return field;
+    }
+
+    private static Field searchField(Class<?> type, String name) {
         for (Class<?> owner = type; owner != null; owner = owner.getSuperclass()) {
             for (Field field : owner.getDeclaredFields()) {
                 if (isCalled(field.getName(), name)) {
                     field.setAccessible(true);
-                    FIELDS.get(type).put(name, field);
                     return field;
                 }
             }
         }
-        throw new Misfit("field " + type.getName() + "." + name);
+        return null;
     }
 
     /** Scala prefixes a private member with its class if a closure uses it. */

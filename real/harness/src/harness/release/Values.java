@@ -12,11 +12,19 @@ import scala.jdk.javaapi.CollectionConverters;
 public final class Values {
     private Values() {}
 
-    /** Returns a collection of broker ids in ascending order. */
-    public static int[] ids(Object collection) {
-        Collection<?> all = collection instanceof scala.collection.Iterable<?> scala
+    public static Collection<?> collection(Object collection) {
+        return collection instanceof scala.collection.Iterable<?> scala
                 ? CollectionConverters.asJavaCollection(scala)
                 : (Collection<?>) collection;
+    }
+
+    public static <K, V> Map<K, V> map(Object map) {
+        return cast(map instanceof scala.collection.Map<?, ?> scala ? CollectionConverters.asJava(scala) : map);
+    }
+
+    /** Returns a collection of broker ids in ascending order. */
+    public static int[] ids(Object collection) {
+        Collection<?> all = collection(collection);
         int[] ids = new int[all.size()];
         int count = 0;
         for (Object id : all) {
