@@ -14,7 +14,7 @@ use models::terms::{
 
 use crate::action::{Action, Api, Timer};
 use crate::clients::Client;
-use crate::cluster::{CallStage, Cluster, Ending, Leadership, Replica, Session};
+use crate::cluster::{CallStage, Cluster, Ending, Leadership, Replica};
 use crate::event::Event;
 
 /// The parts of the cluster that a step has changed.
@@ -37,7 +37,7 @@ pub(crate) struct Facts<'f> {
     action: &'f Action,
     pub(crate) changes: Changes,
     pub(crate) all: Vec<(Node, Fact)>,
-    /// The brokers with a new registration.
+    /// The brokers whose running processes have registered.
     registered: Brokers,
     /// The leaders that have sent a successful response to a producer with `acks=all`.
     promised: Vec<(BrokerId, Partition)>,
@@ -63,15 +63,7 @@ impl<'f> Facts<'f> {
                 let fact = self.decision(cluster, *partition, state);
                 self.all.push((Node::Controller, fact));
             }
-            Event::Registration(id, epoch, _) => {
-                self.changes.has_metadata = true;
-                let is_new = cluster
-                    .broker(*id)
-                    .registration
-                    .is_none_or(|(known, _)| known != *epoch);
-                self.registered.extend(is_new.then_some(*id));
-            }
-            Event::Settings(..) => self.changes.has_metadata = true,
+            Event::Registration(..) | Event::Settings(..) => self.changes.has_metadata = true,
             Event::Records(id, partition, _) | Event::Replica(id, partition, _) => self.keep(cluster, *id, *partition),
             Event::Process { broker, stage, .. } if *stage != cluster.broker(*broker).stage => {
                 let partitions = cluster.broker(*broker).replicas.keys();
@@ -83,6 +75,12 @@ impl<'f> Facts<'f> {
                     .extend((*ending != Ending::Exited).then_some((Node::Broker(*id), Fact::Crashed)));
             }
             Event::Result(None) => self.limits(),
+            // A late registration gets no response. If it is of an earlier process, it says nothing about the disk as it is now.
+            Event::Call(_, call) if call.link.api == Api::BrokerRegistration && call.stage == CallStage::Response => {
+                if let (Node::Broker(id), None) = (call.link.from, &call.response.error) {
+                    self.registered.push(id);
+                }
+            }
             Event::Call(_, call) if call.link.api == Api::Produce && call.stage == CallStage::Response => {
                 let (Node::Client(client), Node::Broker(leader)) = (call.link.from, call.link.to) else {
                     return;
@@ -104,12 +102,8 @@ impl<'f> Facts<'f> {
         image_epoch: impl Fn(BrokerId, Partition) -> LeaderEpoch,
     ) {
         for id in &self.registered {
-            let broker = cluster.broker(*id);
-            // The late registration of an earlier process tells the controller nothing about the disk as it is now.
-            if broker.session == Session::Live {
-                self.all
-                    .push((Node::Controller, Fact::Registered(*id, BrokerEpoch(broker.life))));
-            }
+            let epoch = BrokerEpoch(cluster.broker(*id).life);
+            self.all.push((Node::Controller, Fact::Registered(*id, epoch)));
         }
         let changes = std::mem::take(&mut self.changes);
         for (&(id, partition), before) in &changes.replicas {
