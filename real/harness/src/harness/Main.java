@@ -11,6 +11,7 @@ import java.io.InputStreamReader;
 import java.io.OutputStreamWriter;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 
 /** Responds to each line of its input with one line, until the input ends. */
 public final class Main {
@@ -48,8 +49,6 @@ public final class Main {
         return isOurs && cause.getMessage() != null
                 ? cause.getMessage()
                 : cause + " in "
-                        + java.util.Arrays.stream(cause.getStackTrace())
-                                .findFirst()
-                                .orElse(null);
+                        + Arrays.stream(cause.getStackTrace()).findFirst().orElse(null);
     }
 }

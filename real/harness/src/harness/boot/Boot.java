@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Loads the harness and Kafka, whose classes pass through the {@link Rewriter}. As a function, it finds them by their simple names. */
+/**
+ * Loads the harness and Kafka, whose classes pass through the {@link Rewriter}. As a function, it finds them by their
+ * simple names.
+ */
 public final class Boot extends URLClassLoader implements Function<String, List<String>> {
     /** Kafka's log goes to the harness, so the loader leaves out the libraries that would write it. */
     private static final List<String> LOGGING = List.of("log4j-slf4j", "logback", "slf4j-reload4j", "slf4j-simple");

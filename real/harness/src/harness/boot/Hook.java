@@ -22,7 +22,10 @@ public final class Hook {
         String[] value();
     }
 
-    /** Runs {@code Object hook(Object result, Object self, Object[] arguments)} when Kafka's method returns, and returns its result. */
+    /**
+     * Runs {@code Object hook(Object result, Object self, Object[] arguments)} when Kafka's method returns, and returns
+     * its result.
+     */
     @Retention(RetentionPolicy.CLASS)
     @Target(ElementType.METHOD)
     public @interface After {
@@ -37,8 +40,8 @@ public final class Hook {
     }
 
     /**
-     * Receives Kafka's calls of the JDK's method with the same name and parameters. The value is its class, such as {@code
-     * java/lang/System}. The receiver of a call becomes the first argument.
+     * Receives Kafka's calls of the JDK's method with the same name and parameters. The value is its class, such as
+     * {@code java/lang/System}. The receiver of a call becomes the first argument.
      */
     @Retention(RetentionPolicy.CLASS)
     @Target(ElementType.METHOD)

@@ -15,8 +15,12 @@ import org.objectweb.asm.tree.AnnotationNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.MethodNode;
 
-/** All methods with a {@link Hook}. They are read from class files, because loading them would load Kafka's classes too early. */
+/**
+ * All methods with a {@link Hook}. They are read from class files, because loading them would load Kafka's classes too
+ * early.
+ */
 final class Hooks {
+    /** When a hook runs. */
     enum Kind {
         BEFORE,
         AFTER,

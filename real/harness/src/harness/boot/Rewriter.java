@@ -13,7 +13,9 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.commons.GeneratorAdapter;
 
-/** Attaches the {@link Hooks} to a class of Kafka, and lets the harness see its threads and monitors. It adds no branch. */
+/**
+ * Attaches the {@link Hooks} to a class of Kafka, and lets the harness see its threads and monitors. It adds no branch.
+ */
 final class Rewriter {
     private static final String THREADS = "harness/runtime/Threads";
     private static final String LOCKS = "harness/runtime/Locks";

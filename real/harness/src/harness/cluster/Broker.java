@@ -104,7 +104,9 @@ final class Broker extends Node {
         host.disk().closeAll();
     }
 
-    /** Lets {@code replica.lag.time.max.ms} pass since a follower's last fetch, and checks the ISR of that partition. */
+    /**
+     * Lets {@code replica.lag.time.max.ms} pass since a follower's last fetch, and checks the ISR of that partition.
+     */
     void lag(int index, int follower) {
         Partition partition = partition(index);
         AtomicReference<Object> state =

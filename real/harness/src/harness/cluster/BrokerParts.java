@@ -4,9 +4,12 @@ import harness.release.Blanks;
 import harness.release.Members;
 import harness.release.Values;
 import harness.release.Wiring;
+import harness.runtime.Halt;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import kafka.log.LogManager;
 import kafka.server.KafkaApis;
 import kafka.server.KafkaConfig;
 import kafka.server.ReplicaManager;
@@ -26,17 +29,26 @@ import org.apache.kafka.server.common.DirectoryEventHandler;
 import org.apache.kafka.server.common.KRaftVersion;
 import org.apache.kafka.server.common.TopicIdPartition;
 import org.apache.kafka.server.config.ConfigType;
+import org.apache.kafka.server.fault.FaultHandler;
 import org.apache.kafka.storage.internals.log.LogDirFailureChannel;
 import org.apache.kafka.storage.log.metrics.BrokerTopicStats;
 import scala.jdk.javaapi.CollectionConverters;
 
-/** Kafka's classes of one broker, connected as {@code BrokerServer} connects them. Those of type Object have moved between releases. */
+/**
+ * Kafka's classes of one broker, connected as {@code BrokerServer} connects them. Those of type Object have moved
+ * between releases.
+ */
 final class BrokerParts {
     private static final int PORT = 9092;
     private static final int FETCH_SESSIONS = 1000;
     private static final long FETCH_SESSION_EVICTION_MS = 120_000;
     private static final Map<String, ?> FEATURES =
             BrokerFeatures.createDefaultFeatureMap(BrokerFeatures.createDefault(false));
+    /** Kafka ends its process if it cannot load its logs or start its replica manager. */
+    private static final FaultHandler FATAL = (context, cause) -> {
+        Node.FAULTS.handleFault(context, cause);
+        throw new Halt(context);
+    };
 
     final Object logs;
     final Object lifecycle;
@@ -64,7 +76,7 @@ final class BrokerParts {
         cache = Wiring.of(id, kraftVersion).make("KRaftMetadataCache");
         logs = Wiring.of(config, cache, scheduler, time, stats, failures)
                 .with("keepPartitionMetadataFile", true)
-                .call(kafka.log.LogManager.class, "apply");
+                .call(LogManager.class, "apply");
         lifecycle = lifecycleManager();
         Supplier<Long> epoch = this::brokerEpoch;
         scala.Function0<Object> scalaEpoch = this::brokerEpoch;
@@ -84,7 +96,7 @@ final class BrokerParts {
                         scalaEpoch,
                         directories(),
                         new DelayedActionQueue())
-                .with("isShuttingDown", new java.util.concurrent.atomic.AtomicBoolean())
+                .with("isShuttingDown", new AtomicBoolean())
                 .with("delayedProducePurgatoryParam", Requests.purgatory("Produce", id))
                 .with("delayedFetchPurgatoryParam", Requests.purgatory("Fetch", id))
                 .with("delayedDeleteRecordsPurgatoryParam", Requests.purgatory("DeleteRecords", id))
@@ -95,8 +107,9 @@ final class BrokerParts {
                 ConfigType.TOPIC, Wiring.of(replicas, config, quotas).make(TopicConfigHandler.class));
         DynamicConfigPublisher settings =
                 Wiring.of(config, Node.FAULTS, handlers, "broker").make(DynamicConfigPublisher.class);
-        publisher =
-                Wiring.of(config, cache, logs, replicas, settings, Node.FAULTS).make(BrokerMetadataPublisher.class);
+        publisher = Wiring.of(config, cache, logs, replicas, settings, Node.FAULTS)
+                .with("fatalFaultHandler", FATAL)
+                .make(BrokerMetadataPublisher.class);
         loader = MetadataLog.loader(publisher::onMetadataUpdate);
     }
 
@@ -125,11 +138,9 @@ final class BrokerParts {
     }
 
     private Object lifecycleManager() {
-        Object found = Members.call(logs, "directoryIds");
-        Map<String, Uuid> byPath = found instanceof Map<?, ?>
-                ? Values.cast(found)
-                : CollectionConverters.asJava(Values.<scala.collection.Map<String, Uuid>>cast(found));
+        Map<String, Uuid> byPath = Values.map(Members.call(logs, "directoryIds"));
         Object ids = CollectionConverters.asScala(byPath.values()).toSet();
+        // Differs from Kafka: no directory is cordoned. That would only affect where new replicas are placed.
         Supplier<Boolean> canCordon = () -> false;
         return Wiring.of(config, time, Broker.LIFECYCLE, byPath, ids, canCordon).make("BrokerLifecycleManager");
     }

@@ -26,7 +26,10 @@ import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.requests.ListOffsetsRequest;
 import org.apache.kafka.common.requests.ProduceRequest;
 
-/** Sends the request of a client about one partition. The simulator has the client's state, and reads the response from its event. */
+/**
+ * Sends the request of a client about one partition. The simulator has the client's state, and reads the response from
+ * its event.
+ */
 final class Clients {
     /** A producer's id and epoch, and the sequence number of its batch. All are -1 without idempotence. */
     record Sequence(long producerId, short epoch, int first) {}
@@ -97,7 +100,10 @@ final class Clients {
                 .setTargetTimes(List.of(topic)));
     }
 
-    /** Deletes the records below an offset, or with -1 below the high watermark. The leader handles it now, and nobody waits. */
+    /**
+     * Deletes the records below an offset, or with -1 below the high watermark. The leader handles it now, and nobody
+     * waits.
+     */
     void deleteRecords(long below) {
         DeleteRecordsPartition bound = new DeleteRecordsPartition()
                 .setPartitionIndex(partition.partition())

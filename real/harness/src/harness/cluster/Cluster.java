@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 
-/** The processes of one run, and all that they can do next. It makes no choice: each step is a {@linkplain Commands command}. */
+/**
+ * The processes of one run, and all that they can do next. It makes no choice: each step is a {@linkplain Commands
+ * command}.
+ */
 final class Cluster {
     static final String ID = "AAAAAAAAAAAAAAAAAAAAZA";
     private static final int SETTLE_ROUNDS_MAX = 50;

@@ -7,6 +7,7 @@ import harness.release.Wiring;
 import harness.report.Report;
 import harness.runtime.Disk;
 import harness.runtime.Loop;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -131,8 +132,8 @@ final class Controller extends Node {
                 .mapToInt(session -> Members.get(session, "id"))
                 .sorted()
                 .toArray();
-        int[] orphaned = java.util.Arrays.stream(all).filter(this::isOrphaned).toArray();
-        String now = java.util.Arrays.toString(all) + java.util.Arrays.toString(orphaned);
+        int[] orphaned = Arrays.stream(all).filter(this::isOrphaned).toArray();
+        String now = Arrays.toString(all) + Arrays.toString(orphaned);
         if (!now.equals(sessions)) {
             sessions = now;
             Report.add("sessions").list(all).list(orphaned);

@@ -9,7 +9,10 @@ import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.server.common.ControllerRequestCompletionHandler;
 import org.apache.kafka.server.common.NodeToControllerChannelManager;
 
-/** A connection of a broker to the controller. Like {@code NodeToControllerRequestThread}, it repeats a request after a disconnect. */
+/**
+ * A connection of a broker to the controller. Like {@code NodeToControllerRequestThread}, it repeats a request after a
+ * disconnect.
+ */
 final class ControllerChannel implements NodeToControllerChannelManager {
     private record Item(AbstractRequest.Builder<?> request, ControllerRequestCompletionHandler handler) {}
 

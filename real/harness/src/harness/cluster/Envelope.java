@@ -19,7 +19,10 @@ import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 
-/** A request with its addresses. It travels as bytes, and so does its response, so that no two processes share an object. */
+/**
+ * A request with its addresses. It travels as bytes, and so does its response, so that no two processes share an
+ * object.
+ */
 record Envelope(String header, String to, AbstractRequest request, RequestContext context, ByteBuffer serialized) {
     static final String LISTENER = "PLAINTEXT";
 
@@ -42,14 +45,20 @@ record Envelope(String header, String to, AbstractRequest request, RequestContex
         return new Envelope(from + " " + to + " " + builder.apiKey().name, to, request, context, bytes);
     }
 
-    /** Returns the bytes of the request. They are a copy, because a leader writes offsets into the batches that it receives. */
+    /**
+     * Returns the bytes of the request. They are a copy, because a leader writes offsets into the batches that it
+     * receives.
+     */
     ByteBuffer bytes() {
         return ByteBuffer.allocate(serialized.remaining())
                 .put(serialized.duplicate())
                 .flip();
     }
 
-    /** Returns a response as the sender parses it, or null if another thread has truncated or closed a segment since it was read. */
+    /**
+     * Returns a response as the sender parses it, or null if another thread has truncated or closed a segment since it
+     * was read.
+     */
     ClientResponse receive(AbstractResponse response) {
         Send send = context.buildResponseSend(response);
         Socket socket = new Socket();

@@ -6,12 +6,16 @@ import harness.runtime.Loop;
 import harness.runtime.Machine;
 import harness.runtime.Race;
 import java.io.IOException;
+import java.util.List;
 import kafka.server.AbstractFetcherThread;
 import org.apache.kafka.clients.ClientResponse;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.AbstractRequest;
 
-/** A fetcher thread in two halves: {@code doWork} up to {@code processFetchRequest}, and that method when the response has arrived. */
+/**
+ * A fetcher thread in two halves: {@code doWork} up to {@code processFetchRequest}, and that method when the response
+ * has arrived.
+ */
 public final class Fetcher extends Loop {
     private final Broker broker;
     private final AbstractFetcherThread thread;
@@ -67,7 +71,7 @@ public final class Fetcher extends Loop {
     /** Ends the fetchers that are shut down. Kafka waits for their threads, so a stalled one has to go on. */
     @Hook.Replaces({"BrokerBlockingSender.initiateClose", "BrokerBlockingSender.close"})
     public static Object close(Object sender, Object[] arguments) {
-        for (Loop loop : java.util.List.copyOf(Machine.current().loops())) {
+        for (Loop loop : List.copyOf(Machine.current().loops())) {
             if (loop instanceof Fetcher fetcher && !fetcher.thread.isRunning()) {
                 if (fetcher.isRunning()) {
                     Race.finish();

@@ -57,7 +57,10 @@ final class Host {
         reportRecords();
     }
 
-    /** Removes the last records of each log, at most this number, in whole batches, and only those that Kafka has not forced to disk. */
+    /**
+     * Removes the last records of each log, at most this number, in whole batches, and only those that Kafka has not
+     * forced to disk.
+     */
     void losePower(int records) {
         for (int partition = 0; partition < topics.count(); partition++) {
             List<File> segments = Batches.segments(folderOf(partition));

@@ -7,8 +7,8 @@ import kafka.cluster.Partition;
 /**
  * A leader drops its pending ISR proposal when it receives metadata that a response has told it already.
  *
- * <p>In Kafka, {@code Partition.makeLeader} would keep a pending {@code partitionState} if the metadata has the leader's
- * own partition epoch and leader epoch, because the controller can still accept that proposal.
+ * <p>In Kafka, {@code Partition.makeLeader} would keep a pending {@code partitionState} if the metadata has the
+ * leader's own partition epoch and leader epoch, because the controller can still accept that proposal.
  */
 public final class ForgottenProposal {
     private static final Notes<Object> METADATA = new Notes<>();

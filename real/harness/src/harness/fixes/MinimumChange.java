@@ -25,7 +25,9 @@ record MinimumChange(Uuid topicId, int number, PartitionRegistration state, int 
     /** The first version of {@code PartitionChangeRecord} that has an ELR. */
     private static final short RECORD_VERSION = 2;
 
-    /** Returns the partitions that a call of {@link #CLEARS_ELR} is about. Its result is empty without the ELR feature. */
+    /**
+     * Returns the partitions that a call of {@link #CLEARS_ELR} is about. Its result is empty without the ELR feature.
+     */
     static List<MinimumChange> all(Object result, Object configuration, Object[] arguments) {
         List<MinimumChange> changes = new ArrayList<>();
         if (((List<?>) result).isEmpty()) {

@@ -7,8 +7,8 @@ import java.util.List;
 /**
  * A reassignment that replaces another one inherits its adding or removing replicas, and never reaches its target.
  *
- * <p>In Kafka, {@code ReplicationControlManager.changePartitionReassignment} would always set both lists. A replica that
- * is being added stays in its list if the new target has it, so that the reassignment still waits for it.
+ * <p>In Kafka, {@code ReplicationControlManager.changePartitionReassignment} would always set both lists. A replica
+ * that is being added stays in its list if the new target has it, so that the reassignment still waits for it.
  */
 public final class ReplacedTarget {
     private static final Notes<List<Integer>> REMOVING = new Notes<>();

@@ -14,7 +14,8 @@ import java.util.Map;
 /**
  * Calls Kafka's constructors and factories, whose long parameter lists change with each release.
  *
- * <p>A parameter gets the value with its name, or else the first value of its type, or else a {@linkplain Blanks blank}.
+ * <p>A parameter gets the value with its name, or else the first value of its type, or else a {@linkplain Blanks
+ * blank}.
  */
 public final class Wiring {
     private record Key(Class<?> type, String method) {}

@@ -1,6 +1,7 @@
 package harness.report;
 
 import harness.release.Members;
+import java.nio.ByteBuffer;
 import java.util.List;
 import org.apache.kafka.common.message.AlterPartitionRequestData;
 import org.apache.kafka.common.message.AlterPartitionResponseData;
@@ -15,7 +16,10 @@ import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Adds the main fields of a request or a response to its event, as {@code name=value}. {@code partition=} begins those of a partition. */
+/**
+ * Adds the main fields of a request or a response to its event, as {@code name=value}. {@code partition=} begins those
+ * of a partition.
+ */
 public final class Messages {
     private final Report event;
     private final Topics topics;
@@ -69,8 +73,7 @@ public final class Messages {
                 add("end_offset", partition.divergingEpoch().endOffset());
                 if (partition.records() != null && partition.records().sizeInBytes() > 0) {
                     event.word("records="
-                            + Batches.text(
-                                    Batches.of(Members.<java.nio.ByteBuffer>call(partition.records(), "buffer"))));
+                            + Batches.text(Batches.of(Members.<ByteBuffer>call(partition.records(), "buffer"))));
                 }
             }
         }

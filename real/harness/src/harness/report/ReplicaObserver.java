@@ -4,6 +4,7 @@ import harness.release.Members;
 import harness.release.Values;
 import java.io.File;
 import java.util.List;
+import java.util.Map;
 import kafka.cluster.Partition;
 import org.apache.kafka.metadata.LeaderAndIsr;
 
@@ -60,7 +61,7 @@ public final class ReplicaObserver {
         return text.toString();
     }
 
-    private static void appendEpochs(StringBuilder text, java.util.Map<Integer, Object> epochs) {
+    private static void appendEpochs(StringBuilder text, Map<Integer, Object> epochs) {
         text.append(epochs.isEmpty() ? "-" : "");
         String separator = "";
         for (var entry : epochs.entrySet()) {

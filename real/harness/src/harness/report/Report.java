@@ -4,7 +4,8 @@ import harness.release.Unchecked;
 import org.apache.kafka.common.errors.ApiException;
 
 /**
- * The response to the current command: one line of events, which are separated by {@code |}. An event is a name and some words.
+ * The response to the current command: one line of events, which are separated by {@code |}. An event is a name and
+ * some words.
  *
  * <p>{@code crates/classes/src/event.rs} describes the events.
  */
@@ -28,7 +29,10 @@ public final class Report {
         return line;
     }
 
-    /** Reports an exception that Kafka has logged or not handled. The errors of the protocol are part of its ordinary work. */
+    /**
+     * Reports an exception that Kafka has logged or not handled. The errors of the protocol are part of its ordinary
+     * work.
+     */
     public static void exception(String context, Throwable cause) {
         Throwable root = cause;
         while (root.getCause() != null) {

@@ -5,7 +5,10 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** What Kafka's classes get in place of the system's clock and random numbers. A mock {@code Time} would not reach all of them. */
+/**
+ * What Kafka's classes get in place of the system's clock and random numbers. A mock {@code Time} would not reach all
+ * of them.
+ */
 public final class Chance {
     private static final String RANDOM = "java/util/concurrent/ThreadLocalRandom";
 

@@ -21,7 +21,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The real folder of a broker, the files that its process has open, and how much of each segment it has forced to disk. */
+/**
+ * The real folder of a broker, the files that its process has open, and how much of each segment it has forced to disk.
+ */
 public final class Disk {
     public static final String SEGMENT = ".log";
     private static final String CHANNEL = "java/nio/channels/FileChannel";

@@ -5,7 +5,9 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 
-/** Receives each operation of Kafka's classes on a lock or a monitor, and shows it to the {@link Race} if there is one. */
+/**
+ * Receives each operation of Kafka's classes on a lock or a monitor, and shows it to the {@link Race} if there is one.
+ */
 public final class Locks {
     private static final String PACKAGE = "java/util/concurrent/locks/";
 

@@ -3,7 +3,10 @@ package harness.runtime;
 import harness.report.Report;
 import java.util.concurrent.locks.Condition;
 
-/** A thread of Kafka that is never started. Its loop is called, and is left by an exception where the thread would block. */
+/**
+ * A thread of Kafka that is never started. Its loop is called, and is left by an exception where the thread would
+ * block.
+ */
 public abstract class Loop {
     /** Leaves a loop. It has no stack trace, because it is thrown in nearly every step. */
     private static final class Blocked extends Error {

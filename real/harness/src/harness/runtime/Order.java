@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Gives the results of {@code Set.of} and {@code Map.of} one order. The JDK shuffles them anew in each process, and Kafka keeps ISRs in them. */
+/**
+ * Gives the results of {@code Set.of} and {@code Map.of} one order. The JDK shuffles them anew in each process, and
+ * Kafka keeps ISRs in them.
+ */
 public final class Order {
     private static final Comparator<Object> BY_CONTENT =
             Comparator.comparingInt(Order::stableHash).thenComparing(Object::toString);

@@ -13,7 +13,8 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 
 /**
- * One step that runs on a second thread, and stalls before it takes a lock or after it has released one. Other steps then overtake it.
+ * One step that runs on a second thread, and stalls before it takes a lock or after it has released one. Other steps
+ * then overtake it.
  *
  * <p>Only one thread runs at a time, so a run still repeats. A thread that cannot get a lock lets the other one go on.
  */
@@ -32,7 +33,9 @@ public final class Race {
     private final Machine machine;
     private final Thread thread;
     private int locksLeft;
-    /** The stalled thread's write locks and monitors of logs. They protect state that the checks read after each step. */
+    /**
+     * The stalled thread's write locks and monitors of logs. They protect state that the checks read after each step.
+     */
     private int exclusiveLocks;
 
     private int monitorsBeforeLog = Integer.MAX_VALUE;

@@ -5,7 +5,9 @@ import harness.boot.Hook;
 import harness.report.Report;
 import java.util.concurrent.TimeUnit;
 
-/** Turns off the parts of a broker that have nothing to do with replication, and passes the errors of Kafka's log on. */
+/**
+ * Turns off the parts of a broker that have nothing to do with replication, and passes the errors of Kafka's log on.
+ */
 public final class Silence {
     // Metrics would stay in a global registry for ever, so all brokers share one of each kind.
     private static final MetricsRegistry REGISTRY = new MetricsRegistry();
