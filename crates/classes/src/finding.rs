@@ -119,17 +119,19 @@ impl Finding {
             let mut properties = properties.peekable();
             properties.peek().is_none() || properties.any(|name| name == self.violation.property)
         };
-        let candidates = known::all().iter().filter(is_about_property);
         if let Some(mark) = outcome.premise.and_then(mark_of) {
             let has_mark = |known: &&Known| known.signature.iter().any(|own| own.marks == BTreeSet::from([mark]));
-            let mut accepted = candidates.clone().filter(|known| known.kind == KnownKind::Accepted);
+            let mut accepted = known::all()
+                .iter()
+                .filter(is_about_property)
+                .filter(|known| known.kind == KnownKind::Accepted);
             if let Some(known) = accepted.find(has_mark) {
                 return Ok(Some(known));
             }
         }
         let is_suspect =
             |known: &&Known| outcome.history.defects.contains(&known.name) && !self.fixes.contains(&known.name);
-        for known in candidates.filter(is_suspect) {
+        for known in known::all().iter().filter(is_suspect) {
             let fixes = self.fixes.iter().cloned().chain([known.name.clone()]).collect();
             if play(&setup.with_fixes(fixes), harness, &self.actions)?
                 .history

@@ -31,5 +31,7 @@ pub mod search;
 mod settle;
 pub mod setup;
 pub mod steps;
+#[cfg(test)]
+mod tests;
 
 pub use error::Error;

@@ -5,12 +5,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use checker::properties::{no_silent_skip, reads_catch_up};
 use models::config::{Balance, ClientKind, Config, Control, Creation, TimeModel};
 use models::message::Command;
+use models::rules::defects::DEFECTS;
 use models::settle::settled;
 use models::state::slots::Value;
 use models::terms::{Election, Fault, TopicIndex, UncleanElection};
 use serde_json::json;
-use sim_diagnosis::known;
 use sim_formats::build::{ClusterSetup, MIN_ISR, UNCLEAN, build};
+use sim_formats::scenario::names::switch_value;
 use sim_formats::scenario::schema::{Scenario, Start};
 
 use crate::Error;
@@ -159,15 +160,12 @@ impl Setup {
 fn fixes_of(scenario: &Scenario, fixable: &[&str]) -> (BTreeSet<String>, BTreeSet<String>) {
     let mut others: BTreeSet<String> = scenario.switches.keys().filter(|name| *name != ELR).cloned().collect();
     let mut fixes = BTreeSet::new();
-    for known in known::all()
-        .iter()
-        .filter(|known| fixable.contains(&known.name.as_str()))
-    {
-        let fix = known.fix();
-        let is_asked_for = fix.keys().any(|switch| scenario.switches.contains_key(switch));
-        if is_asked_for && known.missing_fixes(scenario).is_empty() {
-            fixes.insert(known.name.clone());
-            others.retain(|switch| !fix.contains_key(switch));
+    let is_set =
+        |(switch, value): &(&str, &str)| scenario.switches.get(*switch).map(switch_value).as_deref() == Some(value);
+    for defect in DEFECTS.iter().filter(|defect| fixable.contains(&defect.name)) {
+        if !defect.fix.is_empty() && defect.fix.iter().all(is_set) {
+            fixes.insert(defect.name.to_owned());
+            others.retain(|other| defect.fix.iter().all(|(switch, _)| switch != other));
         }
     }
     (fixes, others)

@@ -51,11 +51,10 @@ pub(super) fn complete(world: &mut World<'_>, cluster: &Cluster, clients: &[Clie
             }
         }
     }
+    // A consumer becomes a producer without work, because no property of liveness that is checked reads it.
     for (index, client) in (0..).zip(clients) {
-        let Some((records, acks)) = client.batch() else {
-            continue;
-        };
-        let sending = client.is_waiting.then_some(Sending {
+        let batch = client.batch().filter(|_| client.is_waiting);
+        let sending = batch.map(|(records, acks)| Sending {
             partition: client.partition,
             records,
             acks,

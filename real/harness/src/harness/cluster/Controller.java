@@ -47,7 +47,8 @@ final class Controller extends Node {
     /** The clock advances only by the delay of a periodic task that has more work, so it never reaches this period. */
     private static final long PERIOD_MS = TimeUnit.DAYS.toMillis(1);
 
-    private static final long IMMEDIATE_DELAY_MS = 10;
+    /** More than the delay of a task that is scheduled to run at once. */
+    private static final long IMMEDIATE_DELAY_MS = 1000;
     private static final QuorumFeatures FEATURES =
             new QuorumFeatures(ID, QuorumFeatures.defaultSupportedFeatureMap(false), List.of(ID));
 
