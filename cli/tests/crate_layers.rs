@@ -18,6 +18,7 @@ const LAYERS: &[&[&str]] = &[
         "crates/conform",
         "crates/shell",
     ],
+    &["crates/classes"],
     &["wire", "real", "scenarios"],
     &["page", "kafka-sim-test", "crates/live"],
     &["cli", "benches", "book/reference"],
