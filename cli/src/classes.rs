@@ -2,14 +2,25 @@
 
 use models::rules::{NEWEST, preset};
 use real::Kafka;
-use real::classes::Classes;
+use real::classes::{Classes, Duration};
+use serde_json::{Value, json};
 use sim_classes::Error;
 use sim_classes::setup::Setup;
+use sim_classes::steps::{InModel, Played};
 use sim_formats::scenario::schema::{Control, Scenario};
+use sim_steps::Steps;
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 
 use crate::call::Call;
 use crate::exit::CallError;
+use crate::{overrides, steps};
+
+/// A file of steps after its run.
+pub struct PlayedSteps {
+    pub played: Played,
+    /// The version of the Kafka whose classes have run.
+    pub version: String,
+}
 
 impl From<Error> for CallError {
     fn from(error: Error) -> Self {
@@ -49,6 +60,45 @@ pub fn setup(call: &mut Call<'_>, scenario: &Scenario, kafka: &Kafka) -> Result<
 /// Compiles the harness for a release, unless the cache has it.
 pub fn prepare(call: &mut Call<'_>, kafka: &Kafka) -> Result<Classes, CallError> {
     Ok(Classes::prepare(kafka, &mut |line| call.out.hint(line))?)
+}
+
+/// Plays a file of steps without gaps, on the Kafka of `--kafka`, or else on that of its header. `properties` are those of `--property`.
+pub fn play(
+    call: &mut Call<'_>,
+    (steps, given): (&Steps, &str),
+    kafka: Option<&str>,
+    properties: &[String],
+) -> Result<PlayedSteps, CallError> {
+    if let Some(name) = steps
+        .fixes
+        .iter()
+        .find(|name| !Classes::fixable().contains(&name.as_str()))
+    {
+        let problem = Diagnostic::error(Kind::Trace, format!("Kafka's classes have no fix of `{name}`")).in_file(given);
+        return Err(problem
+            .help(format!("there are fixes of {}", Classes::fixable().join(", ")))
+            .into());
+    }
+    let change = |scenario: &mut Scenario| overrides::properties(scenario, properties);
+    let scenario = steps::cluster((steps, given), &call.settings, change, call.out)?;
+    let kafka = find(call, kafka.or(steps.classes.as_deref()).unwrap_or_default())?;
+    let setup = setup(call, &sim_classes::steps::scenario_of(steps, &scenario), &kafka)?;
+    sim_classes::steps::check(steps, setup.config())?;
+    let mut harness = prepare(call, &kafka)?.start(Duration::Seconds)?;
+    Ok(PlayedSteps {
+        played: sim_classes::steps::play(steps, &sim_classes::steps::setup_of(steps, &setup), &mut harness)?,
+        version: kafka.version().to_owned(),
+    })
+}
+
+/// Returns whether the model has a violation of Kafka's classes, as JSON.
+pub fn in_model_json(answer: &InModel) -> Value {
+    let (outcome, known) = match answer {
+        InModel::Found(known) => ("found", known.map(|known| &known.name)),
+        InModel::Impossible(_) => ("impossible", None),
+        InModel::NotFound(_) => ("not-found", None),
+    };
+    json!({ "outcome": outcome, "known": known, "text": format!("the model {answer}") })
 }
 
 /// Returns the model's rules for a release. One that the model does not know yet gets the newest.

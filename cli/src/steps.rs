@@ -32,6 +32,12 @@ pub fn read(given: &str) -> Result<Option<Steps>, CallError> {
     text.map(|text| parse(given, &text)).transpose()
 }
 
+/// Reads a file of steps for Kafka's classes. Returns `None` for any other input, and for standard input, which cannot be read twice.
+pub fn without_gaps(given: &str) -> Result<Option<Steps>, CallError> {
+    let steps = Path::new(given).is_file().then(|| read(given)).transpose()?;
+    Ok(steps.flatten().filter(|steps| steps.classes.is_some()))
+}
+
 pub fn parse(given: &str, text: &str) -> Result<Steps, CallError> {
     input::check_size(given, Kind::Trace, text.as_bytes(), BYTES_MAX)?;
     Steps::parse(given, text, &builtin::scenario).map_err(CallError)

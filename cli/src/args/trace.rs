@@ -26,6 +26,9 @@ pub struct Run {
     /// Cluster for a file with commands: a compose file, properties files, manifests, their folder, or a scenario; repeatable.
     #[arg(long, value_name = "FILE", conflicts_with = "brokers")]
     pub from: Vec<String>,
+    /// Run Kafka's own classes in place of the model: a version such as 4.4.0, a release's folder, or a built checkout.
+    #[arg(long, value_name = "KAFKA")]
+    pub kafka: Option<String>,
     /// Seed of the run.
     #[arg(long, value_name = "N", allow_negative_numbers = true, value_parser = parse::seed, default_value = "0")]
     pub seed: u64,
@@ -89,6 +92,9 @@ exit code is then 5. `--renew` searches for the same violation with this build, 
 pub struct Replay {
     /// Trace or steps: a file, the name of a bug or a finding, or - for standard input.
     pub trace: String,
+    /// Take the steps on Kafka's own classes: a version such as 4.4.0, a release's folder, or a built checkout.
+    #[arg(long, value_name = "KAFKA")]
+    pub kafka: Option<String>,
     /// Stop at this place.
     #[arg(long, value_name = "PLACE", conflicts_with_all = ["from", "to"])]
     pub at: Option<String>,

@@ -34,6 +34,9 @@ use crate::{input, overrides, pasted, traces};
 
 /// Plays a scenario.
 pub fn run(call: &mut Call<'_>, args: &Run) -> CommandResult {
+    if let Some(kafka) = &args.kafka {
+        return super::steps::classes::run(call, args, kafka);
+    }
     if let Some(session) = page::session::read(&args.scenario)? {
         shell::refuse_for_session(call, args)?;
         return page::session::play(call, session);
@@ -42,7 +45,10 @@ pub fn run(call: &mut Call<'_>, args: &Run) -> CommandResult {
         return shell::play(call, args);
     }
     if let Some(steps) = crate::steps::read(&args.scenario)? {
-        return super::steps::run::run(call, args, &steps);
+        return match &steps.classes {
+            Some(kafka) => super::steps::classes::run_steps(call, args, &steps, kafka),
+            None => super::steps::run::run(call, args, &steps),
+        };
     }
     without_brokers(args)?;
     if !args.then.is_empty() {

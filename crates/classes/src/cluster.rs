@@ -350,6 +350,15 @@ impl Broker {
     pub fn is_active(&self) -> bool {
         matches!(self.registration, Some((_, BrokerState::Unfenced)))
     }
+
+    pub fn is_fenced(&self) -> bool {
+        matches!(self.registration, None | Some((_, BrokerState::Fenced)))
+    }
+
+    /// Returns true if the controller has given it another broker epoch since an earlier state.
+    pub fn has_registered_since(&self, earlier: &Self) -> bool {
+        self.registration.map(|(epoch, _)| epoch) != earlier.registration.map(|(epoch, _)| epoch)
+    }
 }
 
 impl Leadership {

@@ -15,6 +15,9 @@
 //! | [`run`], `settle` | one run, and its end without faults |
 //! | [`search`] | chooses the steps of many runs |
 //! | [`finding`] | shrinks a violation, and recognises a known defect |
+//! | [`observed`] | the states of a run after each of its steps |
+//! | [`narrate`] | these steps in words |
+//! | [`steps`] | writes and plays files of steps without gaps, and asks the model for the same violation |
 
 pub mod action;
 mod clients;
@@ -24,6 +27,8 @@ pub mod event;
 pub mod finding;
 pub mod harness;
 mod judge;
+pub mod narrate;
+pub mod observed;
 mod offers;
 mod order;
 pub mod run;

@@ -229,6 +229,7 @@ impl Event {
             Self::Elects { .. } | Self::Acknowledges(..) | Self::Truncates { .. } | Self::Tier(..) => {
                 step.facts().iter().any(|fact| self.fits_fact(trial, fact))
             }
+            Self::OfClasses(_) => false,
         }
     }
 

@@ -20,7 +20,9 @@ pub const ENDING: &str = ".steps";
 const START_BYTES: usize = 4096;
 const LINES_MAX: usize = 200;
 const WORDS_MAX: usize = 60;
-const CLAUSES_MAX: usize = 400;
+/// The limit for a file without gaps, which needs no search.
+pub const EXACT_LINES_MAX: usize = 2_000;
+const CLAUSES_PER_LINE: usize = 2;
 
 /// Returns the built-in scenario with a name.
 pub type Scenarios<'s> = &'s dyn Fn(&str) -> Option<Scenario>;
@@ -33,6 +35,10 @@ pub struct Steps {
     pub scenario: Scenario,
     /// The release as the header names it.
     pub release: Option<String>,
+    /// The version of Kafka whose own classes take these steps. With one, the lines have no gaps.
+    pub classes: Option<String>,
+    /// The known defects whose fixes those classes get.
+    pub fixes: Vec<String>,
     /// Whether the header describes the cluster itself, and not by a scenario.
     pub is_plain: bool,
     /// The names of nodes, such as A and B, with their ids.
@@ -87,7 +93,9 @@ impl Steps {
             // Notes can begin with "Kafka notes".
             Some(("kafka", release)) if !release.contains(char::is_numeric) => false,
             Some(("kafka" | "scenario", _)) => Header::default().with(&words(&row.text)).is_some(),
-            Some(_) | None => false,
+            Some(_) | None => Header::default()
+                .with(&words(&row.text))
+                .is_some_and(|own| own.classes.is_some()),
         };
         let is_step = |row: &Row| label(&row.text).0.is_some() || expectation(&row.text).is_some();
         file.to_lowercase().ends_with(ENDING) || rows.first().is_some_and(is_header) && rows.iter().any(is_step)
@@ -103,10 +111,17 @@ impl Steps {
         let (header, given, count) = reader.header(&rows)?;
         let cluster = header.cluster(&stem(file), given);
         let mut cluster = cluster.map_err(|why| reader.problem(rows.first(), why))?;
-        let (story, lines, denial) = reader.lines(&cluster, &rows[count..])?;
+        let lines_max = if header.classes.is_some() {
+            EXACT_LINES_MAX
+        } else {
+            LINES_MAX
+        };
+        let (story, lines, denial) = reader.lines(&cluster, &rows[count..], lines_max)?;
         let spare_records = cluster.add_clients(&story.clauses, story.last_record);
         let mut steps = Self {
             release: header.release.clone(),
+            classes: header.classes.clone(),
+            fixes: header.fixes.clone(),
             is_plain: header.scenario.is_none(),
             node_names: cluster.named_nodes(&header),
             scenario: cluster.scenario,
@@ -134,8 +149,13 @@ impl Steps {
         searched.map(|line| line.text.as_str()).chain(denial).collect()
     }
 
+    /// Returns the meaning of the lines, for a caller that takes the steps itself.
+    pub fn clauses(&self) -> &[Clause] {
+        &self.clauses
+    }
+
     /// Returns the commands of operators in the lines.
-    pub(crate) fn commands(&self) -> Vec<AdminCommand> {
+    pub fn commands(&self) -> Vec<AdminCommand> {
         let commands = self.clauses.iter().filter_map(|clause| match clause.event()? {
             Event::Command(command) => Some(command.clone()),
             _ => None,
@@ -144,7 +164,7 @@ impl Steps {
     }
 
     /// Returns the properties that a line expects to be violated.
-    pub(crate) fn properties(&self) -> Vec<String> {
+    pub fn properties(&self) -> Vec<String> {
         let mut names = Vec::new();
         for clause in &self.clauses {
             if let Pattern::Condition(Condition::IsViolated(name)) = clause.pattern
@@ -172,7 +192,7 @@ impl Steps {
     }
 
     /// Returns an error about one of the lines.
-    pub(crate) fn problem(&self, line: usize, kind: Kind, message: String) -> Diagnostic {
+    pub fn problem(&self, line: usize, kind: Kind, message: String) -> Diagnostic {
         let Line { text, row, .. } = &self.lines[line];
         placed(Diagnostic::error(kind, message).in_file(&self.file), *row, text)
     }
@@ -318,7 +338,12 @@ impl Reader<'_> {
         builtin.ok_or_else(|| self.problem(row, format!("there is no file and no scenario `{name}`")))
     }
 
-    fn lines(&self, cluster: &Cluster, rows: &[Row]) -> Result<(Story, Vec<Line>, Option<Denial>), Vec<Diagnostic>> {
+    fn lines(
+        &self,
+        cluster: &Cluster,
+        rows: &[Row],
+        lines_max: usize,
+    ) -> Result<(Story, Vec<Line>, Option<Denial>), Vec<Diagnostic>> {
         let mut cast = Cast {
             scenario: &cluster.scenario,
             aliases: &cluster.aliases,
@@ -353,9 +378,10 @@ impl Reader<'_> {
                 text: text.to_owned(),
                 row: row.number,
             });
-            if lines.len() > LINES_MAX || story.clauses.len() > CLAUSES_MAX {
+            let clauses_max = CLAUSES_PER_LINE * lines_max;
+            if lines.len() > lines_max || story.clauses.len() > clauses_max {
                 let message = format!(
-                    "a file can have at most {LINES_MAX} lines, with {CLAUSES_MAX} events and conditions in all"
+                    "a file can have at most {lines_max} lines, with {clauses_max} events and conditions in all"
                 );
                 return Err(self.problem(Some(row), message));
             }

@@ -71,6 +71,18 @@ pub const PHRASES: &[Phrase] = &[
         remark: "A built-in scenario, a file, or a whole scenario in parentheses. It has the nodes, topics and clients.",
         apply: |header, words| header.scenario = words.word("word"),
     },
+    Phrase {
+        template: "classes of kafka {word}",
+        example: "the classes of Kafka 4.4.0",
+        remark: "The lines are for Kafka's own classes, and have no gaps. `--kafka` can name other classes.",
+        apply: |header, words| header.classes = words.word("word"),
+    },
+    Phrase {
+        template: "with fix of {word}",
+        example: "with the fix of moved-elr",
+        remark: "Kafka's classes get our fix of this known defect. Repeat it for another one.",
+        apply: |header, words| header.fixes.extend(words.word("word").map(|name| name.to_lowercase())),
+    },
 ];
 
 #[derive(Clone, Debug, Default)]
@@ -83,6 +95,9 @@ pub(crate) struct Header {
     settings: Vec<String>,
     /// The name or the path of a scenario.
     pub(crate) scenario: Option<String>,
+    /// The version of Kafka whose classes take the steps.
+    pub(crate) classes: Option<String>,
+    pub(crate) fixes: Vec<String>,
 }
 
 /// The cluster of a header.

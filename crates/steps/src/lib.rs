@@ -11,7 +11,7 @@
 //! | `line`, `nearest` | turn a line into clauses, or find the sentences that are most like it |
 //! | `grammar` | words, templates, and the phrases for nodes, records and messages |
 //! | [`vocabulary`] | the tables of sentences |
-//! | `pattern`, `timers` | the meaning of a sentence, and the names of timers |
+//! | [`pattern`], `timers` | the meaning of a sentence, and the names of timers |
 //! | `events`, `conditions` | whether a step or a state fits a pattern |
 //! | `search` | finds the run |
 //! | `play` | [`Played`]: the run as a trace, or the line that is impossible, and whether that was expected |
@@ -28,12 +28,13 @@ mod grammar;
 mod header;
 mod line;
 mod nearest;
-mod pattern;
+pub mod pattern;
 mod play;
 mod search;
 mod summary;
 mod timers;
 pub mod vocabulary;
 
-pub use file::{ENDING, Line, Scenarios, Steps};
+pub use file::{ENDING, EXACT_LINES_MAX, Line, Scenarios, Steps};
+pub use grammar::record_number;
 pub use play::{Certainty, Mark, Obstacle, Played, STEPS_MAX, Verdict};

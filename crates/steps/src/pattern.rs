@@ -8,29 +8,31 @@ use sim_stream::Field;
 
 /// One thing that has to happen or to hold. A line has one or more clauses.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Clause {
-    pub(crate) pattern: Pattern,
+#[non_exhaustive]
+pub struct Clause {
+    pub pattern: Pattern,
     /// The faults that the sentence implies, and that may therefore be inserted before it.
-    pub(crate) implied: Vec<Event>,
+    pub implied: Vec<Event>,
     /// The name of the partition that it is about. Default: any for an event, and the first one for a condition.
-    pub(crate) partition: Option<String>,
+    pub partition: Option<String>,
     /// Whether it has to hold in the same state as the condition before it.
     pub(crate) is_joined: bool,
     /// The record that it writes. No earlier clause names that record, and no earlier gap sends it.
     pub(crate) writes: Option<String>,
     /// The index of its line.
-    pub(crate) line: usize,
+    pub line: usize,
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) enum Pattern {
+pub enum Pattern {
     Event(Event),
     Condition(Condition),
 }
 
 /// A node, as a sentence names it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) enum Who {
+#[non_exhaustive]
+pub enum Who {
     #[default]
     Anyone,
     Broker(BrokerId),
@@ -52,7 +54,8 @@ pub(crate) enum Who {
 
 /// Something that one step does.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) enum Event {
+#[non_exhaustive]
+pub enum Event {
     Process(Who, Happening),
     /// A power loss of one node, or of all brokers.
     Power(Option<Who>, Damage),
@@ -109,11 +112,35 @@ pub(crate) enum Event {
         record: Option<String>,
     },
     Tier(Who, TierStep),
+    OfClasses(ClassesEvent),
+}
+
+/// A step of Kafka's own classes that the model does not have.
+#[derive(Clone, Debug, PartialEq)]
+pub enum ClassesEvent {
+    /// A broker applies this number of batches of metadata as one delta.
+    Applies(Who, u32),
+    /// The connection for one kind of request breaks.
+    Break {
+        request: MessagePattern,
+        is_late: bool,
+    },
+    /// The sender of a request detects that its connection has broken.
+    Disconnected(MessagePattern),
+    ReceivesLate(MessagePattern),
+    /// A request times out in a purgatory.
+    TimesOut(MessagePattern),
+    /// A task with Kafka's own name runs.
+    Task(Who, String),
+    /// The next thread of a broker stalls at the lock with this number.
+    Stall(Who, u32),
+    Continue(Who),
 }
 
 /// An event of a process or of its disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Happening {
+#[non_exhaustive]
+pub enum Happening {
     Start,
     Stop,
     Kill,
@@ -130,7 +157,7 @@ pub(crate) enum Happening {
 
 /// The data that a power loss destroys.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Damage {
+pub enum Damage {
     /// Whatever the later lines need.
     Open,
     Count(u32),
@@ -141,7 +168,8 @@ pub(crate) enum Damage {
 
 /// A step of tiered storage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum TierStep {
+#[non_exhaustive]
+pub enum TierStep {
     Rolls,
     Uploads,
     FinishesCopy,
@@ -151,7 +179,8 @@ pub(crate) enum TierStep {
 
 /// Something that holds in a state.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) enum Condition {
+#[non_exhaustive]
+pub enum Condition {
     IsDown(Who),
     IsConnected(Who, Who),
     /// No packet gets from one node to the other.
@@ -195,7 +224,7 @@ pub(crate) enum Condition {
 
 /// A list of brokers in the controller's state of a partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Listing {
+pub enum Listing {
     Isr,
     Elr,
     Replicas,
@@ -203,7 +232,7 @@ pub(crate) enum Listing {
 
 /// An offset of a log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Position {
+pub enum Position {
     HighWatermark,
     End,
     Start,
@@ -211,21 +240,23 @@ pub(crate) enum Position {
 
 /// The known parts of a request or a response.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct MessagePattern {
-    pub(crate) api: Api,
-    pub(crate) is_response: Option<bool>,
-    pub(crate) from: Who,
-    pub(crate) to: Who,
-    pub(crate) fields: Vec<(&'static str, Field)>,
-    pub(crate) records: Vec<String>,
+#[non_exhaustive]
+pub struct MessagePattern {
+    pub api: Api,
+    pub is_response: Option<bool>,
+    pub from: Who,
+    pub to: Who,
+    pub fields: Vec<(&'static str, Field)>,
+    pub records: Vec<String>,
     /// The error, or the outcome of a transaction, in lower case.
-    pub(crate) word: Option<String>,
+    pub word: Option<String>,
     /// The index of an earlier clause, if this must be the very message of that clause.
     pub(crate) same_as: Option<usize>,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) enum Api {
+#[non_exhaustive]
+pub enum Api {
     #[default]
     Any,
     Named(&'static str),
@@ -381,7 +412,7 @@ impl TierStep {
 }
 
 impl Listing {
-    pub(crate) fn name(self) -> &'static str {
+    pub fn name(self) -> &'static str {
         match self {
             Self::Isr => "ISR",
             Self::Elr => "ELR",
@@ -391,7 +422,7 @@ impl Listing {
 }
 
 impl Position {
-    pub(crate) fn name(self) -> &'static str {
+    pub fn name(self) -> &'static str {
         match self {
             Self::HighWatermark => "high watermark",
             Self::End => "log end offset",
@@ -401,7 +432,7 @@ impl Position {
 }
 
 /// Returns a list as sentences have it: `1,2`, or `empty`.
-pub(crate) fn listed<T: ToString>(items: &[T]) -> String {
+pub fn listed<T: ToString>(items: &[T]) -> String {
     match items {
         [] => "empty".to_owned(),
         _ => items.iter().map(T::to_string).collect::<Vec<_>>().join(","),

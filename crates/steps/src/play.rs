@@ -84,12 +84,36 @@ pub enum Verdict {
     Inconclusive,
 }
 
+impl Mark {
+    pub fn new(line: usize, step: usize, is_condition: bool) -> Self {
+        Self {
+            line,
+            step,
+            is_condition,
+        }
+    }
+}
+
+impl Obstacle {
+    /// Returns the obstacle of a run without gaps, which has no other order to try.
+    pub fn impossible(line: usize, instead: Option<String>, possible: Vec<String>) -> Self {
+        Self {
+            line,
+            certainty: Certainty::Impossible,
+            instead,
+            error: None,
+            possible,
+        }
+    }
+}
+
 impl Steps {
     /// Searches for a run of the lines in a cluster, which is the one of the header or a changed copy of it.
     ///
     /// # Errors
     /// Fails if the cluster cannot be simulated, or lacks a partition or a property of the lines.
     pub fn play(&self, scenario: &Scenario, steps_max: u64) -> Result<Played, Vec<Diagnostic>> {
+        self.refuse_steps_of_classes().map_err(|problem| vec![*problem])?;
         let searched_scenario = self.with_budget(scenario);
         let built = self.built(&searched_scenario)?;
         let stage = Stage::new(&built);
@@ -111,7 +135,7 @@ impl Steps {
         let trace = record(&stage, searched_scenario, &decisions, violation).map_err(|problem| vec![*problem])?;
         Ok(Played {
             marks: self.marks(&stage, &decisions, &counts, searched.reached),
-            verdict: self.verdict(obstacle.as_ref(), &trace),
+            verdict: self.verdict(obstacle.as_ref(), trace.header.violated.is_some()),
             obstacle,
             trace,
             steps_tried: searched.steps,
@@ -165,6 +189,27 @@ impl Steps {
             (scenario.properties, scenario.omit) = (self.properties(), Vec::new());
         }
         scenario
+    }
+
+    fn refuse_steps_of_classes(&self) -> Result<(), Box<Diagnostic>> {
+        let of_header = |message: &str| Diagnostic::error(Kind::Trace, message.to_owned()).in_file(&self.file);
+        let mut clauses = self.clauses.iter();
+        let finer = clauses.find(|clause| matches!(clause.event(), Some(Event::OfClasses(_))));
+        let problem = match finer {
+            _ if self.classes.is_some() => {
+                let problem = of_header("these steps are for Kafka's own classes, and this command runs the model");
+                let help =
+                    "`sim run` and `sim replay` take them, also with --kafka, and so do `sim report` and `sim confirm`";
+                return Err(Box::new(problem.help(help.to_owned())));
+            }
+            Some(clause) => self.problem(clause.line, Kind::Trace, "the model has no such step".to_owned()),
+            None if !self.fixes.is_empty() => {
+                of_header("the model takes a fix as a switch, not by the name of its defect")
+            }
+            None => return Ok(()),
+        };
+        let help = "it needs Kafka's own classes (--kafka): begin the file with `the classes of Kafka 4.4.0`, and leave no gaps";
+        Err(Box::new(problem.help(help.to_owned())))
     }
 
     fn built(&self, scenario: &Scenario) -> Result<ClusterSetup, Vec<Diagnostic>> {
@@ -352,7 +397,8 @@ impl Steps {
         marks
     }
 
-    fn verdict(&self, obstacle: Option<&Obstacle>, trace: &TraceFile) -> Verdict {
+    /// Returns whether the file expects a run that ends at this obstacle, or that has all lines.
+    pub fn verdict(&self, obstacle: Option<&Obstacle>, has_violation: bool) -> Verdict {
         let is_expected = match (obstacle, &self.denial) {
             (Some(obstacle), _) if obstacle.certainty == Certainty::NotFound => return Verdict::Inconclusive,
             (Some(obstacle), Some(denial)) => {
@@ -362,7 +408,7 @@ impl Steps {
             (Some(_), None) | (None, Some(_)) => false,
             (None, None) => {
                 let expects = !self.expectations().is_empty() || !self.properties().is_empty();
-                expects || trace.header.violated.is_none()
+                expects || !has_violation
             }
         };
         if is_expected {

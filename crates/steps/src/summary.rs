@@ -11,12 +11,18 @@ impl Steps {
         if let Some(obstacle) = &played.obstacle {
             return self.headline(obstacle, played.steps_tried);
         }
+        let violated = played.trace.header.violated.as_ref();
+        self.summary_of_whole_run(violated.map(|violated| violated.property.as_str()))
+    }
+
+    /// Returns the outcome of a run in which all lines have happened, and which has violated this property.
+    pub fn summary_of_whole_run(&self, violated: Option<&str>) -> String {
         let searched = self.lines.iter().filter(|line| line.number.is_none());
         let expected: Vec<&str> = searched.map(|line| line.text.trim_end_matches('.')).collect();
-        match (&self.denial, &played.trace.header.violated) {
+        match (&self.denial, violated) {
             (Some(denial), _) => format!("{} happens", self.lines[denial.line].name()),
             _ if !expected.is_empty() => expected.join(", and "),
-            (None, Some(violated)) => format!("all lines happen, and {} is violated", violated.property),
+            (None, Some(property)) => format!("all lines happen, and {property} is violated"),
             (None, None) => "all lines happen, and this run of them violates nothing".to_owned(),
         }
     }

@@ -123,7 +123,7 @@ impl Report for ComparedSteps<'_> {
     fn json(&self) -> Value {
         let side = |side: &Side| {
             let mut json = match &side.played {
-                Ok(played) => super::outcome_json(self.steps, played),
+                Ok(played) => super::outcome_json(self.steps, &super::Outcome::of_model(self.steps, played)),
                 Err(_) => json!({ "summary": self.summary(side) }),
             };
             json["rules"] = json!(side.name);

@@ -1,10 +1,36 @@
-//! `sim run` and `sim compare` with a file of steps.
+//! `sim run` and `sim compare` with a file of steps, and `sim replay` with one for Kafka's classes.
 
+pub mod classes;
 pub mod compare;
+mod report;
 pub mod run;
 
 use serde_json::{Value, json};
-use sim_steps::{Certainty, Played, Steps, Verdict};
+use sim_formats::trace::Violated;
+use sim_steps::{Certainty, Obstacle, Played, Steps, Verdict};
+
+/// What became of the lines, on the model or on Kafka's classes.
+struct Outcome<'o> {
+    preset: &'o str,
+    verdict: Verdict,
+    summary: String,
+    violated: Option<&'o Violated>,
+    obstacle: Option<&'o Obstacle>,
+    steps_tried: u64,
+}
+
+impl<'o> Outcome<'o> {
+    fn of_model(steps: &Steps, played: &'o Played) -> Self {
+        Self {
+            preset: &played.trace.header.preset,
+            verdict: played.verdict,
+            summary: steps.summary(played),
+            violated: played.trace.header.violated.as_ref(),
+            obstacle: played.obstacle.as_ref(),
+            steps_tried: played.steps_tried,
+        }
+    }
+}
 
 /// # JSON: sim.steps/1
 ///
@@ -18,18 +44,18 @@ use sim_steps::{Certainty, Played, Steps, Verdict};
 /// - `obstacle`: The first `line` that does not happen, which is null for an expectation, with its `text`. `instead` says what Kafka
 ///   does in its place, `error` is the code of a refusal, and `possible` lists sentences that can happen there.
 /// - `steps_tried`: The size of the search.
-fn outcome_json(steps: &Steps, played: &Played) -> Value {
-    let obstacle = played.obstacle.as_ref();
+fn outcome_json(steps: &Steps, outcome: &Outcome<'_>) -> Value {
+    let obstacle = outcome.obstacle;
     json!({
-        "preset": played.trace.header.preset,
+        "preset": outcome.preset,
         "outcome": match obstacle.map(|obstacle| obstacle.certainty) {
             None => "happens",
             Some(Certainty::Impossible) => "impossible",
             Some(_) => "not-found",
         },
-        "as_expected": (played.verdict != Verdict::Inconclusive).then_some(played.verdict == Verdict::AsExpected),
-        "summary": steps.summary(played),
-        "violated": played.trace.header.violated,
+        "as_expected": (outcome.verdict != Verdict::Inconclusive).then_some(outcome.verdict == Verdict::AsExpected),
+        "summary": outcome.summary,
+        "violated": outcome.violated,
         "obstacle": obstacle.map(|obstacle| json!({
             "line": steps.lines[obstacle.line].number,
             "text": steps.lines[obstacle.line].text,
@@ -37,6 +63,6 @@ fn outcome_json(steps: &Steps, played: &Played) -> Value {
             "error": obstacle.error,
             "possible": obstacle.possible,
         })),
-        "steps_tried": played.steps_tried,
+        "steps_tried": outcome.steps_tried,
     })
 }

@@ -53,6 +53,12 @@ pub(super) fn read(cast: &Cast<'_>, story: &Story, words: &[Word], at: usize) ->
     }
 }
 
+/// Returns the name of the request that a word in lower case means.
+pub(super) fn api(word: &str) -> Option<&'static str> {
+    let alias = ALIASES.iter().find(|(alias, _)| *alias == word).map(|(_, name)| *name);
+    alias.or_else(|| API_NAMES.iter().copied().find(|name| name.eq_ignore_ascii_case(word)))
+}
+
 /// Reads "Fetch", "Fetch response", "FetchRequest", or "request" alone.
 fn kind(words: &[Word], at: usize) -> Option<(usize, MessagePattern)> {
     let direction = |noun: &str| match noun {
@@ -60,10 +66,6 @@ fn kind(words: &[Word], at: usize) -> Option<(usize, MessagePattern)> {
         "response" => Some(Some(true)),
         "message" => Some(None),
         _ => None,
-    };
-    let api = |word: &str| {
-        let alias = ALIASES.iter().find(|(alias, _)| *alias == word).map(|(_, name)| *name);
-        alias.or_else(|| API_NAMES.iter().copied().find(|name| name.eq_ignore_ascii_case(word)))
     };
     let first = words.get(at)?.lower.as_str();
     let suffixed = |noun: &'static str| Some((api(first.strip_suffix(noun)?)?, direction(noun)?));

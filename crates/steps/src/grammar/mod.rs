@@ -17,6 +17,7 @@ mod template;
 mod words;
 
 pub(crate) use context::{Cast, Story};
-pub(crate) use phrases::{RECORDS_MAX, record_number, several_nodes};
+pub use phrases::record_number;
+pub(crate) use phrases::{RECORDS_MAX, several_nodes};
 pub(crate) use template::{Captures, Template};
 pub(crate) use words::{Word, words};

@@ -159,8 +159,8 @@ pub(super) fn new_records(story: &Story, words: &[Word], at: usize) -> Option<(u
     is_noun.then(|| (noun + 1, (story.last_record + 1..=last).map(record_name).collect()))
 }
 
-/// Returns the number of a record such as `m3`.
-pub(crate) fn record_number(name: &str) -> Option<u32> {
+/// Returns the number of a record such as `m3`, if a line can name it.
+pub fn record_number(name: &str) -> Option<u32> {
     let number = name.strip_prefix('m')?.parse().ok()?;
     ((1..=RECORDS_MAX).contains(&number) && record_name(number) == name).then_some(number)
 }

@@ -45,6 +45,7 @@ pub(super) fn read(slot: &str, cast: &Cast<'_>, story: &Story, words: &[Word], a
         "message" => each(messages::read(cast, story, words, at), Value::Message),
         "error" => single(is_error(first).then_some(&first.lower)),
         "property" => each(property(cast, first).map(|name| (at + 1, name)), Value::Name),
+        "request" => each(messages::api(&first.lower).map(|name| (at + 1, name)), Value::Name),
         "timer" => each(timer(words, at), Value::Name),
         "topic" => single(topics(cast).find(|name| name.eq_ignore_ascii_case(&first.text))),
         "settings" => each(

@@ -218,7 +218,7 @@ impl<'c> Captures<'c> {
         self.list(slot).pop()
     }
 
-    /// Returns the name of a timer or of a property.
+    /// Returns the name of a timer, a request or a property.
     pub(crate) fn name(&self, slot: &str) -> &'static str {
         match self.value(slot) {
             Some(Value::Name(name)) => name,

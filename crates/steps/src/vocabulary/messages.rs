@@ -111,7 +111,7 @@ fn named_or(words: &Captures<'_>, of_message: Who) -> Who {
     }
 }
 
-fn received(words: &Captures<'_>) -> MessagePattern {
+pub(super) fn received(words: &Captures<'_>) -> MessagePattern {
     let message = words.message();
     MessagePattern {
         to: named_or(words, message.to.clone()),

@@ -1,5 +1,6 @@
 //! The sentences that a line can have. The parser and the manual's list both come from these tables.
 
+mod classes;
 mod faults;
 mod messages;
 mod operators;
@@ -65,6 +66,10 @@ pub const CHAPTERS: &[Chapter] = &[
     Chapter {
         title: "Conditions",
         sentences: states::SENTENCES,
+    },
+    Chapter {
+        title: "Steps that only Kafka's classes have",
+        sentences: classes::SENTENCES,
     },
 ];
 

@@ -18,10 +18,10 @@ pub(super) const SENTENCES: &[Sentence] = &[
         meaning: |words| one(Event::timer("member timeout", Who::Anyone, words.who("client"))),
     },
     Sentence {
-        template: "{broker} (lags [behind]|falls behind) [for longer than replica.lag.time.max.ms]",
+        template: "{broker} (lags [behind [{leader}]]|falls behind [{leader}]) [for longer than replica.lag.time.max.ms]",
         example: "broker 2 lags",
         remark: "Its lag timeout expires at the leader. A record is written first if it needs one.",
-        meaning: |words| one(Event::timer(LAG, Who::Anyone, words.who("broker"))),
+        meaning: |words| one(Event::timer(LAG, words.who("leader"), words.who("broker"))),
     },
     Sentence {
         template: "({timer} [of {node}]|{node} {timer}) (expires|passes|ends|fires|runs) [for {peer}]",

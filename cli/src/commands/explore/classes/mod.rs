@@ -67,7 +67,7 @@ pub fn run(call: &mut Call<'_>, args: &Explore, name: &str) -> CommandResult {
         true => (searched.unwrap_or(so_far), compiled.start(Duration::Seconds)?),
         false => (searched?, harnesses.swap_remove(0)),
     };
-    let saved = save(call, (&setup, &mut harness), &outcome, args.seed)?;
+    let saved = save(call, (&setup, kafka.version(), &mut harness), &outcome, args.seed)?;
     let report = ClassesReport::new(args, (&setup, kafka.version()), (&outcome, saved), &expected);
     let report = report.timed(&call.settings, elapsed);
     let exit = if interrupt::is_requested() {
@@ -118,19 +118,20 @@ fn plan(call: &Call<'_>, args: &Explore, setup: &Setup, expected: &ExpectedVerdi
 /// Saves the steps of each finding. Returns the unknown ones first.
 fn save<'o>(
     call: &mut Call<'_>,
-    (setup, harness): (&Setup, &mut Harness),
+    (setup, version, harness): (&Setup, &str, &mut Harness),
     outcome: &'o Outcome,
     seed: u64,
 ) -> Result<Vec<Saved<'o>>, CallError> {
     let mut saved = Vec::new();
     for (run, finding) in &outcome.findings {
-        let text = sim_classes::steps::write(finding, setup, harness)?;
+        let written = sim_classes::steps::write(finding, setup, version, harness)?;
         let name = format!("{}-{seed}-{}", setup.scenario().name, finding.name());
         let folder = call.settings.out().to_owned();
         saved.push(Saved {
             run: *run,
             finding,
-            file: traces::keep_steps(&text, &folder, &name, call.out),
+            file: traces::keep_steps(&written.text, &folder, &name, call.out),
+            in_model: sim_classes::steps::ask_model(&written.run),
         });
     }
     saved.sort_by_key(|own| own.finding.known.is_some());

@@ -8,12 +8,14 @@ use sim_classes::finding::Finding;
 use sim_classes::run::Cost;
 use sim_classes::search::Outcome;
 use sim_classes::setup::Setup;
+use sim_classes::steps::InModel;
 use sim_diagnosis::known::unexplained_omissions;
 use sim_formats::build::uncounted_losses;
 use sim_formats::expect::Verdict;
 use sim_text::input::quote::quoted;
 
 use crate::args::Explore;
+use crate::classes::in_model_json;
 use crate::commands::explore::findings::is_loss;
 use crate::commands::known::SavedViolation;
 use crate::commands::search_report::{print_gaps, print_wrapped};
@@ -30,6 +32,7 @@ pub struct Saved<'s> {
     pub run: u64,
     pub finding: &'s Finding,
     pub file: Result<String, CallError>,
+    pub in_model: Option<InModel>,
 }
 
 pub struct ClassesReport<'r> {
@@ -208,6 +211,9 @@ impl Report for ClassesReport<'_> {
             let (run, steps) = (grouped(saved.run), counted(saved.finding.actions.len(), "step"));
             let violation = self.violation(saved);
             violation.print(out, violation.label(), &format!(" in run {run}, {steps}"));
+            if let Some(answer) = &saved.in_model {
+                print_wrapped(out, "           model  ", &answer.to_string());
+            }
         }
         print_gaps(out, self.gaps().iter().map(|gap| &gap.text));
         if let Some(sentence) = uncounted_losses(self.setup.scenario()).filter(|_| self.saved.is_empty()) {
@@ -238,6 +244,8 @@ impl Report for ClassesReport<'_> {
     ///
     /// With `--kafka`, there is one result. The `trace` of a violation is a file of steps, and `run` is the number of the run that has
     /// found it. Its `switches` are `fix:NAME` for each known defect that had to be fixed. A gap can have the kind `exception`.
+    /// Its `model` says whether the model has the violation, too: the `outcome` is `found`, `impossible` or `not-found`, `known` is the
+    /// name of the defect that explains it there, and `text` has the answer in words.
     ///
     /// - `kafka`: The version whose classes have run.
     /// - `digest`: A hash of all events of all runs. It does not depend on `--jobs`.
@@ -248,6 +256,7 @@ impl Report for ClassesReport<'_> {
                 ("seeds", 1.into()),
                 ("first_seed", self.args.seed.into()),
                 ("run", saved.run.into()),
+                ("model", saved.in_model.as_ref().map(in_model_json).into()),
             ];
             self.violation(saved).json(further)
         };

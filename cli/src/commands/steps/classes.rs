@@ -1,0 +1,176 @@
+//! `sim run` and `sim replay` on Kafka's own classes: a file of steps without gaps, or a scenario without faults.
+
+use checker::narrate::{Diff, Layout, Messages, ReplayedTrace};
+use real::classes::Duration;
+use sim_classes::narrate::{entry, is_quiet};
+use sim_classes::observed::ObservedRun;
+use sim_classes::steps::{ask_model, without_faults};
+use sim_formats::scenario::schema::Scenario;
+use sim_steps::Steps;
+use sim_text::input::quote::quoted;
+
+use super::Outcome;
+use super::report::{StepsReport, ToldStep};
+use crate::args::{OnOff, Replay, Run};
+use crate::classes::{self, PlayedSteps};
+use crate::commands::Call;
+use crate::exit::{CallError, CommandResult};
+use crate::{input, overrides, steps};
+
+/// `sim run` with `--kafka`.
+pub fn run(call: &mut Call<'_>, args: &Run, kafka: &str) -> CommandResult {
+    let given = args.scenario.as_str();
+    match steps::read(given)? {
+        Some(steps) if steps.classes.is_some() => return run_steps(call, args, &steps, kafka),
+        Some(_) => return Err(has_gaps(given)),
+        None => refuse_flags_of_run(args)?,
+    }
+    let change = |scenario: &mut Scenario| overrides::properties(scenario, &args.property);
+    let scenario = input::scenario(given, &call.settings, change, call.out)?;
+    let kafka = classes::find(call, kafka)?;
+    let setup = classes::setup(call, &scenario, &kafka)?;
+    let mut harness = classes::prepare(call, &kafka)?.start(Duration::Seconds)?;
+    let steps = steps::parse(given, &without_faults(&setup, kafka.version(), &mut harness)?)?;
+    let played = PlayedSteps {
+        played: sim_classes::steps::play(&steps, &setup, &mut harness)?,
+        version: kafka.version().to_owned(),
+    };
+    let report = report(call, (&steps, &scenario.name), &played, Layout::default());
+    call.answer(&report, report.exit())
+}
+
+/// `sim run` with a file of steps without gaps.
+pub fn run_steps(call: &mut Call<'_>, args: &Run, steps: &Steps, kafka: &str) -> CommandResult {
+    refuse_flags_of_run(args)?;
+    let played = classes::play(call, (steps, &args.scenario), Some(kafka), &args.property)?;
+    let report = report(call, (steps, &args.scenario), &played, Layout::default());
+    call.answer(&report, report.exit())
+}
+
+/// `sim replay` with a file of steps without gaps.
+pub fn replay(call: &mut Call<'_>, args: &Replay, steps: &Steps) -> CommandResult {
+    let lacking = [
+        ("--record", args.record.is_some()),
+        ("--only", !args.only.is_empty()),
+        ("--history", args.history),
+        ("--verify", args.verify == OnOff::Off),
+        ("--continue", args.onward.is_some()),
+        ("--renew", args.renew),
+    ];
+    refuse(lacking.into_iter().find_map(|(flag, is_set)| is_set.then_some(flag)))?;
+    let played = classes::play(call, (steps, &args.trace), args.kafka.as_deref(), &[])?;
+    let run = &played.played.run;
+    let from = place(run, "--from", args.from.as_deref())?.unwrap_or(0);
+    let to = place(run, "--at", args.at.as_deref())?.or(place(run, "--to", args.to.as_deref())?);
+    let to = to.unwrap_or(run.last());
+    if from > to {
+        return Err(CallError::usage(format!("--from {from} is after --to {to}")));
+    }
+    let layout = Layout {
+        diff: if args.diff { Diff::Shown } else { Diff::Hidden },
+        messages: if args.messages {
+            Messages::Shown
+        } else {
+            Messages::Hidden
+        },
+        ..Layout::default()
+    };
+    let report = StepsReport {
+        shown: from..=to,
+        in_model: ask_model(run),
+        ..report(call, (steps, &args.trace), &played, layout)
+    };
+    call.answer(&report, report.exit())
+}
+
+/// Refuses `--kafka` for an input that leaves steps to the model.
+pub fn has_gaps(given: &str) -> CallError {
+    let refusal = CallError::usage(format!(
+        "--kafka takes steps without gaps, and {} is not such a file",
+        quoted(given)
+    ));
+    refusal.help("`sim explore --kafka` saves such files, which begin with `the classes of Kafka 4.4.0`")
+}
+
+fn refuse_flags_of_run(args: &Run) -> Result<(), CallError> {
+    let own = [("--save", args.save.is_some()), ("--verify", args.verify)];
+    let own = own.into_iter().find_map(|(flag, is_set)| is_set.then_some(flag));
+    refuse(super::run::flag_of_scenario(args).or(own))
+}
+
+fn refuse(flag: Option<&str>) -> Result<(), CallError> {
+    match flag {
+        Some(flag) => Err(CallError::usage(format!(
+            "{flag} needs the model, and this is a run of Kafka's own classes"
+        ))),
+        None => Ok(()),
+    }
+}
+
+/// Returns the step that the value of a flag names.
+fn place(run: &ObservedRun, flag: &str, word: Option<&str>) -> Result<Option<usize>, CallError> {
+    let Some(word) = word else { return Ok(None) };
+    let step = match word {
+        "end" => Some(run.last()),
+        "violation" => run.violated.as_ref().map(|violated| violated.step),
+        number => number.parse().ok().filter(|number| *number <= run.last()),
+    };
+    let refusal = || {
+        let refusal = CallError::usage(format!("{flag} {word} is no place in this run"));
+        refusal.help(format!(
+            "name a step up to {}, `end`, or the `violation` if it has one",
+            run.last()
+        ))
+    };
+    step.map(Some).ok_or_else(refusal)
+}
+
+fn report<'r>(
+    call: &Call<'_>,
+    (steps, given): (&'r Steps, &'r str),
+    played: &'r PlayedSteps,
+    layout: Layout,
+) -> StepsReport<'r> {
+    let PlayedSteps { played, version } = played;
+    let run = &played.run;
+    let fixes = run.setup.fixes().iter().map(|name| format!(", with the fix of {name}"));
+    let settings = overrides::in_heading(&call.settings, &[], |_| false);
+    // The columns take only the names of nodes from a trace, so one without steps will do.
+    let names = ReplayedTrace::of(run.config(), run.setup.built().initial().values(), &[]);
+    let names = names.unwrap_or_else(|_| unreachable!("a trace without steps cannot get stuck"));
+    let told = run.steps().map(|step| {
+        let entry = entry(step);
+        let is_named = played
+            .marks
+            .iter()
+            .any(|mark| mark.step == step.number && !mark.is_condition);
+        // A cluster that settles sends many heartbeats and empty fetches.
+        let is_shown = is_named || layout.messages == Messages::Shown || !is_quiet(step);
+        ToldStep {
+            rows: if is_shown {
+                entry.render(&names, layout)
+            } else {
+                String::new()
+            },
+            sentence: entry.sentence,
+        }
+    });
+    StepsReport {
+        given,
+        rules: format!("the classes of Kafka {version}{}{settings}", fixes.collect::<String>()),
+        steps,
+        outcome: Outcome {
+            preset: &run.setup.scenario().preset,
+            verdict: played.verdict,
+            summary: played.summary.clone(),
+            violated: run.violated.as_ref(),
+            obstacle: played.obstacle.as_ref(),
+            steps_tried: run.last() as u64,
+        },
+        marks: &played.marks,
+        told: told.collect(),
+        shown: 0..=run.last(),
+        kafka: Some(version),
+        in_model: None,
+    }
+}

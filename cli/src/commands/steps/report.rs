@@ -1,0 +1,172 @@
+//! The answer for a file of steps: the run with the user's lines marked, or the line that cannot happen.
+
+use std::ops::RangeInclusive;
+
+use serde_json::{Value, json};
+use sim_classes::steps::InModel;
+use sim_steps::{Line, Mark, Obstacle, Steps, Verdict};
+
+use super::Outcome;
+use crate::classes::in_model_json;
+use crate::exit::Exit;
+use crate::process::output::{Output, Tone, counted};
+use crate::report::{Report, each};
+use crate::traces;
+
+/// The width of the column with the numbers of the user's lines.
+const MARGIN: usize = 7;
+
+pub struct StepsReport<'r> {
+    pub given: &'r str,
+    /// The rules or the classes that have run, with the changes of the command line.
+    pub rules: String,
+    pub steps: &'r Steps,
+    pub outcome: Outcome<'r>,
+    pub marks: &'r [Mark],
+    pub told: Vec<ToldStep>,
+    /// The numbers of the steps that the text shows. Step 0 is the start.
+    pub shown: RangeInclusive<usize>,
+    /// The version of Kafka, if its classes have run.
+    pub kafka: Option<&'r str>,
+    pub in_model: Option<InModel>,
+}
+
+/// A step in words.
+pub struct ToldStep {
+    pub sentence: String,
+    /// Its number, its sentence and its notes in columns. It is empty for a step that the text leaves out.
+    pub rows: String,
+}
+
+impl Report for StepsReport<'_> {
+    const SCHEMA: &'static str = "sim.steps/1";
+
+    fn text(&self, out: &mut Output) {
+        let (steps, outcome) = (self.steps, &self.outcome);
+        let verdict = match outcome.verdict {
+            Verdict::AsExpected => out.paint(Tone::Good, "AS EXPECTED"),
+            Verdict::Unexpected => out.paint(Tone::Bad, "NOT AS EXPECTED"),
+            _ => out.paint(Tone::Bad, "INCONCLUSIVE"),
+        };
+        writeln!(out, "{verdict}: {}", outcome.summary);
+        let size = counted(self.told.len(), "step");
+        writeln!(out, "{}   {}   {size}", traces::stem(self.given), self.rules);
+        let names: Vec<String> = steps
+            .node_names
+            .iter()
+            .map(|(name, id)| format!("{name} is {id}"))
+            .collect();
+        if !names.is_empty() {
+            writeln!(out, "{}", names.join(", "));
+        }
+        writeln!(out, "\n{:>MARGIN$}  step", "line");
+        for number in self.shown.clone() {
+            self.print_step(out, number);
+        }
+        if let Some(obstacle) = outcome.obstacle {
+            self.print_obstacle(out, obstacle);
+        }
+        if let Some(answer) = &self.in_model {
+            writeln!(out, "\nThe model {answer}.");
+        }
+    }
+
+    /// # JSON: sim.steps/1
+    ///
+    /// The answer of `sim run` for a file of steps (see `docs/steps.md`).
+    ///
+    /// - `file`: The file.
+    /// - `lines`: Each has its `number`, which is null for an expectation, its `text`, and the `steps` at which it happens.
+    /// - `steps`: Each `step` of the run with its `text`. It is `inserted` unless a line names it.
+    /// - `kafka`: The version of Kafka, if its own classes have taken the steps. `sim replay` then gives this answer, too.
+    /// - `model`: Whether the model has their violation, as in `sim.explore/1`. Only `sim replay` asks that.
+    fn json(&self) -> Value {
+        let marks = self.marks;
+        let line = |(at, line): (usize, &Line)| {
+            let own = marks.iter().filter(|mark| mark.line == at);
+            json!({ "number": line.number, "text": line.text, "steps": each(own, |mark| json!(mark.step)) })
+        };
+        let step = |(number, step): (usize, &ToldStep)| {
+            let is_named = marks.iter().any(|mark| mark.step == number && !mark.is_condition);
+            json!({ "step": number, "text": step.sentence, "inserted": !is_named })
+        };
+        let mut json = super::outcome_json(self.steps, &self.outcome);
+        json["file"] = json!(self.given);
+        json["lines"] = each(self.steps.lines.iter().enumerate(), line);
+        json["steps"] = each((1..).zip(&self.told), step);
+        if let Some(version) = self.kafka {
+            json["kafka"] = json!(version);
+        }
+        if let Some(answer) = &self.in_model {
+            json["model"] = in_model_json(answer);
+        }
+        json
+    }
+}
+
+impl StepsReport<'_> {
+    pub fn exit(&self) -> Exit {
+        match self.outcome.verdict {
+            Verdict::AsExpected => Exit::Expected,
+            Verdict::Unexpected => Exit::Unexpected,
+            _ => Exit::Inconclusive,
+        }
+    }
+
+    /// Prints a step with the numbers of its lines, and then the lines whose conditions hold after it. Step 0 is the start.
+    fn print_step(&self, out: &mut Output, number: usize) {
+        let marks = || self.marks.iter().filter(|mark| mark.step == number);
+        let label = |mark: &Mark| {
+            self.steps.lines[mark.line]
+                .number
+                .map_or("expect".to_owned(), |it| format!("{it}."))
+        };
+        if let Some(step) = number.checked_sub(1).and_then(|at| self.told.get(at)) {
+            let labels: Vec<String> = marks().filter(|mark| !mark.is_condition).map(label).collect();
+            let mut margin = labels.join(" ");
+            for row in step.rows.lines() {
+                writeln!(out, "{:>MARGIN$}  {row}", std::mem::take(&mut margin));
+            }
+        }
+        let violated = self.outcome.violated;
+        if let Some(violated) = violated.filter(|violated| violated.step == number) {
+            let property = out.paint(Tone::Bad, &format!("VIOLATED {}", violated.property));
+            writeln!(
+                out,
+                "{:MARGIN$}        check: {}\n{:MARGIN$}        {property}",
+                "", violated.reason, ""
+            );
+        }
+        let is_last = |mark: &&Mark| self.marks.iter().rfind(|other| other.line == mark.line) == Some(mark);
+        let is_whole = |mark: &&Mark| self.outcome.obstacle.is_none_or(|obstacle| obstacle.line != mark.line);
+        for mark in marks()
+            .filter(|mark| mark.is_condition)
+            .filter(is_last)
+            .filter(is_whole)
+        {
+            writeln!(
+                out,
+                "{:>MARGIN$}      = {}",
+                label(mark),
+                self.steps.lines[mark.line].text
+            );
+        }
+    }
+
+    fn print_obstacle(&self, out: &mut Output, obstacle: &Obstacle) {
+        let line = &self.steps.lines[obstacle.line];
+        let mut rows = vec![vec![line.name(), line.text.clone()]];
+        rows.extend(
+            obstacle
+                .instead
+                .iter()
+                .map(|instead| vec!["in its place".to_owned(), instead.clone()]),
+        );
+        let mut title = "possible there";
+        let possible = obstacle.possible.iter().cloned();
+        let possible = possible.chain(["a fault, or a command of an operator".to_owned()]);
+        rows.extend(possible.map(|sentence| vec![std::mem::take(&mut title).to_owned(), sentence]));
+        out.line("");
+        out.columns(&rows);
+    }
+}

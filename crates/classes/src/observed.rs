@@ -1,0 +1,268 @@
+//! A run with its state after each step. Kafka's code cannot go back, so whatever tells, draws or repeats a run reads these copies.
+
+use models::config::Config;
+use models::fact::{Fact, Stored};
+use models::terms::{BrokerId, ClientId, Node, Offset, Partition, RecordId, Records};
+use sim_formats::trace::Violated;
+
+use crate::Error;
+use crate::action::{Action, Api, Link};
+use crate::cluster::{Call, CallStage, Cluster};
+use crate::event::{Event, PendingId};
+use crate::offers::BREAKABLE;
+use crate::run::{Run, Step};
+use crate::setup::Setup;
+
+/// The steps of a run. Those of [`Action::Settle`] are listed one by one.
+#[derive(Clone)]
+pub struct ObservedRun {
+    pub setup: Setup,
+    /// The first violation.
+    pub violated: Option<Violated>,
+    /// The start, and then one for each step.
+    observations: Vec<Observation>,
+}
+
+#[derive(Clone)]
+struct Observation {
+    action: Action,
+    effects: Step,
+    cluster: Cluster,
+    /// The current or next batch of each client.
+    batches: Vec<Option<Records>>,
+}
+
+/// One step, with the states before and after it.
+#[derive(Clone, Copy)]
+pub struct ObservedStep<'o> {
+    pub run: &'o ObservedRun,
+    /// Its number, from 1.
+    pub number: usize,
+    pub action: &'o Action,
+    pub effects: &'o Step,
+    pub before: &'o Cluster,
+    pub after: &'o Cluster,
+}
+
+/// A record that a leader has committed or acknowledged.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Promise {
+    pub partition: Partition,
+    pub offset: Offset,
+    pub record: RecordId,
+    pub step: usize,
+    /// Whether this step is its acknowledgement, and not its commit.
+    pub is_acknowledgement: bool,
+}
+
+impl ObservedRun {
+    /// Begins with a run that has taken no step.
+    pub fn new(run: &Run<'_>) -> Self {
+        Self {
+            setup: run.setup().clone(),
+            violated: None,
+            observations: vec![Observation::of(&Action::Settle, run)],
+        }
+    }
+
+    /// Like [`Run::take`], and keeps the state after each step.
+    ///
+    /// # Errors
+    /// If the JVM fails.
+    pub fn take(&mut self, run: &mut Run<'_>, action: &Action) -> Result<bool, Error> {
+        let observations = &mut self.observations;
+        let is_taken = run.take_showing(action, &mut |action, run| {
+            observations.push(Observation::of(action, run))
+        })?;
+        if let (None, Some(violation)) = (&self.violated, &run.history().violation) {
+            // No step shows a violation of liveness, which is judged after the last one.
+            let first = self.observations.iter().position(|own| own.effects.violation.is_some());
+            self.violated = Some(Violated {
+                property: violation.property.to_owned(),
+                about: violation.failure.about.clone(),
+                step: first.unwrap_or(self.last()),
+                reason: violation.failure.reason.clone(),
+            });
+        }
+        Ok(is_taken)
+    }
+
+    pub fn config(&self) -> &Config {
+        self.setup.config()
+    }
+
+    /// Returns the number of the last step.
+    pub fn last(&self) -> usize {
+        self.observations.len() - 1
+    }
+
+    /// Returns the state after this number of steps.
+    pub fn cluster(&self, steps: usize) -> &Cluster {
+        &self.observations[steps].cluster
+    }
+
+    pub fn step(&self, number: usize) -> Option<ObservedStep<'_>> {
+        let (before, own) = (
+            self.observations.get(number.checked_sub(1)?)?,
+            self.observations.get(number)?,
+        );
+        Some(ObservedStep {
+            run: self,
+            number,
+            action: &own.action,
+            effects: &own.effects,
+            before: &before.cluster,
+            after: &own.cluster,
+        })
+    }
+
+    pub fn steps(&self) -> impl Iterator<Item = ObservedStep<'_>> {
+        (1..=self.last()).filter_map(|number| self.step(number))
+    }
+
+    /// Returns the commits and acknowledgements of this number of steps, in order.
+    pub fn promises(&self, steps: usize) -> impl Iterator<Item = Promise> {
+        self.steps().take(steps).flat_map(ObservedStep::promises)
+    }
+
+    /// Returns true if a broker has a promised record at its offset after this number of steps, or has passed it with its log start.
+    pub fn keeps(&self, steps: usize, id: BrokerId, promise: &Promise) -> bool {
+        let cluster = self.cluster(steps);
+        let mut records = cluster.records(id, promise.partition).iter();
+        let replica = cluster.replica(id, promise.partition);
+        records.any(|stored| (stored.offset, stored.record) == (promise.offset, promise.record))
+            || replica.is_some_and(|replica| replica.start > promise.offset)
+    }
+}
+
+impl Observation {
+    fn of(action: &Action, run: &Run<'_>) -> Self {
+        Self {
+            action: action.clone(),
+            effects: run.last_step().clone(),
+            cluster: run.cluster().clone(),
+            batches: run.setup().config().client_ids().map(|id| run.batch_of(id)).collect(),
+        }
+    }
+}
+
+impl<'o> ObservedStep<'o> {
+    pub fn config(self) -> &'o Config {
+        self.run.config()
+    }
+
+    /// Returns the call that the action is about, as it was before the step.
+    pub fn call(self) -> Option<(PendingId, &'o Call)> {
+        call_of(self.action, self.before)
+    }
+
+    /// Returns the records that a producer had in flight before the step, or was going to send.
+    pub fn batch(self, client: ClientId) -> &'o [RecordId] {
+        let batches = &self.run.observations[self.number - 1].batches;
+        batches[usize::from(client.0)].as_deref().unwrap_or_default()
+    }
+
+    /// Returns the requests that the step has sent.
+    pub fn requests(self) -> impl Iterator<Item = (PendingId, &'o Call)> {
+        self.reaching(CallStage::Request)
+    }
+
+    /// Returns the calls that have got their response in the step. These values lack the request.
+    pub fn responses(self) -> impl Iterator<Item = (PendingId, &'o Call)> {
+        self.reaching(CallStage::Response)
+    }
+
+    /// Returns the ISRs that a leader has requested in the step.
+    pub fn proposals(self) -> impl Iterator<Item = (Node, Partition, &'o [BrokerId])> {
+        let calls = self.requests().map(|(_, call)| call);
+        calls
+            .filter(|call| call.link.api == Api::AlterPartition)
+            .flat_map(|call| {
+                let parts = call.request.partitions.iter();
+                parts.map(|part| (call.link.from, part.partition, &part.isr[..]))
+            })
+    }
+
+    /// Returns the new records of each log that has any.
+    pub fn appended(self) -> impl Iterator<Item = (BrokerId, Partition, Vec<Stored>)> {
+        let logs = self.after.brokers.iter().flat_map(move |(id, broker)| {
+            broker.records.iter().map(move |(partition, records)| {
+                let before = self.before.records(*id, *partition);
+                let new = records.iter().filter(|stored| !before.contains(stored));
+                (*id, *partition, new.copied().collect::<Vec<_>>())
+            })
+        });
+        logs.filter(|(.., new)| !new.is_empty())
+    }
+
+    /// Returns the partitions that have got a new leader or have lost theirs, with that leader.
+    pub fn elections(self) -> impl Iterator<Item = (Partition, Option<BrokerId>)> {
+        let leaders = self
+            .after
+            .partitions
+            .iter()
+            .map(|(partition, state)| (*partition, state.leader));
+        leaders.filter(move |(partition, leader)| self.before.partitions[partition].leader != *leader)
+    }
+
+    /// Returns the method of Kafka in which a thread has stalled in the step.
+    pub fn stalled_in(self) -> Option<&'o str> {
+        self.effects.events.iter().find_map(|event| match event {
+            Event::Stalled(method) => Some(method.as_str()),
+            _ => None,
+        })
+    }
+
+    pub fn promises(self) -> Vec<Promise> {
+        let promise = |partition: &Partition, offset, record, is_acknowledgement| Promise {
+            partition: *partition,
+            offset,
+            record,
+            step: self.number,
+            is_acknowledgement,
+        };
+        let mut promises = Vec::new();
+        for (_, fact) in &self.effects.facts {
+            match fact {
+                Fact::Committed { partition, records, .. } => {
+                    promises.extend(
+                        records
+                            .iter()
+                            .map(|own| promise(partition, own.offset, own.record, false)),
+                    );
+                }
+                Fact::Acked {
+                    partition,
+                    base,
+                    records,
+                    ..
+                } => {
+                    let each = records.iter().enumerate();
+                    promises.extend(each.map(|(at, record)| promise(partition, base.plus(at), *record, true)));
+                }
+                _ => {}
+            }
+        }
+        promises
+    }
+
+    fn reaching(self, stage: CallStage) -> impl Iterator<Item = (PendingId, &'o Call)> {
+        self.effects.events.iter().filter_map(move |event| match event {
+            Event::Call(id, call) if call.stage == stage => Some((*id, call)),
+            _ => None,
+        })
+    }
+}
+
+/// Returns the call that an action is going to be about.
+pub(crate) fn call_of<'c>(action: &Action, cluster: &'c Cluster) -> Option<(PendingId, &'c Call)> {
+    let (link, stages): (&Link, &[CallStage]) = match action {
+        Action::Request(link) | Action::Late(link) => (link, &[CallStage::Request]),
+        Action::LateRequest(link) => (link, &[CallStage::Late]),
+        Action::Response(link) => (link, &[CallStage::Response, CallStage::Closed]),
+        Action::Timeout(link) => (link, &[CallStage::Parked]),
+        Action::Reset(link) => (link, &BREAKABLE),
+        _ => return None,
+    };
+    cluster.oldest(*link, stages)
+}

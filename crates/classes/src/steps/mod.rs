@@ -1,0 +1,25 @@
+//! Files of steps without gaps: each line is one step of Kafka's classes, or a condition that holds at that point.
+//!
+//! The sentences and their parser are those of `sim-steps`.
+//!
+//! | module | job |
+//! |---|---|
+//! | `sentence`, `meaning` | the line for an action, and the actions that a line can mean |
+//! | `conditions` | whether a state fits a condition, or a step an effect |
+//! | `play` | takes the lines of a file |
+//! | `write` | the file for a finding, or for a run without faults |
+//! | `model` | asks whether the model has the same violation |
+
+mod conditions;
+mod meaning;
+mod model;
+mod play;
+mod sentence;
+mod write;
+
+pub use meaning::{actions, check};
+pub use model::{InModel, ask_model};
+pub use play::{Played, play, scenario_of, setup_of};
+pub use sentence::sentence;
+pub(crate) use sentence::{node, place, records};
+pub use write::{Written, without_faults, write};

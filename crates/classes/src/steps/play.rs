@@ -1,0 +1,200 @@
+//! Takes the lines of a file one by one, and inserts nothing between them.
+
+use sim_formats::build::{build, names};
+use sim_formats::scenario::schema::Scenario;
+use sim_steps::pattern::{Clause, Condition, Pattern};
+use sim_steps::{Mark, Obstacle, Steps, Verdict};
+
+use super::conditions::is_effect;
+use super::meaning::{Names, actions};
+use super::sentence::sentence;
+use crate::Error;
+use crate::action::Action;
+use crate::harness::Harness;
+use crate::observed::ObservedRun;
+use crate::run::Run;
+use crate::setup::Setup;
+
+/// A file of steps on the classes of one Kafka.
+#[derive(Clone)]
+#[non_exhaustive]
+pub struct Played {
+    /// The run. With an obstacle, it ends before that line.
+    pub run: ObservedRun,
+    pub marks: Vec<Mark>,
+    pub obstacle: Option<Obstacle>,
+    pub verdict: Verdict,
+    /// The outcome in one line.
+    pub summary: String,
+}
+
+/// Returns a cluster, which is that of the header or a changed copy, with the commands and properties of the lines.
+pub fn scenario_of(steps: &Steps, scenario: &Scenario) -> Scenario {
+    let mut scenario = scenario.clone();
+    scenario.faults.admin.extend(steps.commands());
+    let expected = steps.properties();
+    scenario.omit.retain(|omission| !expected.contains(&omission.property));
+    // Kafka does not promise each property, and the others are checked only if the scenario names them.
+    let is_checked = |name: &String| {
+        build(&scenario, None).is_ok_and(|built| {
+            let of_states = built.properties.iter().map(|own| own.name);
+            let of_steps = built.step_properties.iter().map(|own| own.name);
+            of_states
+                .chain(of_steps)
+                .chain(built.liveness.iter().map(|own| own.name))
+                .any(|own| own == name)
+        })
+    };
+    if !expected.iter().all(is_checked) {
+        scenario.properties = expected;
+    }
+    scenario
+}
+
+/// Adds the fixes of the header to the setup of [`scenario_of`]. If the lines name properties, no other one ends the run early.
+pub fn setup_of(steps: &Steps, setup: &Setup) -> Setup {
+    let mut setup = setup.with_fixes(setup.fixes().iter().chain(&steps.fixes).cloned().collect());
+    let expected = steps.properties();
+    let liveness: Vec<&str> = setup.built().liveness.iter().map(|own| own.name).collect();
+    let expects_liveness = expected.iter().any(|name| liveness.contains(&name.as_str()));
+    for name in names().properties.iter().filter(|_| !expected.is_empty()) {
+        // The cluster settles until the properties of liveness hold, so a violation of safety on that way needs them.
+        let is_needed = expected.iter().any(|own| own == name) || !expects_liveness && liveness.contains(name);
+        if !is_needed {
+            setup = setup.without(name);
+        }
+    }
+    setup
+}
+
+/// Plays a file that [`check`](super::check) has accepted, with the setup of [`setup_of`].
+///
+/// # Errors
+/// If the JVM fails.
+pub fn play(steps: &Steps, setup: &Setup, harness: &mut Harness) -> Result<Played, Error> {
+    let mut run = Run::start(setup, harness)?;
+    let mut observed = ObservedRun::new(&run);
+    let (mut marks, mut stopped) = (Vec::<Mark>::new(), None);
+    for (at, clause) in steps.clauses().iter().enumerate() {
+        let is_condition = match fulfil(clause, &mut run, &mut observed)? {
+            Fulfilment::Step => false,
+            Fulfilment::State => true,
+            Fulfilment::None => {
+                stopped = Some((at, obstacle(clause, &run)));
+                break;
+            }
+        };
+        let mark = Mark::new(clause.line, observed.last(), is_condition);
+        if marks
+            .last()
+            .is_none_or(|last| (last.line, last.step) != (mark.line, mark.step))
+        {
+            marks.push(mark);
+        }
+    }
+    let summary = match &stopped {
+        Some((at, _)) => summary_of_obstacle(steps, *at, &mut run)?,
+        None => steps.summary_of_whole_run(observed.violated.as_ref().map(|own| own.property.as_str())),
+    };
+    let obstacle = stopped.map(|(_, obstacle)| obstacle);
+    Ok(Played {
+        verdict: steps.verdict(obstacle.as_ref(), observed.violated.is_some()),
+        run: observed,
+        marks,
+        obstacle,
+        summary,
+    })
+}
+
+/// What has fulfilled a clause.
+enum Fulfilment {
+    Step,
+    State,
+    None,
+}
+
+fn fulfil(clause: &Clause, run: &mut Run<'_>, observed: &mut ObservedRun) -> Result<Fulfilment, Error> {
+    let names = Names::new(clause, run.setup().config(), run.cluster());
+    let action = match &clause.pattern {
+        Pattern::Condition(condition) if names.holds(condition, observed) => return Ok(Fulfilment::State),
+        Pattern::Condition(_) => possible(clause, run).next(),
+        Pattern::Event(event) if is_effect(event) => {
+            let has_effect = observed
+                .step(observed.last())
+                .is_some_and(|step| names.has_effect(event, step));
+            return Ok(if has_effect { Fulfilment::Step } else { Fulfilment::None });
+        }
+        Pattern::Event(event) => possible(clause, run).find(|action| names.is_message_of(event, action, run)),
+    };
+    let Some(action) = action else {
+        return Ok(Fulfilment::None);
+    };
+    observed.take(run, &action)?;
+    Ok(if action == Action::Settle {
+        Fulfilment::State
+    } else {
+        Fulfilment::Step
+    })
+}
+
+/// Returns those actions of a clause that are possible now.
+fn possible<'p>(clause: &Clause, run: &'p Run<'_>) -> impl Iterator<Item = Action> + 'p {
+    let meant = actions(clause, run.setup().config(), run.cluster()).unwrap_or_default();
+    let possible: Vec<Action> = meant.into_iter().filter(|action| run.cost(action).is_some()).collect();
+    possible.into_iter()
+}
+
+fn obstacle(clause: &Clause, run: &Run<'_>) -> Obstacle {
+    let line = |action: Action| {
+        let batch = match action {
+            Action::Send(client, _) => run.batch_of(client),
+            _ => None,
+        };
+        sentence(&action, run.setup().config(), run.cluster(), &batch.unwrap_or_default())
+    };
+    let instead = match &clause.pattern {
+        Pattern::Condition(condition) => Names::new(clause, run.setup().config(), run.cluster()).actual(condition),
+        // The message is there, but with other details.
+        Pattern::Event(_) => possible(clause, run).next().map(line),
+    };
+    let mut sentences = Vec::new();
+    for sentence in [run.deliveries(), run.sends(), run.recoveries()]
+        .concat()
+        .into_iter()
+        .map(line)
+    {
+        if !sentences.contains(&sentence) {
+            sentences.push(sentence);
+        }
+    }
+    Obstacle::impossible(clause.line, instead, sentences)
+}
+
+/// Says what became of the expected violation. A patch often changes one message, so the later lines get their chance, too.
+fn summary_of_obstacle(steps: &Steps, at: usize, run: &mut Run<'_>) -> Result<String, Error> {
+    let clauses = &steps.clauses()[at..];
+    let line = &steps.lines[clauses[0].line];
+    let name = line
+        .number
+        .map_or_else(|| format!("\"{}\"", line.text), |_| line.name());
+    let failure = match clauses[0].pattern {
+        Pattern::Condition(_) => format!("{name} does not hold"),
+        Pattern::Event(_) => format!("{name} is impossible"),
+    };
+    let expected = clauses.iter().find_map(|clause| match clause.pattern {
+        Pattern::Condition(Condition::IsViolated(property)) => Some(property),
+        _ => None,
+    });
+    let Some(property) = expected else { return Ok(failure) };
+    for clause in clauses {
+        let action = possible(clause, run).next();
+        action.map(|action| run.take(&action)).transpose()?;
+    }
+    let is_last = clauses[0].pattern == Pattern::Condition(Condition::IsViolated(property));
+    Ok(match run.history().violation.as_ref().map(|own| own.property) {
+        Some(other) if is_last => format!("all lines happen, but they violate {other}, not {property}"),
+        Some(violated) => format!("{failure}, but the other lines still violate {violated}"),
+        None if is_last => format!("the violation is gone: all lines happen, and {property} holds"),
+        None => format!("the violation is gone: {failure}, and {property} holds after the other lines"),
+    })
+}

@@ -1,0 +1,164 @@
+//! Writes an action as the line that means exactly that action.
+
+use models::config::Config;
+use models::message::Command;
+use models::terms::{Election, Node, Partition, RecordId, TopicIndex, UncleanElection};
+use sim_formats::build::{MIN_ISR, UNCLEAN};
+use sim_steps::pattern::listed;
+use sim_steps::record_number;
+
+use crate::action::{Action, Api, Batches, ControllerTask, Link, Timer};
+use crate::cluster::{CallStage, Cluster};
+use crate::observed::{ObservedStep, call_of};
+
+/// Returns the line for an action in a state. `batch` has the records that a producer sends in it.
+pub fn sentence(action: &Action, config: &Config, cluster: &Cluster, batch: &[RecordId]) -> String {
+    let node = |own: &Node| node(config, *own);
+    let connection = |Link { from, to, api }: &Link| {
+        format!(
+            "the {} connection from {} to {} breaks",
+            api.name(),
+            node(from),
+            node(to)
+        )
+    };
+    match action {
+        Action::Request(Link { from, to, api }) => format!("{} receives {} from {}", node(to), api.name(), node(from)),
+        Action::LateRequest(Link { from, to, api }) => {
+            format!("{} receives the late {} from {}", node(to), api.name(), node(from))
+        }
+        Action::Response(Link { from, to, api }) => {
+            let (from, to, api) = (node(from), node(to), api.name());
+            match call_of(action, cluster).is_some_and(|(_, call)| call.stage == CallStage::Closed) {
+                true => format!("{from} detects that its {api} connection to {to} is closed"),
+                false => format!("{from} receives the {api} response from {to}"),
+            }
+        }
+        Action::Timeout(Link { from, to, api }) => match api {
+            Api::Fetch => format!("the fetch wait of {} expires for {}", node(to), node(from)),
+            Api::Produce => format!("the produce timeout of {} expires for {}", node(to), node(from)),
+            _ => format!("the {} of {} times out at {}", api.name(), node(from), node(to)),
+        },
+        Action::Reset(link) => connection(link),
+        Action::Late(link) => format!("{}, but its request still arrives", connection(link)),
+        Action::Metadata(id, Batches::All) => format!("broker {id} applies all metadata"),
+        Action::Metadata(id, Batches::Next(1)) => format!("broker {id} applies 1 batch of metadata"),
+        Action::Metadata(id, Batches::Next(count)) => format!("broker {id} applies {count} batches of metadata"),
+        Action::Fire(id, Timer::Heartbeat) => format!("the heartbeat interval of broker {id} expires"),
+        Action::Fire(id, Timer::Backoff(leader)) => {
+            format!("the fetch backoff of broker {id} expires for broker {leader}")
+        }
+        Action::Fire(id, Timer::Exit) => format!("broker {id} exits"),
+        Action::Fire(id, Timer::Task(name)) => format!("broker {id} runs its task {name}"),
+        Action::SessionEnds(id) => format!("the session of broker {id} ends"),
+        Action::Lag {
+            leader,
+            partition,
+            follower,
+        } => {
+            format!(
+                "broker {follower} lags behind broker {leader}{}",
+                place(config, *partition)
+            )
+        }
+        Action::Controller(task) => format!("the controller runs its task {}", task_name(*task)),
+        Action::Kill(id) => format!("broker {id} is killed"),
+        Action::Power(id, count) => format!("broker {id} loses power and {}", damage(*count)),
+        Action::PowerAll(count) => format!("all brokers lose power and {}", damage(*count)),
+        Action::Wipe(id) => format!("the disk of broker {id} is wiped"),
+        Action::Stop(id) => format!("broker {id} starts a controlled shutdown"),
+        Action::Start(id) => format!("broker {id} starts"),
+        Action::Pause(id) => format!("broker {id} is paused"),
+        Action::Resume(id) => format!("broker {id} resumes"),
+        Action::Cut(a, b) => format!("{} is cut off from {}", node(a), node(b)),
+        Action::CutOneWay(from, to) => format!("{} cannot reach {}", node(from), node(to)),
+        Action::Heal(a, b) => format!("the link between {} and {} is restored", node(a), node(b)),
+        Action::Send(client, to) => {
+            // A line with several records would be one step for each of them.
+            let what = match batch {
+                [record] if record_number(&record.to_string()).is_some() => record.to_string(),
+                _ => super::meaning::api_of(config, *client).name().to_owned(),
+            };
+            format!("{} sends {what} to broker {to}", node(&Node::Client(*client)))
+        }
+        Action::Command(command) => format!("the operator {}", of_operator(command, config)),
+        Action::Stall(id, lock) => format!("the next thread of broker {id} stalls at lock {lock}"),
+        Action::Continue(id) => format!("the stalled thread of broker {id} continues"),
+        Action::Settle => "the cluster settles".to_owned(),
+    }
+}
+
+impl ObservedStep<'_> {
+    /// Returns the line for this step.
+    pub fn line(self) -> String {
+        let batch = match self.action {
+            Action::Send(client, _) => self.batch(*client),
+            _ => &[],
+        };
+        sentence(self.action, self.config(), self.before, batch)
+    }
+}
+
+pub(crate) fn node(config: &Config, node: Node) -> String {
+    match node {
+        Node::Client(id) => format!("client {}", config.clients[usize::from(id.0)].name),
+        Node::Controller => "the controller".to_owned(),
+        other => other.to_string(),
+    }
+}
+
+/// Returns ` in t-1`, unless the cluster has a single partition.
+pub(crate) fn place(config: &Config, partition: Partition) -> String {
+    match config.partitions.len() {
+        1 => String::new(),
+        _ => format!(" in {}", config.partition_name(partition)),
+    }
+}
+
+/// Returns `m1, m2`.
+pub(crate) fn records(records: impl IntoIterator<Item = RecordId>) -> String {
+    let names: Vec<String> = records.into_iter().map(|record| record.to_string()).collect();
+    names.join(", ")
+}
+
+/// Returns the name of the `PeriodicTask` in Kafka's `QuorumController`.
+pub(super) fn task_name(task: ControllerTask) -> &'static str {
+    match task {
+        ControllerTask::ElectPreferred => "electPreferred",
+        ControllerTask::ElectUnclean => "electUnclean",
+    }
+}
+
+fn damage(records: u32) -> String {
+    match records {
+        0 => "nothing".to_owned(),
+        1 => "1 record".to_owned(),
+        _ => format!("{records} records"),
+    }
+}
+
+fn of_operator(command: &Command, config: &Config) -> String {
+    let name = |partition: &Partition| config.partition_name(*partition);
+    let topic = |topic: &TopicIndex| &config.topics[usize::from(topic.0)].name;
+    match command {
+        Command::Elect(partition, Election::Unclean) => {
+            format!("runs an unclean election{}", place(config, *partition))
+        }
+        Command::Elect(partition, _) => format!("runs a preferred election{}", place(config, *partition)),
+        Command::Reassign(partition, target) => format!("reassigns {} to {}", name(partition), listed(target)),
+        Command::CancelReassignment(partition) => format!("cancels the reassignment of {}", name(partition)),
+        Command::SetMinIsr { values, .. } => {
+            let (index, value) = &values[0];
+            format!("sets {MIN_ISR}={value} for topic {}", topic(index))
+        }
+        Command::AlterTopic(index, settings) => {
+            let is_allowed = settings.unclean == UncleanElection::Allowed;
+            format!("sets {UNCLEAN}={is_allowed} for topic {}", topic(index))
+        }
+        Command::DeleteRecords(partition, None) => format!("deletes the records of {}", name(partition)),
+        Command::DeleteRecords(partition, Some(below)) => {
+            format!("deletes the records of {} below offset {below}", name(partition))
+        }
+        other => panic!("`Setup` refuses the command {other}"),
+    }
+}
