@@ -6,13 +6,12 @@ use std::sync::Arc;
 use rustc_hash::FxHashMap;
 use sim_core::Stream;
 
-use super::features::Feature;
+use super::features::{Feature, Subject};
 use super::walk::Held;
 use crate::run::History;
 
-/// The best of so many random features is continued.
-const TOURNAMENT: usize = 8;
-const RARE_VISITS_MAX: u32 = 3;
+/// A feature is continued about so often before that has halved its weight.
+const PICKS_PER_HALVING: u64 = 6;
 
 /// The beginning of a run.
 #[derive(Clone, Default)]
@@ -37,8 +36,18 @@ pub(super) struct Mark {
 struct Cell {
     feature: Feature,
     prefix: Prefix,
-    /// The number of runs that have reached the feature, or have begun there.
-    visits: u32,
+    /// The number of runs that have reached the feature, and of those that have begun there.
+    visits: u64,
+    picks: u64,
+}
+
+impl Cell {
+    /// A cheap way is preferred, because it takes less time and leaves more faults.
+    fn weight(&self) -> u32 {
+        let price = u64::from(self.prefix.mark.price) + 40;
+        let divisor = (self.visits + 1) * (self.picks + PICKS_PER_HALVING) * price * price;
+        ((1 << 36) / divisor).clamp(1, 1 << 20) as u32
+    }
 }
 
 #[derive(Default)]
@@ -58,20 +67,19 @@ impl Archive {
         self.index.get(&feature).map(|at| self.cells[*at].prefix.mark.price)
     }
 
-    pub(super) fn is_rare(&self, feature: Feature) -> bool {
-        self.index
-            .get(&feature)
-            .is_none_or(|at| self.cells[*at].visits <= RARE_VISITS_MAX)
-    }
-
     /// Picks a feature that few runs have reached, and returns the way to it.
     pub(super) fn choose(&mut self, random: &mut Stream) -> Option<Prefix> {
-        let count = self.cells.len() as u64;
-        let drawn = (0..TOURNAMENT)
-            .filter(|_| count > 0)
-            .map(|_| random.below(count) as usize);
-        let at = drawn.min_by_key(|at| self.cells[*at].visits)?;
-        self.cells[at].visits += 1;
+        let subjects: BTreeSet<Subject> = self.cells.iter().map(|cell| cell.feature.subject).collect();
+        let subject = *random.pick(&Vec::from_iter(subjects))?;
+        let weight = |cell: &Cell| {
+            if cell.feature.subject == subject {
+                cell.weight()
+            } else {
+                0
+            }
+        };
+        let at = random.weighted(&self.cells.iter().map(weight).collect::<Vec<_>>())?;
+        self.cells[at].picks += 1;
         Some(self.cells[at].prefix.clone())
     }
 
@@ -91,6 +99,7 @@ impl Archive {
                     feature,
                     prefix,
                     visits: 1,
+                    picks: 0,
                 });
             }
             (None, None) => {}

@@ -1,6 +1,7 @@
-//! Reduces a state to features: small relations between a few nodes, without ids and absolute offsets. None is about a known defect.
+//! Reduces a state to features: small relations between a few nodes, without ids and absolute offsets.
 //!
-//! A state is rare if one of its features is. There are some thousand of them, where whole states would never repeat.
+//! Most compare what one node believes with what another one has, because Kafka's safety rests on these beliefs. A state is rare if
+//! one of its features is. There are only some thousand of them, so that a search can return to each many times.
 
 use std::cmp::Ordering;
 use std::hash::{BuildHasher, Hash};
@@ -11,65 +12,51 @@ use models::terms::{BrokerId, Node, Partition};
 use rustc_hash::FxBuildHasher;
 
 use crate::action::{Api, Link};
-use crate::cluster::{CallStage, Cluster, Leadership, Race, Replica};
+use crate::cluster::{Call, CallStage, Cluster, Follower, Leadership, PartitionFields, Race, Replica};
 use crate::run::Run;
 
-/// The hash of a feature.
-pub(super) type Feature = u64;
+/// What a feature is about. A search gives each subject the same share of its runs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(super) enum Subject {
+    /// The controller's state of a partition, and its view of each replica.
+    Controller,
+    /// A log, compared with the leader's.
+    Log,
+    /// Requests in flight, compared with the state of their senders.
+    Messages,
+    /// A leader's metadata, compared with the controller's.
+    Leader,
+    /// A follower as the elected leader counts it, compared with the controller's ISR and ELR.
+    Member,
+    /// A follower as any leader remembers it, compared with its log and its process.
+    Memory,
+    /// The place of a stalled thread.
+    Race,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(super) struct Feature {
+    pub(super) subject: Subject,
+    hash: u64,
+}
 
 /// Adds the features of a run's state.
 pub(super) fn collect(run: &Run<'_>, features: &mut Vec<Feature>) {
     let cluster = run.cluster();
-    let mut out = Features(features);
     for (partition, state) in &cluster.partitions {
         let promises = run.ledger().promises(*partition);
-        let view = View {
+        let mut view = View {
             cluster,
             partition: *partition,
             state,
             last_committed: promises.committed.values().next_back().map(|known| known.stored),
+            features,
         };
-        view.of_controller(&mut out);
+        view.of_controller();
         for id in cluster.brokers.keys() {
-            view.of_replica(*id, run.ledger().is_lossy(*id), &mut out);
+            view.of_broker(*id, run.ledger().is_lossy(*id));
         }
-    }
-    for (leader, partition, replica, leadership) in cluster.leaders() {
-        let view = View {
-            cluster,
-            partition,
-            state: &cluster.partitions[&partition],
-            last_committed: None,
-        };
-        view.of_leader(leader, replica, leadership, &mut out);
-    }
-    for broker in cluster.brokers.values() {
-        let is_registered = broker
-            .registration
-            .map(|(epoch, state)| (Some(epoch) == broker.epoch, state));
-        out.add((
-            "process",
-            broker.stage,
-            broker.ending,
-            broker.session,
-            is_registered,
-            broker.epoch.is_some(),
-        ));
-    }
-    for call in cluster.calls.values().filter(|call| call.stage == CallStage::Late) {
-        let sender = match call.link.from {
-            Node::Broker(id) => Some((cluster.broker(id).stage, cluster.broker(id).session)),
-            _ => None,
-        };
-        out.add(("late", call.link.api, sender));
-    }
-}
-
-struct Features<'f>(&'f mut Vec<Feature>);
-
-impl Features<'_> {
-    fn add(&mut self, feature: impl Hash) {
-        self.0.push(FxBuildHasher.hash_one(feature));
+        view.of_retries(run);
     }
 }
 
@@ -79,190 +66,219 @@ struct View<'v> {
     partition: Partition,
     state: &'v PartitionState,
     last_committed: Option<Stored>,
+    features: &'v mut Vec<Feature>,
 }
 
 /// The controller's view of one broker in a partition.
-#[derive(Hash, PartialEq, Clone, Copy)]
+#[derive(Clone, Copy, PartialEq, Hash)]
 enum Standing {
-    Leader,
     InSync,
     Eligible,
-    LastKnown,
     Outside,
 }
 
-impl View<'_> {
-    fn of_controller(&self, out: &mut Features<'_>) {
-        let state = self.state;
-        let min_isr = usize::from(self.cluster.settings[&self.partition].min_isr);
-        let sizes = [&state.isr, &state.elr, &state.last_known_elr].map(|list| list.len().min(2));
-        let moves = (!state.adding.is_empty(), !state.removing.is_empty());
-        let enough = (
-            state.isr.len().cmp(&min_isr),
-            (state.isr.len() + state.elr.len()).cmp(&min_isr),
-        );
-        out.add((
-            "controller",
-            state.leader.is_some(),
-            sizes,
-            moves,
-            enough,
-            state.recovery,
-        ));
+impl<'v> View<'v> {
+    fn add(&mut self, subject: Subject, relation: impl Hash) {
+        let hash = FxBuildHasher.hash_one(relation);
+        self.features.push(Feature { subject, hash });
     }
 
-    fn of_replica(&self, id: BrokerId, is_lossy: bool, out: &mut Features<'_>) {
+    fn of_controller(&mut self) {
+        let state = self.state;
+        let min_isr = usize::from(self.cluster.settings[&self.partition].min_isr);
+        let sizes = [&state.isr, &state.elr].map(|list| list.len().min(2));
+        let is_moving = !state.adding.is_empty() || !state.removing.is_empty();
+        let are_enough = (state.isr.len() >= min_isr, state.isr.len() + state.elr.len() >= min_isr);
+        let relation = (state.leader.is_some(), sizes, is_moving, are_enough, state.recovery);
+        self.add(Subject::Controller, ("partition", relation));
+    }
+
+    fn of_broker(&mut self, id: BrokerId, is_lossy: bool) {
         let (broker, records) = (self.cluster.broker(id), self.cluster.records(id, self.partition));
-        let standing = (self.standing(id), self.state.replicas.contains(&id));
-        let is_complete = self.last_committed.map(|last| records.contains(&last));
-        let replica = self.cluster.replica(id, self.partition);
-        out.add((
-            "standing",
-            standing,
-            is_complete,
-            is_lossy,
-            broker.is_active(),
-            broker.stage,
-            replica.is_some(),
-        ));
-        let Some(replica) = replica else { return };
-        let role = (replica.leadership.is_some(), self.epochs_behind(replica));
-        let to_leader = self
-            .state
-            .leader
-            .map(|leader| compare(records, self.cluster.records(leader, self.partition)));
-        let to_committed = self
-            .last_committed
-            .map(|last| replica.high_watermark.cmp(&last.offset.plus(1)));
-        let shape = (replica.high_watermark < replica.end, replica.start.0 > 0);
-        out.add(("log", standing.0, role, to_leader, to_committed, shape));
+        let is_complete = self.last_committed.is_none_or(|last| records.contains(&last));
+        let is_chosen = self.state.leader == Some(id) || self.state.last_known_elr.contains(&id);
+        let standing = (self.standing(id), is_chosen, self.state.replicas.contains(&id));
+        let relation = (standing, is_complete, is_lossy, broker.is_active(), broker.is_up());
+        self.add(Subject::Controller, ("replica", relation));
+        for call in self.calls_of(id).filter(|call| call.stage == CallStage::Late) {
+            self.add(Subject::Messages, ("late", call.link.api, broker.stage, broker.session));
+        }
+        let Some(replica) = self.cluster.replica(id, self.partition) else {
+            return;
+        };
+        self.of_log(id, replica, records);
         if let Some(Race::Stalled { broker, method, .. }) = &self.cluster.race
             && *broker == id
         {
-            out.add(("race", method, role, shape.0, to_leader));
+            let role = (replica.leadership.is_some(), self.epochs_behind(replica) > 0);
+            self.add(Subject::Race, (method, role, replica.high_watermark < replica.end));
         }
-        if let (Some(leader), None) = (replica.leader, &replica.leadership) {
-            self.of_fetch(id, leader, replica, out);
+        match &replica.leadership {
+            Some(leadership) => self.of_leader(id, replica, leadership),
+            None => self.of_fetches(id, replica),
         }
     }
 
-    /// Relates the response that a follower is about to get to its present state.
-    fn of_fetch(&self, id: BrokerId, leader: BrokerId, replica: &Replica, out: &mut Features<'_>) {
-        let fetches = self.cluster.calls.values();
-        for call in fetches.filter(|call| call.link.from == Node::Broker(id) && call.link.api == Api::Fetch) {
-            let is_current = |fields: &crate::cluster::PartitionFields| {
-                (
-                    fields.epoch == Some(replica.leader_epoch),
-                    fields.offset.map(|offset| offset.cmp(&replica.end)),
-                )
-            };
-            let own = |fields: &&crate::cluster::PartitionFields| fields.partition == self.partition;
-            let asked = call.request.partitions.iter().find(own).map(is_current);
+    fn of_log(&mut self, id: BrokerId, replica: &Replica, records: &[Stored]) {
+        let Some(leader) = self.state.leader else { return };
+        let theirs = self.cluster.records(leader, self.partition);
+        let to_leader = compare(records, theirs);
+        let knows_commits = self
+            .last_committed
+            .is_none_or(|last| replica.high_watermark > last.offset);
+        let is_informed = self.epochs_behind(replica) == 0;
+        let is_electable = self.standing(id) != Standing::Outside;
+        let relation = (
+            leader == id,
+            is_electable,
+            is_informed,
+            to_leader,
+            knows_commits,
+            replica.start.0 > 0,
+        );
+        self.add(Subject::Log, ("offsets", relation));
+        let last_epoch = |records: &[Stored]| records.last().map(|last| last.epoch);
+        let is_shared = theirs.iter().any(|stored| Some(stored.epoch) == last_epoch(records));
+        let epochs = (
+            last_epoch(records).cmp(&last_epoch(theirs)),
+            is_shared,
+            replica.epochs.len().min(3),
+        );
+        self.add(Subject::Log, ("epochs", to_leader, epochs));
+    }
+
+    /// Relates a follower's fetches in flight to its present state.
+    fn of_fetches(&mut self, id: BrokerId, replica: &Replica) {
+        let partition = self.partition;
+        let own = |fields: &&PartitionFields| fields.partition == partition;
+        for call in self.calls_of(id).filter(|call| call.link.api == Api::Fetch) {
+            let asked = call.request.partitions.iter().find(own);
+            let is_outdated = asked.is_some_and(|fields| fields.epoch != Some(replica.leader_epoch));
+            let has_moved = asked.is_some_and(|fields| fields.offset != Some(replica.end));
             let got = call.response.partitions.iter().find(own);
             let got = got.map(|fields| (&fields.error, fields.records.is_empty(), fields.diverging_end.is_some()));
-            out.add((
-                "fetch",
-                call.stage,
-                call.link.to == Node::Broker(leader),
-                asked,
-                got,
-                call.is_orphaned,
-            ));
+            let is_to_leader = replica.leader.map(Node::Broker) == Some(call.link.to);
+            self.add(Subject::Messages, ("fetch", is_to_leader, is_outdated, has_moved, got));
         }
     }
 
-    fn of_leader(&self, id: BrokerId, replica: &Replica, leadership: &Leadership, out: &mut Features<'_>) {
-        let (cluster, state) = (self.cluster, self.state);
-        let min_isr = cluster.settings[&self.partition].min_isr;
-        let is_current = (state.leader == Some(id), self.epochs_behind(replica));
+    fn of_retries(&mut self, run: &Run<'_>) {
+        let clients = run.setup().config().client_ids().filter_map(|id| run.client(id));
+        let partition = self.partition;
+        for client in clients.filter(|client| client.partition == partition && client.must_retry()) {
+            let first = client.batch().map(|(records, _)| records[0]);
+            let Some(leader) = self.state.leader else { continue };
+            let stored = self.cluster.records(leader, partition).iter();
+            let epoch = stored
+                .filter(|own| Some(own.record) == first)
+                .map(|own| own.epoch)
+                .next();
+            let is_of_this_epoch = epoch.map(|epoch| epoch == self.state.leader_epoch);
+            self.add(
+                Subject::Messages,
+                ("retry", is_of_this_epoch, self.cluster.broker(leader).life > 1),
+            );
+        }
+    }
+
+    fn of_leader(&mut self, id: BrokerId, replica: &Replica, leadership: &Leadership) {
+        let (broker, state) = (self.cluster.broker(id), self.state);
+        let mandate = (state.leader == Some(id), self.epochs_behind(replica));
+        let is_current = mandate == (true, 0);
         let is_informed = (
             replica.partition_epoch == state.partition_epoch,
-            cluster.broker(id).applied == cluster.batches,
+            broker.applied == self.cluster.batches,
         );
+        let proposal = (!leadership.proposal.is_empty()).then_some(leadership.proposal.len() > leadership.isr.len());
+        let has_request = self.proposals_of(id).any(|call| call.stage != CallStage::Response);
+        let has_enough = leadership.isr.len() >= usize::from(replica.min_isr);
         let minimum = (
-            replica.min_isr.cmp(&min_isr),
-            leadership.isr.len().cmp(&usize::from(replica.min_isr)),
+            replica.min_isr.cmp(&self.cluster.settings[&self.partition].min_isr),
+            has_enough,
         );
-        let proposal = (!leadership.proposal.is_empty()).then(|| leadership.proposal.len().cmp(&leadership.isr.len()));
-        let link = Link {
-            from: Node::Broker(id),
-            to: Node::Controller,
-            api: Api::AlterPartition,
-        };
-        let in_flight = || cluster.calls.values().filter(|call| call.link == link);
-        let stages = in_flight().fold(0_u8, |stages, call| stages | 1 << call.stage as u8);
-        let has_uncommitted = replica.high_watermark < replica.end;
-        let is_serving = cluster.broker(id).is_serving();
-        out.add((
-            "leader",
-            is_current,
-            is_informed,
-            minimum,
-            proposal,
-            stages,
-            has_uncommitted,
-            is_serving,
-        ));
-        let own_records = cluster.records(id, self.partition);
+        if is_current {
+            self.add(
+                Subject::Leader,
+                ("current", is_informed, proposal, has_request, minimum),
+            );
+        } else {
+            self.add(
+                Subject::Leader,
+                ("earlier", mandate, has_request, has_enough, self.standing(id)),
+            );
+        }
+        self.add(
+            Subject::Leader,
+            ("process", mandate, broker.stage, broker.is_active(), proposal),
+        );
         for follower in &leadership.followers {
             let counted = (
                 leadership.isr.contains(&follower.id),
                 leadership.maximal_isr.contains(&follower.id),
             );
-            let standing = self.standing(follower.id);
-            let is_proposed = in_flight().any(|call| {
-                let mut parts = call.request.partitions.iter();
-                parts.any(|own| own.partition == self.partition && own.isr.contains(&follower.id) && !counted.0)
-            });
-            let progress = follower
-                .end
-                .map(|end| (end.cmp(&replica.high_watermark), end == replica.end));
-            let shared = own_records.iter().zip(cluster.records(follower.id, self.partition));
-            let shared_end = shared
-                .take_while(|(a, b)| a == b)
-                .last()
-                .map_or(replica.start, |(a, _)| a.offset.plus(1));
-            let is_overrated = follower.end.is_some_and(|end| end > shared_end);
-            let broker = cluster.broker(follower.id);
-            let life = (
-                follower.broker_epoch.map(|epoch| Some(epoch) == broker.epoch),
-                broker.is_active(),
-            );
-            let holds_back = follower.was_caught_up && !counted.1;
-            out.add((
-                "member",
-                is_current,
-                is_informed,
-                counted,
-                standing,
-                is_proposed,
-                progress,
-                holds_back,
-            ));
-            out.add((
-                "belief",
-                is_current,
-                counted,
-                standing,
-                is_proposed,
-                is_overrated,
-                life,
-                has_uncommitted,
-            ));
-            out.add(("minimum", is_current.0, minimum, counted.1, standing, progress));
+            if is_current && counted != (true, true) {
+                self.of_member((id, replica), follower, (counted, is_informed));
+            }
+            let is_overrated = self.is_overrated(id, follower);
+            let running = self.cluster.broker(follower.id).epoch;
+            let is_of_this_life = follower.broker_epoch.map(|epoch| Some(epoch) == running);
+            let is_pending = follower.end > Some(replica.high_watermark);
+            if is_pending || is_overrated || is_of_this_life != Some(true) && follower.end.is_some() {
+                let view = (is_overrated, is_pending, is_of_this_life, counted.1);
+                let standing = (self.standing(id), self.standing(follower.id) == Standing::Outside);
+                self.add(Subject::Memory, (mandate, view, standing));
+            }
         }
     }
 
+    /// Describes a follower that the leader does not have in its ISR.
+    fn of_member(&mut self, (leader, replica): (BrokerId, &Replica), follower: &Follower, known: impl Hash) {
+        let partition = self.partition;
+        let is_proposed = self.proposals_of(leader).any(|call| {
+            let mut parts = call.request.partitions.iter();
+            call.stage != CallStage::Response
+                && parts.any(|own| own.partition == partition && own.isr.contains(&follower.id))
+        });
+        let progress = follower
+            .end
+            .map(|end| (end >= replica.high_watermark, end == replica.end));
+        let standing = self.standing(follower.id);
+        self.add(
+            Subject::Member,
+            (known, standing, is_proposed, progress, follower.was_caught_up),
+        );
+    }
+
+    /// Returns true if a leader believes that a follower has more of its records than it has.
+    fn is_overrated(&self, leader: BrokerId, follower: &Follower) -> bool {
+        let theirs = self.cluster.records(follower.id, self.partition);
+        let believed = self.cluster.records(leader, self.partition).iter();
+        let last = believed.take_while(|stored| Some(stored.offset) < follower.end).last();
+        last.is_some_and(|stored| !theirs.contains(stored))
+    }
+
+    fn calls_of(&self, id: BrokerId) -> impl Iterator<Item = &'v Call> + use<'v> {
+        self.cluster
+            .calls
+            .values()
+            .filter(move |call| call.link.from == Node::Broker(id))
+    }
+
+    fn proposals_of(&self, id: BrokerId) -> impl Iterator<Item = &'v Call> + use<'v> {
+        let link = Link {
+            from: Node::Broker(id),
+            to: Node::Controller,
+            api: Api::AlterPartition,
+        };
+        self.calls_of(id).filter(move |call| call.link == link)
+    }
+
     fn standing(&self, id: BrokerId) -> Standing {
-        let state = self.state;
-        let lists = [
-            (state.leader.as_slice(), Standing::Leader),
-            (&state.isr, Standing::InSync),
-            (&state.elr, Standing::Eligible),
-            (&state.last_known_elr, Standing::LastKnown),
-        ];
-        let found = lists.into_iter().find(|(list, _)| list.contains(&id));
-        found.map_or(Standing::Outside, |(_, standing)| standing)
+        match (self.state.isr.contains(&id), self.state.elr.contains(&id)) {
+            (true, _) => Standing::InSync,
+            (false, true) => Standing::Eligible,
+            (false, false) => Standing::Outside,
+        }
     }
 
     fn epochs_behind(&self, replica: &Replica) -> u16 {

@@ -15,10 +15,10 @@ use crate::harness::Harness;
 use crate::run::{History, Run};
 use crate::setup::Setup;
 
-const WALKS_MAX: usize = 4;
+const WALKS_MAX: usize = 3;
 const WALK_STEPS_MAX: usize = 120;
 /// The end of a run takes as long as its walk, so only some runs have one.
-const SETTLE_PERCENT: u64 = 25;
+const SETTLE_PERCENT: u64 = 15;
 // The price of a way, in steps.
 const PRICE_OF_FAULT: usize = 25;
 const PRICE_OF_SEND: usize = 8;
@@ -49,7 +49,7 @@ pub(super) fn run(
         seen: FxHashSet::default(),
         features: Vec::new(),
         buffer: Vec::new(),
-        rare: 0,
+        new: 0,
     };
     let (mut run, held) = match origin {
         Origin::Archived(prefix) => (repeat(setup, harness, prefix)?, Arc::clone(&prefix.mark.held)),
@@ -59,7 +59,7 @@ pub(super) fn run(
     notes.skip(&run);
     let (mut random, mut held) = (Stream::new(seed, Purpose::Schedule), Held::clone(&held));
     for _ in 0..WALKS_MAX {
-        let before = notes.rare;
+        let before = notes.new;
         let mut walk = Walk::new(&mut random, &run, held);
         for _ in 0..WALK_STEPS_MAX {
             let next = run.history().violation.is_none().then(|| walk.next(&run));
@@ -69,7 +69,7 @@ pub(super) fn run(
         }
         held = walk.held;
         // A new cluster costs as much as a hundred steps, so a run that is on to something goes on.
-        if notes.rare == before {
+        if notes.new == before {
             break;
         }
     }
@@ -116,8 +116,8 @@ struct Notes<'n> {
     seen: FxHashSet<Feature>,
     features: Vec<(Feature, Option<Mark>)>,
     buffer: Vec<Feature>,
-    /// The number of those that hardly any earlier run has reached.
-    rare: usize,
+    /// The number of those that no earlier run has reached.
+    new: usize,
 }
 
 impl Notes<'_> {
@@ -140,7 +140,7 @@ impl Notes<'_> {
             (history.actions.len() + PRICE_OF_FAULT * history.spent.len() + PRICE_OF_SEND * sends.count()) as u32;
         let mut mark = None;
         for feature in self.buffer.drain(..).filter(|feature| self.seen.insert(*feature)) {
-            self.rare += usize::from(self.archive.is_rare(feature));
+            self.new += usize::from(self.archive.price(feature).is_none());
             let is_better = self.archive.price(feature).is_none_or(|known| price < known);
             let way = is_better.then(|| {
                 let new = || Mark {

@@ -10,7 +10,9 @@ use crate::run::{Cost, Run};
 
 /// A step takes up to some dozen locks.
 const LOCKS_MAX: [u64; 3] = [6, 16, 48];
-const RACE_WEIGHT: u32 = 16;
+const RACE_WEIGHT: u32 = 6;
+/// A timeout has the effects of a crash on the metadata, without the twenty steps of a restart.
+const EXPIRY_WEIGHT: u32 = 32;
 
 /// The deliveries that a walk holds back. That of all metadata stands for any of a broker.
 pub(super) type Held = BTreeSet<Action>;
@@ -21,6 +23,8 @@ pub(super) struct Walk<'w> {
     pub(super) held: Held,
     /// The number of steps and holds that are not prompt deliveries.
     moves_left: u64,
+    /// Each fault on the way to a feature is missing later, so most walks have few.
+    faults_left: u64,
     /// The chance of a move while a delivery is possible, and that of holding a delivery back, in percent.
     move_percent: u64,
     hold_percent: u64,
@@ -51,6 +55,7 @@ impl<'w> Walk<'w> {
         Self {
             held,
             moves_left: random.range(2..=12),
+            faults_left: *random.pick(&[0, 1, 1, 1, 2, 2, 4]).expect("it has items"),
             move_percent: *random.pick(&[3, 10, 30]).expect("it has items"),
             hold_percent: *random.pick(&[0, 5, 15, 30]).expect("it has items"),
             random,
@@ -91,7 +96,7 @@ impl<'w> Walk<'w> {
         let (sends, recoveries) = (run.sends(), run.recoveries());
         let weight = |actions: &[Action], weight: u32| if actions.is_empty() { 0 } else { weight };
         let moves = [
-            (Move::Fault, 10),
+            (Move::Fault, if self.faults_left > 0 { 12 } else { 0 }),
             (Move::Send, weight(&sends, 7)),
             (Move::Recovery, weight(&recoveries, 8)),
             (Move::Release, weight(&waiting, 5)),
@@ -101,7 +106,7 @@ impl<'w> Walk<'w> {
         let (kind, _) = moves[self.random.weighted(&moves.map(|(_, weight)| weight))?];
         match kind {
             Move::Fault => self.fault(run),
-            Move::Send => self.random.pick(&sends).cloned(),
+            Move::Send => self.send(run, &sends),
             Move::Recovery => self.random.pick(&recoveries).cloned(),
             Move::Release => {
                 let action = self.random.pick(&waiting)?.clone();
@@ -112,8 +117,23 @@ impl<'w> Walk<'w> {
         }
     }
 
+    /// Only a producer changes the state of a broker, so consumers get a small share.
+    fn send(&mut self, run: &Run<'_>, sends: &[Action]) -> Option<Action> {
+        let writes = |send: &Action| matches!(send, Action::Send(client, _) if run.batch_of(*client).is_some());
+        let weights: Vec<u32> = sends.iter().map(|send| if writes(send) { 3 } else { 1 }).collect();
+        self.random.weighted(&weights).map(|at| sends[at].clone())
+    }
+
     fn fault(&mut self, run: &Run<'_>) -> Option<Action> {
-        let kinds = Fault::ALL.iter().map(|fault| (Cost::Fault(*fault), fault.weight()));
+        self.faults_left -= 1;
+        let weight = |fault: Fault| {
+            if fault == Fault::Expiry {
+                EXPIRY_WEIGHT
+            } else {
+                fault.weight()
+            }
+        };
+        let kinds = Fault::ALL.iter().map(|fault| (Cost::Fault(*fault), weight(*fault)));
         let kinds = kinds
             .chain([(Cost::Race, RACE_WEIGHT)])
             .filter(|(cost, _)| run.affords(*cost));

@@ -49,6 +49,7 @@ final class Controller extends Node {
 
     /** More than the delay of a task that is scheduled to run at once. */
     private static final long IMMEDIATE_DELAY_MS = 1000;
+
     private static final QuorumFeatures FEATURES =
             new QuorumFeatures(ID, QuorumFeatures.defaultSupportedFeatureMap(false), List.of(ID));
 

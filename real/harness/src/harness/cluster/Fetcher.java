@@ -6,6 +6,7 @@ import harness.runtime.Loop;
 import harness.runtime.Machine;
 import harness.runtime.Race;
 import java.io.IOException;
+import java.net.SocketException;
 import java.util.List;
 import kafka.server.AbstractFetcherThread;
 import org.apache.kafka.clients.ClientResponse;
@@ -63,7 +64,7 @@ public final class Fetcher extends Loop {
                 ? fetcher.response
                 : fetcher.call(request).exchange();
         if (response == null) {
-            throw new IOException("the connection to broker " + fetcher.leader + " is closed");
+            throw new SocketException("the connection to broker " + fetcher.leader + " is closed");
         }
         return response;
     }

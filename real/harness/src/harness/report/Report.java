@@ -1,6 +1,7 @@
 package harness.report;
 
 import harness.release.Unchecked;
+import java.net.SocketException;
 import org.apache.kafka.common.errors.ApiException;
 
 /**
@@ -30,7 +31,7 @@ public final class Report {
     }
 
     /**
-     * Reports an exception that Kafka has logged or not handled. The errors of the protocol are part of its ordinary
+     * Reports an exception that Kafka has logged or not handled. Broken connections and the errors of the protocol are part of its ordinary
      * work.
      */
     public static void exception(String context, Throwable cause) {
@@ -42,7 +43,7 @@ public final class Report {
             // It is the end of the process, or a class that does not fit.
             throw Unchecked.rethrow(root);
         }
-        if (!(root instanceof ApiException)) {
+        if (!(root instanceof ApiException) && !(root instanceof SocketException)) {
             StackTraceElement[] frames = root.getStackTrace();
             String place = frames.length == 0 ? "unknown" : frames[0].getClassName() + "." + frames[0].getMethodName();
             add("exception").word(root.getClass().getSimpleName()).word(place).text(context + ": " + root.getMessage());
