@@ -24,7 +24,9 @@ import org.apache.kafka.common.requests.MetadataRequest;
 import org.apache.kafka.common.requests.MetadataResponse;
 import org.apache.kafka.common.requests.RequestHeader;
 
-/** Kafka processes with default timeouts in the current folder, each behind the relay. They halt when this process ends. */
+/**
+ * Kafka processes with default timeouts in the current folder, each behind the relay. They halt when this process ends.
+ */
 final class Cluster {
     static final String TOPIC = "t";
     private static final long START_MS = System.currentTimeMillis();
@@ -34,7 +36,10 @@ final class Cluster {
     private final Map<Integer, Integer> directPorts = new HashMap<>();
     private final Map<Integer, Integer> relayedPorts = new HashMap<>();
     private final Map<Integer, Process> processes = new HashMap<>();
-    /** Below the ports of outgoing connections, which could take the port of a stopped server, and below those of `sim confirm`. */
+    /**
+     * Below the ports of outgoing connections, which could take the port of a stopped server, and below those of `sim
+     * confirm`.
+     */
     private int nextPort = 19_000;
 
     /** Starts the nodes, and creates a topic with one partition on all brokers. The first broker is its leader. */
@@ -45,36 +50,56 @@ final class Cluster {
             directPorts.put(node, freePort());
             relayedPorts.put(node, relay.forward(node, directPorts.get(node)));
         }
-        String voters = controllers.stream().map(node -> node + "@" + address(node)).collect(Collectors.joining(","));
+        String voters =
+                controllers.stream().map(node -> node + "@" + address(node)).collect(Collectors.joining(","));
         String clusterId = Uuid.randomUuid().toString();
         for (int node : nodes) {
             boolean isBroker = brokers.contains(node);
             String listener = isBroker ? "PLAINTEXT" : "CONTROLLER";
-            Files.writeString(Path.of(node + ".properties"), String.join("\n",
-                "node.id=" + node,
-                "process.roles=" + (isBroker ? "broker" : "controller"),
-                "listeners=" + listener + "://127.0.0.1:" + directPorts.get(node),
-                "advertised.listeners=" + listener + "://" + address(node),
-                "controller.listener.names=CONTROLLER",
-                "controller.quorum.voters=" + voters,
-                "log.dirs=" + data(node).toAbsolutePath(),
-                "log.cleaner.dedupe.buffer.size=2097152",
-                isBroker ? "broker.rack=rack-" + node + "\n" + brokerSettings : ""));
+            Files.writeString(
+                    Path.of(node + ".properties"),
+                    String.join(
+                            "\n",
+                            "node.id=" + node,
+                            "process.roles=" + (isBroker ? "broker" : "controller"),
+                            "listeners=" + listener + "://127.0.0.1:" + directPorts.get(node),
+                            "advertised.listeners=" + listener + "://" + address(node),
+                            "controller.listener.names=CONTROLLER",
+                            "controller.quorum.voters=" + voters,
+                            "log.dirs=" + data(node).toAbsolutePath(),
+                            "log.cleaner.dedupe.buffer.size=2097152",
+                            isBroker ? "broker.rack=rack-" + node + "\n" + brokerSettings : ""));
             String[] format = {"format", "--cluster-id=" + clusterId, "--config", node + ".properties"};
             StorageTool.execute(format, new PrintStream(OutputStream.nullOutputStream()));
             start(node);
         }
-        for (int broker : brokers) await("broker " + broker + " serves clients", () -> metadata(broker) != null);
-        try (Admin admin = Admin.create(Map.of("bootstrap.servers", address(brokers.get(0))))) {
-            admin.createTopics(List.of(new NewTopic(TOPIC, Map.of(0, brokers)))).all().get();
+        for (int broker : brokers) {
+            await("broker " + broker + " serves clients", () -> metadata(broker) != null);
         }
-        for (int broker : brokers) await("broker " + broker + " knows the topic", () -> isr(broker).equals(Set.copyOf(brokers)));
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", address(brokers.get(0))))) {
+            admin.createTopics(List.of(new NewTopic(TOPIC, Map.of(0, brokers))))
+                    .all()
+                    .get();
+        }
+        for (int broker : brokers) {
+
+            await("broker " + broker + " knows the topic", () -> isr(broker).equals(Set.copyOf(brokers)));
+        }
     }
 
     void start(int node) throws IOException {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        ProcessBuilder builder = new ProcessBuilder(java, "-Xmx300m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Dlevel=INFO",
-            "-cp", System.getProperty("java.class.path"), "Node", "kafka.Kafka", node + ".properties");
+        ProcessBuilder builder = new ProcessBuilder(
+                java,
+                "-Xmx300m",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-Dlevel=INFO",
+                "-cp",
+                System.getProperty("java.class.path"),
+                "Node",
+                "kafka.Kafka",
+                node + ".properties");
         builder.redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.appendTo(new File(node + ".log")));
         processes.put(node, builder.start());
     }
@@ -96,11 +121,16 @@ final class Cluster {
         return Path.of("data-" + node);
     }
 
-    /** Returns the ISR in the metadata of this broker, or an empty set if it does not answer or does not know the topic. */
+    /**
+     * Returns the ISR in the metadata of this broker, or an empty set if it does not answer or does not know the topic.
+     */
     Set<Integer> isr(int broker) {
         Set<Integer> isr = new TreeSet<>();
         MetadataResponse metadata = metadata(broker);
-        if (metadata != null) metadata.data().topics().forEach(topic -> topic.partitions().forEach(p -> isr.addAll(p.isrNodes())));
+        if (metadata != null) {
+
+            metadata.data().topics().forEach(topic -> topic.partitions().forEach(p -> isr.addAll(p.isrNodes())));
+        }
         return isr;
     }
 
@@ -114,18 +144,24 @@ final class Cluster {
             say("not forced: " + failure);
             code = 3;
         }
-        for (int node : processes.keySet()) kill(node);
+        for (int node : processes.keySet()) {
+            kill(node);
+        }
         System.exit(code);
     }
 
     static void await(String what, Callable<Boolean> condition) throws Exception {
-        if (!becomesTrue(WAIT_MS, condition)) throw new IllegalStateException("timed out waiting until " + what);
+        if (!becomesTrue(WAIT_MS, condition)) {
+            throw new IllegalStateException("timed out waiting until " + what);
+        }
     }
 
     static boolean becomesTrue(long timeoutMs, Callable<Boolean> condition) throws Exception {
         long deadlineMs = System.currentTimeMillis() + timeoutMs;
         while (!condition.call()) {
-            if (System.currentTimeMillis() > deadlineMs) return false;
+            if (System.currentTimeMillis() > deadlineMs) {
+                return false;
+            }
             Thread.sleep(100);
         }
         return true;
@@ -135,7 +171,10 @@ final class Cluster {
         System.out.printf("%4d s  %s%n", (System.currentTimeMillis() - START_MS) / 1000, text);
     }
 
-    /** Asks exactly this broker, because an admin client could choose one with stale metadata. Returns null without a response. */
+    /**
+     * Asks exactly this broker, because an admin client could choose one with stale metadata. Returns null without a
+     * response.
+     */
     private MetadataResponse metadata(int broker) {
         try (Socket socket = new Socket(Relay.LOOPBACK, directPorts.get(broker))) {
             socket.setSoTimeout(2000);

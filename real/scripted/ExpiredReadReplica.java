@@ -20,12 +20,18 @@ import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** Delays fetches to a follower that has lost records until the preference expires: see docs/findings/expired-read-replica.md. */
+/**
+ * Delays fetches to a follower that has lost records until the preference expires: see
+ * docs/findings/expired-read-replica.md.
+ */
 public final class ExpiredReadReplica {
     private static final int LEADER = 1;
     private static final int FOLLOWER = 2;
-    /** Longer than the restart of the follower, but so short that the delayed fetch stays within `request.timeout.ms`. */
+    /**
+     * Longer than the restart of the follower, but so short that the delayed fetch stays within `request.timeout.ms`.
+     */
     private static final int SHORT_AGE_MS = 20_000;
+
     private static final int DEFAULT_AGE_MS = 300_000;
 
     private final Cluster cluster = new Cluster();
@@ -48,20 +54,36 @@ public final class ExpiredReadReplica {
 
         @Override
         public void run() {
-            Map<String, Object> settings = Map.of("bootstrap.servers", cluster.address(LEADER), "client.id", getName(),
-                "client.rack", "rack-" + FOLLOWER, "group.protocol", protocol, "auto.offset.reset", reset, "metadata.max.age.ms", maxAgeMs);
+            Map<String, Object> settings = Map.of(
+                    "bootstrap.servers",
+                    cluster.address(LEADER),
+                    "client.id",
+                    getName(),
+                    "client.rack",
+                    "rack-" + FOLLOWER,
+                    "group.protocol",
+                    protocol,
+                    "auto.offset.reset",
+                    reset,
+                    "metadata.max.age.ms",
+                    maxAgeMs);
             try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
                 TopicPartition partition = new TopicPartition(Cluster.TOPIC, 0);
                 consumer.assign(List.of(partition));
                 consumer.seek(partition, 0);
-                while (true) consumer.poll(Duration.ofMillis(200)).forEach(record -> seen.add(Long.toString(record.offset())));
+                while (true) {
+
+                    consumer.poll(Duration.ofMillis(200)).forEach(record -> seen.add(Long.toString(record.offset())));
+                }
             } catch (OffsetOutOfRangeException failure) {
                 seen.add("OffsetOutOfRangeException");
             }
         }
 
         String expected() {
-            if (maxAgeMs == DEFAULT_AGE_MS) return "0 1 2 3";
+            if (maxAgeMs == DEFAULT_AGE_MS) {
+                return "0 1 2 3";
+            }
             return reset.equals("none") ? "0 1 2 OffsetOutOfRangeException" : "0 1 2 0 1 2 3";
         }
     }
@@ -86,9 +108,11 @@ public final class ExpiredReadReplica {
             }
         }
         readers.forEach(Thread::start);
-        Cluster.await("each consumer has 3 records", () -> readers.stream().allMatch(reader -> reader.seen.size() == 3));
+        Cluster.await(
+                "each consumer has 3 records", () -> readers.stream().allMatch(reader -> reader.seen.size() == 3));
 
-        // The consumers lose their connections, and the leader sends them back to the follower, which is still in the ISR.
+        // The consumers lose their connections, and the leader sends them back to the follower, which is still in the
+        // ISR.
         CountDownLatch restarted = new CountDownLatch(1);
         CountDownLatch expired = new CountDownLatch(1);
         Set<String> inFlight = ConcurrentHashMap.newKeySet();
@@ -100,7 +124,9 @@ public final class ExpiredReadReplica {
                     return true;
                 }
                 // A fetch on a connection from before the power loss must fail.
-                if (restarted.getCount() > 0) return false;
+                if (restarted.getCount() > 0) {
+                    return false;
+                }
                 inFlight.add(request.clientId());
                 expired.await();
             }
@@ -113,20 +139,25 @@ public final class ExpiredReadReplica {
         }
         Cluster.say("each consumer has read offsets 0 to 2; the follower is killed, and loses offset 2");
         cluster.start(FOLLOWER);
-        Cluster.await("the follower serves clients", () -> !cluster.isr(FOLLOWER).isEmpty());
+        Cluster.await(
+                "the follower serves clients", () -> !cluster.isr(FOLLOWER).isEmpty());
         restarted.countDown();
         Cluster.await("each consumer fetches from the follower", () -> inFlight.size() == readers.size());
         Cluster.say("the follower has restarted, and a fetch of each consumer is in flight to it");
 
         Set<String> outOfRange = ConcurrentHashMap.newKeySet();
         cluster.relay.onResponse = (request, response) -> {
-            if (response.errorCounts().containsKey(Errors.OFFSET_OUT_OF_RANGE)) outOfRange.add(request.clientId() + "@" + request.to());
+            if (response.errorCounts().containsKey(Errors.OFFSET_OUT_OF_RANGE)) {
+
+                outOfRange.add(request.clientId() + "@" + request.to());
+            }
         };
         // The margin covers the time in which the leader has renewed the preferences after the power loss.
         Thread.sleep(Math.max(0, expiryMs + 4000 - System.currentTimeMillis()));
         expired.countDown();
-        Cluster.await("the follower answers OFFSET_OUT_OF_RANGE to each consumer",
-            () -> readers.stream().allMatch(reader -> outOfRange.contains(reader.getName() + "@" + FOLLOWER)));
+        Cluster.await(
+                "the follower answers OFFSET_OUT_OF_RANGE to each consumer",
+                () -> readers.stream().allMatch(reader -> outOfRange.contains(reader.getName() + "@" + FOLLOWER)));
         Cluster.say("the follower has answered each fetch with OFFSET_OUT_OF_RANGE");
 
         // A new record would move the positions, and a consumer discards a response for an earlier position.
@@ -135,11 +166,14 @@ public final class ExpiredReadReplica {
         produce();
         Thread.sleep(5000);
         for (Reader reader : readers) {
-            Cluster.say(String.format("group.protocol=%-8s auto.offset.reset=%-8s metadata.max.age.ms=%-6d  %s",
-                reader.protocol, reader.reset, reader.maxAgeMs, String.join(" ", reader.seen)));
+            Cluster.say(String.format(
+                    "group.protocol=%-8s auto.offset.reset=%-8s metadata.max.age.ms=%-6d  %s",
+                    reader.protocol, reader.reset, reader.maxAgeMs, String.join(" ", reader.seen)));
         }
         boolean isOnlyFromFollower = outOfRange.size() == readers.size();
-        return isOnlyFromFollower && readers.stream().allMatch(reader -> String.join(" ", reader.seen).equals(reader.expected()));
+        return isOnlyFromFollower
+                && readers.stream()
+                        .allMatch(reader -> String.join(" ", reader.seen).equals(reader.expected()));
     }
 
     private void produce() throws Exception {
