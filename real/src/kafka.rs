@@ -142,8 +142,9 @@ impl Kafka {
         }
         finish(javac).map_err(|why| {
             Error::new(format!(
-                "the {name} does not compile against Kafka {}:\n{why}",
-                self.version
+                "the {name} does not compile against Kafka {}: {}",
+                self.version,
+                first_error(&why)
             ))
         })?;
         publish(&work.path().join("classes"), &classes)?;
@@ -219,6 +220,16 @@ pub(crate) fn finish(mut command: Command) -> Result<(), String> {
     let printed = [output.stdout, output.stderr].concat();
     let text = String::from_utf8_lossy(&printed);
     Err(text.lines().take(12).collect::<Vec<_>>().join("\n"))
+}
+
+/// Returns the first error of `javac` as one line, with the lines that name the missing symbol and its class.
+fn first_error(printed: &str) -> String {
+    let mut lines = printed.lines().map(str::trim);
+    let first = lines.next().unwrap_or_default();
+    // The next two lines are the source and a mark below it.
+    let details = lines.skip(2).take_while(|line| !line.contains("error"));
+    let words = std::iter::once(first).chain(details).flat_map(str::split_whitespace);
+    words.collect::<Vec<_>>().join(" ")
 }
 
 /// Returns the path of a program of the JDK.

@@ -44,6 +44,9 @@ public final class Main {
 
     private static String reason(Throwable failure) {
         Throwable cause = failure instanceof ExceptionInInitializerError ? failure.getCause() : failure;
+        if (cause instanceof NoClassDefFoundError && cause.getCause() instanceof ClassNotFoundException missing) {
+            return "it has no class " + missing.getMessage();
+        }
         boolean isOurs = cause.getStackTrace().length > 0
                 && cause.getStackTrace()[0].getClassName().startsWith("harness.");
         return isOurs && cause.getMessage() != null

@@ -2,6 +2,7 @@ package harness.cluster;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import harness.fixes.Fixes;
+import harness.release.Misfit;
 import harness.release.Unchecked;
 import harness.report.Report;
 import harness.runtime.Race;
@@ -24,11 +25,13 @@ public final class Commands {
 
     /** Executes one command, and returns its events. */
     public String execute(String line) {
-        if (line.startsWith("cluster ")) {
-            begin(line.substring(line.indexOf(' ') + 1));
-        } else {
-            step(new Words(line));
-        }
+        Misfit.expose(() -> {
+            if (line.startsWith("cluster ")) {
+                begin(line.substring(line.indexOf(' ') + 1));
+            } else {
+                step(new Words(line));
+            }
+        });
         cluster.observe();
         return Report.take();
     }

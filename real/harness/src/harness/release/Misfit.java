@@ -7,7 +7,23 @@ package harness.release;
 public final class Misfit extends LinkageError {
     private static final long serialVersionUID = 1;
 
+    private static Misfit last;
+
     Misfit(String missing) {
         super("it has no " + missing);
+        last = this;
+    }
+
+    /** Runs code, and throws a misfit that has occurred in it, even if a future has caught it. */
+    public static void expose(Runnable code) {
+        last = null;
+        try {
+            code.run();
+        } catch (RuntimeException consequence) {
+            throw Unchecked.rethrow(last == null ? consequence : last);
+        }
+        if (last != null) {
+            throw last;
+        }
     }
 }

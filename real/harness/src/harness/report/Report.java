@@ -36,7 +36,7 @@ public final class Report {
      */
     public static void exception(String context, Throwable cause) {
         Throwable root = cause;
-        while (root.getCause() != null) {
+        while (root.getCause() != null && !(root instanceof LinkageError)) {
             root = root.getCause();
         }
         if (root instanceof Error) {

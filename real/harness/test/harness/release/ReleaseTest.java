@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import scala.jdk.javaapi.CollectionConverters;
 
@@ -42,6 +43,12 @@ final class ReleaseTest {
         assertMisfit("it has no method " + base + ".plus", () -> Members.call(new Base(), "plus"));
         assertMisfit("it has no method " + base + ".minus", () -> Wiring.of().call(new Base(), "minus"));
         assertMisfit("it has no class New or Old", () -> Members.type("New|Old"));
+    }
+
+    @Test
+    void misfitThatAFutureHasCaughtIsNotLost() {
+        Runnable step = () -> CompletableFuture.completedFuture("Absent").thenApply(Members::type);
+        assertMisfit("it has no class Absent", () -> Misfit.expose(step));
     }
 
     @Test
