@@ -3,7 +3,7 @@ package harness.fixes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import harness.cluster.Script;
 import java.io.File;
@@ -165,10 +165,12 @@ final class FixesTest {
 
     @Test
     void rollbackEndsTheReassignmentThatItReplaces() {
-        Function<Script, String> steps =
-                script -> decided(script.order("operator reassign 0 1,2,4", "operator reassign 0 1,2,3"), ADDING);
-        assumeTrue(play(new Topic(THREE, 2), List.of(), steps).equals("4"), "this release completes the rollback");
-        check("replaced-target", new Topic(THREE, 2), "4", "-", steps);
+        checkIfPresent(
+                "replaced-target",
+                new Topic(THREE, 2),
+                "4",
+                "-",
+                script -> decided(script.order("operator reassign 0 1,2,4", "operator reassign 0 1,2,3"), ADDING));
     }
 
     @Test
@@ -215,22 +217,18 @@ final class FixesTest {
 
     @Test
     void fencedLastKnownLeaderIsNotElected() {
-        // Only releases before 4.1 have this defect, so the run without the fix is left out.
-        String leader = play(new Topic("[[1]]", 1), List.of("kafka-19522"), script -> {
+        checkIfPresent("kafka-19522", new Topic("[[1]]", 1), "1", "-1", script -> {
             script.order("kill 1", "expire 1", "start 1").on("take", "REQUEST 1 controller");
             return decided(script, LEADER);
         });
-        assertEquals("-1", leader);
     }
 
     @Test
     void reportOfADirectoryKeepsTheElr() {
-        // Only releases before 4.3 have this defect.
-        String elr = play(new Topic(THREE, 2), List.of("emptied-elr"), script -> {
+        checkIfPresent("emptied-elr", new Topic(THREE, 2), "-", "3", script -> {
             script.order("kill 2", "expire 2", "expire 3", "wipe 2", "start 2");
             return decided(script.hold("heartbeat 3|REQUEST 2 1").rest(), ELR);
         });
-        assertEquals("3", elr);
     }
 
     @Test
@@ -271,6 +269,13 @@ final class FixesTest {
             return null;
         });
         assertEquals(fixed, play(topic, List.of(defect), steps), "with the fix");
+    }
+
+    /** Like {@link #check}, for a defect that only some releases have. The fix must do no harm in the others. */
+    private <T> void checkIfPresent(String defect, Topic topic, T unfixed, T fixed, Function<Script, T> steps) {
+        assertEquals(fixed, play(topic, List.of(defect), steps), "with the fix");
+        assumeFalse(fixed.equals(play(topic, List.of(), steps)), "this release does not have the defect");
+        check(defect, topic, unfixed, fixed, steps);
     }
 
     private <T> T play(Topic topic, List<String> fixes, Function<Script, T> steps) {
