@@ -8,8 +8,9 @@ use sim_classes::Error;
 use sim_classes::setup::Setup;
 use sim_classes::steps::{InModel, Played};
 use sim_formats::scenario::schema::{Control, Scenario};
-use sim_steps::Steps;
+use sim_steps::{Steps, Verdict};
 use sim_text::input::diagnostic::{Diagnostic, Kind};
+use sim_text::input::quote::quoted;
 
 use crate::call::Call;
 use crate::exit::CallError;
@@ -20,6 +21,28 @@ pub struct PlayedSteps {
     pub played: Played,
     /// The version of the Kafka whose classes have run.
     pub version: String,
+}
+
+impl PlayedSteps {
+    /// Returns `4.4.0, with the fix of moved-elr`.
+    pub fn classes(&self) -> String {
+        let fixes = self.played.run.setup.fixes().iter();
+        fixes.fold(self.version.clone(), |text, name| {
+            format!("{text}, with the fix of {name}")
+        })
+    }
+
+    /// Refuses a run that ends before its last line, for a command that needs all of it.
+    pub fn whole(self, given: &str) -> Result<Self, CallError> {
+        if self.played.obstacle.is_none() || self.played.verdict == Verdict::AsExpected {
+            return Ok(self);
+        }
+        let message = format!("on the classes of Kafka {}, {}", self.classes(), self.played.summary);
+        let problem = Diagnostic::error(Kind::Replay, message).in_file(given);
+        Err(problem
+            .help(format!("`sim run {}` shows the run up to that line", quoted(given)))
+            .into())
+    }
 }
 
 impl From<Error> for CallError {
@@ -83,7 +106,7 @@ pub fn play(
     let scenario = steps::cluster((steps, given), &call.settings, change, call.out)?;
     let kafka = find(call, kafka.or(steps.classes.as_deref()).unwrap_or_default())?;
     let setup = setup(call, &sim_classes::steps::scenario_of(steps, &scenario), &kafka)?;
-    sim_classes::steps::check(steps, setup.config())?;
+    sim_classes::steps::check(steps, &setup)?;
     let mut harness = prepare(call, &kafka)?.start(Duration::Seconds)?;
     Ok(PlayedSteps {
         played: sim_classes::steps::play(steps, &sim_classes::steps::setup_of(steps, &setup), &mut harness)?,

@@ -30,7 +30,7 @@ Examples:
   sim confirm moved-elr --kafka 4.4.0 --runs 3
   sim confirm out/found.trace.ron --kafka /opt/kafka")]
 pub struct Confirm {
-    /// A trace, a plan, the name of a finding, or a scenario in which to search for a violation.
+    /// A trace, steps, a plan, the name of a finding, or a scenario in which to search for a violation.
     #[arg(value_name = "TRACE|SCENARIO")]
     pub counterexample: String,
     /// An unpacked release, a folder of its jars, or a version such as 4.4.0.

@@ -233,6 +233,9 @@ pub struct Report {
     /// Title of the page (default: the names of the traces).
     #[arg(long, value_name = "TEXT")]
     pub title: Option<String>,
+    /// Take steps without gaps on these classes of Kafka (default: those that the file names).
+    #[arg(long, value_name = "KAFKA", conflicts_with = "lab", hide_short_help = true)]
+    pub kafka: Option<String>,
     #[command(flatten)]
     pub window: WindowFlags,
 }

@@ -7,13 +7,16 @@ use std::path::Path;
 use checker::causality::Causality;
 use checker::narrate::ReplayedTrace;
 use models::config::{Config, TimeModel};
-use page::report::{Analysis, CounterfactualInput, TraceInput, data, explained_trace, traces_html};
+use page::report::{
+    Analysis, CounterfactualInput, ObservedInput, TraceInput, data, explained_trace, observed_trace, traces_html,
+};
 use serde_json::{Value, json};
 use sim_core::words::joined;
 use sim_diagnosis::case::Case;
 use sim_diagnosis::known::identify;
 use sim_formats::build::build;
 use sim_formats::scenario::changes::changed;
+use sim_steps::Steps;
 use sim_text::whole_file;
 
 use super::explain::alternative_rules;
@@ -23,7 +26,7 @@ use crate::exit::{CallError, CommandResult, Exit};
 use crate::process::output::Output;
 use crate::process::output::counted;
 use crate::report::Report;
-use crate::traces;
+use crate::{classes, steps, traces};
 
 /// Number of bytes to read from an existing file. A page of this command has its name there.
 const HEAD_BYTES: u64 = 1024;
@@ -76,6 +79,13 @@ pub fn run(call: &mut Call<'_>, args: &crate::args::Report) -> CommandResult {
     let mut exit = Exit::Expected;
     let mut all = Vec::new();
     for given in &args.traces {
+        if let Some(steps) = steps::without_gaps(given)? {
+            all.push(classes_data(call, args, (&steps, given))?);
+            continue;
+        }
+        if args.kafka.is_some() {
+            return Err(super::steps::classes::has_gaps(given));
+        }
         let opened = replay::open_window(call, given, &args.window, wire::Purpose::Explanation)?;
         all.push(trace_data(&opened)?);
         if opened.end(call) != Exit::Expected {
@@ -91,6 +101,37 @@ pub fn run(call: &mut Call<'_>, args: &crate::args::Report) -> CommandResult {
         steps: all.iter().map(|trace| trace.steps.len()).sum(),
     };
     write(call, &page, traces_html(title, all), exit)
+}
+
+/// Takes steps without gaps on Kafka's classes, and returns their data for the page.
+fn classes_data(
+    call: &mut Call<'_>,
+    args: &crate::args::Report,
+    (steps, given): (&Steps, &str),
+) -> Result<data::Trace, CallError> {
+    let window = [
+        ("--from", &args.window.from),
+        ("--to", &args.window.to),
+        ("--record", &args.window.record),
+    ];
+    super::steps::classes::refuse(
+        window
+            .into_iter()
+            .find_map(|(flag, value)| value.as_ref().map(|_| flag)),
+    )?;
+    let played = classes::play(call, (steps, given), args.kafka.as_deref(), &[])?.whole(given)?;
+    let run = &played.played.run;
+    let partition = sim_classes::stream::main_partition(run);
+    Ok(observed_trace(ObservedInput {
+        name: traces::stem(given),
+        classes: played.classes(),
+        scenario: run.setup.scenario(),
+        config: run.config(),
+        violated: run.violated.as_ref(),
+        partition: run.config().partition_name(partition),
+        stream: sim_classes::stream::stream(run, partition),
+        entries: run.steps().map(sim_classes::narrate::entry).collect(),
+    }))
 }
 
 /// Replays and explains a trace, and returns its data for the page.

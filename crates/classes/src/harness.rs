@@ -35,6 +35,11 @@ impl Harness {
         }
     }
 
+    /// Returns its JVM, for a caller that records the conversation.
+    pub fn into_jvm(self) -> Box<dyn Jvm> {
+        self.jvm
+    }
+
     /// Sends the orders that [`Harness::ask`] is going to get, so that neither side waits for the other.
     pub(crate) fn send_ahead<'o>(&mut self, orders: impl Iterator<Item = &'o str>) -> Result<(), Error> {
         // A pipe holds at least this much, so the JVM's responses cannot block it while we still write.

@@ -16,7 +16,8 @@
 //! | [`search`] | chooses the steps of many runs |
 //! | [`finding`] | shrinks a violation, and recognises a known defect |
 //! | [`observed`] | the states of a run after each of its steps |
-//! | [`narrate`] | these steps in words |
+//! | [`sentence`], [`narrate`] | the line for a step in a file, and the step with its effects in words |
+//! | [`stream`] | these steps as the values that the viewer draws |
 //! | [`steps`] | writes and plays files of steps without gaps, and asks the model for the same violation |
 
 pub mod action;
@@ -33,9 +34,11 @@ mod offers;
 mod order;
 pub mod run;
 pub mod search;
+pub mod sentence;
 mod settle;
 pub mod setup;
 pub mod steps;
+pub mod stream;
 #[cfg(test)]
 mod tests;
 

@@ -11,7 +11,7 @@ use crate::action::{Action, Api};
 use crate::cluster::{Call, CallStage, Cluster, Ending, Message, Replica, Stage};
 use crate::event::Event;
 use crate::observed::{ObservedStep, Promise};
-use crate::steps::{node, place, records};
+use crate::sentence::{node, place, records};
 
 /// Returns a step with its effects, its changes, its messages and its notes.
 pub fn entry(step: ObservedStep<'_>) -> Entry {
@@ -104,10 +104,7 @@ fn action(step: ObservedStep<'_>) -> String {
         .find(|(own, _)| *own == id)
         .map(|(_, own)| &own.response);
     let refusal = response.and_then(error_of);
-    let batch = match call.link.from {
-        Node::Client(client) => records(step.batch(client).iter().copied()),
-        _ => String::new(),
-    };
+    let batch = records(step.records().iter().copied());
     let is_acknowledged = step.promises().iter().any(|own| own.is_acknowledgement);
     let details = details(config, call);
     match (step.action, call.link.api, refusal) {
@@ -313,6 +310,8 @@ fn notes(step: ObservedStep<'_>) -> Vec<String> {
             notes.push(format!("{fix} of {name}"));
         }
     }
+    notes.extend(step.stalled_in().map(|_| "a race begins here".to_owned()));
+    notes.extend(matches!(step.action, Action::Continue(_)).then(|| "the race ends here".to_owned()));
     notes.dedup();
     notes
 }

@@ -19,6 +19,8 @@ pub struct ObservedRun {
     pub setup: Setup,
     /// The first violation.
     pub violated: Option<Violated>,
+    /// The number of steps before the cluster has settled, if that was the last action.
+    pub settles_after: Option<usize>,
     /// The start, and then one for each step.
     observations: Vec<Observation>,
 }
@@ -61,6 +63,7 @@ impl ObservedRun {
         Self {
             setup: run.setup().clone(),
             violated: None,
+            settles_after: None,
             observations: vec![Observation::of(&Action::Settle, run)],
         }
     }
@@ -70,6 +73,7 @@ impl ObservedRun {
     /// # Errors
     /// If the JVM fails.
     pub fn take(&mut self, run: &mut Run<'_>, action: &Action) -> Result<bool, Error> {
+        self.settles_after = (*action == Action::Settle).then(|| self.last());
         let observations = &mut self.observations;
         let is_taken = run.take_showing(action, &mut |action, run| {
             observations.push(Observation::of(action, run))
@@ -120,6 +124,20 @@ impl ObservedRun {
         (1..=self.last()).filter_map(|number| self.step(number))
     }
 
+    /// Returns the current or next batch of a producer after this number of steps.
+    pub fn batch(&self, steps: usize, client: ClientId) -> &[RecordId] {
+        self.observations[steps].batches[usize::from(client.0)]
+            .as_deref()
+            .unwrap_or_default()
+    }
+
+    /// Returns the records of a `Produce`. Its producer may have gone on to another batch if the request is late.
+    pub fn records_of(&self, call: PendingId) -> &[RecordId] {
+        let mut sends = self.steps().filter(|step| matches!(step.action, Action::Send(..)));
+        let send = sends.find(|step| step.requests().any(|(id, _)| id == call));
+        send.map_or(&[], ObservedStep::records)
+    }
+
     /// Returns the commits and acknowledgements of this number of steps, in order.
     pub fn promises(&self, steps: usize) -> impl Iterator<Item = Promise> {
         self.steps().take(steps).flat_map(ObservedStep::promises)
@@ -156,10 +174,13 @@ impl<'o> ObservedStep<'o> {
         call_of(self.action, self.before)
     }
 
-    /// Returns the records that a producer had in flight before the step, or was going to send.
-    pub fn batch(self, client: ClientId) -> &'o [RecordId] {
-        let batches = &self.run.observations[self.number - 1].batches;
-        batches[usize::from(client.0)].as_deref().unwrap_or_default()
+    /// Returns the records of the `Produce` that the action sends or is about.
+    pub fn records(self) -> &'o [RecordId] {
+        match (self.action, self.call()) {
+            (Action::Send(client, _), _) => self.run.batch(self.number - 1, *client),
+            (_, Some((id, _))) => self.run.records_of(id),
+            (_, None) => &[],
+        }
     }
 
     /// Returns the requests that the step has sent.

@@ -92,7 +92,7 @@ function openBranch(branch) {
 }
 
 function renderHead() {
-  const { name, scenario, preset, seed, violated, lost, branches } = currentTrace();
+  const { name, scenario, preset, classes, seed, violated, lost, branches } = currentTrace();
   document.documentElement.lang = spoken();
   show("title", data.title === name ? name : `${data.title}: ${name}`);
   const end = lost
@@ -101,7 +101,8 @@ function renderHead() {
   const bad = violated && element("b", { class: "bad" }, `${word(lost ? "lost" : "violated")} `);
   show("verdict", bad ? [bad, end] : word("not-violated"));
   const claim = violated && `${violated.property}: ${told(violated.claim) ?? ""}`;
-  show("facts", [claim, `${word("scenario")} ${scenario}`, `${word("rules")} ${preset}`, `${word("seed")} ${seed}`].filter(Boolean).join(" · "));
+  const source = classes ? [word("classes", classes)] : [`${word("rules")} ${preset}`, `${word("seed")} ${seed}`];
+  show("facts", [claim, `${word("scenario")} ${scenario}`, ...source].filter(Boolean).join(" · "));
   const branch = branches[view.branch - 1];
   const back = element("button", { type: "button", click: () => change({ branch: 0, step: branch.at ?? 0 }) }, word("close"));
   const cut = course.more > 0 && ` ${word("branch-cut", course.more)}`;
@@ -161,7 +162,7 @@ function renderBeside(tab) {
     element("h3", {}, `${trace.name}: ${step ? word("step-of", step, other.steps.length) : word("start")}`),
     step > 0 && element("p", { class: "event" }, sentence(other.steps[step - 1])),
     isViolated && element("p", { class: "violation" }, `${trace.violated.property}: ${trace.violated.reason}`),
-    isUnknown ? word("recorded") : table(trace, tabsOf(state).includes(tab) ? tab : "describe", state, before),
+    isUnknown ? word("recorded") : table(trace, tabsOf(state).includes(tab) ? tab : tabsOf(state)[0], state, before),
   );
 }
 

@@ -6,7 +6,7 @@ import { linesOf } from "./trace.js";
 
 /** Returns the names of the tables that this state has. */
 export function tabsOf(state) {
-  const has = { describe: true, logs: true, view: Object.keys(state).some((name) => name.startsWith("view/")), quorum: "quorum" in state };
+  const has = { describe: "describe" in state, logs: true, view: Object.keys(state).some((name) => name.startsWith("view/")), quorum: "quorum" in state };
   return Object.keys(has).filter((name) => has[name]);
 }
 

@@ -131,7 +131,7 @@ impl CourseBuilder<'_, '_> {
 }
 
 /// Returns the kind of traffic on a connection.
-fn kind(lane: Lane) -> &'static str {
+pub fn kind(lane: Lane) -> &'static str {
     match lane {
         Lane::Client | Lane::Markers | Lane::Verification => "client",
         Lane::Fetch(_) => "fetch",

@@ -33,6 +33,9 @@ pub struct Trace {
     pub scenario: String,
     pub about: Option<Text>,
     pub preset: String,
+    /// The version of Kafka, if its own classes have run in place of the model.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub classes: Option<String>,
     pub seed: u64,
     pub violated: Option<Violation>,
     pub lost: Option<Lost>,

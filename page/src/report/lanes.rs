@@ -26,7 +26,10 @@ impl Lanes {
             nodes.extend(step.inputs.iter().map(|(node, _)| *node));
             nodes.extend(step.sent().flat_map(|(queue, _)| ends(queue)));
         }
-        let mut nodes: Vec<Node> = nodes.into_iter().collect();
+        Self::of_nodes(config, nodes.into_iter().collect())
+    }
+
+    pub fn of_nodes(config: &Config, mut nodes: Vec<Node>) -> Self {
         nodes.sort_by_key(|node| (rank(*node), *node));
         Self {
             all: nodes.iter().map(|node| lane(config, *node)).collect(),

@@ -80,6 +80,7 @@ fn convert(input: &TraceInput<'_, '_>, tracker: Option<CellTracker>, analysis: &
             ko: about.ko.clone(),
         }),
         preset: file.header.preset.clone(),
+        classes: None,
         seed: file.header.seed,
         violated: violation(file, &lanes, loss, &steps),
         lost: loss.and_then(|loss| lost_record(config, loss)),

@@ -5,10 +5,11 @@ use models::fact::Fact;
 use models::message::{Acks, FetchResult, Msg, RequestedState};
 use models::state::slots::{Slot, Value};
 use models::terms::actions::Timer;
-use models::terms::ids::{BrokerId, Node, Partition};
+use models::terms::ids::{BrokerId, Node, Partition, RecordId};
 use models::terms::{Mark, PartitionResult};
 use sim_core::Op;
 use sim_core::{Action, Span};
+use sim_formats::recording::TopicPartition;
 use sim_tools::command::Command;
 
 use super::exchanges::Link;
@@ -28,16 +29,7 @@ impl Planner {
                         return Err("a plan has no idempotent producer that could retry".to_owned());
                     }
                     self.prepare_partial_lag(model, to, partition);
-                    self.acts.push(Act::Produce {
-                        to,
-                        partition: model.name(partition),
-                        acks: match acks {
-                            Acks::None => 0,
-                            Acks::Leader => 1,
-                            Acks::All => -1,
-                        },
-                        values: records.iter().map(ToString::to_string).collect(),
-                    });
+                    self.acts.push(produce(to, model.name(partition), acks, records));
                 }
             }
             Some((Node::Broker(to), Node::Broker(from), Msg::Fetch(fetch))) => {
@@ -171,6 +163,19 @@ impl Planner {
             at: self.exchanges.places.get(&link).copied(),
             reply,
         });
+    }
+}
+
+pub(super) fn produce(to: BrokerId, partition: TopicPartition, acks: Acks, records: &[RecordId]) -> Act {
+    Act::Produce {
+        to,
+        partition,
+        acks: match acks {
+            Acks::None => 0,
+            Acks::Leader => 1,
+            Acks::All => -1,
+        },
+        values: records.iter().map(ToString::to_string).collect(),
     }
 }
 

@@ -4,6 +4,7 @@
 //! |---|---|
 //! | [`plan`] | the acts that force a run, and the conditions between them |
 //! | `of_trace`, `messages`, `levels` | make the plan for a trace |
+//! | `of_classes` | makes the plan for a run of Kafka's classes |
 //! | this module | the driver, which executes any plan on a [`TestCluster`] |
 //! | `live` | a real cluster that runs a plan |
 //!
@@ -15,6 +16,7 @@
 //!   failing disks. Nor can it repeat one in which a dead broker's session outlasts another's restart.
 //! - It refuses a trace with tiered storage, an interrupted thread, a migration, several releases, or an older
 //!   `metadata.version`. Of an upgrade, it repeats only the changes of feature levels. A written plan can cover some of these.
+//! - Of the steps of Kafka's classes, it cannot force a race at a lock, or a task such as retention.
 //! - It imitates a power loss by killing the broker and truncating its logs as in the trace.
 //! - A violation counts as seen if a consumer misses the record, or a partition stays stuck for 10 seconds. It also
 //!   counts if the final state equals the model's.
@@ -25,6 +27,7 @@ mod exchanges;
 mod levels;
 mod live;
 mod messages;
+mod of_classes;
 mod of_trace;
 pub mod plan;
 

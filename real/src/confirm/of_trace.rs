@@ -6,7 +6,7 @@ use checker::narrate::{self, ReplayedTrace, metadata_change, short};
 use models::config::{Config, Control, UncleanElection};
 use models::fact::Fact;
 use models::message::{Command as Given, Election};
-use models::metadata::Cluster;
+use models::metadata::{Cluster, PartitionState};
 use models::state::broker::{Life, Stage};
 use models::state::slots::{Slot, Value};
 use models::terms::actions::{Event, Timer};
@@ -14,6 +14,7 @@ use models::terms::ids::{BrokerId, Node, Partition, TopicId, TopicIndex};
 use models::{authority_of, authority_slot};
 use sim_core::Action;
 use sim_formats::recording::TopicPartition;
+use sim_formats::scenario::schema::Scenario;
 use sim_formats::trace::TraceFile;
 use sim_tools::command::process::{ProcessChange, ProcessCommand};
 use sim_tools::command::{Command, Words};
@@ -81,15 +82,7 @@ impl Plan {
                 "a plan begins with one release, and the same settings on all nodes",
             ));
         }
-        let mut planner = Planner {
-            acts: levels::at_start(scenario).map_err(Obstacle::before)?,
-            exchanges: Exchanges::default(),
-            generations: BTreeMap::new(),
-            starts: replayed.config().broker_ids().map(|id| (id, 1)).collect(),
-            starting: BTreeSet::new(),
-            has_lag: false,
-            metadata: Vec::new(),
-        };
+        let mut planner = Planner::new(replayed.config(), levels::at_start(scenario).map_err(Obstacle::before)?);
         planner.prepare(ModelState { replayed, number: 0 });
         let mut steps = vec![planner.finish(0, "prepare the topics".to_owned())];
         let (mut obstacle, last) = (None, violated.step.min(replayed.last()));
@@ -113,20 +106,12 @@ impl Plan {
                 steps.extend((symptom != Symptom::State).then(|| planner.finish(number, "end all faults".to_owned())));
             }
         });
-        let given = trace
-            .scenario
-            .settings
-            .iter()
-            .map(|(key, value)| (key.clone(), value.to_string()));
-        let lag = planner
-            .has_lag
-            .then(|| ("replica.lag.time.max.ms".to_owned(), LAG_MS.to_string()));
         let plan = Self {
             name: trace.scenario.name.clone(),
             claim: violated.reason.clone(),
             brokers: replayed.config().broker_ids().collect(),
             directories: 1,
-            settings: given.filter(|(key, _)| !key.ends_with(".ms")).chain(lag).collect(),
+            settings: settings(scenario, planner.has_lag),
             steps,
             symptom,
         };
@@ -135,7 +120,24 @@ impl Plan {
     }
 }
 
-fn supported(config: &Config, property: &str) -> Result<(Symptom, bool), String> {
+/// Returns the settings of all nodes. A plan has its own timeouts.
+pub(super) fn settings(scenario: &Scenario, has_lag: bool) -> Vec<(String, String)> {
+    let given = scenario
+        .settings
+        .iter()
+        .map(|(key, value)| (key.clone(), value.to_string()));
+    let lag = has_lag.then(|| ("replica.lag.time.max.ms".to_owned(), LAG_MS.to_string()));
+    given.filter(|(key, _)| !key.ends_with(".ms")).chain(lag).collect()
+}
+
+/// Returns the acts that reach the first state of a trace.
+pub(super) fn preparation(replayed: &ReplayedTrace<'_>) -> Vec<Act> {
+    let mut planner = Planner::new(replayed.config(), Vec::new());
+    planner.prepare(ModelState { replayed, number: 0 });
+    planner.acts
+}
+
+pub(super) fn supported(config: &Config, property: &str) -> Result<(Symptom, bool), String> {
     if config.migration.is_some() {
         return Err("the steps of a migration's driver cannot be forced".to_owned());
     }
@@ -165,8 +167,7 @@ impl<'t> ModelState<'t, '_> {
     }
 
     pub fn name(self, partition: Partition) -> TopicPartition {
-        let config = self.config();
-        TopicPartition::new(&config.topic_of(partition).name, config.placed(partition).number)
+        name(self.config(), partition)
     }
 
     pub fn cluster(self) -> &'t Cluster {
@@ -204,8 +205,18 @@ impl<'t> ModelState<'t, '_> {
     }
 }
 
+pub(super) fn name(config: &Config, partition: Partition) -> TopicPartition {
+    TopicPartition::new(&config.topic_of(partition).name, config.placed(partition).number)
+}
+
 fn placement(cluster: &Cluster, partition: Partition) -> String {
-    let placement = cluster.partition(partition).map(|state| Placement {
+    cluster
+        .partition(partition)
+        .map_or_else(|| state::ABSENT.to_owned(), placement_of)
+}
+
+pub(super) fn placement_of(state: &PartitionState) -> String {
+    let placement = Placement {
         leader: state.leader,
         epoch: state.leader_epoch.0.into(),
         replicas: state.replicas.to_vec(),
@@ -214,11 +225,11 @@ fn placement(cluster: &Cluster, partition: Partition) -> String {
         adding: state.adding.to_vec(),
         removing: state.removing.to_vec(),
         directories: Vec::new(),
-    });
-    placement.map_or_else(|| state::ABSENT.to_owned(), |placement| placement.to_string())
+    };
+    placement.to_string()
 }
 
-fn process(change: ProcessChange, id: BrokerId) -> Act {
+pub(super) fn process(change: ProcessChange, id: BrokerId) -> Act {
     Act::Run(Command::Process(ProcessCommand::change(change, id)))
 }
 
@@ -242,7 +253,46 @@ fn alter(topic: Option<&str>, settings: String) -> Act {
     Act::Run(command.expect("these are flags of the tool"))
 }
 
+/// Returns the act for a command of an operator.
+pub(super) fn operator_act(config: &Config, order: &Given) -> Result<Act, String> {
+    let topic_name = |topic: &TopicIndex| config.topics[usize::from(topic.0)].name.as_str();
+    let act = match order {
+        Given::DeleteTopic(topic) => Act::Order(AdminRequest::Delete(topic_name(topic).to_owned())),
+        Given::Reassign(partition, to) => Act::Order(AdminRequest::Reassign(name(config, *partition), to.to_vec())),
+        Given::Elect(partition, Election::Preferred) => Act::Order(AdminRequest::Elect(name(config, *partition))),
+        Given::AlterTopic(topic, settings) => {
+            let is_unclean = settings.unclean == UncleanElection::Allowed;
+            let text = format!(
+                "min.insync.replicas={},unclean.leader.election.enable={is_unclean}",
+                settings.min_isr
+            );
+            alter(Some(topic_name(topic)), text)
+        }
+        Given::SetMinIsr { topic, values } if !values.is_empty() => alter(
+            topic.as_ref().map(topic_name),
+            format!("min.insync.replicas={}", values[0].1),
+        ),
+        other => {
+            let command = Command::of_action(config, &Action::Command(Node::Controller, other.clone()));
+            Act::Run(command.ok_or_else(|| format!("no command has the effect of `{other}`"))?)
+        }
+    };
+    Ok(act)
+}
+
 impl Planner {
+    fn new(config: &Config, acts: Vec<Act>) -> Self {
+        Self {
+            acts,
+            exchanges: Exchanges::default(),
+            generations: BTreeMap::new(),
+            starts: config.broker_ids().map(|id| (id, 1)).collect(),
+            starting: BTreeSet::new(),
+            has_lag: false,
+            metadata: Vec::new(),
+        }
+    }
+
     fn finish(&mut self, number: usize, title: String) -> Step {
         let acts = std::mem::take(&mut self.acts);
         Step { number, title, acts }
@@ -345,32 +395,10 @@ impl Planner {
         if metadata_change(model.replayed, step).is_none() {
             return Ok(());
         }
-        let name = |topic: &TopicIndex| model.config().topics[usize::from(topic.0)].name.as_str();
-        let act = match order {
-            Given::CreateTopic(topic) => {
-                self.create(model, *topic);
-                return Ok(());
-            }
-            Given::DeleteTopic(topic) => Act::Order(AdminRequest::Delete(name(topic).to_owned())),
-            Given::Reassign(partition, to) => Act::Order(AdminRequest::Reassign(model.name(*partition), to.to_vec())),
-            Given::Elect(partition, Election::Preferred) => Act::Order(AdminRequest::Elect(model.name(*partition))),
-            Given::AlterTopic(topic, settings) => {
-                let is_unclean = settings.unclean == UncleanElection::Allowed;
-                let text = format!(
-                    "min.insync.replicas={},unclean.leader.election.enable={is_unclean}",
-                    settings.min_isr
-                );
-                alter(Some(name(topic)), text)
-            }
-            Given::SetMinIsr { topic, values } if !values.is_empty() => {
-                alter(topic.as_ref().map(name), format!("min.insync.replicas={}", values[0].1))
-            }
-            other => {
-                let command = Command::of_action(model.config(), &step.action);
-                Act::Run(command.ok_or_else(|| format!("no command has the effect of `{other}`"))?)
-            }
-        };
-        self.acts.push(act);
+        match order {
+            Given::CreateTopic(topic) => self.create(model, *topic),
+            other => self.acts.push(operator_act(model.config(), other)?),
+        }
         Ok(())
     }
 

@@ -40,7 +40,10 @@ pub fn run(call: &mut Call<'_>, args: &Confirm) -> CommandResult {
         ));
     }
     let mut report = ConfirmReport::default();
-    match (source::plan(call, &args.counterexample)?, &args.kafka) {
+    match (
+        source::plan(call, &args.counterexample, args.kafka.as_deref())?,
+        &args.kafka,
+    ) {
         (Err(obstacle), _) => report.obstacle = Some(obstacle),
         (Ok(plan), None) => {
             call.text_only("--plan")?;

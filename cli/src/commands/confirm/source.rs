@@ -1,4 +1,4 @@
-//! Finds the plan for the argument of `sim confirm`: a finding, a plan, a trace or a scenario.
+//! Finds the plan for the argument of `sim confirm`: a finding, a plan, a trace, steps or a scenario.
 
 use std::path::Path;
 
@@ -9,6 +9,7 @@ use models::settle::settled;
 use real::confirm::{Obstacle, Plan, findings};
 use sim_formats::build::build;
 use sim_formats::trace::TraceFile;
+use sim_steps::Steps;
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 use sim_text::input::quote::quoted;
 
@@ -16,10 +17,13 @@ use crate::commands::{Call, replay};
 use crate::exit::CallError;
 use crate::file_kind::File;
 use crate::process::interrupt;
-use crate::{input, steps, traces};
+use crate::{classes, input, steps, traces};
 
 /// Returns the plan, or the step that no plan can force.
-pub fn plan(call: &mut Call<'_>, given: &str) -> Result<Result<Plan, Obstacle>, CallError> {
+pub fn plan(call: &mut Call<'_>, given: &str, kafka: Option<&str>) -> Result<Result<Plan, Obstacle>, CallError> {
+    if let Some(steps) = steps::without_gaps(given)? {
+        return of_classes(call, (&steps, given), kafka);
+    }
     let is_file = given == "-" || Path::new(given).is_file();
     let finding = findings().find(|(name, _)| *name == given && !is_file);
     let text = match finding {
@@ -49,6 +53,19 @@ pub fn plan(call: &mut Call<'_>, given: &str) -> Result<Result<Plan, Obstacle>, 
     }
     let opened = replay::repeat(trace, given)?.whole()?;
     Ok(Plan::of(&opened.trace, &opened.outline()?))
+}
+
+/// Returns the plan for steps without gaps. Their states come from the classes of the Kafka that the real processes are going to run.
+fn of_classes(
+    call: &mut Call<'_>,
+    (steps, given): (&Steps, &str),
+    kafka: Option<&str>,
+) -> Result<Result<Plan, Obstacle>, CallError> {
+    // Real processes have none of our fixes.
+    let mut steps = steps.clone();
+    steps.fixes.clear();
+    let played = classes::play(call, (&steps, given), kafka, &[])?.whole(given)?;
+    Ok(Plan::of_classes(traces::stem(given), &played.played.run))
 }
 
 /// Returns the shrunk trace of the first violation that sampling finds in a scenario.

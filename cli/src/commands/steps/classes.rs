@@ -98,7 +98,8 @@ fn refuse_flags_of_run(args: &Run) -> Result<(), CallError> {
     refuse(super::run::flag_of_scenario(args).or(own))
 }
 
-fn refuse(flag: Option<&str>) -> Result<(), CallError> {
+/// Refuses a flag that this mode lacks.
+pub fn refuse(flag: Option<&str>) -> Result<(), CallError> {
     match flag {
         Some(flag) => Err(CallError::usage(format!(
             "{flag} needs the model, and this is a run of Kafka's own classes"
@@ -131,9 +132,9 @@ fn report<'r>(
     played: &'r PlayedSteps,
     layout: Layout,
 ) -> StepsReport<'r> {
+    let classes = played.classes();
     let PlayedSteps { played, version } = played;
     let run = &played.run;
-    let fixes = run.setup.fixes().iter().map(|name| format!(", with the fix of {name}"));
     let settings = overrides::in_heading(&call.settings, &[], |_| false);
     // The columns take only the names of nodes from a trace, so one without steps will do.
     let names = ReplayedTrace::of(run.config(), run.setup.built().initial().values(), &[]);
@@ -157,7 +158,7 @@ fn report<'r>(
     });
     StepsReport {
         given,
-        rules: format!("the classes of Kafka {version}{}{settings}", fixes.collect::<String>()),
+        rules: format!("the classes of Kafka {classes}{settings}"),
         steps,
         outcome: Outcome {
             preset: &run.setup.scenario().preset,

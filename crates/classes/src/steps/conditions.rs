@@ -12,20 +12,6 @@ use crate::cluster::{CallStage, Message, PartitionFields};
 use crate::observed::{ObservedRun, ObservedStep, call_of};
 use crate::run::Run;
 
-/// Returns true for an event that is no step of its own, but that the step before it has to cause.
-pub(super) fn is_effect(event: &Event) -> bool {
-    match event {
-        Event::Sends(message) => {
-            message.api == pattern::Api::Named("AlterPartition") && message.is_response == Some(false)
-        }
-        Event::Elects { .. } | Event::Fences(_) | Event::Unfences(_) | Event::Registers(_) | Event::Proposes(..) => {
-            true
-        }
-        Event::Stores { .. } | Event::Acknowledges(..) | Event::Truncates { .. } => true,
-        _ => false,
-    }
-}
-
 impl Names<'_> {
     /// Returns true if a condition holds after the last step of a run.
     pub(super) fn holds(self, condition: &Condition, run: &ObservedRun) -> bool {

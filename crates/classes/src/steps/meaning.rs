@@ -1,18 +1,18 @@
 //! Finds the actions that a clause can mean. A line that names each node and request means exactly one.
 
-use models::config::{ClientKind, Config, Wants};
-use models::terms::{BrokerId, ClientId, Node, Partition};
-use sim_formats::build::commands;
+use models::config::Config;
+use models::terms::{BrokerId, Node, Partition};
+use sim_formats::build::{ClusterSetup, commands};
 use sim_steps::Steps;
 use sim_steps::pattern::{
     self, ClassesEvent, Clause, Condition, Damage, Event, Happening, MessagePattern, Pattern, Who,
 };
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 
-use super::conditions::is_effect;
-use super::sentence::task_name;
 use crate::action::{Action, Api, Batches, ControllerTask, Link, Timer};
 use crate::cluster::Cluster;
+use crate::sentence::{api_of, task_name};
+use crate::setup::Setup;
 
 /// The largest number that an order can have. A power loss with it takes all unflushed records.
 const NUMBER_MAX: u32 = i32::MAX.unsigned_abs();
@@ -44,16 +44,23 @@ pub fn actions(clause: &Clause, config: &Config, cluster: &Cluster) -> Option<Ve
     }
 }
 
-/// Checks that Kafka's classes have each step and each partition of a file.
+/// Checks that Kafka's classes have each step and each partition of a file, and that its properties are checked.
 ///
 /// # Errors
 /// Returns the first line that fails this check.
-pub fn check(steps: &Steps, config: &Config) -> Result<(), Box<Diagnostic>> {
+pub fn check(steps: &Steps, setup: &Setup) -> Result<(), Box<Diagnostic>> {
+    let config = setup.config();
     let cluster = Cluster::new(config);
     for clause in steps.clauses() {
         let problem = |message: String| steps.problem(clause.line, Kind::Trace, message);
         if let (Some(name), None) = (&clause.partition, Names::new(clause, config, &cluster).named) {
             return Err(Box::new(problem(format!("the cluster has no partition {name}"))));
+        }
+        // Otherwise the file would seem to show that its violation is gone.
+        if let Pattern::Condition(Condition::IsViolated(name)) = clause.pattern
+            && !is_checked(setup.built(), name)
+        {
+            return Err(Box::new(problem(format!("`{name}` does not apply to this cluster"))));
         }
         if actions(clause, config, &cluster).is_none() {
             let help = "without gaps, a line names one message that arrives, one timer, one fault or one command: see docs/steps.md";
@@ -64,14 +71,24 @@ pub fn check(steps: &Steps, config: &Config) -> Result<(), Box<Diagnostic>> {
     Ok(())
 }
 
-/// Returns the kind of the requests that a client sends.
-pub(crate) fn api_of(config: &Config, client: ClientId) -> Api {
-    match &config.clients[usize::from(client.0)].kind {
-        ClientKind::Producer(_) => Api::Produce,
-        ClientKind::Consumer(consumer) => match consumer.wants {
-            Wants::Records => Api::Fetch,
-            Wants::EndOffset => Api::ListOffsets,
-        },
+pub(super) fn is_checked(built: &ClusterSetup, property: &str) -> bool {
+    let of_states = built.properties.iter().map(|own| own.name);
+    let of_steps = built.step_properties.iter().map(|own| own.name);
+    let of_ends = built.liveness.iter().map(|own| own.name);
+    of_states.chain(of_steps).chain(of_ends).any(|name| name == property)
+}
+
+/// Returns true for an event that is no step of its own, but that the step before it has to cause.
+pub(super) fn is_effect(event: &Event) -> bool {
+    match event {
+        Event::Sends(message) => {
+            message.api == pattern::Api::Named("AlterPartition") && message.is_response == Some(false)
+        }
+        Event::Elects { .. } | Event::Fences(_) | Event::Unfences(_) | Event::Registers(_) | Event::Proposes(..) => {
+            true
+        }
+        Event::Stores { .. } | Event::Acknowledges(..) | Event::Truncates { .. } => true,
+        _ => false,
     }
 }
 

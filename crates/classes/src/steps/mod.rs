@@ -4,7 +4,7 @@
 //!
 //! | module | job |
 //! |---|---|
-//! | `sentence`, `meaning` | the line for an action, and the actions that a line can mean |
+//! | `meaning` | the actions that a line can mean |
 //! | `conditions` | whether a state fits a condition, or a step an effect |
 //! | `play` | takes the lines of a file |
 //! | `write` | the file for a finding, or for a run without faults |
@@ -14,12 +14,9 @@ mod conditions;
 mod meaning;
 mod model;
 mod play;
-mod sentence;
 mod write;
 
 pub use meaning::{actions, check};
 pub use model::{InModel, ask_model};
 pub use play::{Played, play, scenario_of, setup_of};
-pub use sentence::sentence;
-pub(crate) use sentence::{node, place, records};
 pub use write::{Written, without_faults, write};

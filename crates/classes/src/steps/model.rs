@@ -10,10 +10,10 @@ use sim_formats::scenario::load::to_ron;
 use sim_steps::pattern::listed;
 use sim_steps::{Certainty, Steps, record_number};
 
-use super::sentence::{node, place};
 use super::write::bare;
 use crate::action::{Action, Api, Timer};
 use crate::observed::{ObservedRun, ObservedStep};
+use crate::sentence::{node, place};
 
 /// The number of steps that the search may try. That takes a second or two.
 const STEPS_MAX: u64 = 150_000;
@@ -48,7 +48,7 @@ pub fn ask_model(run: &ObservedRun) -> Option<InModel> {
     let steps = || run.steps().take(violated.step);
     if let Some(method) = steps().find_map(ObservedStep::stalled_in) {
         return Some(InModel::Impossible(format!(
-            "no thread of the model stalls at a lock in {method}"
+            "the steps need a race at a lock in {method}"
         )));
     }
     let fixed = known::all()
@@ -57,7 +57,10 @@ pub fn ask_model(run: &ObservedRun) -> Option<InModel> {
     let scenario = fixed.fold(bare(run.setup.scenario()), |scenario, known| {
         changed(&scenario, &known.fix())
     });
-    let lines: Vec<String> = steps().flat_map(causes).collect();
+    // The model judges liveness after it has settled in its own way.
+    let is_about_liveness = steps().all(|step| step.effects.violation.is_none());
+    let pinned = run.settles_after.filter(|_| is_about_liveness).unwrap_or(violated.step);
+    let lines: Vec<String> = steps().take(pinned).flat_map(causes).collect();
     let (scenario, lines, property) = (to_ron(&scenario), lines.join("\n"), &violated.property);
     let text = format!(
         "scenario {}\n{lines}\nexpect: {property} is violated\n",

@@ -5,14 +5,13 @@ use sim_formats::scenario::schema::Scenario;
 use sim_steps::pattern::{Clause, Condition, Pattern};
 use sim_steps::{Mark, Obstacle, Steps, Verdict};
 
-use super::conditions::is_effect;
-use super::meaning::{Names, actions};
-use super::sentence::sentence;
+use super::meaning::{Names, actions, is_checked, is_effect};
 use crate::Error;
 use crate::action::Action;
 use crate::harness::Harness;
 use crate::observed::ObservedRun;
 use crate::run::Run;
+use crate::sentence::sentence;
 use crate::setup::Setup;
 
 /// A file of steps on the classes of one Kafka.
@@ -35,17 +34,8 @@ pub fn scenario_of(steps: &Steps, scenario: &Scenario) -> Scenario {
     let expected = steps.properties();
     scenario.omit.retain(|omission| !expected.contains(&omission.property));
     // Kafka does not promise each property, and the others are checked only if the scenario names them.
-    let is_checked = |name: &String| {
-        build(&scenario, None).is_ok_and(|built| {
-            let of_states = built.properties.iter().map(|own| own.name);
-            let of_steps = built.step_properties.iter().map(|own| own.name);
-            of_states
-                .chain(of_steps)
-                .chain(built.liveness.iter().map(|own| own.name))
-                .any(|own| own == name)
-        })
-    };
-    if !expected.iter().all(is_checked) {
+    let has_all = build(&scenario, None).is_ok_and(|built| expected.iter().all(|name| is_checked(&built, name)));
+    if !has_all && !expected.is_empty() {
         scenario.properties = expected;
     }
     scenario
@@ -190,11 +180,23 @@ fn summary_of_obstacle(steps: &Steps, at: usize, run: &mut Run<'_>) -> Result<St
         let action = possible(clause, run).next();
         action.map(|action| run.take(&action)).transpose()?;
     }
+    let has_race = run
+        .history()
+        .actions
+        .iter()
+        .any(|action| matches!(action, Action::Stall(..)));
+    let doubt = if has_race {
+        ", but other classes may count the locks of the race differently"
+    } else {
+        ""
+    };
     let is_last = clauses[0].pattern == Pattern::Condition(Condition::IsViolated(property));
     Ok(match run.history().violation.as_ref().map(|own| own.property) {
         Some(other) if is_last => format!("all lines happen, but they violate {other}, not {property}"),
         Some(violated) => format!("{failure}, but the other lines still violate {violated}"),
-        None if is_last => format!("the violation is gone: all lines happen, and {property} holds"),
-        None => format!("the violation is gone: {failure}, and {property} holds after the other lines"),
+        None if is_last => {
+            format!("the violation is gone: all lines happen, and they do not violate {property}{doubt}")
+        }
+        None => format!("the violation is gone: {failure}, and the others do not violate {property}{doubt}"),
     })
 }

@@ -17,6 +17,7 @@ use crate::harness::Harness;
 use crate::narrate::remark;
 use crate::observed::ObservedRun;
 use crate::run::{Cost, Run};
+use crate::sentence::sentence;
 use crate::setup::Setup;
 
 /// The text of a file, with the run that it describes.
@@ -55,7 +56,7 @@ pub fn write(finding: &Finding, setup: &Setup, version: &str, harness: &mut Harn
     .map(|own| file(&own));
     // Some properties apply only to a scenario with certain faults or clients, so the shorter file has to show that it is enough.
     for text in &texts {
-        if let Some(run) = confirmed(text, &setup, harness)? {
+        if let Some(run) = confirmed(text, &setup, harness)?.filter(|run| run.violated == draft.observed.violated) {
             return Ok(Written {
                 text: text.clone(),
                 run,
@@ -128,7 +129,7 @@ impl Draft {
             .filter(|_| *action != Action::Settle)
         {
             Some(step) => step.line() + &remark(step).map(|text| format!(" ({text})")).unwrap_or_default(),
-            None => super::sentence(action, run.setup().config(), run.cluster(), &[]),
+            None => sentence(action, run.setup().config(), run.cluster(), &[]),
         };
         self.count += 1;
         let _ = writeln!(self.lines, "{}. {line}", self.count);
@@ -139,6 +140,8 @@ impl Draft {
 fn header(version: &str, setup: &Setup, scenario: &Scenario) -> String {
     let fixes = setup.fixes().iter().map(|name| format!(", with the fix of {name}"));
     let (fixes, scenario) = (fixes.collect::<String>(), to_ron(scenario));
+    // The default of this field is written, too, and would seem to contradict the last line.
+    let scenario = scenario.replace("\n    expect: Holds,", "");
     format!(
         "the classes of Kafka {version}{fixes}\nscenario {}\n",
         scenario.trim_end()

@@ -249,6 +249,10 @@ impl Report for ClassesReport<'_> {
     ///
     /// - `kafka`: The version whose classes have run.
     /// - `digest`: A hash of all events of all runs. It does not depend on `--jobs`.
+    ///
+    /// As for the model, the answer has `scenario`, `results`, `runs`, `events` and `timing` with its `milliseconds`. The result has
+    /// `rule_set`, `verdict`, `expected`, `seed`, `property`, `steps`, `steps_before`, `trace`, `token`, `known`, `violations`,
+    /// `hollow`, `not_applicable`, `not_counted`, and `gaps` with `kind`, `name` and `text`.
     fn json(&self) -> Value {
         let first = self.saved.first();
         let violation = |saved: &Saved<'_>| {

@@ -1,8 +1,8 @@
 //! Writes an action as the line that means exactly that action.
 
-use models::config::Config;
+use models::config::{ClientKind, Config, Wants};
 use models::message::Command;
-use models::terms::{Election, Node, Partition, RecordId, TopicIndex, UncleanElection};
+use models::terms::{BrokerId, ClientId, Election, Node, Partition, RecordId, TopicIndex, UncleanElection};
 use sim_formats::build::{MIN_ISR, UNCLEAN};
 use sim_steps::pattern::listed;
 use sim_steps::record_number;
@@ -15,12 +15,8 @@ use crate::observed::{ObservedStep, call_of};
 pub fn sentence(action: &Action, config: &Config, cluster: &Cluster, batch: &[RecordId]) -> String {
     let node = |own: &Node| node(config, *own);
     let connection = |Link { from, to, api }: &Link| {
-        format!(
-            "the {} connection from {} to {} breaks",
-            api.name(),
-            node(from),
-            node(to)
-        )
+        let (from, to, api) = (node(from), node(to), api.name());
+        format!("the {api} connection from {from} to {to} breaks")
     };
     match action {
         Action::Request(Link { from, to, api }) => format!("{} receives {} from {}", node(to), api.name(), node(from)),
@@ -44,12 +40,7 @@ pub fn sentence(action: &Action, config: &Config, cluster: &Cluster, batch: &[Re
         Action::Metadata(id, Batches::All) => format!("broker {id} applies all metadata"),
         Action::Metadata(id, Batches::Next(1)) => format!("broker {id} applies 1 batch of metadata"),
         Action::Metadata(id, Batches::Next(count)) => format!("broker {id} applies {count} batches of metadata"),
-        Action::Fire(id, Timer::Heartbeat) => format!("the heartbeat interval of broker {id} expires"),
-        Action::Fire(id, Timer::Backoff(leader)) => {
-            format!("the fetch backoff of broker {id} expires for broker {leader}")
-        }
-        Action::Fire(id, Timer::Exit) => format!("broker {id} exits"),
-        Action::Fire(id, Timer::Task(name)) => format!("broker {id} runs its task {name}"),
+        Action::Fire(id, timer) => of_timer(*id, timer),
         Action::SessionEnds(id) => format!("the session of broker {id} ends"),
         Action::Lag {
             leader,
@@ -77,7 +68,7 @@ pub fn sentence(action: &Action, config: &Config, cluster: &Cluster, batch: &[Re
             // A line with several records would be one step for each of them.
             let what = match batch {
                 [record] if record_number(&record.to_string()).is_some() => record.to_string(),
-                _ => super::meaning::api_of(config, *client).name().to_owned(),
+                _ => api_of(config, *client).name().to_owned(),
             };
             format!("{} sends {what} to broker {to}", node(&Node::Client(*client)))
         }
@@ -91,11 +82,7 @@ pub fn sentence(action: &Action, config: &Config, cluster: &Cluster, batch: &[Re
 impl ObservedStep<'_> {
     /// Returns the line for this step.
     pub fn line(self) -> String {
-        let batch = match self.action {
-            Action::Send(client, _) => self.batch(*client),
-            _ => &[],
-        };
-        sentence(self.action, self.config(), self.before, batch)
+        sentence(self.action, self.config(), self.before, self.records())
     }
 }
 
@@ -121,11 +108,31 @@ pub(crate) fn records(records: impl IntoIterator<Item = RecordId>) -> String {
     names.join(", ")
 }
 
+/// Returns the kind of the requests that a client sends.
+pub(crate) fn api_of(config: &Config, client: ClientId) -> Api {
+    match &config.clients[usize::from(client.0)].kind {
+        ClientKind::Producer(_) => Api::Produce,
+        ClientKind::Consumer(consumer) => match consumer.wants {
+            Wants::Records => Api::Fetch,
+            Wants::EndOffset => Api::ListOffsets,
+        },
+    }
+}
+
 /// Returns the name of the `PeriodicTask` in Kafka's `QuorumController`.
-pub(super) fn task_name(task: ControllerTask) -> &'static str {
+pub(crate) fn task_name(task: ControllerTask) -> &'static str {
     match task {
         ControllerTask::ElectPreferred => "electPreferred",
         ControllerTask::ElectUnclean => "electUnclean",
+    }
+}
+
+fn of_timer(id: BrokerId, timer: &Timer) -> String {
+    match timer {
+        Timer::Heartbeat => format!("the heartbeat interval of broker {id} expires"),
+        Timer::Backoff(leader) => format!("the fetch backoff of broker {id} expires for broker {leader}"),
+        Timer::Exit => format!("broker {id} exits"),
+        Timer::Task(name) => format!("broker {id} runs its task {name}"),
     }
 }
 
