@@ -3,8 +3,10 @@
 use checker::explore::{Found, Plan, RunOutcome};
 use checker::losses::records_gone;
 use checker::witness::Reached;
+use models::Kafka;
 use models::config::Config;
 use sim_core::Purpose;
+use sim_core::trace::Decision;
 
 use crate::archive::{Archive, EntryId};
 use crate::ending;
@@ -23,6 +25,8 @@ const ENDING_PERCENT: u64 = 30;
 const IDLE_RUNS_MAX: u64 = 2_000;
 /// The work of the exact search of a smallest part. It takes some tenths of a second.
 const EXACT_WORK: u64 = 500_000;
+/// The archive often selects a state again, so it takes several draws to get another one.
+const DRAWS_PER_STATE: usize = 4;
 
 /// A state of the archive.
 struct Entry {
@@ -69,6 +73,20 @@ pub fn explore_whole(plan: &Plan<'_>, seed: u64, events: u64) -> RunOutcome {
     )
 }
 
+/// Explores a scenario like [`explore_whole`], and returns the ways to at most `count` of the states that it would continue next.
+pub fn ways_to_rare_states(plan: &Plan<'_>, seed: u64, events: u64, count: usize) -> Vec<Vec<Decision<Kafka>>> {
+    let scope = Scope::whole(plan.config, seed, events);
+    let mut exploration = Exploration::of(plan.config, plan, (seed, &scope), &|| false);
+    let mut selected = Vec::new();
+    for _ in 0..count * DRAWS_PER_STATE {
+        let id = exploration.archive.select(&mut exploration.walk.random);
+        if id != EntryId::ROOT && !selected.contains(&id) && selected.len() < count {
+            selected.push(id);
+        }
+    }
+    selected.into_iter().map(|id| exploration.way_to(id)).collect()
+}
+
 fn explore_scope(
     config: &Config,
     plan: &Plan<'_>,
@@ -76,35 +94,7 @@ fn explore_scope(
     is_stopped: &dyn Fn() -> bool,
 ) -> RunOutcome {
     config.reads.take();
-    let mut simulation = Simulation::new(config, plan, scope.faults.clone());
-    let root = Entry {
-        snapshot: simulation.snapshot(),
-        departures: Departures::default(),
-        parent: EntryId::ROOT,
-        steps: Vec::new(),
-        depth: 0,
-    };
-    let mut exploration = Exploration {
-        diagnosis: Diagnosis::new(&simulation.world, scope.partition),
-        walk: Walk::new(simulation, Random::new(seed, Purpose::Schedule), scope),
-        archive: Archive::new(root),
-        latest: EntryId::ROOT,
-        steps_max: plan.steps_max,
-        lost: 0,
-    };
-    let mut idle_runs = 0;
-    while !exploration.walk.is_violated() && exploration.walk.simulation.events < scope.events {
-        let views = exploration.archive.views();
-        exploration.run();
-        idle_runs = if exploration.archive.views() == views {
-            idle_runs + 1
-        } else {
-            0
-        };
-        if idle_runs == IDLE_RUNS_MAX || is_stopped() {
-            break;
-        }
-    }
+    let exploration = Exploration::of(config, plan, (seed, scope), is_stopped);
     let (found, simulation) = (exploration.found(), &exploration.walk.simulation);
     RunOutcome {
         seed,
@@ -118,7 +108,41 @@ fn explore_scope(
     }
 }
 
-impl Exploration<'_, '_> {
+impl<'c, 's> Exploration<'c, 's> {
+    /// Explores a scope to its end.
+    fn of(config: &'c Config, plan: &Plan<'_>, (seed, scope): (u64, &'s Scope), is_stopped: &dyn Fn() -> bool) -> Self {
+        let mut simulation = Simulation::new(config, plan, scope.faults.clone());
+        let root = Entry {
+            snapshot: simulation.snapshot(),
+            departures: Departures::default(),
+            parent: EntryId::ROOT,
+            steps: Vec::new(),
+            depth: 0,
+        };
+        let mut exploration = Self {
+            diagnosis: Diagnosis::new(&simulation.world, scope.partition),
+            walk: Walk::new(simulation, Random::new(seed, Purpose::Schedule), scope),
+            archive: Archive::new(root),
+            latest: EntryId::ROOT,
+            steps_max: plan.steps_max,
+            lost: 0,
+        };
+        let mut idle_runs = 0;
+        while !exploration.walk.is_violated() && exploration.walk.simulation.events < scope.events {
+            let views = exploration.archive.views();
+            exploration.run();
+            idle_runs = if exploration.archive.views() == views {
+                idle_runs + 1
+            } else {
+                0
+            };
+            if idle_runs == IDLE_RUNS_MAX || is_stopped() {
+                break;
+            }
+        }
+        exploration
+    }
+
     fn run(&mut self) {
         self.latest = self.archive.select(&mut self.walk.random);
         let start = self.archive.get(self.latest);
@@ -166,13 +190,16 @@ impl Exploration<'_, '_> {
     fn found(&self) -> Option<Found> {
         let simulation = &self.walk.simulation;
         let violation = simulation.violation.clone()?;
+        let mut decisions = self.way_to(self.latest);
+        decisions.extend(simulation.steps.iter().map(|step| simulation.decision(step)));
+        Some(Found { violation, decisions })
+    }
+
+    /// Returns the steps from the settled cluster to a state of the archive.
+    fn way_to(&self, entry: EntryId) -> Vec<Decision<Kafka>> {
         let parent = |id: &EntryId| (*id != EntryId::ROOT).then(|| self.archive.get(*id).parent);
-        let path: Vec<EntryId> = std::iter::successors(Some(self.latest), parent).collect();
-        let kept = path.iter().rev().flat_map(|id| &self.archive.get(*id).steps);
-        let decisions = kept.chain(&simulation.steps).map(|step| simulation.decision(step));
-        Some(Found {
-            violation,
-            decisions: decisions.collect(),
-        })
+        let path: Vec<EntryId> = std::iter::successors(Some(entry), parent).collect();
+        let steps = path.iter().rev().flat_map(|id| &self.archive.get(*id).steps);
+        steps.map(|step| self.walk.simulation.decision(step)).collect()
     }
 }

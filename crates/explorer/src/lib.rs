@@ -35,7 +35,7 @@ use checker::explore::{OnViolation, Plan, SeedRunner, Source};
 use models::config::Config;
 
 pub use exact::{Exact, search_exactly};
-pub use exploration::{explore, explore_whole};
+pub use exploration::{explore, explore_whole, ways_to_rare_states};
 pub use shrink::shrink;
 
 /// The name of this strategy among the samplers.
