@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use models::message::Command;
-use models::terms::{BrokerId, ClientId, Node, Partition};
+use models::terms::{BrokerId, ClientId, Node, Offset, Partition};
 
 /// A kind of request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -97,6 +97,9 @@ pub enum Action {
     Reset(Link),
     /// A connection breaks, but its request can still arrive.
     Late(Link),
+    /// The call of a link at this position, from 0, counts as its oldest one. It has a connection of its own, like the fetch of
+    /// another fetcher thread or a late request.
+    Overtake(Link, usize),
     Metadata(BrokerId, Batches),
     Fire(BrokerId, Timer),
     SessionEnds(BrokerId),
@@ -110,6 +113,8 @@ pub enum Action {
     Kill(BrokerId),
     /// Each log of the broker loses at most this number of unflushed records.
     Power(BrokerId, u32),
+    /// Like [`Action::Power`], with one number for each partition of the cluster. The broker may be down already.
+    PowerLogs(BrokerId, Vec<u32>),
     PowerAll(u32),
     Wipe(BrokerId),
     /// A controlled shutdown begins.
@@ -124,6 +129,8 @@ pub enum Action {
     Send(ClientId, BrokerId),
     /// A command of an operator. `DeleteRecords` goes to the leader that the controller has elected.
     Command(Command),
+    /// `DeleteRecords` of an operator with outdated metadata: it goes to this broker, whichever the controller has elected.
+    DeleteAt(BrokerId, Partition, Option<Offset>),
     /// The next thread of the broker is going to stall at its lock with this number, from 1.
     Stall(BrokerId, u32),
     /// The stalled thread runs to the end of its step.

@@ -7,7 +7,7 @@ use models::terms::{Acks, BrokerId, ClientId, LeaderEpoch, Offset, Partition, Re
 use crate::cluster::{Call, CallStage};
 
 /// The errors after which a producer sends its batch again. Kafka: `RetriableException`.
-const RETRIABLE: [&str; 7] = [
+pub(crate) const RETRIABLE: [&str; 7] = [
     "NOT_LEADER_OR_FOLLOWER",
     "LEADER_NOT_AVAILABLE",
     "UNKNOWN_TOPIC_OR_PARTITION",

@@ -26,6 +26,8 @@ pub struct Cluster {
     /// The directions in which no message arrives.
     pub cuts: BTreeSet<(Node, Node)>,
     pub race: Option<Race>,
+    /// The call that has overtaken the older ones of its link.
+    overtaking: Option<PendingId>,
 }
 
 /// A broker with its disk, and with the controller's view of it.
@@ -161,8 +163,20 @@ pub struct Message {
     pub broker_epoch: Option<u32>,
     /// Whether a heartbeat asks for a controlled shutdown.
     pub wants_shutdown: bool,
+    /// Whether a heartbeat asks to stay fenced.
+    pub wants_fence: bool,
+    /// All partitions that a follower's fetch is about, including those that it omits.
+    pub session: Vec<FetchPosition>,
     /// A fetch session omits the partitions for which nothing has changed.
     pub partitions: Vec<PartitionFields>,
+}
+
+/// The offset and the leader epoch with which a follower fetches a partition.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct FetchPosition {
+    pub partition: Partition,
+    pub offset: Offset,
+    pub epoch: LeaderEpoch,
 }
 
 /// The fields of one partition in `Fetch` or `AlterPartition`, or in their responses.
@@ -233,9 +247,16 @@ impl Cluster {
 
     /// Returns the oldest call of a link that is in one of these stages.
     pub fn oldest(&self, link: Link, stages: &[CallStage]) -> Option<(PendingId, &Call)> {
-        let mut calls = self.calls.iter();
+        let overtaking = self.overtaking.and_then(|id| self.calls.get_key_value(&id));
+        let mut calls = overtaking.into_iter().chain(&self.calls);
         let found = calls.find(|(_, call)| call.link == link && stages.contains(&call.stage));
         found.map(|(id, call)| (*id, call))
+    }
+
+    /// Returns the calls of a link, in the order in which they were sent.
+    pub fn calls_of(&self, link: Link) -> impl DoubleEndedIterator<Item = (PendingId, &Call)> {
+        let calls = self.calls.iter().filter(move |(_, call)| call.link == link);
+        calls.map(|(id, call)| (*id, call))
     }
 
     /// Returns true if a thread of this broker has stalled.
@@ -245,6 +266,11 @@ impl Cluster {
 
     pub(crate) fn broker_mut(&mut self, id: BrokerId) -> &mut Broker {
         self.brokers.get_mut(&id).expect("the JVM has the brokers of the setup")
+    }
+
+    pub(crate) fn overtake(&mut self, link: Link, position: usize) {
+        let id = self.calls_of(link).nth(position).map(|(id, _)| id);
+        self.overtaking = id;
     }
 
     pub(crate) fn apply(&mut self, event: &Event) {

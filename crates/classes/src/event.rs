@@ -11,7 +11,9 @@ use models::terms::{
 
 use crate::Error;
 use crate::action::{Api, Link, Timer};
-use crate::cluster::{Call, CallStage, Ending, Follower, Leadership, Message, PartitionFields, Replica, Stage};
+use crate::cluster::{
+    Call, CallStage, Ending, FetchPosition, Follower, Leadership, Message, PartitionFields, Replica, Stage,
+};
 
 /// The number by which an order names a call or a timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -306,6 +308,15 @@ fn stored(text: &str) -> Option<Stored> {
     })
 }
 
+fn fetch_position(text: &str) -> Option<FetchPosition> {
+    let mut parts = Words(text.split(':'));
+    Some(FetchPosition {
+        partition: parts.partition()?,
+        offset: Offset(parts.number()?),
+        epoch: LeaderEpoch(parts.number_or_zero()?),
+    })
+}
+
 /// Adds a field to the last partition of a message, or to the message itself before the first one.
 fn add_field(message: &mut Message, (name, value): (&str, &str)) -> Option<()> {
     let number = || value.parse::<u32>().ok();
@@ -316,7 +327,8 @@ fn add_field(message: &mut Message, (name, value): (&str, &str)) -> Option<()> {
         ("error", None) => message.error = Some(value.to_owned()),
         ("offset", None) => message.offset = number().map(Offset),
         ("broker_epoch", None) => message.broker_epoch = number(),
-        ("wants", None) => message.wants_shutdown = value == "shutdown",
+        ("wants", None) => (message.wants_shutdown, message.wants_fence) = (value == "shutdown", value == "fence"),
+        ("session", _) => message.session = list(value, fetch_position)?,
         ("error", Some(part)) => part.error = Some(value.to_owned()),
         ("offset", Some(part)) => part.offset = number().map(Offset),
         ("epoch", Some(part)) => part.epoch = value.parse().ok().map(LeaderEpoch),

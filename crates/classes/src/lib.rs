@@ -19,6 +19,7 @@
 //! | [`sentence`], [`narrate`] | the line for a step in a file, and the step with its effects in words |
 //! | [`stream`] | these steps as the values that the viewer draws |
 //! | [`steps`] | writes and plays files of steps without gaps, and asks the model for the same violation |
+//! | [`follow`] | plays a run of the model on the classes, and compares both after each step |
 
 pub mod action;
 mod clients;
@@ -26,6 +27,7 @@ pub mod cluster;
 mod error;
 pub mod event;
 pub mod finding;
+pub mod follow;
 pub mod harness;
 mod judge;
 pub mod narrate;

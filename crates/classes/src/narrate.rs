@@ -32,7 +32,12 @@ pub fn entry(step: ObservedStep<'_>) -> Entry {
 pub fn is_quiet(step: ObservedStep<'_>) -> bool {
     let is_traffic = matches!(
         step.action,
-        Action::Request(_) | Action::Response(_) | Action::Timeout(_) | Action::Fire(..) | Action::Controller(_)
+        Action::Overtake(..)
+            | Action::Request(_)
+            | Action::Response(_)
+            | Action::Timeout(_)
+            | Action::Fire(..)
+            | Action::Controller(_)
     );
     is_traffic && step.effects.facts.is_empty() && effects(step).is_empty() && changes(step).is_empty()
 }

@@ -56,6 +56,7 @@ impl Run<'_> {
                     false => Cost::Fault(Fault::Reset),
                 }),
             Action::Late(link) => spends(Fault::Late, has(link, &[CallStage::Request])),
+            Action::Overtake(link, position) => free(cluster.calls_of(*link).nth(*position).is_some()),
             Action::Metadata(id, batches) => free(can_run(id) && batches_of(cluster, *id, *batches).is_some()),
             Action::Fire(id, timer) => {
                 let is_armed = cluster
@@ -73,6 +74,7 @@ impl Run<'_> {
             Action::Controller(task) => free(self.has_work(*task)),
             Action::Kill(id) => spends(Fault::Kill, can_end(id)),
             Action::Power(id, _) => spends(Fault::Power, can_end(id)),
+            Action::PowerLogs(id, _) => spends(Fault::Power, can_end(id) || is_down(id)),
             Action::PowerAll(_) => spends(Fault::PowerAll, !matches!(cluster.race, Some(Race::Stalled { .. }))),
             Action::Wipe(id) => spends(Fault::Wipe, is_down(id)),
             Action::Stop(id) => spends(Fault::Stop, can_run(id) && cluster.broker(*id).stage == Stage::Serving),
@@ -84,6 +86,7 @@ impl Run<'_> {
             Action::Heal(a, b) => free(is_cut(cluster, *a, *b)),
             Action::Send(client, to) => free(self.client(*client)?.can_send() && broker(to).is_some()),
             Action::Command(command) => spends(Fault::Admin, can_order(cluster, command)),
+            Action::DeleteAt(id, ..) => spends(Fault::Admin, can_run(id) && can_end(id)),
             Action::Stall(id, _) => (can_run(id) && cluster.race.is_none()).then_some(Cost::Race),
             Action::Continue(id) => free(cluster.has_stalled(*id)),
             Action::Settle => Some(Cost::Free),

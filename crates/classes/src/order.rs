@@ -2,7 +2,7 @@
 
 use models::config::Config;
 use models::message::Command;
-use models::terms::{BrokerId, Election, Listed, Node, TopicIndex, UncleanElection};
+use models::terms::{BrokerId, Election, Listed, Node, Offset, Partition, TopicIndex, UncleanElection};
 use sim_formats::build::{MIN_ISR, UNCLEAN};
 
 use crate::action::{Action, ControllerTask, Link, Timer};
@@ -15,9 +15,10 @@ pub(crate) fn of(action: &Action, cluster: &Cluster, config: &Config) -> Vec<Str
         let (id, _) = cluster.oldest(*link, stages).expect("the step is possible");
         format!("{verb} {}", id.0)
     };
-    let power = |id: BrokerId, records: u32| {
+    let power = |id: BrokerId, records: &[u32]| {
+        let records: Vec<String> = records.iter().map(u32::to_string).collect();
         let kill = cluster.broker(id).is_up().then(|| format!("kill {id}"));
-        kill.into_iter().chain([format!("power {id} {records}")])
+        kill.into_iter().chain([format!("power {id} {}", records.join(","))])
     };
     vec![match action {
         Action::Request(link) => call("take", link, &[CallStage::Request]),
@@ -44,17 +45,19 @@ pub(crate) fn of(action: &Action, cluster: &Cluster, config: &Config) -> Vec<Str
         Action::Controller(ControllerTask::ElectPreferred) => "task electPreferred".to_owned(),
         Action::Controller(ControllerTask::ElectUnclean) => "task electUnclean".to_owned(),
         Action::Kill(id) => format!("kill {id}"),
-        Action::Power(id, records) => return power(*id, *records).collect(),
-        Action::PowerAll(records) => return cluster.brokers.keys().flat_map(|id| power(*id, *records)).collect(),
+        Action::Power(id, records) => return power(*id, &[*records]).collect(),
+        Action::PowerLogs(id, records) => return power(*id, records).collect(),
+        Action::PowerAll(records) => return cluster.brokers.keys().flat_map(|id| power(*id, &[*records])).collect(),
         Action::Wipe(id) => format!("wipe {id}"),
         Action::Stop(id) => format!("stop {id}"),
         Action::Start(id) => format!("start {id}"),
         Action::Command(command) => return of_operator(command, cluster, config),
+        Action::DeleteAt(id, partition, below) => deletion(*id, *partition, *below),
         Action::Continue(_) => "continue".to_owned(),
         Action::Pause(_) | Action::Resume(_) | Action::Cut(..) | Action::CutOneWay(..) | Action::Heal(..) => {
             return Vec::new();
         }
-        Action::Send(..) | Action::Stall(..) | Action::Settle => return Vec::new(),
+        Action::Overtake(..) | Action::Send(..) | Action::Stall(..) | Action::Settle => return Vec::new(),
     }]
 }
 
@@ -95,9 +98,13 @@ fn of_operator(command: &Command, cluster: &Cluster, config: &Config) -> Vec<Str
         Command::AlterTopic(topic, settings) => set(*topic, UNCLEAN, &(settings.unclean == UncleanElection::Allowed)),
         Command::DeleteRecords(partition, below) => {
             let leader = cluster.partitions[partition].leader.expect("the step is possible");
-            let below = below.map_or(-1, |offset| i64::from(offset.0));
-            format!("client operator {leader} {} delete {below}", partition.0)
+            deletion(leader, *partition, *below)
         }
         other => panic!("`Setup` refuses the command {other}"),
     }]
+}
+
+fn deletion(id: BrokerId, partition: Partition, below: Option<Offset>) -> String {
+    let below = below.map_or(-1, |offset| i64::from(offset.0));
+    format!("client operator {id} {} delete {below}", partition.0)
 }

@@ -262,6 +262,7 @@ impl<'r> Run<'r> {
             Action::Cut(a, b) => self.cluster.cuts.extend([(*a, *b), (*b, *a)]),
             Action::CutOneWay(from, to) => self.cluster.cuts.extend([(*from, *to)]),
             Action::Heal(a, b) => self.cluster.cuts.retain(|cut| *cut != (*a, *b) && *cut != (*b, *a)),
+            Action::Overtake(link, position) => self.cluster.overtake(*link, *position),
             Action::Stall(id, lock) => self.cluster.race = Some(Race::Armed(*id, *lock)),
             Action::Send(id, to) => {
                 let client = &mut self.clients[usize::from(id.0)];

@@ -55,6 +55,7 @@ pub fn sentence(action: &Action, config: &Config, cluster: &Cluster, batch: &[Re
         Action::Controller(task) => format!("the controller runs its task {}", task_name(*task)),
         Action::Kill(id) => format!("broker {id} is killed"),
         Action::Power(id, count) => format!("broker {id} loses power and {}", damage(*count)),
+        Action::Overtake(..) | Action::DeleteAt(..) | Action::PowerLogs(..) => of_lock_step(action, config),
         Action::PowerAll(count) => format!("all brokers lose power and {}", damage(*count)),
         Action::Wipe(id) => format!("the disk of broker {id} is wiped"),
         Action::Stop(id) => format!("broker {id} starts a controlled shutdown"),
@@ -133,6 +134,26 @@ fn of_timer(id: BrokerId, timer: &Timer) -> String {
         Timer::Backoff(leader) => format!("the fetch backoff of broker {id} expires for broker {leader}"),
         Timer::Exit => format!("broker {id} exits"),
         Timer::Task(name) => format!("broker {id} runs its task {name}"),
+    }
+}
+
+/// Only a run that follows the model has these steps. No file of steps is written for it, so they have no parser.
+fn of_lock_step(action: &Action, config: &Config) -> String {
+    match action {
+        Action::Overtake(Link { from, to, api }, _) => {
+            let (from, to, api) = (node(config, *from), node(config, *to), api.name());
+            format!("a later {api} from {from} to {to} overtakes on its own connection")
+        }
+        Action::DeleteAt(id, partition, below) => {
+            let command = Command::DeleteRecords(*partition, *below);
+            format!("the operator {} at broker {id}", of_operator(&command, config))
+        }
+        Action::PowerLogs(id, counts) => {
+            let loss = |(partition, count): (Partition, &u32)| damage(*count) + &place(config, partition);
+            let losses: Vec<String> = config.all_partitions().zip(counts).map(loss).collect();
+            format!("broker {id} loses power and {}", losses.join(", "))
+        }
+        other => panic!("`sentence` has the line for {other:?}"),
     }
 }
 

@@ -11,6 +11,7 @@ use models::state::slots::Value;
 use models::terms::{Election, Fault, TopicIndex, UncleanElection};
 use serde_json::json;
 use sim_formats::build::{ClusterSetup, MIN_ISR, UNCLEAN, build};
+use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::names::switch_value;
 use sim_formats::scenario::schema::{Scenario, Start};
 
@@ -76,6 +77,19 @@ impl Setup {
         Ok(setup)
     }
 
+    /// Like [`Setup::new`], but ignores the switches that only the model has, because a lock step is there to show their effect.
+    ///
+    /// # Errors
+    /// If the scenario has anything else that this mode lacks.
+    pub fn without_switches(scenario: &Scenario, fixable: &[&str]) -> Result<Self, Error> {
+        let (_, of_model) = fixes_of(scenario, fixable);
+        let mut scenario = scenario.clone();
+        scenario.switches.retain(|switch, _| !of_model.contains(switch));
+        // The model has kept to this bound in the run that the classes follow.
+        scenario.bounds.leader_epochs = None;
+        Self::new(&scenario, fixable)
+    }
+
     pub fn scenario(&self) -> &Scenario {
         &self.scenario
     }
@@ -103,6 +117,15 @@ impl Setup {
         let mut setup = Self { fixes, ..self.clone() };
         setup.order = setup.cluster_order();
         setup
+    }
+
+    /// Returns the same cluster with a further setting of the brokers, unless the scenario has that setting.
+    #[must_use]
+    pub(crate) fn with_default(mut self, name: &str, value: i64) -> Self {
+        let setting = self.scenario.settings.entry(name.to_owned());
+        setting.or_insert(ConfigValue::Int(value));
+        self.order = self.cluster_order();
+        self
     }
 
     /// Returns the same cluster without the check of a property.

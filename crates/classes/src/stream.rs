@@ -108,7 +108,7 @@ impl Recorder<'_> {
         };
         Cause::Fault(match *step.action {
             Action::Kill(id) => Fault::Kill(id),
-            Action::Power(id, _) => Fault::Power(id),
+            Action::Power(id, _) | Action::PowerLogs(id, _) => Fault::Power(id),
             Action::PowerAll(_) => Fault::PowerAll,
             Action::Wipe(id) => Fault::Wipe(id),
             Action::Stop(id) => Fault::Stop(id),
@@ -143,6 +143,7 @@ impl Recorder<'_> {
                 return Cause::Network;
             }
             Action::Stall(..) | Action::Continue(_) | Action::Settle => return Cause::Network,
+            Action::Overtake(..) | Action::DeleteAt(..) => return Cause::Network,
         })
     }
 

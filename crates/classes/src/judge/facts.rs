@@ -248,7 +248,10 @@ impl<'f> Facts<'f> {
             .records
             .iter()
             .filter(|stored| !change.records.contains(stored));
-        if matches!(self.action, Action::Power(..) | Action::PowerAll(_) | Action::Wipe(_)) {
+        if matches!(
+            self.action,
+            Action::Power(..) | Action::PowerLogs(..) | Action::PowerAll(_) | Action::Wipe(_)
+        ) {
             let records: sim_core::SmallVec<[Stored; 1]> = removed.copied().collect();
             let end = change.records.last().map_or(Offset::ZERO, |last| last.offset.plus(1));
             return Some(Fact::Lost {
@@ -274,7 +277,7 @@ impl<'f> Facts<'f> {
     /// Only an operator and retention may raise a log start by themselves. Followers adopt it from their leader.
     fn purged(&self, change: &ReplicaChange<'_>) -> Option<Fact> {
         let is_allowed = match self.action {
-            Action::Command(Command::DeleteRecords(..)) => true,
+            Action::Command(Command::DeleteRecords(..)) | Action::DeleteAt(..) => true,
             Action::Fire(_, Timer::Task(name)) => name.contains("retention"),
             _ => false,
         };

@@ -145,7 +145,7 @@ fn fault(step: ObservedStep<'_>) -> Option<String> {
         )),
         Action::Timeout(link) => (link.api == Api::Produce).then(|| step.line()),
         // The model takes whole batches, and lets the later lines decide how many.
-        Action::Power(id, _) => Some(format!("broker {id} loses power")),
+        Action::Power(id, _) | Action::PowerLogs(id, _) => Some(format!("broker {id} loses power")),
         Action::PowerAll(_) => Some("all brokers lose power".to_owned()),
         // A lag timeout that changes nothing is no step of the model.
         Action::Lag {
@@ -163,5 +163,6 @@ fn fault(step: ObservedStep<'_>) -> Option<String> {
             None
         }
         Action::Fire(..) | Action::Controller(_) | Action::Stall(..) | Action::Continue(_) | Action::Settle => None,
+        Action::Overtake(..) | Action::DeleteAt(..) => None,
     }
 }

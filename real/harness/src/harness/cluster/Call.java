@@ -37,6 +37,8 @@ final class Call implements Pending {
     private int id = -1;
     private ClientResponse response;
     private Runnable timeout;
+    /** A field for the event of the request that its message lacks, or null. */
+    private String context;
 
     Call(Cluster cluster, Broker sender, Envelope envelope, Consumer<ClientResponse> receiver) {
         this.cluster = cluster;
@@ -53,6 +55,12 @@ final class Call implements Pending {
     void send() {
         id = cluster.add(this);
         enter(Stage.REQUEST, envelope.request().data());
+    }
+
+    /** Sends the request, and adds a field to its event. */
+    void send(String field) {
+        context = field;
+        send();
     }
 
     /** Returns the response of the target without a step in between, or null if there is none. */
@@ -89,6 +97,7 @@ final class Call implements Pending {
         if (isLate && stage == Stage.REQUEST) {
             Call copy = new Call(cluster, sender, envelope, null);
             copy.server = server;
+            copy.context = context;
             copy.id = cluster.add(copy);
             copy.enter(Stage.LATE, envelope.request().data());
         }
@@ -162,6 +171,9 @@ final class Call implements Pending {
             return;
         }
         Report event = Report.add("call").number(id).word(stage.name()).word(envelope.header());
+        if (context != null && !needsReceiver) {
+            event.word(context);
+        }
         if (message != null) {
             Messages.describe(event, message, cluster.topics());
         }

@@ -2,6 +2,8 @@ package harness.cluster;
 
 import harness.boot.Hook;
 import harness.release.Members;
+import harness.release.Values;
+import harness.report.Messages;
 import harness.runtime.Loop;
 import harness.runtime.Machine;
 import harness.runtime.Race;
@@ -44,7 +46,8 @@ public final class Fetcher extends Loop {
         if (fetcher.suspended == null) {
             fetcher.suspended = arguments;
             fetcher.call = fetcher.call((AbstractRequest.Builder<?>) arguments[1]);
-            fetcher.call.send();
+            fetcher.call.send(Messages.session(
+                    Values.cast(arguments[0]), fetcher.broker.cluster().topics()));
             throw block();
         }
     }

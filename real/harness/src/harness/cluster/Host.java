@@ -58,13 +58,14 @@ final class Host {
     }
 
     /**
-     * Removes the last records of each log, at most this number, in whole batches, and only those that Kafka has not
-     * forced to disk.
+     * Removes the last records of each log, in whole batches, and only those that Kafka has not forced to disk.
+     *
+     * @param records the largest number of lost records for each partition, or one number for all of them
      */
-    void losePower(int records) {
+    void losePower(List<Integer> records) {
         for (int partition = 0; partition < topics.count(); partition++) {
             List<File> segments = Batches.segments(folderOf(partition));
-            int left = records;
+            int left = records.get(Math.min(partition, records.size() - 1));
             for (int index = segments.size() - 1; index >= 0 && left > 0; index--) {
                 left = cut(segments, index, left);
             }

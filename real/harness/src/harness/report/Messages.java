@@ -3,6 +3,9 @@ package harness.report;
 import harness.release.Members;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
+import java.util.StringJoiner;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.AlterPartitionRequestData;
 import org.apache.kafka.common.message.AlterPartitionResponseData;
 import org.apache.kafka.common.message.BrokerHeartbeatRequestData;
@@ -15,6 +18,7 @@ import org.apache.kafka.common.message.ListOffsetsResponseData;
 import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.FetchRequest;
 
 /**
  * Adds the main fields of a request or a response to its event, as {@code name=value}. {@code partition=} begins those
@@ -49,6 +53,16 @@ public final class Messages {
         } else {
             fields.ofClient(message);
         }
+    }
+
+    /** Returns the field with {@code partition:offset:epoch} for each partition of a follower's fetch session. */
+    public static String session(Map<TopicPartition, FetchRequest.PartitionData> positions, Topics topics) {
+        StringJoiner field = new StringJoiner(",", "session=", "").setEmptyValue("session=-");
+        positions.forEach((partition, position) -> {
+            int index = topics.index(position.topicId, partition.partition());
+            field.add(index + ":" + position.fetchOffset + ":" + position.currentLeaderEpoch.orElse(-1));
+        });
+        return field.toString();
     }
 
     /** A request in a fetch session omits the partitions whose position is unchanged. */

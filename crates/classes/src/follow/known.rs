@@ -1,0 +1,195 @@
+//! The causes of known differences, whose descriptions are in `known.txt`.
+//!
+//! The mapping notes a *suspect* where it meets the condition of a cause, such as a request with two partitions. A difference has that
+//! cause only if all its values belong to that replica, and are of the kinds that the cause can change.
+
+use std::collections::BTreeSet;
+
+use models::state::broker::Stage;
+use models::state::replica::Role;
+use models::terms::{BrokerId, Partition};
+
+use super::compare::{Aspect, Mismatch};
+use super::mapping::to_controller;
+use super::model::Model;
+use super::proposals::caught_up_outsiders;
+use crate::action::Api;
+use crate::cluster::Cluster;
+
+/// Paragraphs of three lines: a name, the cause, and whether it can hide a loss.
+const DESCRIPTIONS: &str = include_str!("known.txt");
+
+macro_rules! causes {
+    ($($cause:ident $name:literal: $($aspect:ident),+;)*) => {
+        /// The cause of a known difference.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+        #[non_exhaustive]
+        pub enum Cause {
+            $(#[doc = concat!("`", $name, "`")] $cause,)*
+        }
+
+        impl Cause {
+            pub const ALL: &[Self] = &[$(Self::$cause),*];
+
+            pub fn name(self) -> &'static str {
+                match self {
+                    $(Self::$cause => $name,)*
+                }
+            }
+
+            /// Returns the values that can differ first.
+            fn aspects(self) -> &'static [Aspect] {
+                match self {
+                    $(Self::$cause => &[$(Aspect::$aspect),+],)*
+                }
+            }
+        }
+    };
+}
+
+causes! {
+    StaleFollower "stale-follower": HighWatermark, LogStart, EpochCache, Records;
+    LateRegistration "late-registration": Registration, PartitionState;
+    StaleElrIndex "stale-elr-index": PartitionState;
+    SeveralLagging "several-lagging": Proposal;
+    RepeatedProposal "repeated-proposal": PartitionState;
+    RepeatedHeartbeat "repeated-heartbeat": Registration, PartitionState;
+    ProducerSequence "producer-sequence": Records, HighWatermark, EpochCache;
+    AwaitedFollower "awaited-follower": HighWatermark;
+    ExpansionWithoutFetch "expansion-without-fetch": Proposal;
+    ImmediateFetch "immediate-fetch": Proposal, HighWatermark;
+    OlderEpochs "older-epochs": EpochCache;
+    RebuiltEpoch "rebuilt-epoch": EpochCache;
+    FetchSize "fetch-size": Records, HighWatermark, EpochCache;
+    StopDuringStart "stop-during-start": Registration, PartitionState, HighWatermark, LogStart, Records;
+    SharedRequest "shared-request": PartitionState, Isr, Proposal, HighWatermark;
+    SharedFetch "shared-fetch": Proposal, Records, HighWatermark, LogStart, EpochCache;
+    SharedCheckpoint "shared-checkpoint": HighWatermark, LogStart, Records, EpochCache;
+}
+
+impl Cause {
+    /// Returns what the model and Kafka do, and whether that can hide a loss.
+    pub fn description(self) -> (&'static str, &'static str) {
+        let mut lines = DESCRIPTIONS.lines().skip_while(|line| *line != self.name()).skip(1);
+        lines
+            .next()
+            .zip(lines.next())
+            .expect("a test checks that each cause is described")
+    }
+}
+
+/// The causes whose conditions the run has met, and that can still have an effect.
+#[derive(Default)]
+pub(super) struct Suspects(BTreeSet<Suspect>);
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Suspect {
+    cause: Cause,
+    broker: BrokerId,
+    /// It is `None` if the cause concerns all partitions of the broker.
+    partition: Option<Partition>,
+}
+
+impl Suspects {
+    pub(super) fn add(&mut self, cause: Cause, broker: BrokerId, partition: Partition) {
+        self.0.insert(Suspect {
+            cause,
+            broker,
+            partition: Some(partition),
+        });
+    }
+
+    pub(super) fn add_for_broker(&mut self, cause: Cause, broker: BrokerId) {
+        self.0.insert(Suspect {
+            cause,
+            broker,
+            partition: None,
+        });
+    }
+
+    /// Drops the suspects of a step without a difference, except those whose effect shows only later.
+    pub(super) fn forget_harmless(&mut self, model: Model<'_>, kafka: &Cluster) {
+        self.0.retain(|suspect| suspect.is_pending(model, kafka));
+    }
+
+    /// Returns the cause that explains all mismatches of a step.
+    pub(super) fn cause_of(&self, mismatches: &[Mismatch], model: Model<'_>, kafka: &Cluster) -> Option<Cause> {
+        let of_state = mismatches
+            .iter()
+            .flat_map(|mismatch| suspects_in_state(mismatch, model, kafka));
+        let suspects: Vec<Suspect> = self.0.iter().copied().chain(of_state).collect();
+        Cause::ALL.iter().copied().find(|cause| {
+            let own = || suspects.iter().filter(|suspect| suspect.cause == *cause);
+            mismatches
+                .iter()
+                .all(|mismatch| own().any(|suspect| suspect.explains(mismatch)))
+        })
+    }
+}
+
+impl Suspect {
+    fn explains(self, mismatch: &Mismatch) -> bool {
+        let is_of_broker = mismatch.broker.is_none_or(|id| id == self.broker);
+        let is_of_partition = self.partition.is_none() || self.partition == mismatch.partition;
+        is_of_broker && is_of_partition && self.cause.aspects().contains(&mismatch.aspect)
+    }
+
+    fn is_pending(self, model: Model<'_>, kafka: &Cluster) -> bool {
+        let Self { broker, partition, .. } = self;
+        match (self.cause, partition) {
+            // The disk shows when the next process loads it.
+            (Cause::SharedCheckpoint, Some(partition)) => model
+                .replica(broker, partition)
+                .is_some_and(|own| own.role == Role::Offline),
+            (Cause::StopDuringStart, _) => !matches!(model.life(broker).stage, Stage::Loaded | Stage::Serving),
+            (Cause::SharedRequest, _) => kafka
+                .calls_of(to_controller(broker, Api::AlterPartition))
+                .next()
+                .is_some(),
+            (Cause::ImmediateFetch, Some(partition)) => has_other_follower_ends(model, kafka, broker, partition),
+            _ => false,
+        }
+    }
+}
+
+/// Returns true if the two leaders have different log end offsets for a follower.
+fn has_other_follower_ends(model: Model<'_>, kafka: &Cluster, leader: BrokerId, partition: Partition) -> bool {
+    let leadership = kafka.replica(leader, partition).and_then(|own| own.leadership.as_ref());
+    model
+        .leading(leader, partition)
+        .zip(leadership)
+        .is_some_and(|(leading, leadership)| {
+            let mut followers = leadership.followers.iter();
+            followers.any(|own| leading.peer(own.id).and_then(|peer| peer.end) != own.end)
+        })
+}
+
+/// Returns the causes that the two states of a replica show by themselves.
+fn suspects_in_state(mismatch: &Mismatch, model: Model<'_>, kafka: &Cluster) -> Vec<Suspect> {
+    let Some((broker, partition)) = mismatch.broker.zip(mismatch.partition) else {
+        return Vec::new();
+    };
+    let Some((log, replica)) = model.log(broker, partition).zip(kafka.replica(broker, partition)) else {
+        return Vec::new();
+    };
+    let mut outsiders = replica.leadership.iter().flat_map(caught_up_outsiders);
+    let awaits_follower =
+        replica.high_watermark < log.high_watermark() && outsiders.any(|own| own.end <= Some(replica.high_watermark));
+    let from_start = log.epochs().iter().filter(|(_, first)| *first >= log.start());
+    let has_older_epochs = from_start.eq(&replica.epochs);
+    let is_rebuilt = log.epochs().is_empty()
+        && matches!(replica.epochs[..], [(_, first)] if first == replica.start && first == replica.end);
+    let has_deleted_records = !kafka.records(broker, partition).is_empty();
+    let causes = [
+        (Cause::AwaitedFollower, awaits_follower),
+        (Cause::OlderEpochs, has_older_epochs),
+        (Cause::RebuiltEpoch, is_rebuilt && has_deleted_records),
+    ];
+    let causes = causes.into_iter().filter(|(_, is_shown)| *is_shown);
+    let suspect = |(cause, _)| Suspect {
+        cause,
+        broker,
+        partition: Some(partition),
+    };
+    causes.map(suspect).collect()
+}

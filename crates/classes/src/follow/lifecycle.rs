@@ -1,0 +1,242 @@
+//! Follows the life of a broker: its registration, its heartbeats, its metadata and its controlled shutdown.
+//!
+//! A response of the controller changes no compared value, so Kafka's lifecycle manager gets most of them at once.
+
+use models::message::{Msg, RequestedState};
+use models::metadata::BrokerState;
+use models::state::broker::Stage as ModelStage;
+use models::terms::{BrokerEpoch, BrokerId, Lane, Node};
+use sim_core::Arrival;
+
+use super::mapping::{Mapping, ROUNDS_MAX, to_controller};
+use super::{Bridge, Cause};
+use crate::action::{Action, Api, Batches, Timer};
+use crate::cluster::{CallStage, Session, Stage};
+use crate::event::PendingId;
+
+impl Mapping<'_, '_> {
+    pub(super) fn register(&mut self, id: BrokerId, epoch: BrokerEpoch, arrival: Arrival) {
+        let known = self.before.registration(id);
+        let is_accepted = self.after.registration(id).epoch != known.epoch;
+        let overdue = self.take_overdue(id, arrival);
+        if is_accepted && known.is_fenced() {
+            self.kafka.bridge(Bridge::FencedSession, &Action::SessionEnds(id));
+        }
+        // Kafka would write the registration again, and the broker would need that record to be unfenced. So this one never arrives.
+        if epoch == known.epoch {
+            return;
+        }
+        if epoch < known.epoch {
+            self.memory.suspects.add_for_broker(Cause::LateRegistration, id);
+        }
+        for (_, partition) in self.memory.cleared.iter().filter(|(member, _)| *member == id) {
+            self.memory.suspects.add(Cause::StaleElrIndex, id, *partition);
+        }
+        if let Some(call) = overdue {
+            self.kafka.advance(call);
+        }
+        let life = self.after.life(id);
+        let must_repeat = arrival == Arrival::Overdue && is_accepted && life.is_up() && life.epoch == epoch;
+        if must_repeat {
+            self.kafka.note(Bridge::RepeatedRegistration);
+        }
+        if (arrival == Arrival::InOrder || must_repeat)
+            && let Some(call) = self.send_registration(id)
+        {
+            self.kafka.advance(call);
+            // The model's broker gets its epoch with its first metadata, so a successful response waits for that.
+            if self.kafka.call(call).is_some_and(|own| own.response.error.is_some()) {
+                self.kafka.advance(call);
+            }
+        }
+    }
+
+    pub(super) fn heartbeat(&mut self, id: BrokerId, wish: RequestedState, arrival: Arrival) {
+        match self.take_overdue(id, arrival) {
+            Some(call) => self.kafka.advance(call),
+            None if arrival == Arrival::InOrder => self.exchange_heartbeat(id, wish),
+            None => {}
+        }
+        if self.after.registration(id).is_fenced() {
+            self.end_controlled_shutdown(id);
+        }
+    }
+
+    /// Applies this number of the model's messages of metadata as one delta.
+    pub(super) fn apply_metadata(&mut self, id: BrokerId, messages: usize) {
+        let in_flight = self.memory.metadata.entry(id).or_default();
+        let end = in_flight.drain(..messages.min(in_flight.len())).next_back();
+        // The model's broker ignores metadata until it has a snapshot.
+        let has_metadata = self.after.image(id).partitions().next().is_some();
+        let Some(end) = end.filter(|_| has_metadata) else {
+            return;
+        };
+        if !matches!(self.after.life(id).stage, ModelStage::Registering(_)) {
+            let link = to_controller(id, Api::BrokerRegistration);
+            if let Some(call) = self.kafka.find(link, CallStage::Response, |_| true) {
+                self.kafka.advance(call);
+            }
+        }
+        self.send_fetches_of_old_epoch(id);
+        let broker = self.kafka.cluster().broker(id);
+        // All batches from before the start of the process count as one.
+        let first = broker.backlog.max(broker.applied + 1);
+        let batches = match end == self.kafka.cluster().batches {
+            true => Batches::All,
+            false => Batches::Next((end + 1).saturating_sub(first)),
+        };
+        if end >= first {
+            self.kafka.take(&Action::Metadata(id, batches));
+        }
+    }
+
+    /// Notes the end of Kafka's metadata log for each message of metadata that the step has sent to a broker.
+    pub(super) fn note_metadata(&mut self, id: BrokerId) {
+        let in_flight = self.after.messages(Node::Controller, Node::Broker(id), Lane::Metadata);
+        let ends = self.memory.metadata.entry(id).or_default();
+        ends.resize(in_flight.len(), self.kafka.cluster().batches);
+    }
+
+    pub(super) fn stop(&mut self, id: BrokerId) {
+        if !self.try_to_stop(id) {
+            self.kafka.note(Bridge::LaterStop);
+        }
+    }
+
+    /// Ends the process after its controlled shutdown.
+    pub(super) fn exit(&mut self, id: BrokerId) {
+        for _ in 0..ROUNDS_MAX {
+            if self.kafka.take(&Action::Fire(id, Timer::Exit)) {
+                return;
+            }
+            if self.kafka.cluster().broker(id).stage != Stage::Stopping {
+                break;
+            }
+            self.exchange_heartbeat(id, RequestedState::ShutDown);
+        }
+        // `BrokerServer.shutdown` does nothing while the broker is starting, so its process ends like a killed one.
+        if self.kafka.cluster().broker(id).stage == Stage::Loaded {
+            self.memory.suspects.add_for_broker(Cause::StopDuringStart, id);
+        }
+        self.kafka.take(&Action::Kill(id));
+    }
+
+    /// Takes the steps of a broker that the model has taken earlier, or does not have.
+    pub(super) fn catch_up_lifecycle(&mut self, id: BrokerId) {
+        let broker = self.kafka.cluster().broker(id);
+        // A late heartbeat has unfenced it, but only a response lets it accept connections.
+        if broker.stage == Stage::Loaded && broker.is_active() && broker.session == Session::Live {
+            self.kafka.note(Bridge::StartHeartbeats);
+            self.exchange_heartbeat(id, RequestedState::Serve);
+        }
+        if self.after.life(id).stage == ModelStage::Stopping {
+            self.try_to_stop(id);
+        }
+    }
+
+    pub(super) fn delay_control(&mut self, id: BrokerId, request: &Msg) {
+        let call = match request {
+            Msg::Heartbeat(_, wish) => self.send_heartbeat(id, *wish),
+            _ => self.send_registration(id),
+        };
+        let copy = call.and_then(|call| self.kafka.delay(call));
+        self.memory.overdue.entry(id).or_default().push_back(copy);
+    }
+
+    /// A heartbeat needs no reset, because Kafka's broker sends it only when the model delivers it.
+    pub(super) fn reset_registration(&mut self, id: BrokerId) {
+        let link = to_controller(id, Api::BrokerRegistration);
+        if let Some(call) = self.kafka.find(link, CallStage::Request, |_| true) {
+            self.kafka.reset(call);
+        }
+    }
+
+    fn take_overdue(&mut self, id: BrokerId, arrival: Arrival) -> Option<PendingId> {
+        match arrival {
+            Arrival::InOrder => None,
+            Arrival::Overdue => self.memory.overdue.get_mut(&id)?.pop_front()?,
+        }
+    }
+
+    /// Begins the controlled shutdown, unless the model has yet to deliver an earlier heartbeat. Returns true if it has begun now.
+    fn try_to_stop(&mut self, id: BrokerId) -> bool {
+        let in_flight = self.after.messages(Node::Broker(id), Node::Controller, Lane::Control);
+        let asks_to_serve = |request: &Msg| matches!(request, Msg::Heartbeat(_, RequestedState::Serve));
+        let is_serving = self.kafka.cluster().broker(id).stage == Stage::Serving;
+        is_serving && !in_flight.iter().any(asks_to_serve) && self.kafka.take(&Action::Stop(id))
+    }
+
+    /// Kafka's controller fences a stopping broker only when all others have read the records of its shutdown, or after its session.
+    fn end_controlled_shutdown(&mut self, id: BrokerId) {
+        if !self.is_shutting_down(id) {
+            return;
+        }
+        let cluster = self.kafka.cluster();
+        let others = cluster.brokers.iter();
+        let others = others
+            .filter(|(_, other)| other.stage == Stage::Serving && other.is_active() && other.session == Session::Live);
+        for other in others.map(|(other, _)| *other).collect::<Vec<_>>() {
+            self.exchange_heartbeat(other, RequestedState::Serve);
+        }
+        if self.kafka.cluster().broker(id).session == Session::Live {
+            self.exchange_heartbeat(id, RequestedState::ShutDown);
+        }
+        if self.is_shutting_down(id) {
+            self.kafka.bridge(Bridge::ShutdownTimeout, &Action::SessionEnds(id));
+        } else {
+            self.kafka.note(Bridge::ShutdownHeartbeats);
+        }
+    }
+
+    fn is_shutting_down(&self, id: BrokerId) -> bool {
+        let registration = self.kafka.cluster().broker(id).registration;
+        matches!(registration, Some((_, BrokerState::ShuttingDown)))
+    }
+
+    /// Lets a broker go on until its registration is in flight. Returns `None` if the controller has accepted it already.
+    fn send_registration(&mut self, id: BrokerId) -> Option<PendingId> {
+        let link = to_controller(id, Api::BrokerRegistration);
+        for _ in 0..ROUNDS_MAX {
+            match self.kafka.awaited(link, |_| true).map(|(call, own)| (call, own.stage)) {
+                Some((call, CallStage::Request)) => return Some(call),
+                Some((call, CallStage::Closed)) => self.kafka.advance(call),
+                Some(_) => return None,
+                None if self.kafka.cluster().broker(id).epoch.is_some() => return None,
+                None => self.kafka.take(&Action::Fire(id, Timer::Heartbeat)).then_some(())?,
+            }
+        }
+        None
+    }
+
+    fn exchange_heartbeat(&mut self, id: BrokerId, wish: RequestedState) {
+        if let Some(call) = self.send_heartbeat(id, wish) {
+            self.kafka.exchange(call);
+        }
+    }
+
+    /// Lets a broker go on until a heartbeat with this wish is in flight.
+    fn send_heartbeat(&mut self, id: BrokerId, wish: RequestedState) -> Option<PendingId> {
+        let link = to_controller(id, Api::BrokerHeartbeat);
+        let wants_shutdown = wish == RequestedState::ShutDown;
+        if wants_shutdown && self.kafka.cluster().broker(id).stage != Stage::Stopping {
+            self.memory.suspects.add_for_broker(Cause::StopDuringStart, id);
+            return None;
+        }
+        for _ in 0..ROUNDS_MAX {
+            let Some((call, own)) = self.kafka.awaited(link, |_| true) else {
+                self.kafka.take(&Action::Fire(id, Timer::Heartbeat)).then_some(())?;
+                continue;
+            };
+            match (own.stage, own.request.wants_fence, own.request.wants_shutdown) {
+                (CallStage::Request, true, _) => self.kafka.note(Bridge::StartHeartbeats),
+                (CallStage::Request, false, false) if wants_shutdown => {
+                    self.memory.suspects.add_for_broker(Cause::RepeatedHeartbeat, id);
+                }
+                (CallStage::Request, false, _) => return Some(call),
+                _ => {}
+            }
+            self.kafka.advance(call);
+        }
+        None
+    }
+}
