@@ -1,21 +1,25 @@
 //! Starts the JVMs in which Kafka's own broker and controller classes run under the scheduler of `sim-classes`.
 
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::process::Command;
 use std::sync::LazyLock;
 
 use regex_lite::Regex;
 use sim_classes::harness::{Harness, Jvm};
 
+use crate::harness::{Program, SOURCES};
 use crate::kafka::{class_path, jdk};
 use crate::line_process::LineProcess;
 use crate::maven::{self, Artifact};
 use crate::{Error, Kafka};
 
-/// The sources in `real/harness/src/`, each with its path.
-const SOURCES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/harness.rs"));
+const BROKERS: Program = Program {
+    name: "harness",
+    class: "harness.cluster.Commands",
+    sources: &["harness/"],
+};
 /// The first release that has the classes which the harness connects.
-const OLDEST: (u32, u32) = (4, 0);
+pub(crate) const OLDEST: (u32, u32) = (4, 0);
 const ASM_VERSION: &str = "9.9.1";
 /// `asm-commons` depends on the other parts of ASM.
 const ASM: Artifact<'_> = ("org.ow2.asm", "asm-commons", ASM_VERSION);
@@ -55,7 +59,7 @@ impl Classes {
         maven::fetch(&format!("ASM {ASM_VERSION}"), &[ASM], &asm, progress)?;
         Ok(Self {
             kafka: kafka.clone(),
-            compiled: kafka.compile_with("harness", SOURCES, &[asm.join("*")])?,
+            compiled: BROKERS.compile(kafka, &[asm.join("*")])?,
             asm,
         })
     }
@@ -82,11 +86,12 @@ impl Classes {
         let folder = folder.prefix("sim-classes-");
         let disks = folder.tempdir_in(MEMORY_FOLDER).or_else(|_| folder.tempdir());
         let disks = disks.map_err(Error::at(&std::env::temp_dir()))?;
-        let process = LineProcess::start(self.command(disks.path(), duration)?)?;
+        let process = BROKERS.start(self.command(duration)?, disks.path().as_os_str())?;
         Ok(Harness::new(Box::new(Running { process, _disks: disks })))
     }
 
-    fn command(&self, disks: &Path, duration: Duration) -> Result<Command, Error> {
+    /// Returns a command whose main class is loaded by `Boot`, which rewrites Kafka's classes.
+    fn command(&self, duration: Duration) -> Result<Command, Error> {
         let mut java = Command::new(jdk("java")?);
         java.args(["-XX:+UseSerialGC", "-XX:-UsePerfData", "-Xms256m", "-Xmx1g"]);
         // Kafka throws an exception for each error in a response, and nobody reads most of its stack.
@@ -95,7 +100,6 @@ impl Classes {
         java.arg("-cp")
             .arg(class_path(&[self.compiled.clone(), self.asm.join("*")]));
         java.arg("harness.boot.Boot").arg(&self.compiled).arg(self.kafka.libs());
-        java.arg("harness.Main").arg(disks);
         Ok(java)
     }
 }

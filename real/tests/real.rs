@@ -1,5 +1,7 @@
 //! Tests of this crate, in one program. They need no Java.
 
+#[path = "real/brokers.rs"]
+mod brokers;
 #[path = "real/classes.rs"]
 mod classes;
 #[path = "real/driver.rs"]

@@ -13,7 +13,7 @@ use sim_core::{Instant, Span};
 /// The topics with their numbers of partitions.
 pub(super) const TOPICS: [(&str, u32); 2] = [("a", 3), ("b", 2)];
 
-/// The kinds of the differences that follow a defect. `real/plane/known.txt` has their causes.
+/// The kinds of the differences that follow a defect. `real/src/plane/known.txt` has their causes.
 const DOWNGRADE: &str = "a timer from before a downgrade";
 const REPLACED: &str = "the SyncGroup of a replaced member";
 const DELAY: &str = "an initial delay that has ended early";

@@ -1,4 +1,4 @@
-//! The causes of known differences, from `real/plane/known.txt`.
+//! The causes of known differences, from `real/src/plane/known.txt`.
 
 use std::sync::LazyLock;
 
@@ -7,7 +7,7 @@ use regex_lite::Regex;
 use super::Difference;
 
 static KNOWN: LazyLock<Vec<(Regex, &str)>> = LazyLock::new(|| {
-    let lines = include_str!("../../plane/known.txt").lines();
+    let lines = include_str!("known.txt").lines();
     let lines: Vec<&str> = lines
         .filter(|line| !line.is_empty() && !line.starts_with('#'))
         .collect();

@@ -1,4 +1,4 @@
-//! Compares the decisions of the model with those of Kafka's own classes. They run in a Java process, whose sources are in `real/plane/`.
+//! Compares the decisions of the model with those of Kafka's own classes. They run in a Java process, whose sources are in `real/harness/`.
 //!
 //! Each question is one line of JSON with all that its response depends on. So responses can be stored, and a shorter run can be tried
 //! at any time.
@@ -7,6 +7,7 @@
 //! |---|---|
 //! | `process` | the Java process |
 //! | [`controller`], `snapshot`, `request` | each step of the controller in a run, against `ReplicationControlManager` |
+//! | [`brokers`] | the state of all brokers after each step of a run, against whole brokers in one JVM |
 //! | `known` | the causes of known differences |
 //! | [`worlds`] | random clusters with faults and commands of operators |
 //! | [`groups`], `host`, `members` | random histories of a group, against `GroupMetadataManager` and `OffsetMetadataManager` |
@@ -14,6 +15,7 @@
 //! | [`assignors`] | random subscriptions, against the assignors of the Java consumer |
 
 pub mod assignors;
+pub mod brokers;
 pub mod controller;
 pub mod graph;
 pub mod groups;
@@ -127,21 +129,29 @@ fn shrink<S: Clone>(
     (end, difference): &(usize, Difference),
     mut compare: impl FnMut(&[S]) -> Result<(Vec<S>, RunComparison), Error>,
 ) -> Result<(Vec<S>, Difference), Error> {
-    let mut best = (steps[..*end].to_vec(), difference.clone());
-    let mut length = end.div_ceil(2);
+    remove_steps((steps[..*end].to_vec(), difference.clone()), |shorter| {
+        let (mut kept, compared) = compare(shorter)?;
+        let mut differences = compared.differences.into_iter();
+        let same = differences.find(|(_, found)| found.kind == difference.kind);
+        Ok(same.map(|(end, found)| {
+            kept.truncate(end);
+            (kept, found)
+        }))
+    })
+}
+
+/// Removes ever shorter ranges of steps, but never the last step. `attempt` returns the steps that remain and their result, if that is
+/// still the wanted one.
+fn remove_steps<S: Clone, R, E>(
+    mut best: (Vec<S>, R),
+    mut attempt: impl FnMut(&[S]) -> Result<Option<(Vec<S>, R)>, E>,
+) -> Result<(Vec<S>, R), E> {
+    let mut length = best.0.len().div_ceil(2).max(1);
     loop {
         let (before, mut at) = (best.0.len(), 0);
         while at + length < best.0.len() {
-            let (mut kept, compared) = compare(&[&best.0[..at], &best.0[at + length..]].concat())?;
-            match compared
-                .differences
-                .into_iter()
-                .find(|(_, found)| found.kind == difference.kind)
-            {
-                Some((end, found)) => {
-                    kept.truncate(end);
-                    best = (kept, found);
-                }
+            match attempt(&[&best.0[..at], &best.0[at + length..]].concat())? {
+                Some(shorter) => best = shorter,
                 None => at += length,
             }
         }

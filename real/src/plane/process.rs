@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
 
 use super::{ControlPlane, Part};
+use crate::harness::Program;
 use crate::line_process::LineProcess;
 use crate::{Error, Kafka};
 
@@ -12,31 +13,22 @@ const OLDEST: (u32, u32) = (3, 8);
 /// Maximum number of stored responses of the controller.
 const KNOWN_MAX: usize = 50_000;
 
-macro_rules! sources {
-    ($($file:literal),*) => { &[$(($file, include_str!(concat!("../../plane/", $file)))),*] };
-}
-
-/// Returns the class that decides for a part, and all its sources.
-fn program(part: Part) -> (&'static str, &'static [(&'static str, &'static str)]) {
-    match part {
+/// Returns the program of a part, and the class that decides in it.
+fn program(part: Part) -> (Program, &'static str) {
+    let (decider, sources): (_, &[_]) = match part {
         Part::Controller => (
             "org.apache.kafka.controller.Decisions",
-            sources!("Plane.java", "Releases.java", "Managers.java", "Decisions.java"),
+            &["plane/Plane", "plane/Releases", "org/"],
         ),
-        Part::Groups => (
-            "plane.Groups",
-            sources!(
-                "Plane.java",
-                "Releases.java",
-                "Json.java",
-                "Draws.java",
-                "Shard.java",
-                "Sorted.java",
-                "Groups.java"
-            ),
-        ),
-        Part::Assignors => ("plane.Assignors", sources!("Plane.java", "Json.java", "Assignors.java")),
-    }
+        Part::Groups => ("plane.Groups", &["plane/"]),
+        Part::Assignors => ("plane.Assignors", &["plane/Plane", "plane/Json", "plane/Assignors"]),
+    };
+    let program = Program {
+        name: "control plane",
+        class: "plane.Plane",
+        sources,
+    };
+    (program, decider)
 }
 
 /// The control plane of one release. Its processes end with this value.
@@ -77,11 +69,10 @@ impl ControlPlane for Processes {
         let process = match self.running.entry(part) {
             Entry::Occupied(running) => running.into_mut(),
             Entry::Vacant(place) => {
-                let (class, sources) = program(part);
-                let classes = self.kafka.compile("control plane", sources)?;
-                let mut java = self.kafka.java(Some(&classes))?;
-                java.args(["-Dorg.apache.logging.log4j.level=OFF", "plane.Plane", class]);
-                place.insert(LineProcess::start(java)?)
+                let (program, decider) = program(part);
+                let mut java = self.kafka.java(Some(&program.compile(&self.kafka, &[])?))?;
+                java.arg("-Dorg.apache.logging.log4j.level=OFF");
+                place.insert(program.start(java, decider.as_ref())?)
             }
         };
         let mut response = String::new();

@@ -6,6 +6,9 @@ use sim_formats::scenario::load::load;
 use sim_formats::scenario::schema::Scenario;
 
 const FAULTS: &str = "kill: 5, power: 2, wipe: 1, stop: 3, pause: 1, reset: 1, cut: 2, late: 1, expiry: 8";
+/// Each fault that Kafka's brokers can run with. The sampler of a run leaves some of them out.
+const BROKER_FAULTS: &str =
+    "kill: 2, power: 2, power_all: 1, wipe: 1, stop: 2, pause: 1, reset: 2, cut: 1, cut_one_way: 1, late: 2, expiry: 4";
 /// The brokers and the faults of each small cluster.
 const SMALL: [(u64, &str); 6] = [
     (2, "expiry: 2"),
@@ -44,6 +47,34 @@ pub fn world(seed: u64, preset: &str) -> Scenario {
     let faults = format!("{FAULTS}, admin: [{}]", commands.join(", "));
     let client = r#"Producer(id: "c1", topic: "t", acks: All, records: 1, retries: 0)"#;
     cluster(preset, &draw.brokers, (&topic, client), &faults)
+}
+
+/// Returns a cluster in which the brokers have much to do, under the rules of a preset with KRaft. It has one or two partitions.
+pub fn with_records(seed: u64, preset: &str) -> Scenario {
+    let mut stream = Stream::new(seed, Purpose::Workload);
+    let brokers: Vec<u64> = (1..=stream.range(3..=4)).collect();
+    let mut draw = Generator { stream, brokers };
+    let (copies, partitions) = (
+        draw.stream.range(2..=3).max(draw.stream.range(2..=3)),
+        draw.stream.range(1..=2),
+    );
+    let topic = draw.topic(copies, partitions);
+    let mut commands: Vec<String> = (0..draw.stream.range(1..=4))
+        .map(|_| draw.command(partitions))
+        .collect();
+    if draw.stream.below(3) == 0 {
+        let partition = draw.stream.below(partitions);
+        commands.push(format!("DeleteRecords(topic: \"t\", partition: {partition})"));
+    }
+    let batch = draw.stream.range(1..=2);
+    let mut clients: Vec<String> = (0..2)
+        .map(|index| draw.producer(index, index % partitions, batch))
+        .collect();
+    if draw.stream.below(4) == 0 {
+        clients.push(r#"Consumer(id: "reader", topic: "t")"#.to_owned());
+    }
+    let faults = format!("{BROKER_FAULTS}, admin: [{}]", commands.join(", "));
+    cluster(preset, &draw.brokers, (&topic, &clients.join(", ")), &faults)
 }
 
 /// Returns clusters with one partition whose states can all be visited.
@@ -88,6 +119,22 @@ impl Generator {
         let (min_isr, unclean) = (self.stream.range(1..=copies), self.stream.below(4) == 0);
         format!(
             "(name: \"t\", assignment: {rows:?}, config: {{\"min.insync.replicas\": {min_isr}, \"unclean.leader.election.enable\": {unclean}}})"
+        )
+    }
+
+    fn producer(&mut self, index: u64, partition: u64, batch: u64) -> String {
+        let acks = *self
+            .stream
+            .pick(&["All", "All", "All", "One", "None"])
+            .expect("it has items");
+        let is_idempotent = acks == "All" && self.stream.below(3) == 0;
+        let (records, retries) = (
+            batch * self.stream.range(2..=8),
+            self.stream.range(u64::from(is_idempotent)..=2),
+        );
+        format!(
+            "Producer(id: \"c{index}\", topic: \"t\", partition: {partition}, acks: {acks}, records: {records}, batch: {batch}, \
+             retries: {retries}, idempotent: {is_idempotent})"
         )
     }
 

@@ -1,9 +1,7 @@
 package harness;
 
-import harness.cluster.Commands;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
-import java.io.File;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -17,23 +15,24 @@ import java.util.Arrays;
 public final class Main {
     private Main() {}
 
-    /** The argument is an empty folder for the disks of the brokers. */
-    public static void main(String[] arguments) throws IOException {
+    /** The arguments are the class of a {@link Program}, and the argument of its constructor. */
+    public static void main(String[] arguments) throws IOException, ReflectiveOperationException {
         BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         Writer output = new BufferedWriter(
                 new OutputStreamWriter(new FileOutputStream(FileDescriptor.out), StandardCharsets.UTF_8));
         // A patched Kafka may print.
         System.setOut(System.err);
-        Commands commands = new Commands(new File(arguments[0]));
+        Program program = (Program)
+                Class.forName(arguments[0]).getConstructor(String.class).newInstance(arguments[1]);
         try {
             for (String line = input.readLine(); line != null; line = input.readLine()) {
-                output.append(commands.execute(line)).append('\n');
+                output.append(program.respond(line)).append('\n');
                 // The simulator sends the known beginning of a run at once.
                 if (!input.ready()) {
                     output.flush();
                 }
             }
-            commands.close();
+            program.close();
         } catch (LinkageError | RuntimeException e) {
             System.err.println(reason(e));
             e.printStackTrace();

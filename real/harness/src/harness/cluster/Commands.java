@@ -1,6 +1,7 @@
 package harness.cluster;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import harness.Program;
 import harness.fixes.Fixes;
 import harness.release.Misfit;
 import harness.release.Unchecked;
@@ -12,19 +13,20 @@ import java.util.List;
 import org.apache.kafka.common.ElectionType;
 
 /** Executes the lines that the simulator sends. {@code crates/classes/src/order.rs} describes them. */
-public final class Commands {
+public final class Commands implements Program {
     private final File root;
     private String setupText = "";
     private Setup setup;
     private Cluster cluster;
 
     /** Each broker gets a folder in {@code root}. */
-    public Commands(File root) {
-        this.root = root;
+    public Commands(String root) {
+        this.root = new File(root);
     }
 
     /** Executes one command, and returns its events. */
-    public String execute(String line) {
+    @Override
+    public String respond(String line) {
         Misfit.expose(() -> {
             if (line.startsWith("cluster ")) {
                 begin(line.substring(line.indexOf(' ') + 1));
@@ -37,6 +39,7 @@ public final class Commands {
     }
 
     /** Ends the current run. */
+    @Override
     public void close() {
         if (cluster != null) {
             cluster.close();
@@ -64,7 +67,7 @@ public final class Commands {
             case "start" -> cluster.start(words.number());
             case "stop" -> broker(words).stop();
             case "kill" -> broker(words).kill();
-            case "power" -> cluster.host(words.number()).losePower(words.number());
+            case "power" -> cluster.host(words.number()).losePower(words.list());
             case "wipe" -> cluster.host(words.number()).format();
             case "lag" -> broker(words).lag(words.number(), words.number());
             case "expire" -> cluster.controller().expire(words.number());

@@ -36,7 +36,7 @@ public final class Script implements AutoCloseable {
     private int records;
 
     public Script(File root) {
-        commands = new Commands(root);
+        commands = new Commands(root.getPath());
     }
 
     /** Starts a cluster with one topic. Its assignment is JSON, such as {@code [[1,2,3]]}. */
@@ -52,7 +52,7 @@ public final class Script implements AutoCloseable {
     public Script order(String... lines) {
         for (String line : lines) {
             orders.add(line);
-            for (String event : commands.execute(line).split("\\|")) {
+            for (String event : commands.respond(line).split("\\|")) {
                 events.add(event);
                 follow(event.split(" "));
             }

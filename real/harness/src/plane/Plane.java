@@ -1,29 +1,32 @@
 package plane;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.BufferedReader;
-import java.io.InputStreamReader;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
+import harness.Program;
+import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Responds to each line of JSON on standard input with one line. The argument names the class that decides. */
-public final class Plane {
+/** Responds to each question in JSON with one decision. */
+public final class Plane implements Program {
     public static final ObjectMapper JSON = new ObjectMapper();
 
+    private final UnaryOperator<JsonNode> decider;
+
+    /** The argument names the class that decides. */
     @SuppressWarnings("unchecked")
-    public static void main(String[] arguments) throws Exception {
-        PrintStream out = System.out;
-        // Kafka's log must not get between the responses.
-        System.setOut(System.err);
-        var decider = (UnaryOperator<JsonNode>) Class.forName(arguments[0]).getConstructor().newInstance();
-        var in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-        for (String line = in.readLine(); line != null; line = in.readLine()) {
-            out.println(JSON.writeValueAsString(decider.apply(JSON.readTree(line))));
-            out.flush();
+    public Plane(String name) throws ReflectiveOperationException {
+        decider = (UnaryOperator<JsonNode>) Class.forName(name).getConstructor().newInstance();
+    }
+
+    @Override
+    public String respond(String line) {
+        try {
+            return JSON.writeValueAsString(decider.apply(JSON.readTree(line)));
+        } catch (JsonProcessingException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
