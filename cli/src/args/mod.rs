@@ -30,7 +30,9 @@ pub use layout::{Audit, Lag, Whence};
 pub use live::Live;
 pub use page::Page;
 pub use plan::{ClusterFiles, Migration, Plan, PlanVerb, Recover, Restart, Upgrade};
-pub use search::{Check, Expect, Explore, Graph, GraphFormat, Merge, Order, Reduce, ReduceQuorum, Spec, Sweep};
+pub use search::{
+    Check, ComparedPart, Expect, Explore, Graph, GraphFormat, Merge, Order, Reduce, ReduceQuorum, Spec, Sweep,
+};
 pub use serve::Serve;
 pub use shell::Shell;
 pub use support::{Completions, Conform, Lab, LabVerb, List, ListKind, Man, Selfcheck, Validate};

@@ -83,9 +83,18 @@ pub struct Explore {
     pub kafka: Option<String>,
     /// Compare decisions with Kafka's own classes, such as kafka-4.4.0.
     ///
-    /// Takes a version or the folder of a release, and needs a JDK. Checks no properties. Without a scenario, it draws clusters, histories of groups, and subscriptions.
+    /// Takes a version or the folder of a release, and needs a JDK. Checks no properties. Without a scenario, it draws clusters, histories of groups, and subscriptions. From 4.0 on, it also compares the state of the brokers after each step, which needs Maven.
     #[arg(long, value_name = "KAFKA", conflicts_with_all = ["save", "shard", "property", "expect", "jobs"], hide_short_help = true)]
     pub control_plane: Option<String>,
+    /// Compare only this part of Kafka.
+    #[arg(
+        long,
+        value_name = "PART",
+        requires = "control_plane",
+        conflicts_with = "exhaustive",
+        hide_short_help = true
+    )]
+    pub only: Option<ComparedPart>,
     /// Compare each different decision in all states, instead of random runs.
     ///
     /// Without a scenario, it searches six small clusters, and the histories of a group with two members.
@@ -94,6 +103,16 @@ pub struct Explore {
     /// Steps in the histories of a group, from 1 to 20 (default: 3).
     #[arg(long, value_name = "N", requires = "exhaustive", conflicts_with = "scenario", allow_negative_numbers = true, value_parser = history_steps, hide_short_help = true)]
     pub steps: Option<u8>,
+}
+
+/// A part of Kafka that `--control-plane` compares with the model.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, clap::ValueEnum, serde::Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum ComparedPart {
+    Controller,
+    Groups,
+    Assignors,
+    Brokers,
 }
 
 fn history_steps(text: &str) -> Result<u8, String> {

@@ -7,7 +7,7 @@ use models::config::TimeModel;
 use real::plane::graph::Graph;
 use real::plane::groups::{self, Histories, Step};
 use real::plane::small_groups::SmallGroups;
-use real::plane::{Difference, Part, Processes, RunComparison, assignors, controller, worlds};
+use real::plane::{Difference, Part, Processes, RunComparison, assignors, brokers, controller, worlds};
 use sim_core::trace::Decision;
 use sim_formats::build::{ClusterSetup, build};
 use sim_formats::scenario::schema::Scenario;
@@ -16,7 +16,7 @@ use sim_formats::trace::{Run, TraceFile};
 use super::control_plane_report::{Differences, FirstDifference, SearchExtent};
 use super::limits::{STEPS_MAX, apply_flags, sampler};
 use super::rules;
-use crate::args::Explore;
+use crate::args::{ComparedPart, Explore};
 use crate::commands::Call;
 use crate::exit::{CallError, CommandResult};
 use crate::process::interrupt;
@@ -33,14 +33,14 @@ const STATES_MAX: u64 = 1_000_000;
 /// The name of the random clusters in messages.
 const RANDOM: &str = "a random cluster";
 
-struct Comparison<'a> {
-    args: &'a Explore,
+pub(super) struct Comparison<'a> {
+    pub(super) args: &'a Explore,
     plane: Processes,
     progress: Progress,
-    report: Differences,
+    pub(super) report: Differences,
 }
 
-/// Compares the controller in the runs of a scenario. Without one, compares all parts in random worlds.
+/// Compares the controller and the brokers in the runs of a scenario. Without one, compares all parts in random worlds.
 pub fn run(call: &mut Call<'_>, args: &Explore, name: &str) -> CommandResult {
     apply_flags(call, args)?;
     let given = args
@@ -66,13 +66,14 @@ pub fn run(call: &mut Call<'_>, args: &Explore, name: &str) -> CommandResult {
             runs: 0,
             searched: None,
             decisions: BTreeMap::new(),
+            brokers: None,
             differences: Vec::new(),
             shows_known: call.settings.verbosity >= Verbosity::Verbose,
         },
     };
     let compared = match args.exhaustive {
         true => comparison.search(call, given, release),
-        false => comparison.sample(call, given.as_ref(), release),
+        false => comparison.sample(call, given.as_ref(), &kafka),
     };
     // Ctrl-C also ends the Java processes.
     if !interrupt::is_requested() {
@@ -107,13 +108,50 @@ impl Comparison<'_> {
         !is_late && !interrupt::is_requested() && (self.args.keep_going || !report.has_new_difference())
     }
 
-    fn sample(&mut self, call: &mut Call<'_>, given: Option<&Scenario>, release: (u32, u32)) -> Result<(), CallError> {
+    /// Returns the parts that each seed compares.
+    fn parts(&self, has_scenario: bool, release: (u32, u32)) -> Result<Vec<ComparedPart>, CallError> {
+        let parts = [
+            (ComparedPart::Controller, true),
+            (ComparedPart::Groups, !has_scenario && release >= groups::OLDEST),
+            (ComparedPart::Assignors, !has_scenario),
+            (ComparedPart::Brokers, release >= brokers::OLDEST),
+        ];
+        let possible = parts
+            .into_iter()
+            .filter_map(|(part, is_possible)| is_possible.then_some(part));
+        let parts: Vec<_> = possible
+            .filter(|part| self.args.only.is_none_or(|only| only == *part))
+            .collect();
+        match parts.is_empty() {
+            true => Err(CallError::usage("--only names a part that this call cannot compare")
+                .help("groups and brokers need Kafka 4.0 or later, and a scenario has neither groups nor assignors")),
+            false => Ok(parts),
+        }
+    }
+
+    fn sample(&mut self, call: &mut Call<'_>, given: Option<&Scenario>, kafka: &real::Kafka) -> Result<(), CallError> {
         let args = self.args;
         let runs = args.runs.unwrap_or(if args.budget.is_some() { u64::MAX } else { RUNS });
+        let parts = self.parts(given.is_some(), kafka.release())?;
+        let mut harness = match parts.contains(&ComparedPart::Brokers) {
+            true => self.start_brokers(call, kafka, runs)?,
+            false => None,
+        };
         for seed in (args.seed..=u64::MAX).take(usize::try_from(runs).unwrap_or(usize::MAX)) {
-            match given {
-                Some(scenario) => self.controller(call, scenario, seed)?,
-                None => self.all(call, release, seed)?,
+            for part in &parts {
+                match (part, &mut harness) {
+                    (ComparedPart::Controller, _) => {
+                        let scenario = self.scenario(call, given, worlds::world, seed)?;
+                        self.controller(call, &scenario, seed)?;
+                    }
+                    (ComparedPart::Groups, _) => self.groups(kafka.release(), seed)?,
+                    (ComparedPart::Assignors, _) => self.assignors(seed)?,
+                    (ComparedPart::Brokers, Some(harness)) => {
+                        let scenario = self.scenario(call, given, worlds::with_records, seed)?;
+                        self.brokers(call, harness, &scenario, seed)?;
+                    }
+                    (ComparedPart::Brokers, None) => {}
+                }
             }
             self.report.runs += 1;
             if !self.should_continue() {
@@ -187,7 +225,7 @@ impl Comparison<'_> {
         states < STATES_MAX && self.should_continue()
     }
 
-    fn cluster_setup(&self, scenario: &Scenario) -> Result<ClusterSetup, CallError> {
+    pub(super) fn cluster_setup(&self, scenario: &Scenario) -> Result<ClusterSetup, CallError> {
         let given = self.args.scenario.as_deref().unwrap_or(RANDOM);
         build(scenario, Some(TimeModel::Free)).map_err(|problem| input::with_position(*problem, given))
     }
@@ -203,16 +241,29 @@ impl Comparison<'_> {
         })
     }
 
-    fn all(&mut self, call: &mut Call<'_>, release: (u32, u32), seed: u64) -> Result<(), CallError> {
-        let world = worlds::world(seed, &self.report.preset);
-        let world = input::apply_overrides(world, RANDOM, &call.settings, rules::changes(self.args), call.out)?;
-        self.controller(call, &world, seed)?;
-        if release >= groups::OLDEST {
-            let histories = Histories::of(release);
-            let history = histories.history(seed);
-            let compared = histories.compare(&mut self.plane, &history)?;
-            self.note_history(seed, (&histories, &history), &compared)?;
+    /// Returns the scenario of the command line, or else the random one of a seed.
+    fn scenario(
+        &self,
+        call: &mut Call<'_>,
+        given: Option<&Scenario>,
+        draw: fn(u64, &str) -> Scenario,
+        seed: u64,
+    ) -> Result<Scenario, CallError> {
+        if let Some(given) = given {
+            return Ok(given.clone());
         }
+        let world = draw(seed, &self.report.preset);
+        input::apply_overrides(world, RANDOM, &call.settings, rules::changes(self.args), call.out)
+    }
+
+    fn groups(&mut self, release: (u32, u32), seed: u64) -> Result<(), CallError> {
+        let histories = Histories::of(release);
+        let history = histories.history(seed);
+        let compared = histories.compare(&mut self.plane, &history)?;
+        self.note_history(seed, (&histories, &history), &compared)
+    }
+
+    fn assignors(&mut self, seed: u64) -> Result<(), CallError> {
         let compared = assignors::compare(&mut self.plane, seed)?;
         self.note(Part::Assignors, seed, &compared, |_, (_, found)| {
             Ok((found.clone(), None))
@@ -222,16 +273,7 @@ impl Comparison<'_> {
     fn controller(&mut self, call: &mut Call<'_>, scenario: &Scenario, seed: u64) -> Result<(), CallError> {
         let built = self.cluster_setup(scenario)?;
         let runs = controller::Runs::of(&built.config)?;
-        // A violation does not end a run, because the decisions after it count, too.
-        let plan = Plan {
-            properties: &[],
-            step_properties: &[],
-            liveness: &[],
-            sampler: sampler(call),
-            steps_max: scenario.bounds.steps.unwrap_or(STEPS_MAX) as usize,
-            ..built.plan()
-        };
-        let run = Runner::new(&built.config, &plan).decisions(seed);
+        let run = random_run(call, (scenario, &built), seed);
         let compared = runs.compare(&mut self.plane, &run)?;
         self.note_run(call, (scenario, seed), (&runs, &run), &compared)
     }
@@ -249,19 +291,8 @@ impl Comparison<'_> {
                 true => runs.shrink(plane, run, found)?,
                 false => (run[..found.0].to_vec(), found.1.clone()),
             };
-            let run = Run {
-                scenario,
-                pace: TimeModel::Free,
-                seed,
-                decisions: &decisions,
-                violation: None,
-            };
-            let trace = TraceFile::record(&run)?;
-            let folder = call.settings.out().to_owned();
-            Ok((
-                difference,
-                Some(traces::keep(&trace, &folder, &format!("difference-{seed}"), call.out)?),
-            ))
+            let trace = keep_trace(call, (scenario, seed), &decisions, &format!("difference-{seed}"))?;
+            Ok((difference, Some(trace)))
         })
     }
 
@@ -274,15 +305,9 @@ impl Comparison<'_> {
         mut keep: impl FnMut(&mut Processes, &(usize, Difference)) -> Result<(Difference, Option<String>), CallError>,
     ) -> Result<(), CallError> {
         let report = &mut self.report;
-        *report.decisions.entry(part).or_default() += compared.decisions;
+        *report.decisions.entry(part.into()).or_default() += compared.decisions;
         for found in &compared.differences {
-            if let Some(same) = report
-                .differences
-                .iter_mut()
-                .find(|same| same.difference.kind == found.1.kind)
-            {
-                same.count += 1;
-            } else if self.args.keep_going || !report.has_new_difference() {
+            if !report.count_again(&found.1.kind) && (self.args.keep_going || !report.has_new_difference()) {
                 let cause = found.1.cause();
                 let (difference, trace) = match cause.is_none() || report.shows_known {
                     true => keep(&mut self.plane, found)?,
@@ -291,12 +316,49 @@ impl Comparison<'_> {
                 report.differences.push(FirstDifference {
                     seed,
                     count: 1,
-                    difference,
+                    difference: difference.into(),
                     cause,
+                    risk: None,
                     trace,
                 });
             }
         }
         Ok(())
     }
+}
+
+/// Returns the decisions of the run with this seed. A violation does not end it, because the steps after it count, too.
+pub(super) fn random_run(
+    call: &Call<'_>,
+    (scenario, built): (&Scenario, &ClusterSetup),
+    seed: u64,
+) -> Vec<Decision<models::Kafka>> {
+    let plan = Plan {
+        properties: &[],
+        step_properties: &[],
+        liveness: &[],
+        sampler: sampler(call),
+        steps_max: scenario.bounds.steps.unwrap_or(STEPS_MAX) as usize,
+        ..built.plan()
+    };
+    Runner::new(&built.config, &plan).decisions(seed)
+}
+
+/// Saves the trace of a difference, and returns its path.
+pub(super) fn keep_trace(
+    call: &mut Call<'_>,
+    (scenario, seed): (&Scenario, u64),
+    decisions: &[Decision<models::Kafka>],
+    name: &str,
+) -> Result<String, CallError> {
+    let run = Run {
+        scenario,
+        pace: TimeModel::Free,
+        seed,
+        decisions,
+        violation: None,
+    };
+    let trace = TraceFile::record(&run)?;
+    let folder = call.settings.out().to_owned();
+    Ok(traces::keep(&trace, &folder, name, call.out)?)
 }

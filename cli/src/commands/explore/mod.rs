@@ -3,6 +3,7 @@
 
 mod classes;
 mod control_plane;
+mod control_plane_brokers;
 mod control_plane_report;
 mod findings;
 mod groups;

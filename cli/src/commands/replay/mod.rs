@@ -34,8 +34,8 @@ pub fn run(call: &mut Call<'_>, args: &Replay) -> CommandResult {
     if let Some(steps) = crate::steps::without_gaps(&args.trace)? {
         return super::steps::classes::replay(call, args, &steps);
     }
-    if args.kafka.is_some() {
-        return Err(super::steps::classes::has_gaps(&args.trace));
+    if let Some(kafka) = &args.kafka {
+        return super::steps::classes::follow_trace(call, args, kafka);
     }
     let mut places = [&args.at, &args.from, &args.to].into_iter().flatten();
     if args.record.is_some() || places.any(|word| window::is_time(word)) && traces::is_session(&args.trace) {

@@ -1,4 +1,4 @@
-//! `sim run` and `sim replay` on Kafka's own classes: a file of steps without gaps, or a scenario without faults.
+//! `sim run` and `sim replay` on Kafka's own classes: a file of steps, a trace of the model, or a scenario without faults.
 
 use checker::narrate::{Diff, Layout, Messages, ReplayedTrace};
 use real::classes::Duration;
@@ -15,14 +15,14 @@ use crate::args::{OnOff, Replay, Run};
 use crate::classes::{self, PlayedSteps};
 use crate::commands::Call;
 use crate::exit::{CallError, CommandResult};
-use crate::{input, overrides, steps};
+use crate::{input, overrides, steps, traces};
 
 /// `sim run` with `--kafka`.
 pub fn run(call: &mut Call<'_>, args: &Run, kafka: &str) -> CommandResult {
     let given = args.scenario.as_str();
     match steps::read(given)? {
         Some(steps) if steps.classes.is_some() => return run_steps(call, args, &steps, kafka),
-        Some(_) => return Err(has_gaps(given)),
+        Some(steps) => return follow_steps(call, args, &steps, kafka),
         None => refuse_flags_of_run(args)?,
     }
     let change = |scenario: &mut Scenario| overrides::properties(scenario, &args.property);
@@ -47,17 +47,36 @@ pub fn run_steps(call: &mut Call<'_>, args: &Run, steps: &Steps, kafka: &str) ->
     call.answer(&report, report.exit())
 }
 
+/// `sim run` with steps that have gaps: the model fills them, and Kafka's classes follow its run.
+fn follow_steps(call: &mut Call<'_>, args: &Run, steps: &Steps, kafka: &str) -> CommandResult {
+    refuse_flags_of_run(args)?;
+    let given = args.scenario.as_str();
+    let change = |scenario: &mut Scenario| overrides::properties(scenario, &args.property);
+    let scenario = steps::cluster((steps, given), &call.settings, change, call.out)?;
+    let played = steps::play(steps, &scenario)?;
+    if played.obstacle.is_some() {
+        let summary = steps.summary(&played);
+        let refusal = CallError::usage(format!("the model has no run for Kafka's classes to follow: {summary}"));
+        return Err(refusal.help(format!("`sim run {}` shows how far it gets", quoted(given))));
+    }
+    super::follow::run(call, (played.trace, given), kafka, Layout::default())
+}
+
+/// `sim replay` with `--kafka`, for a trace of the model or for steps with gaps.
+pub fn follow_trace(call: &mut Call<'_>, args: &Replay, kafka: &str) -> CommandResult {
+    refuse_flags_of_replay(args)?;
+    if args.at.is_some() || args.from.is_some() || args.to.is_some() {
+        return Err(
+            CallError::usage("with --kafka, a run of the model is shown whole").help("remove --at, --from and --to")
+        );
+    }
+    let trace = traces::read(call, &args.trace)?;
+    super::follow::run(call, (trace, &args.trace), kafka, layout_of(args))
+}
+
 /// `sim replay` with a file of steps without gaps.
 pub fn replay(call: &mut Call<'_>, args: &Replay, steps: &Steps) -> CommandResult {
-    let lacking = [
-        ("--record", args.record.is_some()),
-        ("--only", !args.only.is_empty()),
-        ("--history", args.history),
-        ("--verify", args.verify == OnOff::Off),
-        ("--continue", args.onward.is_some()),
-        ("--renew", args.renew),
-    ];
-    refuse(lacking.into_iter().find_map(|(flag, is_set)| is_set.then_some(flag)))?;
+    refuse_flags_of_replay(args)?;
     let played = classes::play(call, (steps, &args.trace), args.kafka.as_deref(), &[])?;
     let run = &played.played.run;
     let from = place(run, "--from", args.from.as_deref())?.unwrap_or(0);
@@ -66,7 +85,25 @@ pub fn replay(call: &mut Call<'_>, args: &Replay, steps: &Steps) -> CommandResul
     if from > to {
         return Err(CallError::usage(format!("--from {from} is after --to {to}")));
     }
-    let layout = Layout {
+    let report = StepsReport {
+        shown: from..=to,
+        in_model: ask_model(run),
+        ..report(call, (steps, &args.trace), &played, layout_of(args))
+    };
+    call.answer(&report, report.exit())
+}
+
+/// Refuses `--kafka` for an input that leaves steps to the model, in a command that does not follow the model.
+pub fn has_gaps(given: &str) -> CallError {
+    let refusal = CallError::usage(format!(
+        "--kafka takes steps without gaps, and {} is not such a file",
+        quoted(given)
+    ));
+    refusal.help("`sim explore --kafka` saves such files, which begin with `the classes of Kafka 4.4.0`")
+}
+
+fn layout_of(args: &Replay) -> Layout {
+    Layout {
         diff: if args.diff { Diff::Shown } else { Diff::Hidden },
         messages: if args.messages {
             Messages::Shown
@@ -74,22 +111,19 @@ pub fn replay(call: &mut Call<'_>, args: &Replay, steps: &Steps) -> CommandResul
             Messages::Hidden
         },
         ..Layout::default()
-    };
-    let report = StepsReport {
-        shown: from..=to,
-        in_model: ask_model(run),
-        ..report(call, (steps, &args.trace), &played, layout)
-    };
-    call.answer(&report, report.exit())
+    }
 }
 
-/// Refuses `--kafka` for an input that leaves steps to the model.
-pub fn has_gaps(given: &str) -> CallError {
-    let refusal = CallError::usage(format!(
-        "--kafka takes steps without gaps, and {} is not such a file",
-        quoted(given)
-    ));
-    refusal.help("`sim explore --kafka` saves such files, which begin with `the classes of Kafka 4.4.0`")
+fn refuse_flags_of_replay(args: &Replay) -> Result<(), CallError> {
+    let lacking = [
+        ("--record", args.record.is_some()),
+        ("--only", !args.only.is_empty()),
+        ("--history", args.history),
+        ("--verify", args.verify == OnOff::Off),
+        ("--continue", args.onward.is_some()),
+        ("--renew", args.renew),
+    ];
+    refuse(lacking.into_iter().find_map(|(flag, is_set)| is_set.then_some(flag)))
 }
 
 fn refuse_flags_of_run(args: &Run) -> Result<(), CallError> {
@@ -136,26 +170,12 @@ fn report<'r>(
     let PlayedSteps { played, version } = played;
     let run = &played.run;
     let settings = overrides::in_heading(&call.settings, &[], |_| false);
-    // The columns take only the names of nodes from a trace, so one without steps will do.
-    let names = ReplayedTrace::of(run.config(), run.setup.built().initial().values(), &[]);
-    let names = names.unwrap_or_else(|_| unreachable!("a trace without steps cannot get stuck"));
-    let told = run.steps().map(|step| {
-        let entry = entry(step);
-        let is_named = played
+    let is_named = |number| {
+        played
             .marks
             .iter()
-            .any(|mark| mark.step == step.number && !mark.is_condition);
-        // A cluster that settles sends many heartbeats and empty fetches.
-        let is_shown = is_named || layout.messages == Messages::Shown || !is_quiet(step);
-        ToldStep {
-            rows: if is_shown {
-                entry.render(&names, layout)
-            } else {
-                String::new()
-            },
-            sentence: entry.sentence,
-        }
-    });
+            .any(|mark| mark.step == number && !mark.is_condition)
+    };
     StepsReport {
         given,
         rules: format!("the classes of Kafka {classes}{settings}"),
@@ -169,9 +189,30 @@ fn report<'r>(
             steps_tried: run.last() as u64,
         },
         marks: &played.marks,
-        told: told.collect(),
+        told: tell(run, layout, is_named),
         shown: 0..=run.last(),
         kafka: Some(version),
         in_model: None,
     }
+}
+
+/// Returns each step in words. One that changes only the messages in flight has no rows, unless `is_named` holds for its number.
+pub(super) fn tell(run: &ObservedRun, layout: Layout, is_named: impl Fn(usize) -> bool) -> Vec<ToldStep> {
+    // The columns take only the names of nodes from a trace, so one without steps will do.
+    let names = ReplayedTrace::of(run.config(), run.setup.built().initial().values(), &[]);
+    let names = names.unwrap_or_else(|_| unreachable!("a trace without steps cannot get stuck"));
+    let told = run.steps().map(|step| {
+        let entry = entry(step);
+        // A cluster that settles sends many heartbeats and empty fetches.
+        let is_shown = is_named(step.number) || layout.messages == Messages::Shown || !is_quiet(step);
+        ToldStep {
+            rows: if is_shown {
+                entry.render(&names, layout)
+            } else {
+                String::new()
+            },
+            sentence: entry.sentence,
+        }
+    });
+    told.collect()
 }

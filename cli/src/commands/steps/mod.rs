@@ -2,6 +2,7 @@
 
 pub mod classes;
 pub mod compare;
+mod follow;
 mod report;
 pub mod run;
 

@@ -4,6 +4,7 @@ use std::ops::RangeInclusive;
 
 use serde_json::{Value, json};
 use sim_classes::steps::InModel;
+use sim_formats::trace::Violated;
 use sim_steps::{Line, Mark, Obstacle, Steps, Verdict};
 
 use super::Outcome;
@@ -14,7 +15,7 @@ use crate::report::{Report, each};
 use crate::traces;
 
 /// The width of the column with the numbers of the user's lines.
-const MARGIN: usize = 7;
+pub const MARGIN: usize = 7;
 
 pub struct StepsReport<'r> {
     pub given: &'r str,
@@ -130,12 +131,7 @@ impl StepsReport<'_> {
         }
         let violated = self.outcome.violated;
         if let Some(violated) = violated.filter(|violated| violated.step == number) {
-            let property = out.paint(Tone::Bad, &format!("VIOLATED {}", violated.property));
-            writeln!(
-                out,
-                "{:MARGIN$}        check: {}\n{:MARGIN$}        {property}",
-                "", violated.reason, ""
-            );
+            print_violation(out, violated);
         }
         let is_last = |mark: &&Mark| self.marks.iter().rfind(|other| other.line == mark.line) == Some(mark);
         let is_whole = |mark: &&Mark| self.outcome.obstacle.is_none_or(|obstacle| obstacle.line != mark.line);
@@ -169,4 +165,14 @@ impl StepsReport<'_> {
         out.line("");
         out.columns(&rows);
     }
+}
+
+/// Prints a violation below its step.
+pub fn print_violation(out: &mut Output, violated: &Violated) {
+    let property = out.paint(Tone::Bad, &format!("VIOLATED {}", violated.property));
+    writeln!(
+        out,
+        "{:MARGIN$}        check: {}\n{:MARGIN$}        {property}",
+        "", violated.reason, ""
+    );
 }

@@ -5,6 +5,7 @@ mod report;
 use std::ops::ControlFlow;
 
 use real::classes::Duration;
+use sim_classes::follow::ways_to_rare_states;
 use sim_classes::harness::Harness;
 use sim_classes::search::{Outcome, Plan, search};
 use sim_classes::setup::Setup;
@@ -29,6 +30,9 @@ use report::{ClassesReport, Saved};
 const RUNS: u64 = 3_000;
 /// Each JVM needs half a gigabyte, and a round of the search has no work for more of them.
 const JOBS_MAX: usize = 12;
+/// The number of the model's rare states from which runs begin. A short search takes fewer, because each costs one more run.
+const PROPOSALS_MAX: u64 = 48;
+const RUNS_PER_PROPOSAL: u64 = 16;
 
 /// Searches the classes of the release with this name.
 pub fn run(call: &mut Call<'_>, args: &Explore, name: &str) -> CommandResult {
@@ -38,7 +42,7 @@ pub fn run(call: &mut Call<'_>, args: &Explore, name: &str) -> CommandResult {
     let setup = classes::setup(call, &scenario, &kafka)?;
     let compiled = classes::prepare(call, &kafka)?;
     let expected = ExpectedVerdict::of(&scenario, args.expect);
-    let plan = plan(call, args, &setup, &expected);
+    let mut plan = plan(call, args, &setup, &expected);
     let duration = if plan.runs > RUNS {
         Duration::Minutes
     } else {
@@ -48,6 +52,8 @@ pub fn run(call: &mut Call<'_>, args: &Explore, name: &str) -> CommandResult {
     let mut harnesses = (0..jobs)
         .map(|_| compiled.start(duration))
         .collect::<Result<Vec<_>, _>>()?;
+    let proposals = (plan.runs / RUNS_PER_PROPOSAL).min(PROPOSALS_MAX) as usize;
+    plan.proposals = ways_to_rare_states(&setup, &mut harnesses[0], args.seed, proposals)?;
 
     let mut progress = Progress::new(call.settings.verbosity);
     let mut so_far = Outcome::default();

@@ -1,0 +1,229 @@
+//! `sim replay` and `sim run` with `--kafka` for a run of the model: Kafka's classes follow it, and are judged by the same property.
+
+use checker::narrate::Layout;
+use models::config::TimeModel;
+use real::classes::Duration;
+use real::plane::brokers::Walks;
+use serde_json::{Value, json};
+use sim_classes::Error;
+use sim_classes::action::Action;
+use sim_classes::follow::{Difference, Followed, Purpose};
+use sim_classes::harness::Harness;
+use sim_classes::observed::ObservedRun;
+use sim_classes::run::Run;
+use sim_classes::setup::Setup;
+use sim_formats::trace::{TraceFile, Violated};
+
+use super::report::{MARGIN, ToldStep, print_violation};
+use crate::commands::{Call, replay};
+use crate::exit::{CommandResult, Exit};
+use crate::process::output::{Output, Tone, counted};
+use crate::report::{Report, each};
+use crate::{classes, traces};
+
+struct FollowReport<'r> {
+    given: &'r str,
+    version: &'r str,
+    /// The violation of the model.
+    expected: Option<&'r Violated>,
+    followed: &'r Followed,
+    run: &'r ObservedRun,
+    told: Vec<ToldStep>,
+}
+
+/// Lets the classes of the Kafka with this name follow a trace.
+pub fn run(call: &mut Call<'_>, (trace, given): (TraceFile, &str), kafka: &str, layout: Layout) -> CommandResult {
+    if trace.pace() == TimeModel::Clock {
+        return Err(Error::Unsupported(vec!["a trace with a clock".to_owned()]).into());
+    }
+    let opened = replay::repeat(trace, given)?.whole()?;
+    let (trace, expected) = (&opened.trace, opened.trace.header.violated.as_ref());
+    let walks = Walks::of(&trace.scenario, &opened.built)?;
+    let setup = judged_by(walks.setup(), expected)?;
+    let kafka = classes::find(call, kafka)?;
+    let mut harness = classes::prepare(call, &kafka)?.start(Duration::Seconds)?;
+    let followed = walks.follow(&mut harness, &trace.decisions(), Purpose::Replay)?;
+    let run = observe(&setup, &mut harness, &followed.actions, expected)?;
+    let report = FollowReport {
+        given,
+        version: kafka.version(),
+        expected,
+        followed: &followed,
+        told: super::classes::tell(&run, layout, |_| false),
+        run: &run,
+    };
+    call.answer(&report, report.exit())
+}
+
+/// Returns the setup without the other properties of safety, because only the first violation of a run is reported.
+fn judged_by(setup: &Setup, expected: Option<&Violated>) -> Result<Setup, Error> {
+    let Some(expected) = expected else {
+        return Ok(setup.clone());
+    };
+    if setup.not_checked().contains(&expected.property.as_str()) {
+        return Err(Error::Unsupported(vec![format!(
+            "the property `{}`",
+            expected.property
+        )]));
+    }
+    let built = setup.built();
+    let names = built.properties.iter().map(|own| own.name);
+    let names = names.chain(built.step_properties.iter().map(|own| own.name));
+    let others = names.filter(|name| *name != expected.property);
+    Ok(others.fold(setup.clone(), |setup, name| setup.without(name)))
+}
+
+/// Takes the steps again, and keeps each state. If the violation of the model has not happened by then, the cluster settles.
+fn observe(
+    setup: &Setup,
+    harness: &mut Harness,
+    actions: &[Action],
+    expected: Option<&Violated>,
+) -> Result<ObservedRun, Error> {
+    let mut run = Run::start(setup, harness)?;
+    let mut observed = ObservedRun::new(&run);
+    for action in actions {
+        if !observed.take(&mut run, action)? {
+            return Err(Error::NotDeterministic);
+        }
+    }
+    if expected.is_some() && observed.violated.is_none() {
+        observed.take(&mut run, &Action::Settle)?;
+    }
+    Ok(observed)
+}
+
+impl FollowReport<'_> {
+    /// Returns the properties that the model and Kafka's classes violate.
+    fn properties(&self) -> (Option<&str>, Option<&str>) {
+        let of_kafka = self.run.violated.as_ref().map(|own| own.property.as_str());
+        (self.expected.map(|own| own.property.as_str()), of_kafka)
+    }
+
+    /// A run without a violation has nothing else to show, so it must also be equal in each step.
+    fn exit(&self) -> Exit {
+        match self.properties() {
+            (Some(of_model), Some(of_kafka)) if of_model == of_kafka => Exit::Expected,
+            (None, None) if self.followed.difference.is_none() => Exit::Expected,
+            _ => Exit::Unexpected,
+        }
+    }
+
+    fn summary(&self) -> String {
+        let way = match &self.followed.difference {
+            None => "Kafka's classes follow the model to its end".to_owned(),
+            Some(difference) => format!("Kafka's classes leave the model's way at its step {}", difference.step),
+        };
+        match self.properties() {
+            (None, None) => format!("{way}, and neither violates a property"),
+            (None, Some(of_kafka)) => format!("{way}, and only they violate {of_kafka}"),
+            (Some(of_model), None) => format!("{way}, and do not violate {of_model}"),
+            (Some(of_model), Some(of_kafka)) if of_model == of_kafka => format!("{way}, and violate {of_kafka}, too"),
+            (Some(of_model), Some(of_kafka)) => format!("{way}, and violate {of_kafka} in place of {of_model}"),
+        }
+    }
+
+    /// Returns the number of the model's step for a step of Kafka's classes. Those in which the cluster settles have none.
+    fn step_of_model(&self, number: usize) -> Option<usize> {
+        let ends = &self.followed.ends;
+        Some(ends.partition_point(|end| *end < number) + 1).filter(|step| *step <= ends.len())
+    }
+
+    fn print_difference(&self, out: &mut Output, difference: &Difference) {
+        let line = difference
+            .step
+            .checked_sub(1)
+            .map_or("the start", |at| &self.followed.lines[at]);
+        writeln!(
+            out,
+            "{:>MARGIN$}  {} after {line}",
+            format!("{}.", difference.step),
+            out.paint(Tone::Bad, "DIFFERS")
+        );
+        for mismatch in &difference.mismatches {
+            let (name, model, kafka) = (mismatch.name(), &mismatch.model, &mismatch.kafka);
+            writeln!(
+                out,
+                "{:MARGIN$}        {name} is {model} in the model, and {kafka} in Kafka",
+                ""
+            );
+        }
+        if let Some(cause) = difference.cause {
+            writeln!(
+                out,
+                "{:MARGIN$}        known as {}: {}",
+                "",
+                cause.name(),
+                cause.description().0
+            );
+        }
+    }
+}
+
+impl Report for FollowReport<'_> {
+    const SCHEMA: &'static str = "sim.follow/1";
+
+    fn text(&self, out: &mut Output) {
+        let verdict = match self.exit() {
+            Exit::Expected => out.paint(Tone::Good, "AS IN THE MODEL"),
+            _ => out.paint(Tone::Bad, "NOT AS IN THE MODEL"),
+        };
+        writeln!(out, "{verdict}: {}", self.summary());
+        let (own, of_model) = (counted(self.told.len(), "step"), self.followed.decisions.len());
+        let (name, version) = (traces::stem(self.given), self.version);
+        writeln!(
+            out,
+            "{name}   the classes of Kafka {version}   {own} for {of_model} of the model"
+        );
+        writeln!(out, "\n{:>MARGIN$}  step", "model");
+        let difference = self.followed.difference.as_ref();
+        let end_of = |difference: &Difference| difference.step.checked_sub(1).map_or(0, |at| self.followed.ends[at]);
+        for number in 0..=self.run.last() {
+            if let Some(step) = number.checked_sub(1).map(|at| &self.told[at]) {
+                let mut margin = self
+                    .step_of_model(number)
+                    .map(|step| format!("{step}."))
+                    .unwrap_or_default();
+                for row in step.rows.lines() {
+                    writeln!(out, "{:>MARGIN$}  {row}", std::mem::take(&mut margin));
+                }
+            }
+            if let Some(violated) = self.run.violated.as_ref().filter(|violated| violated.step == number) {
+                print_violation(out, violated);
+            }
+            if let Some(difference) = difference.filter(|own| end_of(own) == number) {
+                self.print_difference(out, difference);
+            }
+        }
+    }
+
+    /// # JSON: sim.follow/1
+    ///
+    /// The answer of `sim replay --kafka` for a trace of the model, and of `sim run --kafka` for steps with gaps.
+    ///
+    /// - `file`, `kafka`, `summary`: The input, the version whose classes have followed the model, and the outcome in words.
+    /// - `violated`, `violated_in_model`: The violation of Kafka's classes and that of the model, or null.
+    /// - `difference`: The first `step` of the model after which their states differ, or null. `fields` has the `name` of each such
+    ///   value, with that of the `model` and that of `kafka`. `known` is the name of its cause, or null.
+    /// - `steps`: Each `step` of Kafka's classes with its `text`, and the `model_step` that it belongs to.
+    fn json(&self) -> Value {
+        let difference = self.followed.difference.as_ref().map(|difference| {
+            let fields = each(
+                &difference.mismatches,
+                |own| json!({ "name": own.name(), "model": own.model, "kafka": own.kafka }),
+            );
+            let known = difference.cause.map(sim_classes::follow::Cause::name);
+            json!({ "step": difference.step, "fields": fields, "known": known })
+        });
+        let step = |(number, step): (usize, &ToldStep)| json!({ "step": number, "text": step.sentence, "model_step": self.step_of_model(number) });
+        json!({
+            "file": self.given,
+            "kafka": self.version,
+            "summary": self.summary(),
+            "violated": self.run.violated,
+            "violated_in_model": self.expected,
+            "difference": difference,
+            "steps": each((1..).zip(&self.told), step),
+        })
+    }
+}
