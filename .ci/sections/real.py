@@ -84,12 +84,17 @@ def compare_decisions(run: Run, release: str, *flags: Word) -> None:
         answer.expect(False, f"a new difference in {kind}")
     answer.expect(answer.exit == 0 or bool(new), f"exit {answer.exit}")
     answer.expect(sum(decisions.values()) > 0, "no decision was compared")
+    if not release.startswith("3.") and "--exhaustive" not in flags:
+        brokers = answer.json["brokers"]
+        run.say(f"  brokers: {brokers['equal']} of {brokers['walks']} walks are equal to their end")
+        answer.expect(brokers["walks"] > 0, f"the brokers were not compared: {brokers['left_out']}")
 
 
 def control_plane(run: Run) -> None:
     need_java(run)
     for release in ("3.9.1", "4.4.0"):
         compare_decisions(run, release, "--runs", run.scaled(1_000))
+    compare_decisions(run, "4.4.0", "--only", "brokers", "--seed", run.settings.seed, "--runs", run.scaled(10_000))
     if run.has_size(10, "the comparison in all states"):
         compare_decisions(run, "4.4.0", "--exhaustive")
 

@@ -175,7 +175,7 @@ SECTIONS = [
     Section(
         "kafka",
         [
-            Part("control-plane", "the model decides as Kafka's own classes do", real.control_plane),
+            Part("control-plane", "the model decides as Kafka's own classes do, and its brokers have their state", real.control_plane),
             Part("responses", "`sim serve` and real Kafka give the same responses to the same requests", real.responses, size_min=10),
             Part("real-kafka", "real brokers confirm the findings, and new recordings agree with the model", real.real_kafka, size_min=100),
         ],
