@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use rustc_hash::FxBuildHasher;
 
 use crate::Error;
-use crate::kafka::{cache, publish, stamp, temp_dir_next_to};
+use crate::cache::{cache, publish, stamp, temp_dir_next_to};
 
 /// Gradle also builds jars with these classifiers.
 const OTHER_JARS: [&str; 5] = ["-test", "-test-fixtures", "-sources", "-javadoc", "-scaladoc"];

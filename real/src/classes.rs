@@ -8,9 +8,9 @@ use regex_lite::Regex;
 use sim_classes::harness::{Harness, Jvm};
 
 use crate::harness::{Program, SOURCES};
-use crate::kafka::{class_path, jdk};
 use crate::line_process::LineProcess;
 use crate::maven::{self, Artifact};
+use crate::programs::{class_path, jdk};
 use crate::{Error, Kafka};
 
 const BROKERS: Program = Program {
@@ -55,7 +55,7 @@ impl Classes {
             );
             return Err(Error::new(message).help("`sim confirm` plays a trace on a real cluster of that release"));
         }
-        let asm = crate::kafka::cache()?.join(format!("asm-{ASM_VERSION}"));
+        let asm = crate::cache::cache()?.join(format!("asm-{ASM_VERSION}"));
         maven::fetch(&format!("ASM {ASM_VERSION}"), &[ASM], &asm, progress)?;
         Ok(Self {
             kafka: kafka.clone(),

@@ -2,15 +2,17 @@
 
 use std::collections::BTreeMap;
 use std::ffi::OsString;
+use std::fs;
 use std::hash::{BuildHasher, Hash};
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
-use std::time::SystemTime;
-use std::{env, fs};
+use std::process::Command;
 
 use rustc_hash::FxBuildHasher;
 
+pub use crate::cache::cache;
+use crate::cache::{publish, stamp, temp_dir_next_to};
 use crate::maven::{self, Artifact};
+use crate::programs::{NEEDS_JDK, class_path, finish, jdk};
 use crate::{Error, checkout};
 
 /// Flags with which a short-lived JVM needs the least CPU time.
@@ -20,8 +22,6 @@ const QUICK: [&str; 4] = [
     "-XX:-UsePerfData",
     "-Xshare:auto",
 ];
-const NEEDS_JDK: &str = "install a JDK, 17 or newer, and put it on PATH or set JAVA_HOME; \
-                         only the commands that run real Kafka need it";
 
 /// The jars of one release.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -180,48 +180,6 @@ impl Kafka {
     }
 }
 
-/// Returns the folder of fetched releases and compiled classes: `REAL_KAFKA_HOME`, or else `~/.cache/real-kafka`.
-///
-/// # Errors
-/// If neither that variable nor a home folder is set.
-pub fn cache() -> Result<PathBuf, Error> {
-    let named = env::var_os("REAL_KAFKA_HOME").filter(|name| !name.is_empty());
-    let at_home = || Some(env::home_dir()?.join(".cache").join("real-kafka"));
-    let folder = named.map(PathBuf::from).or_else(at_home);
-    let folder = folder.ok_or_else(|| Error::new("there is no home folder").help("set REAL_KAFKA_HOME to a folder"))?;
-    std::path::absolute(&folder).map_err(Error::at(&folder))
-}
-
-/// Joins the entries of a class path.
-pub(crate) fn class_path(entries: &[PathBuf]) -> OsString {
-    let entries: Vec<_> = entries.iter().map(|entry| entry.as_os_str()).collect();
-    entries.join(std::ffi::OsStr::new(if cfg!(windows) { ";" } else { ":" }))
-}
-
-/// Returns the size of a file, and the time of its last change.
-pub(crate) fn stamp(file: &Path) -> Option<(u64, SystemTime)> {
-    let metadata = fs::metadata(file).ok()?;
-    Some((metadata.len(), metadata.modified().ok()?))
-}
-
-/// Returns the path of a program on `PATH`.
-pub(crate) fn on_path(program: &str) -> Option<PathBuf> {
-    let folders = env::var_os("PATH")?;
-    let mut paths = env::split_paths(&folders).map(|folder| folder.join(program));
-    paths.find(|path| path.is_file())
-}
-
-/// Runs a program to its end. The error has the first lines that it printed.
-pub(crate) fn finish(mut command: Command) -> Result<(), String> {
-    let output = command.stdin(Stdio::null()).output().map_err(|why| why.to_string())?;
-    if output.status.success() {
-        return Ok(());
-    }
-    let printed = [output.stdout, output.stderr].concat();
-    let text = String::from_utf8_lossy(&printed);
-    Err(text.lines().take(12).collect::<Vec<_>>().join("\n"))
-}
-
 /// Returns the first error of `javac` as one line, with the lines that name the missing symbol and its class.
 fn first_error(printed: &str) -> String {
     let mut lines = printed.lines().map(str::trim);
@@ -230,14 +188,6 @@ fn first_error(printed: &str) -> String {
     let details = lines.skip(2).take_while(|line| !line.contains("error"));
     let words = std::iter::once(first).chain(details).flat_map(str::split_whitespace);
     words.collect::<Vec<_>>().join(" ")
-}
-
-/// Returns the path of a program of the JDK.
-pub(crate) fn jdk(program: &str) -> Result<PathBuf, Error> {
-    let file = format!("{program}{}", env::consts::EXE_SUFFIX);
-    let at_home = env::var_os("JAVA_HOME").map(|home| Path::new(&home).join("bin").join(&file));
-    let found = at_home.filter(|path| path.is_file()).or_else(|| on_path(&file));
-    found.ok_or_else(|| Error::new(format!("real Kafka needs a JDK, and there is no `{program}`")).help(NEEDS_JDK))
 }
 
 fn is_version(name: &str) -> bool {
@@ -257,21 +207,6 @@ fn full_version(name: &str) -> String {
 fn broker_version(file: &str) -> Option<String> {
     let (_, version) = file.strip_prefix("kafka_")?.strip_suffix(".jar")?.split_once('-')?;
     is_version(version.trim_end_matches("-SNAPSHOT")).then(|| version.to_owned())
-}
-
-/// Returns a temporary folder on the file system of `target`.
-pub(crate) fn temp_dir_next_to(target: &Path) -> Result<tempfile::TempDir, Error> {
-    let parent = target.parent().expect("it is inside the cache");
-    let made = fs::create_dir_all(parent).and_then(|()| tempfile::tempdir_in(parent));
-    made.map_err(Error::at(parent))
-}
-
-/// Moves a complete folder into the cache. Another process may have done so first.
-pub(crate) fn publish(made: &Path, target: &Path) -> Result<(), Error> {
-    match fs::rename(made, target) {
-        Err(why) if !target.is_dir() => Err(Error::at(target)(why)),
-        _ => Ok(()),
-    }
 }
 
 /// Returns the broker, its tools, and the logging of its release.

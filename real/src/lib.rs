@@ -11,6 +11,7 @@
 //! | [`kafka`], `maven`, `checkout` | finds or fetches the jars of a release, and compiles Java sources against them |
 //! | [`plane`] | compares the decisions of the model with those of Kafka's own classes |
 
+mod cache;
 mod checkout;
 pub mod classes;
 pub mod cluster;
@@ -21,6 +22,7 @@ pub mod kafka;
 mod line_process;
 mod maven;
 pub mod plane;
+mod programs;
 pub mod record;
 pub mod script;
 mod wait;

@@ -5,7 +5,8 @@ use std::path::Path;
 use std::process::Command;
 
 use crate::Error;
-use crate::kafka::{finish, jdk, on_path, publish, temp_dir_next_to};
+use crate::cache::{publish, temp_dir_next_to};
+use crate::programs::{finish, jdk, on_path};
 
 /// The group, the name and the version of a library.
 pub(crate) type Artifact<'a> = (&'a str, &'a str, &'a str);

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use models::message::Command;
-use models::terms::{BrokerId, ClientId, Node, Offset, Partition};
+use models::terms::{BrokerId, ClientId, Fault, Node, Offset, Partition};
 
 /// A kind of request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -16,6 +16,15 @@ pub enum Api {
     AssignReplicasToDirs,
     BrokerRegistration,
     BrokerHeartbeat,
+}
+
+/// What a step takes from the budget.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Cost {
+    Free,
+    Fault(Fault),
+    /// A race at a lock, which the model does not have.
+    Race,
 }
 
 impl Api {

@@ -7,8 +7,19 @@ use models::fact::Stored;
 use models::metadata::{BrokerState, PartitionState};
 use models::terms::{BrokerId, Brokers, LeaderEpoch, Node, Offset, Partition, PartitionEpoch, TopicSettings};
 
-use crate::action::{Link, Timer};
-use crate::event::{Event, PendingId};
+use crate::action::{Batches, Link, Timer};
+
+/// The stages in which a connection has something to lose.
+pub(crate) const BREAKABLE: [CallStage; 4] = [
+    CallStage::Request,
+    CallStage::Handled,
+    CallStage::Parked,
+    CallStage::Response,
+];
+
+/// The number by which an order names a call or a timer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct PendingId(pub u32);
 
 /// All that is known of a run's processes.
 #[derive(Clone, Debug, Default)]
@@ -264,6 +275,27 @@ impl Cluster {
         matches!(self.race, Some(Race::Stalled { broker, .. }) if broker == id)
     }
 
+    /// Returns the number of batches that a broker applies, if it can.
+    pub(crate) fn batches_of(&self, id: BrokerId, batches: Batches) -> Option<u32> {
+        let broker = self.broker(id);
+        let is_busy = matches!(self.race, Some(Race::Stalled { broker, applies_metadata: true, .. }) if broker == id);
+        let behind = self.batches - broker.applied;
+        let count = match batches {
+            Batches::All => behind,
+            Batches::Next(count) => count.saturating_add(broker.backlog.saturating_sub(broker.applied + 1)),
+        };
+        let arrives = self.arrives(Node::Controller, Node::Broker(id));
+        (arrives && !is_busy && (1..=behind).contains(&count)).then_some(count)
+    }
+
+    pub(crate) fn arrives(&self, from: Node, to: Node) -> bool {
+        !self.is_paused(to) && !self.cuts.contains(&(from, to))
+    }
+
+    pub(crate) fn is_paused(&self, node: Node) -> bool {
+        matches!(node, Node::Broker(id) if self.broker(id).is_paused)
+    }
+
     pub(crate) fn broker_mut(&mut self, id: BrokerId) -> &mut Broker {
         self.brokers.get_mut(&id).expect("the JVM has the brokers of the setup")
     }
@@ -271,94 +303,6 @@ impl Cluster {
     pub(crate) fn overtake(&mut self, link: Link, position: usize) {
         let id = self.calls_of(link).nth(position).map(|(id, _)| id);
         self.overtaking = id;
-    }
-
-    pub(crate) fn apply(&mut self, event: &Event) {
-        match event {
-            Event::Call(id, call) => self.advance(*id, call),
-            Event::Timer {
-                id,
-                broker,
-                timer,
-                is_background,
-            } => {
-                let armed = ArmedTimer {
-                    broker: *broker,
-                    timer: timer.clone(),
-                    is_background: *is_background,
-                };
-                self.timers.insert(*id, armed);
-            }
-            Event::Done(id) => {
-                self.calls.remove(id);
-                self.timers.remove(id);
-            }
-            Event::Process {
-                broker,
-                stage,
-                epoch,
-                applied,
-            } => {
-                let batches = self.batches;
-                let broker = self.broker_mut(*broker);
-                if broker.stage == Stage::Down {
-                    broker.life += 1;
-                    broker.backlog = batches;
-                }
-                (broker.stage, broker.epoch, broker.applied) = (*stage, *epoch, *applied);
-            }
-            Event::Ended(id, ending) => self.end(*id, *ending),
-            Event::Records(id, partition, records) => {
-                self.broker_mut(*id).records.insert(*partition, records.clone());
-            }
-            Event::Replica(id, partition, Some(replica)) => {
-                self.broker_mut(*id).replicas.insert(*partition, replica.clone());
-            }
-            Event::Replica(id, partition, None) => {
-                self.broker_mut(*id).replicas.remove(partition);
-            }
-            Event::Registration(id, epoch, state) => self.broker_mut(*id).registration = Some((*epoch, *state)),
-            Event::Settings(partition, settings) => {
-                self.settings.insert(*partition, *settings);
-            }
-            Event::Decision(partition, state) => {
-                self.partitions.insert(*partition, state.clone());
-            }
-            Event::Metadata(batches) => self.batches = *batches,
-            Event::Sessions { all, orphaned } => {
-                for (id, broker) in &mut self.brokers {
-                    broker.session = match (all.contains(id), orphaned.contains(id)) {
-                        (_, true) => Session::Orphaned,
-                        (true, false) => Session::Live,
-                        (false, false) => Session::None,
-                    };
-                }
-            }
-            Event::Continued => self.race = None,
-            // The run knows which step has stalled.
-            Event::Stalled(_) => {}
-            Event::Result(_) | Event::Defect(_) | Event::Exception { .. } => {}
-        }
-    }
-
-    fn advance(&mut self, id: PendingId, call: &Call) {
-        match self.calls.get_mut(&id) {
-            Some(known) => {
-                known.stage = call.stage;
-                known.response.clone_from(&call.response);
-            }
-            None => drop(self.calls.insert(id, call.clone())),
-        }
-    }
-
-    fn end(&mut self, id: BrokerId, ending: Ending) {
-        let broker = self.broker_mut(id);
-        (broker.stage, broker.ending) = (Stage::Down, Some(ending));
-        (broker.epoch, broker.applied, broker.is_paused) = (None, 0, false);
-        broker.replicas.clear();
-        for call in self.calls.values_mut() {
-            call.is_orphaned |= call.link.to == Node::Broker(id) && call.stage == CallStage::Response;
-        }
     }
 }
 

@@ -12,12 +12,8 @@ use models::terms::{
 use crate::Error;
 use crate::action::{Api, Link, Timer};
 use crate::cluster::{
-    Call, CallStage, Ending, FetchPosition, Follower, Leadership, Message, PartitionFields, Replica, Stage,
+    Call, CallStage, Ending, FetchPosition, Follower, Leadership, Message, PartitionFields, PendingId, Replica, Stage,
 };
-
-/// The number by which an order names a call or a timer.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct PendingId(pub u32);
 
 /// One change in the JVM. A list has commas between its items, and is `-` if it has none.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -8,7 +8,7 @@
 //! | [`harness`] | the connection to the JVM |
 //! | `order`, [`event`] | the lines that go to it, and those that come back |
 //! | [`setup`] | the cluster of a scenario, and what this mode refuses |
-//! | [`cluster`] | the state that the events describe |
+//! | [`cluster`], `changes` | the state that the events describe |
 //! | `clients` | the producers and consumers, which are ours |
 //! | [`action`], `offers` | the steps of a run, and those that are possible in a state |
 //! | `judge` | shows that state to the properties of `checker` |
@@ -22,6 +22,7 @@
 //! | [`follow`] | plays a run of the model on the classes, and compares both after each step |
 
 pub mod action;
+mod changes;
 mod clients;
 pub mod cluster;
 mod error;

@@ -3,26 +3,9 @@
 use models::message::Command;
 use models::terms::{BrokerId, ClientId, Fault, Node, Partition, UncleanElection};
 
-use crate::action::{Action, Api, Batches, ControllerTask, Link, Timer};
-use crate::cluster::{Broker, CallStage, Cluster, Race, Session, Stage};
+use crate::action::{Action, Api, ControllerTask, Cost, Link, Timer};
+use crate::cluster::{BREAKABLE, Broker, CallStage, Cluster, Race, Session, Stage};
 use crate::run::Run;
-
-/// The stages in which a connection has something to lose.
-pub(crate) const BREAKABLE: [CallStage; 4] = [
-    CallStage::Request,
-    CallStage::Handled,
-    CallStage::Parked,
-    CallStage::Response,
-];
-
-/// What a step takes from the budget.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Cost {
-    Free,
-    Fault(Fault),
-    /// A race at a lock, which the model does not have.
-    Race,
-}
 
 impl Run<'_> {
     /// Returns the cost of a step, or `None` if it is not possible now. It does not consider the budget.
@@ -37,13 +20,13 @@ impl Run<'_> {
         let spends = |fault, is_possible: bool| is_possible.then_some(Cost::Fault(fault));
         let has = |link: &Link, stages: &[CallStage]| cluster.oldest(*link, stages).is_some();
         match action {
-            Action::Request(link) => free(has(link, &[CallStage::Request]) && arrives(cluster, link.from, link.to)),
-            Action::LateRequest(link) => free(has(link, &[CallStage::Late]) && arrives(cluster, link.from, link.to)),
+            Action::Request(link) => free(has(link, &[CallStage::Request]) && cluster.arrives(link.from, link.to)),
+            Action::LateRequest(link) => free(has(link, &[CallStage::Late]) && cluster.arrives(link.from, link.to)),
             Action::Response(link) => {
-                free(has(link, &[CallStage::Response, CallStage::Closed]) && arrives(cluster, link.to, link.from))
+                free(has(link, &[CallStage::Response, CallStage::Closed]) && cluster.arrives(link.to, link.from))
             }
             Action::Timeout(link) => {
-                let is_possible = has(link, &[CallStage::Parked]) && !is_paused(cluster, link.to);
+                let is_possible = has(link, &[CallStage::Parked]) && !cluster.is_paused(link.to);
                 match link.api {
                     Api::Fetch => free(is_possible),
                     _ => spends(Fault::Expiry, is_possible),
@@ -57,7 +40,7 @@ impl Run<'_> {
                 }),
             Action::Late(link) => spends(Fault::Late, has(link, &[CallStage::Request])),
             Action::Overtake(link, position) => free(cluster.calls_of(*link).nth(*position).is_some()),
-            Action::Metadata(id, batches) => free(can_run(id) && batches_of(cluster, *id, *batches).is_some()),
+            Action::Metadata(id, batches) => free(can_run(id) && cluster.batches_of(*id, *batches).is_some()),
             Action::Fire(id, timer) => {
                 let is_armed = cluster
                     .timers
@@ -221,27 +204,6 @@ impl Run<'_> {
             }
         })
     }
-}
-
-/// Returns the number of batches that a broker applies, if it can.
-pub(crate) fn batches_of(cluster: &Cluster, id: BrokerId, batches: Batches) -> Option<u32> {
-    let broker = cluster.broker(id);
-    let is_busy = matches!(cluster.race, Some(Race::Stalled { broker, applies_metadata: true, .. }) if broker == id);
-    let behind = cluster.batches - broker.applied;
-    let count = match batches {
-        Batches::All => behind,
-        Batches::Next(count) => count.saturating_add(broker.backlog.saturating_sub(broker.applied + 1)),
-    };
-    let arrives = arrives(cluster, Node::Controller, Node::Broker(id));
-    (arrives && !is_busy && (1..=behind).contains(&count)).then_some(count)
-}
-
-fn arrives(cluster: &Cluster, from: Node, to: Node) -> bool {
-    !is_paused(cluster, to) && !cluster.cuts.contains(&(from, to))
-}
-
-fn is_paused(cluster: &Cluster, node: Node) -> bool {
-    matches!(node, Node::Broker(id) if cluster.broker(id).is_paused)
 }
 
 fn is_cut(cluster: &Cluster, a: Node, b: Node) -> bool {

@@ -6,8 +6,7 @@ use models::terms::{BrokerId, Election, Listed, Node, Offset, Partition, TopicIn
 use sim_formats::build::{MIN_ISR, UNCLEAN};
 
 use crate::action::{Action, ControllerTask, Link, Timer};
-use crate::cluster::{CallStage, Cluster};
-use crate::offers::{BREAKABLE, batches_of};
+use crate::cluster::{BREAKABLE, CallStage, Cluster};
 
 /// Returns the orders for a step that is possible. A step that only holds messages back has none, and that of a client has its own.
 pub(crate) fn of(action: &Action, cluster: &Cluster, config: &Config) -> Vec<String> {
@@ -28,7 +27,7 @@ pub(crate) fn of(action: &Action, cluster: &Cluster, config: &Config) -> Vec<Str
         Action::Reset(link) => call("reset", link, &BREAKABLE),
         Action::Late(link) => call("late", link, &[CallStage::Request]),
         Action::Metadata(id, batches) => {
-            let count = batches_of(cluster, *id, *batches).expect("the step is possible");
+            let count = cluster.batches_of(*id, *batches).expect("the step is possible");
             format!("metadata {id} {count}")
         }
         Action::Fire(broker, timer) => {

@@ -15,14 +15,14 @@ use rustc_hash::FxHasher;
 
 use crate::action::Action;
 use crate::clients::Client;
-use crate::cluster::{Cluster, Race};
-use crate::event::{self, Event, PendingId};
+use crate::cluster::{Cluster, PendingId, Race};
+use crate::event::{self, Event};
 use crate::harness::Harness;
 use crate::judge::{Facts, Judge};
 use crate::setup::Setup;
 use crate::{Error, order};
 
-pub use crate::offers::Cost;
+pub use crate::action::Cost;
 
 /// A cluster in a JVM, with its history.
 pub struct Run<'r> {

@@ -15,8 +15,7 @@ use sim_stream::{
 };
 
 use crate::action::{Action, Api, Link};
-use crate::cluster::{Broker, Call, CallStage, Cluster, Replica, Stage};
-use crate::event::PendingId;
+use crate::cluster::{Broker, Call, CallStage, Cluster, PendingId, Replica, Stage};
 use crate::narrate::choice;
 use crate::observed::{ObservedRun, ObservedStep};
 

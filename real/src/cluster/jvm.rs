@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 
 use super::store;
-use crate::kafka::{finish, jdk};
+use crate::programs::{finish, jdk};
 use crate::{Error, Kafka};
 
 const SOURCES: [(&str, &str); 3] = [

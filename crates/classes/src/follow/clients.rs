@@ -9,8 +9,7 @@ use super::mapping::Mapping;
 use super::{Bridge, Cause};
 use crate::action::{Action, Api, Link};
 use crate::clients::RETRIABLE;
-use crate::cluster::CallStage;
-use crate::event::PendingId;
+use crate::cluster::{CallStage, PendingId};
 
 /// A client, and the broker at the other end of its connection.
 type Pair = (ClientId, BrokerId);

@@ -5,8 +5,7 @@ use std::collections::BTreeMap;
 use super::Bridge;
 use crate::Error;
 use crate::action::{Action, Link};
-use crate::cluster::{Call, CallStage, Cluster};
-use crate::event::PendingId;
+use crate::cluster::{Call, CallStage, Cluster, PendingId};
 use crate::offers::BREAKABLE;
 use crate::run::Run;
 

@@ -14,8 +14,7 @@ use super::mapping::{Mapping, ROUNDS_MAX};
 use super::model::Model;
 use super::{Bridge, Cause};
 use crate::action::{Action, Api, Link, Timer};
-use crate::cluster::{Call, CallStage, FetchPosition};
-use crate::event::PendingId;
+use crate::cluster::{Call, CallStage, FetchPosition, PendingId};
 
 /// A follower, and the broker from which it fetches.
 type Pair = (BrokerId, BrokerId);

@@ -11,8 +11,7 @@ use sim_core::Arrival;
 use super::mapping::{Mapping, ROUNDS_MAX, to_controller};
 use super::{Bridge, Cause};
 use crate::action::{Action, Api, Batches, Timer};
-use crate::cluster::{CallStage, Session, Stage};
-use crate::event::PendingId;
+use crate::cluster::{CallStage, PendingId, Session, Stage};
 
 impl Mapping<'_, '_> {
     pub(super) fn register(&mut self, id: BrokerId, epoch: BrokerEpoch, arrival: Arrival) {

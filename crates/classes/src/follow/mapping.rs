@@ -14,7 +14,7 @@ use super::driver::Driver;
 use super::known::Suspects;
 use super::model::Model;
 use crate::action::{self, Action, Api, ControllerTask, Link};
-use crate::event::PendingId;
+use crate::cluster::PendingId;
 
 /// The task that forces a closed segment to disk. The model has no segments, so a power loss can still take their records.
 const FLUSH_TASK: &str = "flush-log";

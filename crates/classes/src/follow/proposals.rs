@@ -10,8 +10,7 @@ use super::compare::sorted;
 use super::mapping::{Mapping, ROUNDS_MAX, to_controller};
 use super::{Bridge, Cause};
 use crate::action::{Action, Api};
-use crate::cluster::{Call, CallStage, Follower, Leadership, PartitionFields, Replica};
-use crate::event::PendingId;
+use crate::cluster::{Call, CallStage, Follower, Leadership, PartitionFields, PendingId, Replica};
 
 impl Mapping<'_, '_> {
     pub(super) fn lag(&mut self, leader: BrokerId, partition: Partition, follower: BrokerId) {

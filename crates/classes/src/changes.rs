@@ -1,0 +1,96 @@
+//! What each event of the JVM changes in the state of a cluster.
+
+use models::terms::{BrokerId, Node};
+
+use crate::cluster::{Call, CallStage, Cluster, Ending, PendingId, Session, Stage};
+use crate::event::Event;
+
+impl Cluster {
+    pub(crate) fn apply(&mut self, event: &Event) {
+        match event {
+            Event::Call(id, call) => self.advance(*id, call),
+            Event::Timer {
+                id,
+                broker,
+                timer,
+                is_background,
+            } => {
+                let armed = ArmedTimer {
+                    broker: *broker,
+                    timer: timer.clone(),
+                    is_background: *is_background,
+                };
+                self.timers.insert(*id, armed);
+            }
+            Event::Done(id) => {
+                self.calls.remove(id);
+                self.timers.remove(id);
+            }
+            Event::Process {
+                broker,
+                stage,
+                epoch,
+                applied,
+            } => {
+                let batches = self.batches;
+                let broker = self.broker_mut(*broker);
+                if broker.stage == Stage::Down {
+                    broker.life += 1;
+                    broker.backlog = batches;
+                }
+                (broker.stage, broker.epoch, broker.applied) = (*stage, *epoch, *applied);
+            }
+            Event::Ended(id, ending) => self.end(*id, *ending),
+            Event::Records(id, partition, records) => {
+                self.broker_mut(*id).records.insert(*partition, records.clone());
+            }
+            Event::Replica(id, partition, Some(replica)) => {
+                self.broker_mut(*id).replicas.insert(*partition, replica.clone());
+            }
+            Event::Replica(id, partition, None) => {
+                self.broker_mut(*id).replicas.remove(partition);
+            }
+            Event::Registration(id, epoch, state) => self.broker_mut(*id).registration = Some((*epoch, *state)),
+            Event::Settings(partition, settings) => {
+                self.settings.insert(*partition, *settings);
+            }
+            Event::Decision(partition, state) => {
+                self.partitions.insert(*partition, state.clone());
+            }
+            Event::Metadata(batches) => self.batches = *batches,
+            Event::Sessions { all, orphaned } => {
+                for (id, broker) in &mut self.brokers {
+                    broker.session = match (all.contains(id), orphaned.contains(id)) {
+                        (_, true) => Session::Orphaned,
+                        (true, false) => Session::Live,
+                        (false, false) => Session::None,
+                    };
+                }
+            }
+            Event::Continued => self.race = None,
+            // The run knows which step has stalled.
+            Event::Stalled(_) => {}
+            Event::Result(_) | Event::Defect(_) | Event::Exception { .. } => {}
+        }
+    }
+
+    fn advance(&mut self, id: PendingId, call: &Call) {
+        match self.calls.get_mut(&id) {
+            Some(known) => {
+                known.stage = call.stage;
+                known.response.clone_from(&call.response);
+            }
+            None => drop(self.calls.insert(id, call.clone())),
+        }
+    }
+
+    fn end(&mut self, id: BrokerId, ending: Ending) {
+        let broker = self.broker_mut(id);
+        (broker.stage, broker.ending) = (Stage::Down, Some(ending));
+        (broker.epoch, broker.applied, broker.is_paused) = (None, 0, false);
+        broker.replicas.clear();
+        for call in self.calls.values_mut() {
+            call.is_orphaned |= call.link.to == Node::Broker(id) && call.stage == CallStage::Response;
+        }
+    }
+}

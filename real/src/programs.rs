@@ -1,0 +1,43 @@
+//! Finds and runs the programs of the JDK, and Maven.
+
+use std::env;
+use std::ffi::OsString;
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+
+use crate::Error;
+
+pub(crate) const NEEDS_JDK: &str = "install a JDK, 17 or newer, and put it on PATH or set JAVA_HOME; \
+                         only the commands that run real Kafka need it";
+
+/// Returns the path of a program of the JDK.
+pub(crate) fn jdk(program: &str) -> Result<PathBuf, Error> {
+    let file = format!("{program}{}", env::consts::EXE_SUFFIX);
+    let at_home = env::var_os("JAVA_HOME").map(|home| Path::new(&home).join("bin").join(&file));
+    let found = at_home.filter(|path| path.is_file()).or_else(|| on_path(&file));
+    found.ok_or_else(|| Error::new(format!("real Kafka needs a JDK, and there is no `{program}`")).help(NEEDS_JDK))
+}
+
+/// Returns the path of a program on `PATH`.
+pub(crate) fn on_path(program: &str) -> Option<PathBuf> {
+    let folders = env::var_os("PATH")?;
+    let mut paths = env::split_paths(&folders).map(|folder| folder.join(program));
+    paths.find(|path| path.is_file())
+}
+
+/// Runs a program to its end. The error has the first lines that it printed.
+pub(crate) fn finish(mut command: Command) -> Result<(), String> {
+    let output = command.stdin(Stdio::null()).output().map_err(|why| why.to_string())?;
+    if output.status.success() {
+        return Ok(());
+    }
+    let printed = [output.stdout, output.stderr].concat();
+    let text = String::from_utf8_lossy(&printed);
+    Err(text.lines().take(12).collect::<Vec<_>>().join("\n"))
+}
+
+/// Joins the entries of a class path.
+pub(crate) fn class_path(entries: &[PathBuf]) -> OsString {
+    let entries: Vec<_> = entries.iter().map(|entry| entry.as_os_str()).collect();
+    entries.join(std::ffi::OsStr::new(if cfg!(windows) { ";" } else { ":" }))
+}
