@@ -15,6 +15,7 @@ FIXES = [
     ("kraft-4.4", "elr_leaderless=on,elr_cleared_by_election=on"),
     ("kraft-4.4", "min_isr_epoch=on"),
     ("kraft-4.4", "follower_ends=forgotten-after-gap"),
+    ("kraft-4.4", "proposal_kept=on"),
     ("kraft-4.4", "fetched_topic_id=on"),
     ("kraft-4.4", "reassignment_completion=all-targets"),
     ("kraft-4.4", "hw_recheck=answered"),

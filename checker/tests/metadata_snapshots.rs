@@ -24,7 +24,12 @@ const NAMES: [&str; 8] = [
 ];
 
 fn cluster(controllers: &[u32], rules: Rules) -> Config {
-    let mut config = Config::small(Features::KRAFT_4_3, 3, 2);
+    // Without this fix, these runs find `forgotten-proposal`, which needs no snapshot.
+    let features = Features {
+        proposal_kept: Switch::On,
+        ..Features::KRAFT_4_3
+    };
+    let mut config = Config::small(features, 3, 2);
     let controllers: Vec<ControllerId> = controllers.iter().copied().map(ControllerId).collect();
     let brokers: Vec<BrokerId> = config.broker_ids().collect();
     config.control = Control::Quorum;

@@ -6,16 +6,17 @@ use checker::explore::{OnViolation, Plan, SamplerKind, explore};
 use checker::properties::{LIVENESS, REGISTERED, STEP};
 use models::config::{ClientConfig, ClientKind, Config, ConsumerConfig, Control, Reset, Wants};
 use models::message::Command;
-use models::rules::{Features, FollowerEnds, HwRecheck};
+use models::rules::{Features, FollowerEnds, HwRecheck, Switch};
 use models::terms::faults::{Fault, Faults};
 use models::terms::ids::{Offset, Partition};
 
 /// Three brokers, two records, a reader, all kinds of faults, and two deletions.
 fn config(features: Features, control: Control) -> Config {
-    // Two rules are on that no release has. Without them, these runs find other bugs of the catalogue.
+    // Three rules are on that no release has. Without them, these runs find other bugs of the catalogue.
     let features = Features {
         hw_recheck: HwRecheck::Answered,
         follower_ends: FollowerEnds::ForgottenAfterGap,
+        proposal_kept: Switch::On,
         ..features
     };
     let mut config = Config::small(features, 3, 3);

@@ -12,7 +12,7 @@ use models::Kafka;
 use models::config::{Config, Control, TimeModel};
 use models::message::Command;
 use models::message::{Lane, Msg};
-use models::rules::{Features, is_readable, preset};
+use models::rules::{Features, Switch, is_readable, preset};
 use models::settle::settled;
 use models::state::slots::{Slot, Value};
 use models::terms::faults::{Fault, Faults};
@@ -38,6 +38,14 @@ fn world(features: Features, faults: &[(Fault, u8)]) -> Config {
 
 fn rules(name: &str) -> Features {
     preset(name).expect("a preset").features
+}
+
+/// The newest rules with the fix of `forgotten-proposal`, without which two classes are left out.
+fn rules_of_all_classes() -> Features {
+    Features {
+        proposal_kept: Switch::On,
+        ..rules("kraft-4.4")
+    }
 }
 
 fn reduced(config: &Config) -> Interned<'_, Kafka> {
@@ -98,7 +106,7 @@ fn steps_at_once_commute_with_each_fault() {
             Fault::PowerAll | Fault::Admin | Fault::Snapshot | Fault::Store => continue,
             _ => vec![(fault, 1)],
         };
-        covers(&world(rules("kraft-4.4"), &faults), &format!("{faults:?}"));
+        covers(&world(rules_of_all_classes(), &faults), &format!("{faults:?}"));
     }
 }
 
@@ -258,7 +266,7 @@ fn the_comparison_finds_steps_that_do_not_commute() {
 
 #[test]
 fn a_class_is_left_out_if_a_property_reads_what_it_changes() {
-    let config = world(rules("kraft-4.4"), &[(Fault::Kill, 1)]);
+    let config = world(rules_of_all_classes(), &[(Fault::Kill, 1)]);
     let all = Steps::new(&config, REGISTERED).expect("a KRaft cluster without a clock");
     assert_eq!((all.classes(), all.obstacles()), (Class::ALL, &[][..]));
     let of_lives = Registered {

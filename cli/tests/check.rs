@@ -38,8 +38,11 @@ fn threads_whole_states_and_other_orders_find_the_same() {
     for (how, reductions) in [
         ("", " states, symbolically"),
         ("--reduce first", " states, symbolically"),
-        ("--max-states 100000", "reductions eager  "),
-        ("--reduce eager", "reductions eager  "),
+        (
+            "--max-states 100000",
+            "reductions eager (limited by switch proposal_kept)",
+        ),
+        ("--reduce eager", "reductions eager (limited by switch proposal_kept)"),
         ("--reduce coarse,first", "reductions coarse, eager "),
         ("--reduce none", "reductions none "),
         ("--reduce coarse", "reductions coarse "),
@@ -48,7 +51,7 @@ fn threads_whole_states_and_other_orders_find_the_same() {
         ("--keep-going", "reductions none (eager is off with --keep-going)"),
         (
             "--faults late=1 --reduce eager",
-            "reductions eager (limited by fault late)",
+            "reductions eager (limited by switch proposal_kept, fault late)",
         ),
     ] {
         let ran = check(&folder, how, 0);

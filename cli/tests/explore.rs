@@ -13,12 +13,12 @@ fn a_bug_that_the_runs_miss_is_searched_in_its_small_world() {
         kafka-14292: a broker that is asked to stop never ends      seeds 0..=9
 
           rules       verdict   first seed   events (shrunk)   what does not hold
-          kraft-4.4   VIOLATED         -           11          shutdown-ends: broker 1 is still running after it was asked to stop
+          kraft-4.4   VIOLATED         -            7          shutdown-ends: broker 1 is still running after it was asked to stop
 
         This was expected: the scenario declares it.
         kraft-4.4: acknowledged records are gone in 1 of 10 runs, first with seed 3. `--property no-acked-loss` counts them.
-        No run found it, but a search of a smaller scenario did, after 219 states.
-        How thorough: 9 of 9 fault kinds fired, 34 of 90 switches read, 13 of 18 witnesses, 8,000 new states per 1,000 runs at the end.
+        No run found it, but a search of a smaller scenario did, after 188 states.
+        How thorough: 9 of 9 fault kinds fired, 36 of 93 switches read, 13 of 18 witnesses, 8,000 new states per 1,000 runs at the end.
 
           see it      sim replay out/kafka-14292-check.trace.ron --diff
           why         sim explain out/kafka-14292-check.trace.ron

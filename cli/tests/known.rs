@@ -161,7 +161,7 @@ fn a_sweep_shows_that_half_of_a_fix_breaks_what_the_whole_one_does_not() {
     let scenario = folder.read("kept-elr.ron");
     folder.write(
         "case.ron",
-        &(scenario[..scenario.find("    switches:").unwrap()].to_owned() + ")"),
+        &(scenario[..scenario.find("    switches:").unwrap()].to_owned() + r#"switches: {"proposal_kept": "on"})"#),
     );
     let effects = |answer: &Value| -> Vec<String> {
         let rows = answer["violations"]

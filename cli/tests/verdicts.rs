@@ -62,7 +62,7 @@ fn a_raised_minimum_is_found_in_the_world_with_every_command() {
     let faults = r#"faults: (expiry: 1, admin: [AlterConfig(topic: "t", key: "min.insync.replicas", value: 3)]),"#;
     folder.write("case.ron", [&world[..start], faults, &world[end..]].concat());
     let (text, answer) = check(&folder, "case.ron --expect violates", 0);
-    assert_first_line(&text, "VIOLATED: isr-complete, in 8 steps");
+    assert_first_line(&text, "VIOLATED: isr-complete, in 7 steps");
     assert_eq!(answer["known"]["violations"][0]["known"]["name"], "raised-min-isr");
 }
 

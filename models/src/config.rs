@@ -430,6 +430,9 @@ pub struct Config {
     pub reads: Reads,
     /// The steps that have happened in the settled cluster before a search begins.
     pub prelude: Prelude,
+    /// Whether a stopping broker goes on fetching outside the ISR, and a restarted one can get a response to its previous process.
+    /// Kafka does neither, but traces of earlier releases have such steps.
+    pub has_stray_fetches: bool,
 }
 
 /// The first steps of each run of a search. They do not count against its fault budget.
@@ -497,6 +500,7 @@ impl Config {
             fetch_batches: 4,
             reads: Reads::default(),
             prelude: Prelude::default(),
+            has_stray_fetches: false,
             idempotent: BTreeSet::new(),
             senders: BTreeMap::new(),
             tiers: BTreeMap::new(),

@@ -384,7 +384,7 @@ features! {
     reassignment_in_sync: Switch = Off, ZooKeeper, "no release, KAFKA-14424";
     /// An election from the ELR clears the ELR if the new leader alone is enough for min.insync.replicas.
     elr_cleared_by_election: Switch = Off, Kraft, "no release";
-    /// Setting min.insync.replicas raises the partition epoch, so that a leader with the old value cannot change the ISR.
+    /// Setting min.insync.replicas raises the partition epoch, and a broker applies settings before partitions, so that no leader uses the old value with a newer ISR.
     min_isr_epoch: Switch = Off, Kraft, "no release";
     /// Turning ELR on makes the last in-sync replica of a partition without a leader its last known leader.
     elr_adopts_offline: Switch = Off, Kraft, "no release";
@@ -472,6 +472,12 @@ features! {
     standalone_check: Switch = On, Kraft, "KAFKA-19489";
     /// The controller caps min.insync.replicas at the number of replicas of each partition, and not at that of partition 0.
     elr_own_minimum: Switch = Off, Kraft, "no release";
+    /// A leader keeps its pending ISR change when metadata arrives with the partition epoch that it already has.
+    proposal_kept: Switch = Off, Kraft, "no release";
+    /// Whether a restarted broker applies metadata and fetches before the controller has registered it.
+    registration_race: Race = Closed, Kraft, "3.5";
+    /// A leader does not propose a follower whose last fetch had no broker epoch. It matters only with `registration_race=open`.
+    isr_registered: Switch = Off, Kraft, "no release";
 }
 
 impl Features {

@@ -150,6 +150,7 @@ pub fn scenarios(size: Size) -> impl Strategy<Value = Scenario> {
         expect: Expectation::Holds,
         migration: None,
         allow_invalid: false,
+        stray_fetches: false,
         version: FORMAT_VERSION,
         prelude: None,
     })

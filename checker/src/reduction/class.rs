@@ -19,6 +19,9 @@ type Fits = fn(&Features, &Faults) -> bool;
 
 const FETCHED_EPOCH: (&str, Fits) = ("fetched_epoch", |features, _| features.fetched_epoch.is_on());
 
+/// Otherwise metadata that follows the response to one proposal can drop the next one.
+const PROPOSAL_KEPT: (&str, Fits) = ("proposal_kept", |features, _| features.proposal_kept.is_on());
+
 /// Maximum number of partitions on a broker, beside the three other slots that decide about metadata.
 const PARTITIONS_MAX: usize = READS_MAX - 3;
 
@@ -39,7 +42,8 @@ pub enum Class {
     /// Metadata reaches a leader before the response to its proposal of a larger ISR. The leader already counts the members of both ISRs
     /// (KIP-497). Its commits report another size of the ISR, so both sizes must reach the minimum ISR.
     ProposedIsr,
-    /// A response to an ISR proposal of an older leader epoch. The broker ignores it, and its leader epoch only rises.
+    /// A response to an ISR proposal of an older leader epoch, which blocks no further proposal. The broker ignores it, and its
+    /// leader epoch only rises.
     OldProposal,
     /// A response to a fetch of an older leader epoch. The follower ignores it (KAFKA-18991).
     OldFetch,
@@ -127,16 +131,16 @@ impl Class {
     /// Switches and the values under which the steps commute.
     fn switches(self) -> &'static [(&'static str, Fits)] {
         match self {
-            // A broker in controlled shutdown ignores metadata about the partitions that it follows (before KAFKA-14296).
-            Self::ToFollower => &[("stopping_steps_down", |features, faults| {
-                features.stopping_steps_down.is_on() || !faults.left(Fault::Stop).allows()
-            })],
             Self::ToLeaderOfFenced => &[("isr_eligible", |features, _| {
                 !features.isr_eligible.admits(Some(BrokerState::Fenced))
             })],
-            Self::ProposedIsr => &[("maximal_isr", |features, _| {
-                features.maximal_isr.counts_joining() && features.maximal_isr.counts_leaving()
-            })],
+            Self::KnownIsr => &[PROPOSAL_KEPT],
+            Self::ProposedIsr => &[
+                PROPOSAL_KEPT,
+                ("maximal_isr", |features, _| {
+                    features.maximal_isr.counts_joining() && features.maximal_isr.counts_leaving()
+                }),
+            ],
             Self::OldFetch => &[FETCHED_EPOCH],
             // A follower that halts ends after the last fault.
             Self::RefusedFetch | Self::EmptyFetch => &[
@@ -145,7 +149,7 @@ impl Class {
                     features.longer_follower != LongerFollower::Halt
                 }),
             ],
-            Self::Unfenced | Self::BeforeSnapshot | Self::KnownIsr | Self::OldProposal => &[],
+            Self::Unfenced | Self::BeforeSnapshot | Self::ToFollower | Self::OldProposal => &[],
             Self::Registration | Self::ToIdleProducer => &[],
         }
     }
@@ -174,9 +178,11 @@ impl Class {
             Self::ToLeaderOfFenced | Self::Registration => !breaks_connection(fault),
             // The process ends after the last fault.
             Self::RefusedFetch => fault != Fault::Stop,
+            // In a controlled shutdown, metadata stops the fetcher of a follower outside the ISR.
+            Self::ToFollower => fault != Fault::Stop,
             // A leader that is replaced while it runs still answers.
             Self::EmptyFetch => OF_PROCESSES.contains(&fault),
-            Self::Unfenced | Self::BeforeSnapshot | Self::ToFollower | Self::KnownIsr | Self::ProposedIsr => true,
+            Self::Unfenced | Self::BeforeSnapshot | Self::KnownIsr | Self::ProposedIsr => true,
             Self::OldProposal | Self::OldFetch | Self::ToIdleProducer => true,
         }
     }

@@ -20,7 +20,9 @@ pub(super) fn altered(altered: &Altered, replica: &Replica) -> Option<Class> {
         Role::Leader(_) => altered.to.leader_epoch < replica.leader_epoch,
         Role::Follower(_) | Role::Offline => altered.to.leader_epoch <= replica.leader_epoch,
     };
-    is_old.then_some(Class::OldProposal)
+    // A leader makes no proposal until this response arrives, and a follower may lead again by then.
+    let is_awaited = replica.unanswered == Some(altered.to);
+    (is_old && !is_awaited).then_some(Class::OldProposal)
 }
 
 /// The response to a fetch.

@@ -216,7 +216,7 @@ fn is_replicated(partition: &PartitionConfig) -> bool {
     partition.hosts.len() > 1
 }
 
-/// Only the name of a release promises its bugs, and both need followers.
+/// Only the name of a release promises its bugs, and all of them need followers.
 fn closed_races(scenario: &Scenario, config: &Config) -> Vec<Gap> {
     let has_followers = config.partitions.iter().any(is_replicated);
     let brokers = config
@@ -224,6 +224,9 @@ fn closed_races(scenario: &Scenario, config: &Config) -> Vec<Gap> {
         .iter()
         .filter(|_| has_followers && plane(&scenario.preset).is_some());
     let races = brokers.flat_map(|broker| behind_closed_races(&broker.features));
+    // A follower that has fetched without a broker epoch does harm only if it loses records afterwards.
+    let can_register = !config.has_zookeeper() && config.can_lose_data();
+    let races = races.filter(|(_, switch)| can_register || *switch != "registration_race");
     let mut gaps: Vec<Gap> = races.map(|(bug, switch)| Gap::ClosedRace { bug, switch }).collect();
     gaps.sort();
     gaps.dedup();

@@ -14,6 +14,7 @@ use models::message::{Command, Msg};
 use models::settle::settled;
 use models::state::ledger::{Excuse, Ledger};
 use models::state::log::Log;
+use models::state::replica::{Replica, Role};
 use models::state::slots::{Slot, Value};
 use models::terms::tiered::{TierChange, TierCommand, TierFact};
 use models::terms::{BrokerId, Choice, Code, Event, Fault, Lane, Node, Partition, Timer, UncleanElection};
@@ -101,6 +102,8 @@ pub enum Mark {
     ElrTurnedOff,
     /// An event of the migration from ZooKeeper to KRaft.
     Migration(MigrationMark),
+    /// Metadata makes a leader drop its pending ISR change, although its partition epoch stays the same.
+    DroppedProposal,
 }
 
 /// Collects the marks of a run, step by step.
@@ -155,6 +158,7 @@ impl Marks {
             ),
             (Mark::ElectionOutsideIsr, is_any_leader(after, &outsiders)),
             (Mark::LargerThanFirstPartition, has_larger_partition(after)),
+            (Mark::DroppedProposal, drops_proposal(before, action, after)),
         ];
         self.found
             .extend(conditions.into_iter().filter(|(_, holds)| *holds).map(|(mark, _)| mark));
@@ -221,6 +225,29 @@ impl Marks {
         });
         self.found
     }
+}
+
+fn drops_proposal(before: &World<'_>, action: &Action<Kafka>, after: &World<'_>) -> bool {
+    let (Action::Deliver(Slot::Queue(_, Node::Broker(id), Lane::Metadata)) | Action::Environment(Event::Merge(id))) =
+        action
+    else {
+        return false;
+    };
+    let proposal = |world: &World<'_>, partition| match world.get(Slot::Replica(*id, partition)) {
+        Value::Replica(Replica {
+            role: Role::Leader(leading),
+            partition_epoch,
+            ..
+        }) => Some((*partition_epoch, leading.pending.is_some())),
+        _ => None,
+    };
+    before
+        .config()
+        .hosted(*id)
+        .any(|partition| match proposal(before, partition) {
+            Some((epoch, true)) => proposal(after, partition) == Some((epoch, false)),
+            Some((_, false)) | None => false,
+        })
 }
 
 fn awaits_unclean_election(world: &World<'_>) -> bool {

@@ -16,6 +16,7 @@ use crate::metadata::{Cluster, Record};
 use crate::state::broker::Stage;
 use crate::terms::{
     BrokerEpoch, BrokerId, ClientId, Directory, Disk, End, LeaderEpoch, Node, Partition, Timer, TopicIndex,
+    TopicSettings,
 };
 
 /// Starts the process. Kafka: `BrokerServer.startup`.
@@ -74,15 +75,24 @@ pub fn on_duplicate(at: LifeSide<'_>, cx: &mut Context<'_>) {
 }
 
 /// Applies the metadata snapshot that accepts the registration. The steps that follow load the logs.
+///
+/// Differs from Kafka: a restarted broker gets no metadata before its registration, unless `registration_race` is open. This
+/// hides the loss `unregistered-follower`, which a verdict names as a gap.
 pub fn on_snapshot(mut at: BrokerSide<'_>, cx: &mut Context<'_>, cluster: &Cluster) {
     let life = LifeSide {
         me: at.me,
         life: at.life,
     };
-    let ours = cluster
-        .broker(at.me)
-        .is_some_and(|registration| registration.epoch == life.life.epoch);
-    if !life.life.is_up() || !ours {
+    let registered_epoch = cluster.broker(at.me).map(|registration| registration.epoch);
+    // Kafka publishes metadata as soon as it has read up to the high watermark of the quorum, and does not wait for the
+    // registration. Kafka: `MetadataLoader.stillNeedToCatchUp`.
+    let is_early = matches!(life.life.stage, Stage::Registering(_))
+        && registered_epoch.is_some_and(|epoch| epoch < life.life.epoch);
+    if is_early && !cx.config().has_zookeeper() && cx.config().rules(at.me).registration_race().is_open() {
+        at.image.0 = cluster.clone();
+        return at.forget_previous_registration();
+    }
+    if !life.life.is_up() || registered_epoch != Some(life.life.epoch) {
         return;
     }
     at.image.0 = cluster.clone();
@@ -94,18 +104,27 @@ pub fn on_snapshot(mut at: BrokerSide<'_>, cx: &mut Context<'_>, cluster: &Clust
     at.track_registration(cx);
 }
 
-/// Applies a batch of committed metadata, if the snapshot has arrived.
+/// Applies a batch of committed metadata, if the snapshot has arrived. New settings of a topic take effect in a later step of
+/// the same action, because Kafka applies the partitions first (the finding `raised-min-isr`).
 ///
-/// Differs from Kafka: a broker applies the settings in new metadata before the partitions. Kafka applies the
-/// partitions first, which can lose a record when `min.insync.replicas` is raised (the finding `raised-min-isr`).
+/// Differs from Kafka: during a migration, a broker applies the settings in new metadata before the partitions. This can hide
+/// the second sequence of `raised-min-isr`, which needs an ELR and so a finished migration.
 pub fn on_metadata(mut at: BrokerSide<'_>, cx: &mut Context<'_>, records: &[Record]) {
-    if !matches!(at.life.stage, Stage::Loaded | Stage::Serving | Stage::Stopping) {
+    let is_early = at.has_early_metadata(cx);
+    if !is_early && !matches!(at.life.stage, Stage::Loaded | Stage::Serving | Stage::Stopping) {
         return;
     }
     let mut was_active = at.image.0.is_active(at.me);
     for record in records {
+        let changes_settings = matches!(record, Record::Topic(topic, _) if at.image.0.topic(*topic).is_some());
+        if changes_settings && !cx.config().has_zookeeper() && !cx.config().rules(at.me).min_isr_epoch().is_on() {
+            continue;
+        }
         at.image.0.apply(record);
         was_active |= at.image.0.is_active(at.me);
+    }
+    if is_early {
+        return at.forget_previous_registration();
     }
     at.track_registration(cx);
     let own = at.image.0.broker(at.me).copied();
@@ -121,6 +140,28 @@ pub fn on_metadata(mut at: BrokerSide<'_>, cx: &mut Context<'_>, records: &[Reco
             cx,
             RequestedState::Serve,
         );
+    }
+}
+
+/// Applies new settings of a topic, unless the same metadata has deleted it or the broker has ignored that metadata.
+pub(crate) fn on_settings(at: BrokerSide<'_>, topic: TopicIndex, settings: TopicSettings) {
+    if at.image.0.topic(topic).is_some() {
+        at.image.0.apply(&Record::Topic(topic, settings));
+    }
+}
+
+impl BrokerSide<'_> {
+    /// Whether the broker has applied metadata, and so has loaded its logs, although it is not registered yet.
+    fn has_early_metadata(&self, cx: &Context<'_>) -> bool {
+        matches!(self.life.stage, Stage::Registering(_))
+            && !cx.config().has_zookeeper()
+            && self.image.0.partitions().next().is_some()
+    }
+
+    /// Removes the registration of the previous process from the metadata, so that fetches carry no broker epoch. In Kafka they
+    /// carry -1, the initial value of `BrokerLifecycleManager.brokerEpoch`.
+    fn forget_previous_registration(&mut self) {
+        self.image.0.unregister(self.me);
     }
 }
 
@@ -193,6 +234,10 @@ pub fn on_end(at: BrokerSide<'_>, cx: &mut Context<'_>, end: End) {
     at.life.clean_marker = match at.life.stage {
         // A refused broker never loads its logs, so the marker of the previous process stays.
         Stage::Registering(previous) if at.life.host.is_unsupported => previous,
+        // Only loading the logs deletes the marker. Kafka: `LogManager.loadLogs`.
+        Stage::Registering(previous) if !clean && !cx.config().has_zookeeper() && !at.has_early_metadata(cx) => {
+            previous
+        }
         _ => clean.then_some(at.life.epoch),
     };
     at.life.host.is_amending = false;

@@ -7,6 +7,7 @@ use crate::state::broker::Image;
 use crate::state::{Slot, Value};
 use crate::terms::BrokerId;
 
+pub(crate) use lifecycle::on_settings;
 pub use lifecycle::{
     on_control_lost, on_disk, on_duplicate, on_end, on_heartbeat_due, on_heartbeat_response, on_isr_check, on_metadata,
     on_metadata_request, on_retry, on_snapshot, on_start, on_stop, on_topic_metadata, on_wipe,

@@ -4,7 +4,7 @@ use super::broker::admitted;
 use super::sides::ModeSide;
 use crate::Context;
 use crate::message::zk_control::{Fate, LeaderAndIsr, Sender, StopReplica};
-use crate::replication::{self, OrderedSide, Role};
+use crate::replication::{self, OrderedSide, Role, StoppingSide};
 use crate::terms::TopicId;
 use crate::terms::migration::Mode;
 
@@ -12,6 +12,21 @@ use crate::terms::migration::Mode;
 pub(crate) fn on_publish(at: ModeSide<'_>, cx: &mut Context<'_>) {
     if at.broker.mode == Mode::Kraft {
         replication::on_publish(at.ordered().side(), cx);
+    }
+}
+
+/// Applies a record of the metadata log to its partition, which only a KRaft broker does.
+pub(crate) fn on_publish_change(at: ModeSide<'_>, cx: &mut Context<'_>) {
+    if at.broker.mode == Mode::Kraft {
+        let at = StoppingSide {
+            me: at.me,
+            partition: at.partition,
+            life: at.life,
+            image: at.image,
+            replica: at.replica,
+            log: at.log,
+        };
+        replication::on_publish_change(at, cx);
     }
 }
 

@@ -10,13 +10,13 @@ use sim_core::Since;
 
 use super::PartitionSide;
 use crate::Context;
-use crate::config::TimeModel;
+use crate::config::{Config, TimeModel};
 use crate::decisions::isr::{Candidate, Progress};
 use crate::fact::Fact;
 use crate::message::{AlterPartition, Altered, Msg, ProposalId};
 use crate::metadata::Recovery;
 use crate::rules::{FollowerState, HwRecheck, IsrAuthority, IsrOrder, Rules};
-use crate::state::replica::{Leading, Proposal, Role};
+use crate::state::replica::{Leading, Peer, Proposal, Replica, Role};
 use crate::terms::{BrokerEpoch, BrokerId, Brokers, Code, Control, Moment, Node, Timer};
 
 /// Handles a follower that has not been caught up for `replica.lag.time.max.ms`. Kafka: `Partition.isFollowerOutOfSync`.
@@ -65,11 +65,15 @@ pub fn on_propose(mut at: PartitionSide<'_>, cx: &mut Context<'_>) {
 /// Handles the response to an ISR proposal. Kafka: `Partition.handleAlterPartitionUpdate`, `handleAlterPartitionError`.
 pub fn on_alter_partition_response(mut at: PartitionSide<'_>, cx: &mut Context<'_>, altered: &Altered) {
     let rules = at.rules(cx);
+    let was_blocking = at.replica.unanswered.take_if(|id| *id == altered.to).is_some();
     let Role::Leader(leading) = &mut at.replica.role else {
         return;
     };
     // The request was for an earlier topic or leader epoch, or it has been sent to another controller since.
     if altered.to != ProposalId::new(at.log.topic(), at.replica.leader_epoch, leading.turn) {
+        if was_blocking {
+            at.resume_proposals(cx);
+        }
         return;
     }
     let retries_zookeeper_write = cx.config().has_zookeeper()
@@ -121,9 +125,17 @@ pub fn on_alter_partition_response(mut at: PartitionSide<'_>, cx: &mut Context<'
 }
 
 /// Sends an unanswered proposal and directory report again after a disconnect from the controller.
+///
+/// Differs from Kafka: after a disconnect, a leader does not repeat a proposal that metadata has dropped.
+/// `AlterPartitionManager` repeats it. The controller refuses it, unless it is the one of `forgotten-proposal`, and a slow first
+/// request shows that loss, too.
 pub fn on_alter_lane_lost(mut at: PartitionSide<'_>, cx: &mut Context<'_>) {
     at.report_directory(cx);
-    at.resubmit_alter_partition(cx);
+    let was_blocking = at.replica.unanswered.take().is_some();
+    match &at.replica.role {
+        Role::Leader(leading) if was_blocking && !leading.asked => at.resume_proposals(cx),
+        Role::Leader(_) | Role::Follower(_) | Role::Offline => at.resubmit_alter_partition(cx),
+    }
 }
 
 /// Returns the replicas that the high watermark waits for. Kafka: `PartitionState.maximalIsr`.
@@ -146,19 +158,39 @@ pub(super) fn maximal_isr(rules: Rules<'_>, leading: &Leading) -> Brokers {
 }
 
 /// Whether the leader may propose an ISR. A second proposal would carry the same partition epoch as the first, so at most
-/// one of them could succeed. Kafka: `PartitionState.isInflight`, `AlterPartitionManager.submit`.
-fn may_propose(leading: &Leading) -> bool {
-    leading.pending.is_none() && !leading.asked
+/// one of them could succeed. Kafka: `PartitionState.isInflight`.
+///
+/// The request of an earlier leader epoch blocks, too: `AlterPartitionManager.submit` has room for one per partition, and fails
+/// the next with `OPERATION_NOT_ATTEMPTED`, after which the leader returns to its committed ISR.
+fn may_propose(replica: &Replica) -> bool {
+    let is_free = |leading: &Leading| leading.pending.is_none() && !leading.asked;
+    replica.unanswered.is_none() && matches!(&replica.role, Role::Leader(leading) if is_free(leading))
+}
+
+/// Whether a follower must fetch with a broker epoch before it is proposed. No release demands that: the epoch -1 passes
+/// `Partition.isBrokerEpochIsrEligible` and the controller's check (the finding `unregistered-follower`).
+pub(super) fn awaits_broker_epoch(config: &Config, rules: Rules<'_>, peer: &Peer) -> bool {
+    peer.epoch.is_none()
+        && !config.has_zookeeper()
+        && rules.registration_race().is_open()
+        && rules.isr_broker_epoch().is_on()
+        && rules.isr_registered().is_on()
 }
 
 impl PartitionSide<'_> {
+    /// Makes up for the checks that found no room while the request of an earlier leader epoch was in flight.
+    fn resume_proposals(&mut self, cx: &mut Context<'_>) {
+        self.arm_lag_timers(cx);
+        self.retry_expansions(cx);
+    }
+
     /// Proposes to add a follower that has caught up. Kafka: `Partition.maybeExpandIsr`.
     pub(super) fn maybe_expand_isr(&mut self, cx: &mut Context<'_>, follower: BrokerId) {
         let rules = self.rules(cx);
         let Role::Leader(leading) = &self.replica.role else {
             return;
         };
-        if !may_propose(leading) || leading.isr.contains(&follower) {
+        if !may_propose(self.replica) || leading.isr.contains(&follower) {
             return;
         }
         let Some(peer) = leading.peer(follower) else { return };
@@ -175,10 +207,14 @@ impl PartitionSide<'_> {
             }),
         };
         // Kafka: `Partition.isFollowerInSync`, `Partition.isReplicaIsrEligible`.
-        if candidate.may_enter(rules) {
-            let isr = expanded(rules.isr_order(), &leading.isr, follower);
-            self.propose_isr(cx, isr);
+        if !candidate.may_enter(rules) {
+            return;
         }
+        if awaits_broker_epoch(cx.config(), rules, peer) {
+            return self.force_delayed_fetch_timeout(cx, follower);
+        }
+        let isr = expanded(rules.isr_order(), &leading.isr, follower);
+        self.propose_isr(cx, isr);
     }
 
     /// Members of the ISR that are not assigned replicas. A ZooKeeper-mode controller writes the ISR and the assignment
@@ -212,7 +248,7 @@ impl PartitionSide<'_> {
             .collect();
         debug_assert!(!out_of_sync.contains(&self.me), "a leader never removes itself");
         // `min.insync.replicas` does not limit this. An ISR below it refuses writes with `acks=all` instead.
-        if may_propose(leading) && !out_of_sync.is_empty() {
+        if may_propose(self.replica) && !out_of_sync.is_empty() {
             let isr = shrunk(order, &leading.isr, &out_of_sync);
             self.propose_isr(cx, isr);
         }
@@ -281,8 +317,8 @@ impl PartitionSide<'_> {
     fn propose_isr(&mut self, cx: &mut Context<'_>, isr: Brokers) {
         let has_broker_epochs = self.rules(cx).isr_broker_epoch().is_on();
         let local_broker_epoch = self.local_broker_epoch();
+        debug_assert!(may_propose(self.replica), "a leader has one proposal at a time");
         if let Role::Leader(leading) = &mut self.replica.role {
-            debug_assert!(may_propose(leading), "a leader has one proposal at a time");
             // By these epochs, the controller refuses a member that has restarted since its fetch and may have lost its
             // log (KIP-903). Kafka: `Partition.addBrokerEpochToIsr`.
             let broker_epoch = |id: BrokerId| match id == self.me {
@@ -370,6 +406,9 @@ impl PartitionSide<'_> {
         };
         // Without a known controller the request counts as unanswered, so it is sent when there is one.
         leading.asked = true;
+        if !cx.config().has_zookeeper() {
+            self.replica.unanswered = Some(request.id());
+        }
         if let Some(authority) = authority {
             cx.send(authority, Msg::AlterPartition(Box::new(request)));
         }

@@ -8,7 +8,8 @@
 //! |---|---|
 //! | `Leading::isr` | `partitionState.isr` |
 //! | `Leading::pending` | the ISR of a `PendingExpandIsr` or a `PendingShrinkIsr` |
-//! | `Leading::asked` | the partition is in `AlterPartitionManager.unsentIsrUpdates` |
+//! | `Leading::asked` | the partition is in `AlterPartitionManager.unsentIsrUpdates`, by a proposal of this leader epoch |
+//! | `Replica::unanswered` | the same for any leader epoch, with KRaft |
 //! | `Leading::peers` | `remoteReplicasMap` |
 //! | `Leading::waiting` | the `DelayedProduce` operations |
 //! | `Peer::end`, `start`, `epoch` | `ReplicaState.logEndOffset`, `logStartOffset`, `brokerEpoch` |

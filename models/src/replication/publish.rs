@@ -9,16 +9,38 @@ use crate::config::{MessageFormat, TimeModel};
 use crate::fact::{Fact, Stored};
 use crate::message::Msg;
 use crate::metadata::PartitionState;
-use crate::rules::{FollowerEnds, Rules, StrayCleanup, TopicIdentity, TruncateOn};
+use crate::rules::{FollowerEnds, HwRecheck, Rules, StrayCleanup, TopicIdentity, TruncateOn};
 use crate::state::broker::{Image, Life, Stage};
 use crate::state::log::Log;
-use crate::state::replica::{Following, Leading, Peer, Replica, Role};
+use crate::state::replica::{FetchState, Following, Leading, Peer, Replica, Role};
 use crate::state::{Slot, Value};
 use crate::terms::{BrokerId, Brokers, End, LeaderEpoch, Moment, Node, Partition, Thread, Timer};
 
-/// Applies new metadata to a partition. Kafka: `ReplicaManager.applyDelta`, `Partition.makeLeader`,
+/// What new metadata means to a partition.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Delta {
+    /// It has no record of the partition.
+    Elsewhere,
+    /// It has a record of the partition, and the broker is in this stage.
+    Change(Stage),
+}
+
+/// Lets a partition react to new metadata that has no record of it.
+pub fn on_publish(at: PartitionSide<'_>, cx: &mut Context<'_>) {
+    publish(at, cx, Delta::Elsewhere);
+}
+
+/// Applies metadata that has a record of this partition. Kafka: `ReplicaManager.applyDelta`, `Partition.makeLeader`,
 /// `Partition.makeFollower`.
-pub fn on_publish(mut at: PartitionSide<'_>, cx: &mut Context<'_>) {
+pub(crate) fn on_publish_change(at: StoppingSide<'_>, cx: &mut Context<'_>) {
+    if at.is_stopping_follower() && !cx.config().rules(at.me).stopping_steps_down().is_on() {
+        return;
+    }
+    let stage = at.life.stage;
+    publish(at.without_life(), cx, Delta::Change(stage));
+}
+
+fn publish(mut at: PartitionSide<'_>, cx: &mut Context<'_>, delta: Delta) {
     let partition = at.partition;
     let image = at.image;
     let Some(state) = image.0.partition(partition) else {
@@ -42,15 +64,32 @@ pub fn on_publish(mut at: PartitionSide<'_>, cx: &mut Context<'_>) {
         at.log.load();
     }
     at.report_directory(cx);
-    // Differs from Kafka: metadata that a leader already has leaves its pending ISR change in place. Kafka 3.3 to 4.3
-    // drops that change (`Partition.makeLeader`).
+    let leads = state.leader == Some(at.me);
     if !unloaded && state.partition_epoch <= at.replica.partition_epoch {
+        // The leader has this state from the response to its proposal. `Partition.makeLeader` skips only older epochs.
+        let is_repeated = delta != Delta::Elsewhere && leads && state.partition_epoch == at.replica.partition_epoch;
+        if is_repeated && at.applies_known_state(cx) {
+            return at.become_leader(cx, state);
+        }
         return at.retry_expansions(cx);
     }
-    if state.leader == Some(at.me) {
-        at.become_leader(cx, state);
-    } else {
-        at.become_follower(cx, state);
+    let is_in_sync = state.leader.is_some() && state.isr.contains(&at.me);
+    let stops_fetchers = cx.config().pace == TimeModel::Free && !cx.config().has_stray_fetches;
+    match delta {
+        // Differs from Kafka: a broker that is not registered yet does not act on a leadership of its previous process. Kafka
+        // calls `Partition.makeLeader`, but `BrokerServer.startup` accepts no request before the broker is unfenced.
+        Delta::Change(Stage::Registering(_)) if leads && !cx.config().has_zookeeper() => {
+            let nobody = PartitionState {
+                leader: None,
+                ..state.clone()
+            };
+            at.become_follower(cx, &nobody);
+        }
+        Delta::Elsewhere | Delta::Change(_) if leads => at.become_leader(cx, state),
+        // Differs from Kafka: in a timed run, a broker in controlled shutdown goes on fetching outside the ISR.
+        // `ReplicaManager.applyLocalFollowersDelta` stops its fetchers, so its log can be longer here. A search follows Kafka.
+        Delta::Change(Stage::Stopping) if !is_in_sync && stops_fetchers => at.become_stopped_follower(cx, state),
+        Delta::Elsewhere | Delta::Change(_) => at.become_follower(cx, state),
     }
 }
 
@@ -67,19 +106,28 @@ sim_core::footprint! { crate::Kafka, Slot, Value;
 /// Applies new metadata, except on a follower whose broker is shutting down: it keeps its former role. Kafka up to
 /// 3.3.1: `ReplicaManager.applyLocalFollowersDelta`.
 pub fn on_publish_unless_stopping(at: StoppingSide<'_>, cx: &mut Context<'_>) {
-    let state = at.image.0.partition(at.partition);
-    let follows = state.is_some_and(|state| state.replicas.contains(&at.me) && state.leader != Some(at.me));
-    if follows && at.life.stage == Stage::Stopping {
-        return;
+    if !at.is_stopping_follower() {
+        on_publish(at.without_life(), cx);
     }
-    let at = PartitionSide {
-        me: at.me,
-        partition: at.partition,
-        image: at.image,
-        replica: at.replica,
-        log: at.log,
-    };
-    on_publish(at, cx);
+}
+
+impl<'a> StoppingSide<'a> {
+    /// Whether the broker is in controlled shutdown, and its metadata has it as a follower.
+    fn is_stopping_follower(&self) -> bool {
+        let state = self.image.0.partition(self.partition);
+        let follows = state.is_some_and(|state| state.replicas.contains(&self.me) && state.leader != Some(self.me));
+        follows && self.life.stage == Stage::Stopping
+    }
+
+    fn without_life(self) -> PartitionSide<'a> {
+        PartitionSide {
+            me: self.me,
+            partition: self.partition,
+            image: self.image,
+            replica: self.replica,
+            log: self.log,
+        }
+    }
 }
 
 /// Whether a starting broker skips replicas without a live leader, and omits them from its high watermark file. Kafka
@@ -204,6 +252,18 @@ impl PartitionSide<'_> {
         }
     }
 
+    /// Whether a leader applies a state that it already has. It then checks its high watermark, and drops a proposal that the
+    /// controller can still accept (the finding `forgotten-proposal`).
+    fn applies_known_state(&self, cx: &Context<'_>) -> bool {
+        let Role::Leader(leading) = &self.replica.role else {
+            return false;
+        };
+        let rules = self.rules(cx);
+        // The releases with KAFKA-13091 got no such metadata, so it must not check the high watermark for them.
+        let has_effect = leading.pending.is_some() || rules.hw_recheck() != HwRecheck::Off;
+        has_effect && !rules.proposal_kept().is_on()
+    }
+
     pub(super) fn become_leader(&mut self, cx: &mut Context<'_>, state: &PartitionState) {
         if !self.waits_for_rebuild(state) {
             self.make_leader(cx, state);
@@ -306,9 +366,26 @@ impl PartitionSide<'_> {
     }
 
     pub(super) fn become_follower(&mut self, cx: &mut Context<'_>, state: &PartitionState) {
+        if !self.waits_for_rebuild(state) && self.make_follower(cx, state) {
+            self.start_fetching(cx);
+        }
+    }
+
+    /// Follows without a fetcher, because a broker in controlled shutdown cannot return to the ISR. Kafka:
+    /// `ReplicaManager.applyLocalFollowersDelta`.
+    fn become_stopped_follower(&mut self, cx: &mut Context<'_>, state: &PartitionState) {
         if self.waits_for_rebuild(state) {
             return;
         }
+        self.make_follower(cx, state);
+        self.replica.timers.cancel(Timer::FetchBackoff(self.partition));
+        if let Role::Follower(following) = &mut self.replica.role {
+            following.fetch = FetchState::Idle;
+        }
+    }
+
+    /// Takes the role of a follower. Returns whether it needs a new fetcher.
+    fn make_follower(&mut self, cx: &mut Context<'_>, state: &PartitionState) -> bool {
         self.finish_reads(cx);
         let newer = state.leader_epoch > self.replica.leader_epoch;
         self.replica.leader_epoch = state.leader_epoch;
@@ -317,14 +394,14 @@ impl PartitionSide<'_> {
         let leftover = self.leftover(cx, state);
         let successor = self.current_leader(cx, Some(state));
         match &mut self.replica.role {
-            Role::Follower(_) if !newer => return,
+            Role::Follower(_) if !newer => return false,
             // Kafka before KAFKA-7164: `Partition.makeFollower` returned false here. The leader may have restarted.
             // With KRaft the model does not report its disconnects, so the follower repeats the fetch.
             Role::Follower(following) if !notices && following.leader == state.leader => {
                 if !cx.config().has_zookeeper() {
                     self.retry_request_in_flight(cx);
                 }
-                return;
+                return false;
             }
             Role::Leader(_) | Role::Follower(_) | Role::Offline => {}
         }
@@ -334,9 +411,7 @@ impl PartitionSide<'_> {
             ..Following::default()
         };
         self.turn(cx, Role::Follower(following), successor);
-        if state.leader.is_some() {
-            self.start_fetching(cx);
-        }
+        state.leader.is_some()
     }
 
     /// Deletes the replica, because the metadata does not assign it to this broker. Kafka:

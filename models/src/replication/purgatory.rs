@@ -6,8 +6,9 @@ use alloc::sync::Arc;
 
 use sim_core::{Since, SmallVec};
 
-use super::PartitionSide;
+use super::isr::awaits_broker_epoch;
 use super::leader::send_produce_response;
+use super::{PartitionSide, ReplicaSide};
 use crate::Context;
 use crate::config::TimeModel;
 use crate::fact::Fact;
@@ -52,6 +53,17 @@ pub fn on_fetch_lane_lost(at: &mut PartitionSide<'_>, _cx: &mut Context<'_>, fol
         peer.parked = None;
         // The last response may have been lost with the connection.
         peer.told = None;
+    }
+}
+
+/// Drops the delayed fetch and any unsent response of a follower's previous process, so that the new one cannot receive it.
+pub(crate) fn on_follower_restarted(at: ReplicaSide<'_>, follower: BrokerId) {
+    at.replica.take_next_step(Thread::Network, follower);
+    at.replica.timers.cancel(Timer::FetchWait(at.partition, follower));
+    if let Role::Leader(leading) = &mut at.replica.role
+        && let Some(peer) = leading.peer_mut(follower)
+    {
+        peer.parked = None;
     }
 }
 
@@ -111,7 +123,10 @@ impl PartitionSide<'_> {
                     let has_wrong_end_offset = peer.parked != peer.end;
                     let has_high_watermark = peer.told.is_some_and(|sent| sent >= high_watermark);
                     let has_log_start_offset = peer.start >= log_start_offset;
-                    has_wrong_end_offset || !has_high_watermark || !has_log_start_offset
+                    // The next fetch may carry the broker epoch that the follower needs to join the ISR.
+                    let needs_epoch =
+                        || !leading.isr.contains(id) && awaits_broker_epoch(cx.config(), self.rules(cx), peer);
+                    has_wrong_end_offset || !has_high_watermark || !has_log_start_offset || needs_epoch()
                 }
             };
             if needs_timeout {

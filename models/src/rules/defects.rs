@@ -125,6 +125,7 @@ pub const KIP_966_CLEAR: Defect = defect(
 const RACES: &[(&str, &str, &str)] = &[
     ("kafka-14704", "truncation_race", "truncate_before_hw"),
     ("kafka-18723", "send_race", "fetched_batch_epoch"),
+    ("unregistered-follower", "registration_race", "isr_registered"),
 ];
 
 /// Returns the bugs that these rules have but that no search finds under them, each with the switch that opens its race.
@@ -132,8 +133,14 @@ pub fn behind_closed_races(features: &Features) -> impl Iterator<Item = (&'stati
     let words = features.words();
     // Older followers ask for the offset of their truncation in a request of its own, whose response has no high watermark.
     let has_diverging_fetches = features.truncation == Truncation::DivergingFetch;
+    // Without broker epochs, the same loss needs no race: it is `kip-903`.
+    let has_broker_epochs = features.isr_broker_epoch.is_on();
     let is_hidden = move |(_, race, fix): &&(&str, &str, &str)| {
-        let can_race = has_diverging_fetches || *race != "truncation_race";
+        let can_race = match *race {
+            "truncation_race" => has_diverging_fetches,
+            "registration_race" => has_broker_epochs,
+            _ => true,
+        };
         can_race && words.contains(&(race, "closed")) && words.contains(&(fix, "off"))
     };
     RACES.iter().filter(is_hidden).map(|(bug, race, _)| (*bug, *race))
@@ -148,6 +155,10 @@ pub const DEFECTS: &[Defect] = &[
     defect("raised-min-isr", Elr, &[("min_isr_epoch", "on")],
         "docs/findings/raised-min-isr.md"),
     MISSED_DEPOSITION,
+    defect("forgotten-proposal", Kraft, &[("proposal_kept", "on")],
+        "docs/findings/forgotten-proposal.md"),
+    defect("unregistered-follower", Kraft, &[("isr_registered", "on")],
+        "docs/findings/unregistered-follower.md"),
     defect("recreated-topic", Nothing, &[("fetched_topic_id", "on")],
         "docs/findings/recreated-topic.md"),
     REPLACED_TARGET,

@@ -20,7 +20,7 @@ pub struct Life {
     pub stage: Stage,
     /// The current or last broker epoch.
     pub epoch: BrokerEpoch,
-    /// `.kafka_cleanshutdown`: the broker epoch that ended with a clean shutdown. Deleted at the next start.
+    /// `.kafka_cleanshutdown`: the broker epoch that ended with a clean shutdown. While a broker registers, its stage has the marker.
     pub clean_marker: Option<BrokerEpoch>,
     /// `directory.id`. Formatting the disk creates a new one.
     pub directory: Directory,

@@ -8,6 +8,7 @@ use sim_core::{SmallVec, Timers};
 
 use super::continuation::{Continuation, NextStep};
 use super::tiered::RemoteLogManager;
+use crate::message::ProposalId;
 use crate::metadata::Recovery;
 use crate::terms::{
     BrokerEpoch, BrokerId, Brokers, ClientId, LeaderEpoch, Offset, PartitionEpoch, RecordId, Thread, Timer,
@@ -33,6 +34,8 @@ pub struct Replica {
     pub continuations: Vec<Continuation>,
     /// The tasks of tiered storage, if the topic can be tiered and the replica is loaded.
     pub remote: Option<Box<RemoteLogManager>>,
+    /// With KRaft: the ISR proposal that awaits its response. It blocks the next one, also in a later leader epoch.
+    pub unanswered: Option<ProposalId>,
 }
 
 impl Replica {

@@ -11,7 +11,7 @@ use super::threads::Thread;
 use super::tiered::TierTimer;
 use super::{
     BrokerEpoch, BrokerId, ClientId, ControllerId, GroupIndex, Lane, LeaderEpoch, Node, Partition, PartitionResult,
-    RecordId, ServerId, TransactionIndex,
+    RecordId, ServerId, TopicIndex, TopicSettings, TransactionIndex,
 };
 
 /// How a process ends.
@@ -366,7 +366,7 @@ pub enum Local {
     End(End),
     /// Ends one replica with its process.
     EndReplica(End, Partition),
-    /// Applies the broker's new metadata to this partition. Kafka: `ReplicaManager.applyDelta`.
+    /// Lets this partition react to new metadata that has no record of it, such as the state of another broker.
     Publish(Partition),
     /// Changes the state of the disk.
     Disk(Disk),
@@ -420,6 +420,14 @@ pub enum Local {
     Unsupported,
     /// With a quorum: the last process has used the broker epochs up to this one.
     UsedEpochs(BrokerEpoch),
+    /// Applies new metadata that has a record of this partition. Kafka: `ReplicaManager.applyDelta`.
+    PublishChange(Partition),
+    /// Applies the new settings of a topic, after the partitions of the same metadata. Kafka: `DynamicConfigPublisher`.
+    PublishSettings(TopicIndex, TopicSettings),
+    /// Drops the delayed fetch that the previous process of this follower has left at its leader.
+    FollowerRestarted(Partition, BrokerId),
+    /// A single controller sends the metadata to this broker, which is not registered yet.
+    FetchMetadata(BrokerId),
 }
 
 impl fmt::Display for Local {

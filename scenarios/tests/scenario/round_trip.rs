@@ -422,6 +422,7 @@ prop_compose! {
             expect: Expectation::default(),
             migration: None,
 allow_invalid: false,
+            stray_fetches: false,
             version: FORMAT_VERSION,
             prelude: None,
         }

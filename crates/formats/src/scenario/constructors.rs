@@ -48,6 +48,7 @@ impl Scenario {
             expect: Expectation::default(),
             migration: None,
             allow_invalid: false,
+            stray_fetches: false,
             version: FORMAT_VERSION,
             prelude: None,
         }

@@ -58,7 +58,7 @@ pub use write::write_whole;
 pub const FORMAT_VERSION: u32 = 1;
 
 /// Revision of the rules. It is incremented by changes after which older traces may no longer fit.
-pub const RULES_REVISION: u32 = 6;
+pub const RULES_REVISION: u32 = 7;
 
 /// The first revision whose placement of replicas follows racks.
 pub const RACK_AWARE_REVISION: u32 = 4;
@@ -68,6 +68,9 @@ pub const KAFKA_ORDER_REVISION: u32 = 5;
 
 /// The first revision in which releases before 0.11 have unclean elections by default. See `Scenario::keep_earlier_defaults`.
 pub const UNCLEAN_DEFAULT_REVISION: u32 = 6;
+
+/// The first revision without stray fetches. See `Scenario::stray_fetches`.
+const EXACT_FETCHES_REVISION: u32 = 7;
 
 /// Version of this build.
 pub const BUILD: &str = env!("CARGO_PKG_VERSION");

@@ -18,10 +18,10 @@ use sim_text::input::quote::quoted;
 use sim_text::input::source::Source;
 
 use super::{
-    FORMAT_VERSION, Header, KAFKA_ORDER_REVISION, RACK_AWARE_REVISION, TraceFile, TraceStep, UNCLEAN_DEFAULT_REVISION,
-    Violated,
+    EXACT_FETCHES_REVISION, FORMAT_VERSION, Header, KAFKA_ORDER_REVISION, RACK_AWARE_REVISION, Replay, TraceFile,
+    TraceStep, UNCLEAN_DEFAULT_REVISION, Violated,
 };
-use crate::build::{names, order_decides_placement, racks_decide_placement};
+use crate::build::{ClusterSetup, names, order_decides_placement, racks_decide_placement};
 use crate::scenario::control_characters::control_character;
 use crate::scenario::load::{check, check_names};
 use crate::scenario::ron_options;
@@ -95,10 +95,22 @@ impl TraceFile {
         if trace.header.rules_revision < UNCLEAN_DEFAULT_REVISION {
             trace.scenario.keep_earlier_defaults();
         }
-        match trace.built() {
-            Ok(_) => Ok(trace),
-            Err(problem) => Err(in_scenario(file, *problem)),
+        let built = trace.built().map_err(|problem| in_scenario(file, *problem))?;
+        if trace.header.rules_revision < EXACT_FETCHES_REVISION && !built.config.has_zookeeper() {
+            trace.keep_stray_fetches_if_needed(&built);
         }
+        Ok(trace)
+    }
+
+    /// Allows stray fetches if the steps fit only with them. All other traces keep their scenario as it was written.
+    fn keep_stray_fetches_if_needed(&mut self, built: &ClusterSetup) {
+        let fits = |trace: &Self, built| Replay::new(trace, built).finish().is_ok();
+        if self.scenario.stray_fetches || fits(self, built) {
+            return;
+        }
+        self.scenario.stray_fetches = true;
+        let lenient = self.built();
+        self.scenario.stray_fetches = lenient.as_ref().is_ok_and(|lenient| fits(self, lenient));
     }
 }
 

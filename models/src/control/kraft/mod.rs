@@ -4,7 +4,7 @@ mod controller;
 mod heartbeat;
 mod operator;
 
-pub(crate) use controller::{Batch, Leaving, register, until_looked_for};
+pub(crate) use controller::{Batch, Leaving, on_early_metadata_fetch, register, until_looked_for};
 pub use controller::{ControllerSide, on_alter_partition, on_assign, on_balance, on_register, on_session_end};
 pub use heartbeat::on_heartbeat;
 pub use operator::on_command;

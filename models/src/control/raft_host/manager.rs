@@ -332,7 +332,8 @@ impl Part<'_> {
     }
 
     /// Sends committed metadata to the broker of this process. It first receives a snapshot up to `end`, once that includes its
-    /// registration, and then each new batch. Kafka: `MetadataLoader`.
+    /// registration, and then each new batch. If `registration_race` is open, it also receives the earlier snapshots. Kafka:
+    /// `MetadataLoader`.
     fn tell_broker(
         &mut self,
         cx: &mut Context<'_>,
@@ -350,8 +351,11 @@ impl Part<'_> {
                 let all = self.manager.log.read(Offset::ZERO, end.0 as usize).iter();
                 all.flat_map(decided).for_each(|record| cluster.apply(&record));
                 let own = cluster.broker(broker).map(|known| known.epoch);
-                if own == Some(self.manager.lives) {
+                let is_registered = own == Some(self.manager.lives);
+                if is_registered {
                     self.manager.first = FirstMetadata::Published;
+                }
+                if is_registered || (own.is_some() && cx.config().rules(broker).registration_race().is_open()) {
                     cx.send(Node::Broker(broker), Msg::Snapshot(Box::new(cluster)));
                 }
             }

@@ -12,7 +12,9 @@ use crate::state::Slot;
 use crate::state::broker::{Life, Stage};
 use crate::state::replica::{Replica, Role};
 use crate::state::slots::lanes_at;
-use crate::terms::{BrokerId, Disk, End, Event, Fault, Faults, Lane, Local, Mark, Node, Partition, Silence, Timer};
+use crate::terms::{
+    BrokerEpoch, BrokerId, Disk, End, Event, Fault, Faults, Lane, Local, Mark, Node, Partition, Silence, Timer,
+};
 
 /// The end of a process in a small cluster has fewer operations.
 const OPS_USUAL: usize = 32;
@@ -145,6 +147,11 @@ fn start(config: &Config, id: BrokerId, life: &Life) -> Offer<Kafka> {
         offer.op(Slot::Queue(from, to, lane), Op::Open)
     });
     let offer = zookeeper::without_client(config, offer, id).step(me, Input::Local(Local::Start));
+    let is_restart = life.epoch != BrokerEpoch::default();
+    let offer = match is_restart && !config.has_zookeeper() {
+        true => with_restart_steps(config, offer, id),
+        false => offer,
+    };
     match &config.quorum {
         None => offer,
         Some(roster) => {
@@ -156,6 +163,26 @@ fn start(config: &Config, id: BrokerId, life: &Life) -> Offer<Kafka> {
             raft_host::start_member(config, offer, member)
         }
     }
+}
+
+/// Adds what the restart of a KRaft broker means to the other nodes.
+fn with_restart_steps(config: &Config, mut offer: Offer<Kafka>, id: BrokerId) -> Offer<Kafka> {
+    // The new process listens on the same queues, but in Kafka a response goes to the connection of its request.
+    for partition in config.hosted(id).filter(|_| !config.has_stray_fetches) {
+        let hosts = &config.placed(partition).hosts;
+        for other in config
+            .broker_ids()
+            .filter(|other| *other != id && hosts.contains(other))
+        {
+            let restarted = Local::FollowerRestarted(partition, id);
+            offer = offer.step(Node::Broker(other), Input::Local(restarted));
+        }
+    }
+    // With a quorum, the broker's own copy of the metadata log sends this.
+    if !config.has_quorum() && config.rules(id).registration_race().is_open() {
+        offer = offer.step(Node::Controller, Input::Local(Local::FetchMetadata(id)));
+    }
+    offer
 }
 
 /// Ends a broker's process, with its connections and volatile state.

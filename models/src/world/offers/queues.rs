@@ -160,10 +160,11 @@ fn deliver(config: &Config, (from, to, lane): (Node, Node, Lane), msg: &Msg, off
     }
     offer.steps.push((to, received));
     if let (Node::Broker(id), Msg::Snapshot(_)) = (to, msg) {
-        publish(offer, id, config.hosted(id));
+        publish(config, offer, id, config.hosted(id), core::slice::from_ref(msg));
     } else if let (Node::Broker(id), Msg::Metadata(records)) = (to, msg) {
         note_departures(config, offer, id, records);
-        publish_changed(config, offer, id, records);
+        let affected = affected_partitions(config, id, records);
+        publish(config, offer, id, affected.into_iter(), core::slice::from_ref(msg));
     } else if let (Node::Broker(id), Msg::HeartbeatAnswer(_, Standing::ShutDownNow)) = (to, msg) {
         offer.change(|offer| end(config, offer, id, End::Clean));
     } else if let (Node::Broker(id), Msg::ZkAnswer(answer)) = (to, msg) {
@@ -196,7 +197,7 @@ fn merged(
             note_departures(config, &mut offer, id, records);
         }
     }
-    publish(&mut offer, id, config.hosted(id));
+    publish(config, &mut offer, id, config.hosted(id), messages);
     hosting::followed(config, offer)
 }
 
@@ -216,15 +217,15 @@ fn note_departures(config: &Config, offer: &mut Offer<Kafka>, id: BrokerId, reco
     }
 }
 
-/// Adds a step for each partition of a broker that these records may affect, in order. A change of a broker's state affects all of them.
-fn publish_changed(config: &Config, offer: &mut Offer<Kafka>, id: BrokerId, records: &[Record]) {
+/// Returns the partitions of a broker that these records may affect, in order. A change of a broker's state affects all of them.
+fn affected_partitions(config: &Config, id: BrokerId, records: &[Record]) -> SmallVec<[Partition; 8]> {
     let mut changed = SmallVec::<[Partition; 8]>::new();
     for record in records {
         match record {
             // Kafka: `ReplicaManager.applyDelta` gets only the topics that have changed.
             Record::Topic(topic, ..) if config.pace == TimeModel::Clock => changed.extend(config.partitions_of(*topic)),
             Record::Broker(..) | Record::Topic(..) | Record::NoTopic(_) | Record::Upgrade(_) => {
-                return publish(offer, id, config.hosted(id));
+                return config.hosted(id).collect();
             }
             Record::Partition(partition, _) | Record::Placed(partition, _) | Record::NoPartition(partition) => {
                 changed.push(*partition);
@@ -234,13 +235,45 @@ fn publish_changed(config: &Config, offer: &mut Offer<Kafka>, id: BrokerId, reco
     changed.retain(|partition| config.placed(*partition).hosts.contains(&id));
     changed.sort_unstable();
     changed.dedup();
-    publish(offer, id, changed.into_iter());
+    changed
 }
 
-fn publish(offer: &mut Offer<Kafka>, id: BrokerId, partitions: impl Iterator<Item = Partition>) {
-    for partition in partitions {
-        offer
-            .steps
-            .push((Node::Broker(id), Input::Local(Local::Publish(partition))));
+/// Adds the steps in which a broker applies the metadata of these messages: first to the partitions, and then the settings of
+/// topics. Kafka: `BrokerMetadataPublisher.onMetadataUpdate`.
+fn publish(
+    config: &Config,
+    offer: &mut Offer<Kafka>,
+    id: BrokerId,
+    partitions: impl Iterator<Item = Partition>,
+    messages: &[Msg],
+) {
+    let mut has_snapshot = false;
+    let mut changed = SmallVec::<[Partition; 8]>::new();
+    let mut settings = SmallVec::<[Local; 1]>::new();
+    for msg in messages {
+        let Msg::Metadata(records) = msg else {
+            has_snapshot |= matches!(msg, Msg::Snapshot(_));
+            continue;
+        };
+        for record in records.iter() {
+            match record {
+                Record::Partition(partition, _) => changed.push(*partition),
+                Record::Topic(topic, new) if !config.has_zookeeper() => {
+                    settings.push(Local::PublishSettings(*topic, *new));
+                }
+                Record::Topic(..) | Record::Broker(..) | Record::Placed(..) => {}
+                Record::NoTopic(_) | Record::NoPartition(_) | Record::Upgrade(_) => {}
+            }
+        }
+    }
+    changed.sort_unstable();
+    let steps = partitions.map(
+        |partition| match has_snapshot || changed.binary_search(&partition).is_ok() {
+            true => Local::PublishChange(partition),
+            false => Local::Publish(partition),
+        },
+    );
+    for local in steps.chain(settings) {
+        offer.steps.push((Node::Broker(id), Input::Local(local)));
     }
 }

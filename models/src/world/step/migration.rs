@@ -114,6 +114,9 @@ fn at_broker(me: BrokerId, input: &Input<Kafka>, stage: &mut Stage<'_>) -> bool 
         Input::Local(Local::Wipe) => stage.run::<ProcessSide>(key, broker::on_wipe),
         Input::Local(Local::End(end)) => stage.run::<ProcessSide>(key, |at, cx| broker::on_end(at, cx, *end)),
         Input::Local(Local::Publish(partition)) => stage.run::<ModeSide>((me, *partition), replica::on_publish),
+        Input::Local(Local::PublishChange(partition)) => {
+            stage.run::<ModeSide>((me, *partition), replica::on_publish_change);
+        }
         Input::Fired(Timer::Heartbeat) => stage.run::<ProcessSide>(key, broker::on_heartbeat_due),
         Input::Fired(Timer::Migration(timer)) => {
             stage.run::<ProcessSide>(key, |at, cx| broker::on_timer(at, cx, *timer))

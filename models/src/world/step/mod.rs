@@ -114,6 +114,9 @@ fn at_controller(input: &Input<Kafka>, stage: &mut Stage<'_>) {
         Input::Commanded(command) => stage.run::<ControllerSide>((), |at, cx| kraft::on_command(at, cx, command)),
         // The controller ignores disconnects; sessions end by timeout.
         Input::Disconnected(_) => stage.run::<Nothing>((), |_, _| {}),
+        Input::Local(Local::FetchMetadata(id)) => {
+            stage.run::<ControllerSide>((), |at, cx| kraft::on_early_metadata_fetch(at, cx, *id));
+        }
         Input::Local(local) => unexpected(Node::Controller, local),
     }
 }
@@ -425,6 +428,15 @@ fn local(config: &Config, me: BrokerId, local: Local, stage: &mut Stage<'_>) {
             stage.run::<StoppingSide>((me, partition), replication::on_publish_unless_stopping);
         }
         Local::Publish(partition) => stage.run::<PartitionSide>((me, partition), replication::on_publish),
+        Local::PublishChange(partition) => stage.run::<StoppingSide>((me, partition), replication::on_publish_change),
+        Local::PublishSettings(topic, settings) => {
+            stage.run::<BrokerSide>((me,), |at, _| broker::on_settings(at, topic, settings));
+        }
+        Local::FollowerRestarted(partition, follower) => {
+            stage.run::<ReplicaSide>((me, partition), |at, _| {
+                replication::on_follower_restarted(at, follower)
+            });
+        }
         Local::Disk(disk) => stage.run::<LifeSide>((me,), |at, cx| broker::on_disk(at, cx, disk)),
         Local::Wipe => stage.run::<LifeSide>((me,), broker::on_wipe),
         Local::WipeReplica(partition) => stage.run::<ReplicaSide>((me, partition), replication::on_wipe),
@@ -446,7 +458,9 @@ fn local(config: &Config, me: BrokerId, local: Local, stage: &mut Stage<'_>) {
         Local::StartMember | Local::EndMember(_) | Local::WipeMember | Local::Refused | Local::Snapshot => {
             raft_host::local(config, config.roster().host(me), local, stage);
         }
-        Local::Servers(_) | Local::Majority | Local::Claimed => unexpected(Node::Broker(me), &local),
+        Local::Servers(_) | Local::Majority | Local::Claimed | Local::FetchMetadata(_) => {
+            unexpected(Node::Broker(me), &local);
+        }
         Local::Follow(_)
         | Local::Unanswered(..)
         | Local::Abandoned(..)
