@@ -301,6 +301,7 @@ pub struct Times {
     /// Network latency between two nodes.
     ///
     /// Differs from Kafka: all connections have the same distribution of latencies, unless a script slows a link down.
+    /// A search has no latencies, so it is not affected.
     pub latency: Latency,
     /// Producers with other timeouts than `request` and `delivery`.
     pub producers: BTreeMap<ClientId, ProducerTimes>,
@@ -318,7 +319,8 @@ pub struct ProducerTimes {
 impl Times {
     /// The retry backoff after this number of doublings (KIP-580).
     ///
-    /// Differs from Kafka: the retry backoff of a producer is exact. Kafka adds a random jitter of up to 20 %.
+    /// Differs from Kafka: the retry backoff of a producer is exact. Kafka adds a random jitter of up to 20 %. A search
+    /// has no clock, so it is not affected.
     pub fn backoff(&self, doubled: u8) -> Span {
         let grown = self.retry.as_us().saturating_mul(1_u64 << doubled.min(16));
         Span::from_us(grown.min(self.retry_max.as_us()))

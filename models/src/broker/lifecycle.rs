@@ -49,7 +49,7 @@ pub fn on_retry(at: LifeSide<'_>, cx: &mut Context<'_>) {
 /// Sends the periodic heartbeat. A suspended process sends none, even when a link is restored.
 ///
 /// Differs from Kafka: a search has no periodic heartbeats, so a fenced broker asks immediately to be unfenced. Kafka
-/// asks with its next heartbeat.
+/// asks with its next heartbeat. This hides no run, because a search can delay that request for any time.
 pub fn on_heartbeat_due(at: LifeSide<'_>, cx: &mut Context<'_>) {
     if at.life.timers.is_frozen() {
         return;
@@ -107,8 +107,9 @@ pub fn on_snapshot(mut at: BrokerSide<'_>, cx: &mut Context<'_>, cluster: &Clust
 /// Applies a batch of committed metadata, if the snapshot has arrived. New settings of a topic take effect in a later step of
 /// the same action, because Kafka applies the partitions first (the finding `raised-min-isr`).
 ///
-/// Differs from Kafka: during a migration, a broker applies the settings in new metadata before the partitions. This can hide
-/// the second sequence of `raised-min-isr`, which needs an ELR and so a finished migration.
+/// Differs from Kafka: in a scenario with a migration, a broker applies the settings in new metadata before the
+/// partitions. `BrokerMetadataPublisher.onMetadataUpdate` applies the partitions first, so this can hide the second
+/// sequence of `raised-min-isr` after the migration.
 pub fn on_metadata(mut at: BrokerSide<'_>, cx: &mut Context<'_>, records: &[Record]) {
     let is_early = at.has_early_metadata(cx);
     if !is_early && !matches!(at.life.stage, Stage::Loaded | Stage::Serving | Stage::Stopping) {
@@ -205,7 +206,7 @@ pub fn on_control_lost(at: LifeSide<'_>, cx: &mut Context<'_>) {
 ///
 /// Differs from Kafka: a broker in controlled shutdown sends its second heartbeat after a full interval, and not after
 /// 50 ms. Simulated brokers that start together send their heartbeats together. With 50 ms, they would often confirm a
-/// shutdown sooner than in any recording.
+/// shutdown sooner than in any recording. A search has no intervals, so it is not affected.
 pub fn on_stop(at: LifeSide<'_>, cx: &mut Context<'_>) {
     match at.life.stage {
         Stage::Serving | Stage::Loaded => {
@@ -245,7 +246,8 @@ pub fn on_end(at: BrokerSide<'_>, cx: &mut Context<'_>, end: End) {
     at.life.gave_up = end == End::Exit;
     if at.life.disk == Disk::Stalled {
         // Differs from Kafka: a stall of a disk ends with the broker's process. On a real machine, the next process
-        // would wait for the end of the stall.
+        // would wait for the end of the stall. This hides no run, because a search can start the next process at any
+        // later time.
         at.life.disk = Disk::Healthy;
     }
     at.life.timers = Timers::default();
@@ -293,7 +295,8 @@ pub fn on_topic_metadata(at: ImageSide<'_>, cx: &mut Context<'_>, client: Client
 }
 
 /// Differs from Kafka: a metadata response can name a leader that the responding broker considers dead. Kafka omits
-/// such a leader.
+/// such a leader. Without a leader from `KRaftMetadataCache`, a client only asks again, as it does here after its
+/// request has failed.
 fn leader_for_clients(at: &ImageSide<'_>, cx: &Context<'_>, partition: Partition) -> Option<(BrokerId, LeaderEpoch)> {
     let state = at.image.0.partition(partition)?;
     let is_known = |leader: &BrokerId| !cx.config().has_zookeeper() || at.image.0.is_active(*leader);

@@ -66,8 +66,9 @@ impl PartitionChangeBuilder<'_> {
             change.isr = Some(isr);
         }
         change.last_known_elr = self.last_known_leader_update(&change);
-        // Differs from Kafka: if one change has an unclean election and also a leader's report that it has recovered, the
-        // partition is `RECOVERING` afterwards. In Kafka, the report wins.
+        // Differs from Kafka: if one change has an unclean election and also a leader's report that it has recovered,
+        // the partition is `RECOVERING` afterwards. In Kafka, the report wins. In `PartitionChangeBuilder.build`, this
+        // affects only the recovery state, and not the leader or the ISR.
         if change.recovery.is_none() {
             change.recovery = self.recovery.filter(|recovery| *recovery != self.state.recovery);
         }
@@ -99,7 +100,8 @@ impl PartitionChangeBuilder<'_> {
     /// Returns the replicas outside the target ISR that still have all committed records. Kafka: `maybePopulateTargetElr`.
     ///
     /// Differs from Kafka: the ELR is in ascending order. Kafka's is in the order of a hash set, which is the same only
-    /// for broker ids below 16. No election depends on that order.
+    /// for broker ids below 16. No election depends on that order. `PartitionChangeBuilder.electAnyLeader` tries the
+    /// replicas in the order of the assignment.
     fn target_elr(&self) -> Brokers {
         if !self.features.elr().is_on() {
             // Members from the time before the feature was turned off can still win this election.
@@ -210,8 +212,10 @@ impl PartitionChangeBuilder<'_> {
         // Before KAFKA-15021, a leader's high watermark waits for a removed member that was recently caught up, until a
         // new epoch resets that time. Kafka: `triggerLeaderEpochBumpForIsrShrinkIfNeeded`.
         //
-        // Differs from Kafka: below `metadata.version` 3.6, the attempt to remove the last member of the ISR of a partition
-        // without a leader raises the leader epoch, as up to Kafka 3.7. Kafka 3.9 keeps the epoch, because the ISR stays.
+        // Differs from Kafka: below `metadata.version` 3.6, the attempt to remove the last member of the ISR of a
+        // partition without a leader raises the leader epoch, as up to Kafka 3.7. Kafka 3.9 keeps the epoch, because
+        // the ISR stays. No broker leads in either epoch, and the next election raises it again, so only the numbers
+        // differ.
         let shrinks_isr = self.state.isr.iter().any(|id| !isr.contains(id));
         removes_replica || (shrinks_isr && !self.features.shrink_keeps_epoch().is_on())
     }
@@ -219,7 +223,8 @@ impl PartitionChangeBuilder<'_> {
     /// Returns the new value of `lastKnownElr`, if it changes. Kafka: `maybeUpdateLastKnownLeader`.
     ///
     /// Differs from Kafka: if a partition has no previous leader, the controller stores no last known leader for it.
-    /// Kafka stores -1.
+    /// Kafka stores -1. `PartitionChangeBuilder.canElectLastKnownLeader` then finds no acceptable broker. Before
+    /// KAFKA-19522 it did not check that, so there this can hide an election of -1.
     fn last_known_leader_update(&self, change: &PartitionChange) -> Option<Brokers> {
         if !self.features.elr().is_on() {
             return None;

@@ -1,7 +1,8 @@
 //! The state of producers in a partition, as pure functions of its batches. Kafka: `ProducerStateManager`.
 //!
 //! Differs from Kafka: in a search, a leader derives the state of producers from its whole log, so producer ids never
-//! expire. Kafka keeps that state in memory and in snapshots, and lets it expire.
+//! expire. Kafka keeps that state in memory and in snapshots, and lets it expire. This can hide duplicates after an
+//! expiry, and a wrong snapshot of `ProducerStateManager`.
 
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
@@ -104,7 +105,8 @@ pub fn follower_refuses(batches: &[Batch], next: &Batch, rules: &Rules) -> bool 
 /// Returns true if a leader asks the coordinator before it appends a transactional batch with this epoch (KIP-890).
 ///
 /// Differs from Kafka: in a search, a leader refuses a batch of the next transaction until the marker of the previous
-/// one arrives. Kafka asks the coordinator, which refuses it (KAFKA-18654).
+/// one arrives. Kafka asks the coordinator, which refuses it (KAFKA-18654). This can hide a defect in that
+/// verification.
 ///
 /// # Errors
 /// If the marker of the previous transaction is still missing.

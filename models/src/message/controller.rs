@@ -80,7 +80,8 @@ impl fmt::Display for AlterPartition {
 /// earlier one.
 ///
 /// Differs from Kafka: a former controller can still respond to an ISR proposal, and the leader ignores that response.
-/// In Kafka it is lost with its connection.
+/// In Kafka it is lost with its connection. `AlterPartitionManager` sends the request again in both cases, so the
+/// leader acts on the same response.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub struct ProposalId {
     pub leader_epoch: LeaderEpoch,

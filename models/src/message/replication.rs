@@ -24,7 +24,8 @@ pub struct Fetch {
     /// The follower's high watermark, if consumers may read from it.
     ///
     /// Differs from Kafka: if consumers may read from a follower, its fetch carries its high watermark, and the leader
-    /// responds when that is outdated. In Kafka, an empty response updates it every 500 ms.
+    /// responds when that is outdated. In Kafka, an empty response updates it every 500 ms. This hides
+    /// `stale-follower`, in which a fetch session omits that update.
     pub known: Option<Offset>,
     /// The follower's log start offset (`logStartOffset`).
     pub start: Offset,
@@ -105,7 +106,9 @@ pub enum FetchResult {
     /// The fetch offset is outside the leader's log.
     ///
     /// Differs from Kafka: the response to a follower's fetch out of range contains the leader's range of offsets. In
-    /// Kafka, the follower gets it with two `ListOffsets` requests.
+    /// Kafka, the follower gets it with two `ListOffsets` requests. This can hide a wrong truncation if the leader
+    /// changes its log between the requests of `AbstractFetcherThread.fetchOffsetAndTruncate`. Since KIP-320, they
+    /// carry the leader epoch, so the log can only have grown or lost its start.
     OutOfRange {
         /// The leader's log start offset.
         start: Offset,
@@ -123,7 +126,8 @@ pub enum FetchResult {
 /// The offsets of a leader that has the fetch offset only in the remote store, or has deleted it.
 ///
 /// Differs from Kafka: if a follower fetches an offset that is only in the remote store, the response says where the
-/// leader's local log begins. In Kafka, the follower asks with `ListOffsets` and `OffsetsForLeaderEpoch`.
+/// leader's local log begins. In Kafka, the follower asks with `ListOffsets` and `OffsetsForLeaderEpoch`. This can hide
+/// a rebuild in `TierStateMachine` from values that the leader had at different times.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub struct MovedToTier {
     /// The leader's log start offset.

@@ -41,7 +41,8 @@ pub fn on_fetch_response(mut at: PartitionSide<'_>, cx: &mut Context<'_>, from: 
     // Kafka compares no topic id here, even if the partition was removed and added again while the fetch was in flight.
     //
     // Differs from Kafka: a new replica without a leader epoch can append records fetched for an earlier topic of the
-    // same name. Kafka truncates its log first, and drops the response.
+    // same name. Kafka truncates its log first, and drops the response. That only adds runs of `recreated-topic`, so a
+    // trace of this kind needs a check on real Kafka.
     let is_of_other_topic = fetched.topic != at.log.topic();
     if is_of_other_topic && rules.fetched_topic_id().is_on() {
         return;
@@ -124,7 +125,8 @@ impl PartitionSide<'_> {
             // Before KAFKA-6003, a follower checks sequence numbers as a leader does, and can refuse a replicated batch.
             //
             // Differs from Kafka: a follower that refuses a batch for its sequence number keeps the earlier batches of
-            // the same response. Kafka checks all batches before it appends any.
+            // the same response. Kafka checks all batches before it appends any. The follower then has more valid
+            // records than in Kafka, and stops in both. This affects only releases before KAFKA-6003.
             if let Some(coordination) = &cx.config().coordination
                 && producers::follower_refuses(self.log.batches(), batch, &coordination.rules)
             {
@@ -191,7 +193,9 @@ impl PartitionSide<'_> {
     ///
     /// Differs from Kafka: if the leader's first batch begins before the end of a follower's log, the follower
     /// truncates and stores the whole batch. Kafka does so only if the log is empty (KAFKA-6975), and otherwise fails
-    /// the replica until the next leader epoch.
+    /// the replica until the next leader epoch. This can hide a follower that stays outside the ISR, after
+    /// `Partition.appendRecordsToFollowerOrFutureReplica` has thrown. It needs logs whose batches have other bounds, so
+    /// they have diverged before.
     fn align_log_end_with(&mut self, cx: &mut Context<'_>, base_offset: Offset) {
         if base_offset >= self.log.end() {
             return;
@@ -221,7 +225,8 @@ impl PartitionSide<'_> {
         // A moved leader lacks the follower's last epoch. The follower truncates nothing, so its next fetch fails too (KAFKA-20961).
         //
         // Differs from Kafka: a follower backs off if its leader has moved to another log directory and lacks the
-        // follower's last epoch (KAFKA-20961). Kafka repeats the fetch without a backoff.
+        // follower's last epoch (KAFKA-20961). Kafka repeats the fetch without a backoff. It is stuck in both, so only
+        // the rate of its requests differs.
         if leader_end_offset == self.log.end() && cx.supplied(supplied::LEADER_MOVED).is_some() {
             return self.back_off(cx);
         }

@@ -102,7 +102,8 @@ pub fn on_alter_partition_response(mut at: PartitionSide<'_>, cx: &mut Context<'
         // at each ISR check (KAFKA-2729). Kafka 2.6: `Partition.maybeUpdateIsrAndVersion`.
         //
         // Differs from Kafka: in a search, a leader whose write of the ISR to ZooKeeper is refused makes no further
-        // attempt until it gets a new state from the controller. Kafka before 2.7 repeats the write with the same version.
+        // attempt until it gets a new state from the controller. Kafka before 2.7 repeats the write with the same
+        // version. Such a write fails each time, because the version of a znode only rises.
         Err(Code::InvalidUpdateVersion) if retries_zookeeper_write => leading.pending = None,
         // This error proves that the partition epoch was current and that nothing was written. That makes it
         // safe to return to the committed ISR.
@@ -277,7 +278,9 @@ impl PartitionSide<'_> {
     /// Retries the ISR expansion for followers whose fetch is delayed here.
     ///
     /// Differs from Kafka: in a search, a leader checks whether waiting followers can join the ISR whenever its own
-    /// state changes. In Kafka, the next fetch triggers that check, within 500 ms.
+    /// state changes. In Kafka, `Partition.maybeExpandIsr` runs only for a fetch, up to 500 ms later. This can hide
+    /// runs in which something else happens in between. We know no violation that needs one, because a search can
+    /// delay the fetch or the change instead.
     pub(super) fn retry_expansions(&mut self, cx: &mut Context<'_>) {
         let Role::Leader(leading) = &self.replica.role else {
             return;

@@ -168,7 +168,9 @@ pub(super) fn send_produce_response(
 /// `UnifiedLog.analyzeAndValidateProducerState`.
 ///
 /// Differs from Kafka: a leader recognises the retry of an idempotent plain `Producer` by its first record, anywhere in
-/// the log. Kafka compares sequence numbers with the last five batches.
+/// the log. Kafka compares sequence numbers with the last five batches. This can hide a duplicate after
+/// `ProducerStateManager` has lost or expired the entry. The clients `Idempotent` and `KafkaProducer` have sequence
+/// numbers.
 fn find_duplicate_batch(
     log: &Log,
     config: &Config,
@@ -192,6 +194,10 @@ fn find_duplicate_batch(
 }
 
 /// Handles a follower's fetch. Kafka: `ReplicaManager.fetchMessages`, `Partition.fetchRecords`.
+///
+/// Differs from Kafka: there are no fetch sessions (KIP-227), so each response has the high watermark. This hides
+/// `stale-follower`. The leader still handles each partition of a session, and only omits unchanged ones from its response
+/// (`CachedPartition.maybeUpdateResponseData`), so its own high watermark is not affected.
 pub fn on_fetch(mut at: PartitionSide<'_>, cx: &mut Context<'_>, follower: BrokerId, fetch: &Fetch) {
     if let Err(result) = at.validate_fetch(cx, follower, fetch) {
         return at.refuse_fetch(cx, follower, fetch, result);
@@ -343,7 +349,7 @@ impl PartitionSide<'_> {
     /// `KafkaApis.getCurrentLeader`.
     ///
     /// Differs from Kafka: in a search, an error does not name the new leader (KIP-951), because a client may ask any
-    /// broker at any time.
+    /// broker at any time. The hint of `KafkaApis.getCurrentLeader` only selects the next broker that a client tries.
     pub(super) fn current_leader(
         &self,
         cx: &Context<'_>,
@@ -381,17 +387,21 @@ impl PartitionSide<'_> {
         // A reassignment can add a replica within a leader epoch, and the follower may apply that first. The error makes
         // it retry. Kafka: `Partition.followerReplicaOrThrow`.
         //
-        // Differs from Kafka: a fetch from a broker without a replica always gets `UNKNOWN_LEADER_EPOCH`. Kafka responds
-        // with `NOT_LEADER_OR_FOLLOWER` if the fetch has no leader epoch, but the follower retries after both.
+        // Differs from Kafka: a fetch from a broker without a replica always gets `UNKNOWN_LEADER_EPOCH`. Kafka
+        // responds with `NOT_LEADER_OR_FOLLOWER` if the fetch has no leader epoch, but the follower retries after both.
+        // `Partition.followerReplicaOrThrow` throws before any state changes.
         if leading.peer(follower).is_none() {
             return Err(FetchResult::Error(Code::UnknownLeaderEpoch));
         }
         // The fetch comes from an earlier process of the follower, whose records may have been lost in the restart.
         // Kafka: `Replica.updateFetchStateOrThrow`.
         //
-        // Differs from Kafka: a leader refuses every fetch whose broker epoch is older than the follower's registration.
-        // Kafka does so only from 3.7 on (KAFKA-15221), only while that registration is unfenced, and only after it
-        // has checked the fetch offset. Otherwise it counts the fetch as the follower's progress.
+        // Differs from Kafka: a leader refuses every fetch whose broker epoch is older than the follower's
+        // registration. Kafka does so only from 3.7 on (KAFKA-15221), only while that registration is unfenced, and
+        // only after it has checked the fetch offset. Otherwise it counts the fetch as the follower's progress. From
+        // 3.7 on this hides no loss, because `Replica.updateFetchStateOrThrow` lets such a fetch pass only for a fenced
+        // broker, which is outside the ISR and needs a fetch with its new epoch to join. Under 3.5 and 3.6 it can hide
+        // a loss: a late fetch of an earlier process counts for a member of the ISR that has lost those records.
         let registered_epoch = self.cluster().broker(follower).map(|registration| registration.epoch);
         let is_stale = fetch.broker_epoch.is_some_and(|epoch| Some(epoch) < registered_epoch);
         if self.rules(cx).isr_broker_epoch().is_on() && is_stale {
@@ -498,7 +508,9 @@ impl PartitionSide<'_> {
     /// Raises the high watermark to the smallest log end offset in the maximal ISR. Kafka: `Partition.maybeIncrementLeaderHW`.
     ///
     /// Differs from Kafka: only members of the ISR, including proposed ones, hold the high watermark back. In Kafka, so
-    /// does a replica that has recently caught up.
+    /// does a replica that has recently caught up. That wait in `Partition.maybeIncrementLeaderHW` only lowers the high
+    /// watermark, and ends after `replica.lag.time.max.ms`, so it hides no loss. It can hide a write that times out,
+    /// and a loss of the model can need a longer delay in Kafka.
     pub(super) fn maybe_increment_high_watermark(&mut self, cx: &mut Context<'_>) {
         // The exception to the difference above: an old leader under a newer controller (KAFKA-15021).
         if self.awaits_stopped_follower(cx) {

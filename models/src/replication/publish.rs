@@ -145,7 +145,8 @@ pub(super) fn wait_for_leader(replica: &mut Replica, cx: &mut Context<'_>, parti
 ///
 /// Differs from Kafka: a power loss keeps the flushed batches and possibly some later ones, and the first lost batch
 /// may be torn. Small files, such as the epoch cache and the clean-shutdown marker, are durable as soon as they are
-/// written. On a real disk, any unflushed page can be lost.
+/// written. On a real disk, any unflushed page can be lost. This can hide a log with a gap (`segment-gap`), and an
+/// epoch cache or a marker that does not match its log.
 pub fn on_end(at: ReplicaSide<'_>, cx: &mut Context<'_>, end: End) {
     let down = at.replica.role == Role::Offline;
     let waits = down && at.replica.timers.is_armed(Timer::Checkpoint(at.partition));
@@ -201,7 +202,8 @@ fn lost_since(partition: Partition, before: &Log, log: &Log) -> Fact {
 /// Chooses, without a clock, whether the high watermark file is up to date when the process ends.
 ///
 /// Differs from Kafka: after a crash in a search, the high watermark on disk is either current or as old as its last
-/// write. Kafka writes it every 5 seconds, so it can also be a value in between.
+/// write. Kafka writes it every 5 seconds, so it can also be a value in between. This can hide a truncation to such a
+/// value, which needs a release before KIP-101 or a log without epochs.
 fn save_or_not(log: &mut Log, cx: &mut Context<'_>, down: bool) {
     let due = !down && cx.config().pace == TimeModel::Free && log.checkpoint_is_due();
     if due && cx.choose("high watermark on disk is old", 2) == 0 {

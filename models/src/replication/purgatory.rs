@@ -105,8 +105,10 @@ impl PartitionSide<'_> {
 
     /// Arms the timeouts of the delayed fetches.
     ///
-    /// Differs from Kafka: in a search, a follower's delayed fetch times out only if the response or the next fetch would
-    /// change something. In Kafka, it times out every 500 ms.
+    /// Differs from Kafka: in a search, a follower's delayed fetch times out only if the response or the next fetch
+    /// would change something. In Kafka, it times out every 500 ms. This hides no loss, because
+    /// `Partition.updateFollowerFetchState` checks the high watermark only for a new offset, and the model checks
+    /// expansions without a fetch.
     pub(super) fn arm_delayed_fetch_timeouts(&mut self, cx: &mut Context<'_>) {
         let high_watermark = self.log.high_watermark();
         let log_start_offset = self.log.start();
@@ -213,7 +215,8 @@ pub(super) fn fail_delayed_produces(
 /// Fails the delayed fetches of a leader that steps down. Kafka: `DelayedFetch.tryComplete`.
 ///
 /// Differs from Kafka: a leader that steps down responds to a follower's waiting fetch only if that fetch has no leader
-/// epoch. Kafka responds to all, but the follower fetches again in the next epoch anyway.
+/// epoch. Kafka responds to all, but the follower fetches again in the next epoch anyway. Until then,
+/// `AbstractFetcherThread.processFetchRequest` only delays or fails the partition after the error, and changes no log.
 pub(super) fn fail_delayed_fetches(
     cx: &mut Context<'_>,
     rules: Rules<'_>,

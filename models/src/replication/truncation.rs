@@ -138,8 +138,10 @@ pub(super) fn offset_truncation_state(
 impl PartitionSide<'_> {
     /// Starts to fetch from a new leader, or in a new leader epoch. Kafka: `AbstractFetcherThread.partitionFetchState`.
     ///
-    /// Differs from Kafka: a follower sends the first request of a new leader epoch immediately. If the leader is the same
-    /// broker, Kafka's fetcher thread first waits for the response to its request in flight.
+    /// Differs from Kafka: a follower sends the first request of a new leader epoch immediately. If the leader is the
+    /// same broker, Kafka's fetcher thread first waits for the response to its request in flight. This hides no run,
+    /// because a search can delay the new request until the old response has arrived, which
+    /// `AbstractFetcherThread.processFetchRequest` handles in the same way.
     pub(super) fn start_fetching(&mut self, cx: &mut Context<'_>) {
         match self.rules(cx).truncation() {
             // Before KIP-101: `ReplicaManager.makeFollowers`. A follower's high watermark lags behind the leader's, so

@@ -15,7 +15,8 @@ pub use self::ControlledShutdowns as Departures;
 /// one that each active broker has reported. The model keeps only the outcome, so that equivalent states compare equal.
 ///
 /// Differs from Kafka: heartbeats contain no metadata offsets. A heartbeat that is in flight while its broker reads the
-/// records of a controlled shutdown therefore confirms them.
+/// records of a controlled shutdown therefore confirms them. Only timed runs use this, where a shutdown can end one
+/// heartbeat early.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
 pub struct ControlledShutdowns(SmallVec<[Debt; 2]>);
 

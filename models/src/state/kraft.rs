@@ -16,7 +16,7 @@ use crate::terms::{BrokerId, Timer};
 /// State of the controller.
 ///
 /// Differs from Kafka: a single KRaft controller commits instantly and never fails, so use three to study the failure
-/// of a controller.
+/// of a controller. It hides each run in which a decision is reverted or a request reaches a former controller.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub struct Controller {
     /// Metadata, including the latest decisions.

@@ -16,7 +16,8 @@ pub use crate::terms::Batch;
 /// A partition's log on one broker. Kafka: `UnifiedLog`, `LeaderEpochFileCache`.
 ///
 /// Differs from Kafka: replication and recovery treat a log as one segment without gaps, unless it is tiered. Recovery
-/// begins at the flushed end, whereas Kafka begins at the start of a segment.
+/// begins at the flushed end, whereas Kafka begins at the start of a segment. This hides `segment-gap`, and can hide
+/// other losses at the bounds of segments.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
 pub struct Log {
     journal: Journal<Batch>,
@@ -37,7 +38,7 @@ pub struct Log {
     /// The partition's entry in `log-start-offset-checkpoint`, or the base offset of the first segment.
     ///
     /// Differs from Kafka: the log start offset is written to disk together with the high watermark. Kafka writes it
-    /// once a minute.
+    /// once a minute. This can hide deleted records that return after a crash.
     saved_start: Offset,
     segments: Option<Box<LocalSegments>>,
     #[serde(skip)]
@@ -238,7 +239,7 @@ impl Log {
     /// Returns at most `most` readable batches, starting with the one that contains `from`.
     ///
     /// Differs from Kafka: a fetch from the offset of a torn batch returns no records. Kafka returns an error, and the
-    /// follower retries for ever.
+    /// follower retries for ever. This can hide an error of a consumer. The follower makes no progress in either.
     pub fn read(&self, from: Offset, most: u8) -> SmallVec<[Batch; 1]> {
         self.read_from(from).iter().take(usize::from(most)).cloned().collect()
     }
@@ -326,7 +327,7 @@ impl Log {
     /// `UnifiedLog.truncateTo`.
     ///
     /// Differs from Kafka: after a truncation inside a batch, the log ends with the previous batch. In Kafka it ends at
-    /// the offset of the truncation, after a gap.
+    /// the offset of the truncation, after a gap. This can hide a replica that lacks the records in that gap.
     pub fn truncate(&mut self, to: Offset) {
         if to < self.local_base() {
             // The remote records below the target are forgotten with the epoch cache.

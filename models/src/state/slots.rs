@@ -610,7 +610,8 @@ fn migration_lanes(config: &Config, part: &Part, lanes: &mut Vec<(Node, Node, La
 /// The lanes between transaction coordinators and leaders, which any two brokers may be.
 ///
 /// Differs from Kafka: between two brokers, the transaction requests of one and the responses of the other share a
-/// connection. In Kafka they have one each.
+/// connection. In Kafka they have one each. This can hide a run in which such a request overtakes a response, or a
+/// response a request.
 fn of_transactions(config: &Config) -> impl Iterator<Item = (Node, Node, Lane)> + '_ {
     let used = config.coordination.iter().filter(|own| !own.transactions.is_empty());
     let senders = used.flat_map(|_| config.broker_ids());
@@ -656,7 +657,8 @@ fn of_controller(config: &Config, broker: BrokerId) -> impl Iterator<Item = (Nod
 /// Adds the lanes for ISR changes: to ZooKeeper, or to a controller on any broker.
 ///
 /// Differs from Kafka: with ZooKeeper, a broker's ISR requests to another broker share a connection with its responses
-/// to that broker. In Kafka they have one each.
+/// to that broker. In Kafka they have one each. This can hide a run in which one overtakes the other, which needs a
+/// change of the controller.
 fn alter_lanes(config: &Config, leader: BrokerId, partition: Partition, lanes: &mut Vec<(Node, Node, Lane)>) {
     let (me, lane) = (Node::Broker(leader), Lane::Alter(partition));
     let asks_a_controller = |id| config.rules(id).isr_authority() == IsrAuthority::AlterPartition;

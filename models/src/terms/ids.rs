@@ -44,7 +44,7 @@ numbers! {
     /// The id of a topic (KIP-516).
     ///
     /// Differs from Kafka: in a trace, the id of a topic counts the topics that were deleted under the same name. Kafka
-    /// uses a random UUID.
+    /// uses a random UUID. `ReplicaManager.hasConsistentTopicId` only tests ids for equality, so this hides nothing.
     TopicId(u8) "id ";
     /// An offset in a log. As an end offset, it is the one after the last record.
     Offset(u32) "";
@@ -55,7 +55,9 @@ numbers! {
     /// The broker epoch.
     ///
     /// Differs from Kafka: a broker epoch counts the broker's starts, or its sessions with ZooKeeper, so that
-    /// equivalent states compare equal. KRaft uses the metadata offset of the registration (KIP-631).
+    /// equivalent states compare equal. KRaft uses the metadata offset of the registration (KIP-631). The two orders
+    /// differ only if the controller handles registrations in another order than that of the starts, which hides
+    /// `late-registration`.
     BrokerEpoch(u16) "life ";
     /// The directory id of a broker's disk. Formatting the disk creates a new one (KIP-858).
     Directory(u8) "dir ";

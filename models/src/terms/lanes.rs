@@ -9,7 +9,8 @@ use super::{Partition, members};
 /// The connections between two nodes. Each is FIFO; there is no order between them.
 ///
 /// Differs from Kafka: each partition has its own connections for fetches and ISR changes, and they can fail alone.
-/// Kafka puts all partitions of two brokers into one request, so the model allows more orders of events than Kafka.
+/// Kafka puts all partitions of two brokers into one request, so the model allows more orders of events than Kafka. It
+/// can hide one partition that blocks another in a shared request, as in `AlterPartitionManager`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub enum Lane {
     /// Registration, heartbeats, and their responses.

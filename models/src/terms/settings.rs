@@ -61,8 +61,8 @@ pub struct TopicSettings {
 impl TopicSettings {
     /// Kafka's defaults. A topic with these values has no `ConfigRecord` in the metadata log.
     ///
-    /// Differs from Kafka: setting a topic to a default value counts as not setting it. Kafka's tools list it as set,
-    /// but it has the same effect.
+    /// Differs from Kafka: setting a topic to a default value counts as not setting it. Kafka's tools list it as set.
+    /// For `min.insync.replicas`, Kafka also clears the ELR, so this can hide a run of `min-isr` or `forgotten-elr`.
     pub const STOCK: Self = Self {
         min_isr: 1,
         unclean: UncleanElection::Refused,

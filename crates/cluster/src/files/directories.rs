@@ -1,7 +1,8 @@
 //! Brokers with several log directories (`log.dirs`), and `kafka-log-dirs`.
 //!
 //! Differs from Kafka: a replica moves between log directories instantly, and all directories of a broker fail
-//! together. In Kafka, a move takes time and can be throttled, and one directory can fail alone.
+//! together. In Kafka, a move takes time and can be throttled, and one directory can fail alone. This hides
+//! `moved-directory`, and can hide losses after the failure of one directory.
 
 use std::collections::BTreeMap;
 

@@ -15,7 +15,8 @@
 //! | `listing` | prints files for `ls` and `kafka-dump-log` |
 //!
 //! Differs from Kafka: the timestamp of a record, and thus its age for retention, is the time at which the leader
-//! appended it. By default, Kafka uses the timestamp that the producer has set.
+//! appended it. By default, Kafka uses the timestamp that the producer has set. This can hide records that expire early
+//! because of an old timestamp.
 
 mod directories;
 mod listing;

@@ -127,7 +127,7 @@ impl LogManager<'_, '_> {
     /// Fires the timers that are due, and returns their tasks. A suspended process leaves them out.
     ///
     /// Differs from Kafka: a paused broker skips the checks of retention that fall into its pause. Kafka runs the check
-    /// when it resumes.
+    /// when it resumes. This can hide a deletion right after the pause.
     pub(crate) fn take_due_tasks(&mut self) -> Vec<LogTask> {
         let now = self.core.now();
         let world = self.core.world();
@@ -162,7 +162,8 @@ impl LogManager<'_, '_> {
     /// Returns false for the tasks that a cluster with external clients leaves out, because segments take as much memory as the records.
     ///
     /// Differs from Kafka: with real clients, followers run no retention check, to save memory, and only adopt the
-    /// leader's log start offset. Tiered topics are an exception. In Kafka, each replica runs the check.
+    /// leader's log start offset. Tiered topics are an exception. In Kafka, each replica runs the check. This can hide
+    /// a new leader that has deleted more than its predecessor.
     fn is_worth_running(&self, task: Task, (broker, partition): Place, settings: &LogSettings) -> bool {
         if !self.core.settings.has_external_clients() || self.core.world().config().tier_settings(partition).is_some() {
             return true;

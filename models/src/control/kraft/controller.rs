@@ -92,8 +92,10 @@ pub(crate) fn register(
         // Ignores a late request of an earlier process.
         //
         // Differs from Kafka: the controller ignores a registration from an earlier process of a broker, which the
-        // fault `late` can deliver. Kafka has no such check, because its event queue keeps the requests of successive
-        // processes in order.
+        // fault `late` can deliver. `ClusterControlManager.registerBroker` accepts it if the current process has no
+        // session, as before its first heartbeat. This hides `late-registration`, in which that process stays fenced.
+        // Such a registration counts as an unclean shutdown, so it can also hide the removal of a complete replica from
+        // the ELR.
         return;
     }
     let same_life = known.is_some_and(|known| known.epoch == epoch);
@@ -600,7 +602,8 @@ impl ControllerSide<'_> {
             Some(leader) if leader != Some(from) => Err(Code::NewLeaderElected),
             // Differs from Kafka: an ISR change that raises the leader epoch gets the error `NEW_LEADER_ELECTED`. Kafka
             // responds with the new epoch, and the leader ignores that response. In both cases the leader waits for new
-            // metadata.
+            // metadata. It keeps its proposal pending until then (`Partition.handleAlterPartitionUpdate`,
+            // `handleAlterPartitionError`).
             Some(_) | None if state.leader_epoch != alter.leader_epoch => Err(Code::NewLeaderElected),
             Some(_) | None => Ok((state.isr.clone(), state.partition_epoch)),
         }
@@ -611,7 +614,9 @@ impl ControllerSide<'_> {
 /// Kafka: `QuorumController.maybeFenceStaleBrokerPeriodNs`.
 ///
 /// Differs from Kafka: a broker whose session has expired can register again only after the controller's next check of
-/// sessions. In Kafka it can do so immediately, up to an eighth of the timeout earlier.
+/// sessions. In Kafka it can do so immediately, up to an eighth of the timeout earlier. In a search, the check can
+/// follow the expiry at once. That still hides a registration before the fencing, but
+/// `ClusterControlManager.registerBroker` then removes the previous process from the ISRs itself, from 4.0 on.
 pub(crate) fn until_looked_for(config: &Config) -> Since<Kafka> {
     if config.pace == TimeModel::Clock && config.controller_rules().periodic_tasks().is_on() {
         Since::Beat(Moment::Active, Span::from_us(config.times.session.as_us() / 8))

@@ -29,7 +29,8 @@ pub fn on_heartbeat(
         .filter(|known| known.epoch == epoch)
     else {
         // Differs from Kafka: a broker that has been unregistered may shut down immediately. Kafka rejects its
-        // heartbeats, so its shutdown waits for a timeout.
+        // heartbeats, so its shutdown waits for a timeout. `BrokerServer.shutdown` then ends cleanly, too, so this can
+        // hide only a slow shutdown.
         let may_end = requested_state == RequestedState::ShutDown && at.controller.cluster.is_unregistered(id, epoch);
         let standing = if may_end {
             Standing::ShutDownNow
@@ -96,7 +97,9 @@ impl ControllerSide<'_> {
     /// Returns true if a broker that shuts down and leads no partition must wait until others have read the records of its shutdown.
     ///
     /// Differs from Kafka: in a search, a stopping broker may exit as soon as it leads no partition. Kafka first waits
-    /// until the other brokers have read the records of the shutdown.
+    /// until the other brokers have read the records of the shutdown. This hides no loss, because a search can delay
+    /// the response for as long as `BrokerHeartbeatManager.calculateNextBrokerState` would wait. It can hide a shutdown
+    /// that waits for a broker which reads no metadata.
     fn awaits_others(&mut self, cx: &mut Context<'_>, id: BrokerId, end: Offset) -> bool {
         let moves = cx.config().controller_rules().shutdown_target() == ShutdownTarget::Moving;
         let others = self.other_active_brokers(id);

@@ -268,7 +268,9 @@ impl ControllerSide<'_> {
         }
         if known.unclean != settings.unclean {
             // Differs from Kafka: enabling unclean elections triggers one immediately in each partition without a
-            // leader. From 3.9 on, Kafka finds these partitions by a periodic scan, within five minutes.
+            // leader. From 3.9 on, Kafka finds these partitions by a periodic scan, within five minutes. This can hide
+            // a partition that stays offline until `ReplicationControlManager.maybeElectUncleanLeaders` runs. A search
+            // reaches a later election by giving the command later.
             for partition in self.partitions_where(|state| state.leader.is_none()) {
                 self.change(cx, &mut batch, partition, PartitionTarget::default());
             }
@@ -285,7 +287,8 @@ impl ControllerSide<'_> {
     /// `ReplicationControlManager.replay(ClearElrRecord)`.
     ///
     /// Differs from Kafka: a topic keeps its ELR when it is given the `min.insync.replicas` that it already inherits
-    /// from the cluster. Kafka clears the ELR.
+    /// from the cluster. Kafka clears the ELR. This can hide a run of `min-isr` or `forgotten-elr`, which a command
+    /// with another value shows.
     fn set_min_isr(
         &mut self,
         cx: &mut Context<'_>,

@@ -178,7 +178,8 @@ impl LogFiles {
     /// Runs a task on the files of a replica.
     ///
     /// Differs from Kafka: only the leader applies the limits of retention, and followers delete the segments below its
-    /// log start offset. In Kafka, each replica applies them.
+    /// log start offset. In Kafka, each replica applies them. This can hide a new leader that has deleted more than its
+    /// predecessor.
     pub fn run(&mut self, task: Task, now: i64, standing: Standing, settings: &LogSettings) -> Option<Cleaned> {
         match task {
             Task::Compaction => {

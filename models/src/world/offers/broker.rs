@@ -42,7 +42,8 @@ pub(super) fn of_life(config: &Config, id: BrokerId, life: &Life, out: &mut Offe
         let offer = end(config, offer, id, End::Kill).step(me, Input::Local(Local::Disk(Disk::Failed)));
         hosting::storage_failed(config, offer, id)
     });
-    // Differs from Kafka: a full disk halts its broker immediately. In Kafka, the next append does.
+    // Differs from Kafka: a full disk halts its broker immediately. In Kafka, the next append does. This can hide what
+    // a broker does until then, and a batch that is written in part.
     fault(Event::FillDisk(id), Fault::FullDisk, &|offer| {
         end(config, offer, id, End::Kill)
     });
@@ -122,7 +123,8 @@ fn of_a_broker_that_is_down(config: &Config, id: BrokerId, life: &Life, out: &mu
 /// process ends at once, which equals a kill if it writes no clean shutdown marker.
 ///
 /// Differs from Kafka: a broker loads all its logs in one step, and a stop before that step counts as a stop during
-/// recovery. Kafka's recovery can be interrupted anywhere.
+/// recovery. Kafka's recovery can be interrupted anywhere. This can hide a loss by a crash between the truncation of a
+/// segment and that of its epoch cache, or between two logs.
 fn stops_while_loading(config: &Config, id: BrokerId, life: &Life) -> bool {
     let releases = &config.releases;
     let has_fix = |release| releases.rules(release, &releases.levels).marker_after_loading.is_on();
@@ -238,8 +240,10 @@ fn close(config: &Config, me: Node, (from, to, lane): (Node, Node, Lane), add: &
         add(Slot::Queue(to, from, lane), Op::Reset);
     } else {
         // Differs from Kafka: when a broker dies, its messages in flight are lost, unless the fault `late` has delayed
-        // one. With KRaft, other brokers see no disconnect. In Kafka they do, but they wait for new metadata in any
-        // case.
+        // one. With KRaft, other brokers see no disconnect. In Kafka they do, and `AbstractFetcherThread` retries, but
+        // the next process leads only in a new epoch, for which they need new metadata. This can hide a run in which a
+        // message arrives after the crash, but delivering it just before the crash leaves its receiver in the same
+        // state.
         add(slot, Op::Drop);
         if to == me {
             add(slot, if lane == Lane::Channel { Op::Keep } else { Op::Refuse });
