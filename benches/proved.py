@@ -174,6 +174,7 @@ def section(preset: str, rows: list[Row]) -> str:
 Of {len(rows)} pairs, safety holds for {holding}, is violated for {violated}, and is undecided for {len(rows) - holding - violated}.
 Liveness is violated for {stuck}. A loss that Kafka accepts was found for {losing} pairs, and ruled out for {lossless}.
 Of the {len(crashing)} pairs with a fault that ends a process, {whole} hold fully, and {cured} more do with the fixes.
+Each search had at most {max((row["limit"] for row in rows), default=0)} seconds of processor time.
 
 | | {" | ".join(FAULTS)} |
 |---|{"---|" * len(FAULTS)}
@@ -200,6 +201,7 @@ Each cell of the tables is one [exhaustive check](checking.md#model-checking) of
 and with all properties that Kafka promises.
 A cell says nothing about more faults, records or partitions, or about operator commands and snapshots.
 It is a statement about the model, which [differs from Kafka](fidelity.md) in known ways.
+No cell covers [`unregistered-follower`](findings/unregistered-follower.md), whose race is closed.
 
 ```ron proved.ron
 {scenario}
