@@ -2,7 +2,7 @@
 
 use models::terms::{BrokerId, Node};
 
-use crate::cluster::{Call, CallStage, Cluster, Ending, PendingId, Session, Stage};
+use crate::cluster::{ArmedTimer, Call, CallStage, Cluster, Ending, PendingId, Session, Stage};
 use crate::event::Event;
 
 impl Cluster {

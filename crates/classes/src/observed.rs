@@ -7,9 +7,8 @@ use sim_formats::trace::Violated;
 
 use crate::Error;
 use crate::action::{Action, Api, Link};
-use crate::cluster::{Call, CallStage, Cluster, PendingId};
+use crate::cluster::{BREAKABLE, Call, CallStage, Cluster, PendingId};
 use crate::event::Event;
-use crate::offers::BREAKABLE;
 use crate::run::{Run, Step};
 use crate::setup::Setup;
 

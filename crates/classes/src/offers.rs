@@ -3,7 +3,7 @@
 use models::message::Command;
 use models::terms::{BrokerId, ClientId, Fault, Node, Partition, UncleanElection};
 
-use crate::action::{Action, Api, ControllerTask, Cost, Link, Timer};
+use crate::action::{Action, Api, Batches, ControllerTask, Cost, Link, Timer};
 use crate::cluster::{BREAKABLE, Broker, CallStage, Cluster, Race, Session, Stage};
 use crate::run::Run;
 

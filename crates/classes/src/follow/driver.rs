@@ -5,8 +5,7 @@ use std::collections::BTreeMap;
 use super::Bridge;
 use crate::Error;
 use crate::action::{Action, Link};
-use crate::cluster::{Call, CallStage, Cluster, PendingId};
-use crate::offers::BREAKABLE;
+use crate::cluster::{BREAKABLE, Call, CallStage, Cluster, PendingId};
 use crate::run::Run;
 
 /// A run whose steps return no error. After a failure of the JVM no step is possible, and [`Driver::check`] returns the failure.
