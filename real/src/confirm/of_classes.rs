@@ -8,8 +8,8 @@ use models::fact::Fact;
 use models::message::{Command as Given, Election};
 use models::terms::ids::{BrokerId, ClientId, LeaderEpoch, Node, Offset, Partition, RecordId};
 use sim_classes::action::{Action, Api, ControllerTask, Link, Timer};
-use sim_classes::cluster::{Call, CallStage, Cluster, Session, Stage};
-use sim_classes::event::{Event, PendingId};
+use sim_classes::cluster::{Call, CallStage, Cluster, PendingId, Session, Stage};
+use sim_classes::event::Event;
 use sim_classes::narrate::{entry, is_quiet};
 use sim_classes::observed::{ObservedRun, ObservedStep};
 use sim_core::Span;
@@ -367,7 +367,8 @@ impl<'p> Planner<'p> {
                         .extend(first.map(|first| Act::Await(Subject::Response(first.to_string()), expected)));
                 }
                 (Node::Broker(from), Node::Broker(to), Api::Fetch) if own != Some(id) || is_timeout => {
-                    if step.after.broker(to).is_serving() && self.hold(step, id, (from, to)) {
+                    let is_held = step.after.broker(to).is_serving() && self.hold(step, id, (from, to));
+                    if is_held {
                         self.pass((from, to), Reply::Hold);
                     }
                 }

@@ -360,5 +360,5 @@ pub(super) fn keep_trace(
     };
     let trace = TraceFile::record(&run)?;
     let folder = call.settings.out().to_owned();
-    Ok(traces::keep(&trace, &folder, name, call.out)?)
+    traces::keep(&trace, &folder, name, call.out)
 }
