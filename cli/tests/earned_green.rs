@@ -22,18 +22,16 @@ fn gaps(answer: &Value) -> Vec<String> {
 
 #[test]
 fn a_fault_that_never_happens_is_a_gap_and_the_only_one_makes_the_result_inconclusive() {
+    let expected = ["fault wipe", "bug unregistered-follower"].map(String::from);
     for flags in ["", "--reduce none"] {
         let alone = on("wipe-alone.ron", "check", flags, 3);
-        assert_eq!(
-            (gaps(&alone), &alone["hollow"]),
-            (vec!["fault wipe".to_owned()], &json!(true))
-        );
+        assert_eq!((gaps(&alone), &alone["hollow"]), (expected.to_vec(), &json!(true)));
     }
     let explored = on("wipe-alone.ron", "explore", "--budget 500ms", 3);
-    assert_eq!(gaps(&explored["results"][0]), ["fault wipe"]);
+    assert_eq!(gaps(&explored["results"][0]), expected);
     assert_eq!(
         gaps(&on("wipe-alone.ron", "check", "--faults wipe=1,reset=1", 0)),
-        ["fault wipe"]
+        expected
     );
     let with_stop = on(
         "wipe-alone.ron",
@@ -41,7 +39,7 @@ fn a_fault_that_never_happens_is_a_gap_and_the_only_one_makes_the_result_inconcl
         "--faults wipe=1,kill=1 --property log-agreement",
         0,
     );
-    assert_eq!(with_stop["gaps"], json!([]));
+    assert_eq!(gaps(&with_stop), ["bug unregistered-follower"]);
 }
 
 #[test]

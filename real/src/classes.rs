@@ -28,6 +28,7 @@ const MEMORY_FOLDER: &str = "/dev/shm";
 
 /// How long the JVMs are going to run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum Duration {
     /// The optimising compiler would cost more than it saves.
     Seconds,

@@ -76,7 +76,7 @@ pub struct Explore {
     /// Keep the trace as found. Known defects are then not recognised.
     #[arg(long, hide_short_help = true)]
     pub no_shrink: bool,
-    /// Run Kafka's own classes in place of the model: a version such as 4.4.0, a release's folder, or a built checkout.
+    /// Run Kafka's own classes instead of the model: a version such as 4.4.0, a release's folder, or a built checkout.
     ///
     /// It needs a JDK and Maven. --runs is then the number of runs of one search (default: 3000), and each job is a JVM.
     #[arg(long, value_name = "KAFKA", conflicts_with_all = ["save", "shard", "sampler", "control_plane"])]

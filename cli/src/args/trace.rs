@@ -26,7 +26,7 @@ pub struct Run {
     /// Cluster for a file with commands: a compose file, properties files, manifests, their folder, or a scenario; repeatable.
     #[arg(long, value_name = "FILE", conflicts_with = "brokers")]
     pub from: Vec<String>,
-    /// Run Kafka's own classes in place of the model: a version such as 4.4.0, a release's folder, or a built checkout.
+    /// Run Kafka's own classes instead of the model: a version such as 4.4.0, a release's folder, or a built checkout.
     #[arg(long, value_name = "KAFKA")]
     pub kafka: Option<String>,
     /// Seed of the run.

@@ -1,8 +1,7 @@
 //! `sim run` and `sim replay` on Kafka's own classes: a file of steps, a trace of the model, or a scenario without faults.
 
-use checker::narrate::{Diff, Layout, Messages, ReplayedTrace};
+use checker::narrate::{Diff, Layout, Messages};
 use real::classes::Duration;
-use sim_classes::narrate::{entry, is_quiet};
 use sim_classes::observed::ObservedRun;
 use sim_classes::steps::{ask_model, without_faults};
 use sim_formats::scenario::schema::Scenario;
@@ -10,7 +9,8 @@ use sim_steps::Steps;
 use sim_text::input::quote::quoted;
 
 use super::Outcome;
-use super::report::{StepsReport, ToldStep};
+use super::report::StepsReport;
+use super::told::tell;
 use crate::args::{OnOff, Replay, Run};
 use crate::classes::{self, PlayedSteps};
 use crate::commands::Call;
@@ -194,25 +194,4 @@ fn report<'r>(
         kafka: Some(version),
         in_model: None,
     }
-}
-
-/// Returns each step in words. One that changes only the messages in flight has no rows, unless `is_named` holds for its number.
-pub(super) fn tell(run: &ObservedRun, layout: Layout, is_named: impl Fn(usize) -> bool) -> Vec<ToldStep> {
-    // The columns take only the names of nodes from a trace, so one without steps will do.
-    let names = ReplayedTrace::of(run.config(), run.setup.built().initial().values(), &[]);
-    let names = names.unwrap_or_else(|_| unreachable!("a trace without steps cannot get stuck"));
-    let told = run.steps().map(|step| {
-        let entry = entry(step);
-        // A cluster that settles sends many heartbeats and empty fetches.
-        let is_shown = is_named(step.number) || layout.messages == Messages::Shown || !is_quiet(step);
-        ToldStep {
-            rows: if is_shown {
-                entry.render(&names, layout)
-            } else {
-                String::new()
-            },
-            sentence: entry.sentence,
-        }
-    });
-    told.collect()
 }

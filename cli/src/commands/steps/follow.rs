@@ -49,7 +49,7 @@ pub fn run(call: &mut Call<'_>, (trace, given): (TraceFile, &str), kafka: &str, 
         version: kafka.version(),
         expected,
         followed: &followed,
-        told: super::classes::tell(&run, layout, |_| false),
+        told: super::told::tell(&run, layout, |_| false),
         run: &run,
     };
     call.answer(&report, report.exit())

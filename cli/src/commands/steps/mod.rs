@@ -5,6 +5,7 @@ pub mod compare;
 mod follow;
 mod report;
 pub mod run;
+mod told;
 
 use serde_json::{Value, json};
 use sim_formats::trace::Violated;

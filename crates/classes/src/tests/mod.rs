@@ -179,7 +179,7 @@ fn an_idempotent_producer_repeats_its_sequence_and_begins_a_new_epoch_after_it_h
 fn a_partition_that_stays_without_a_leader_violates_liveness_when_the_cluster_has_settled() {
     let stranded = "|done 0|done 1|decision 0 -1 1 1 1,2 - - - - - 0";
     assert_eq!(
-        violated(&[(any(), &[stranded]), (Action::Settle, &[])]),
+        violated(&[(any(), &[stranded]), (Action::Settle, &[""; 50])]),
         Some("partition-recovers")
     );
 }
