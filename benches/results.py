@@ -143,10 +143,12 @@ def page(data):
     clusters = [[row["brokers"], row["partitions"], *cost(row)] for row in data["clusters"]]
     grown = [[row["topics"], 5 * row["topics"], *cost(row)] for row in data["growth"]]
     explored, sampled, recorded = data["exploration"], data["sampling"]["samplers"], data["recordings"]
+    # A new measurement writes the data without this key.
+    outdated = f"\n{data['outdated']}" if "outdated" in data else ""
     return f"""# Results
 
 `benches/results.py` writes this page, and [the benchmarks](../benches/README.md#methods) describe each method in full.
-Counts are the same on every machine. Times are those of one run, so treat them as approximate.
+Counts are the same on every machine. Times are those of one run, so treat them as approximate.{outdated}
 
 {START}
 
