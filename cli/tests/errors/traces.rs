@@ -92,13 +92,13 @@ fn files_that_are_no_trace() {
         &folder,
         "replay word.trace.ron",
         expect![[r#"
-        error[trace]: `Kil` is not an action of this build
-         --> word.trace.ron:37:24
-           |
-        37 |         (8,Environment(Kil((1))),[],"bd65d1c7b23ff353","kill broker 1"),
-           |                        ^^^
-        exit 4
-    "#]],
+            error[trace]: `Kil` is not an action of this build
+             --> word.trace.ron:37:24
+               |
+            37 |         (8,Environment(Kil((2))),[],"59c1c3caf1269a5d","kill broker 2"),
+               |                        ^^^
+            exit 4
+        "#]],
     );
     let lost: Vec<&str> = text
         .lines()
@@ -134,9 +134,9 @@ fn a_trace_in_which_one_decision_was_changed() {
         "shrink edited.trace.ron",
         expect![[r#"
             error[replay]: step 8 no longer fits this build
-              recorded  kill broker 1, digest bd65..
-              now       digest 59c1..   (it does: faults spend kill; broker 1 -> broker 2 fetch p0 refuse; broker 2 -> broker 1 fetch p0 drop; broker 2 -> controller control drop; and 11 more)
-              recorded by sim 0.3.0 with rules hw-truncation revision 6; this is 0.3.0 with revision 6
+              recorded  kill broker 2, digest 59c1..
+              now       digest bd65..   (it does: faults spend kill; broker 1 -> controller control drop; controller -> broker 1 control refuse; controller -> broker 1 metadata refuse; and 11 more)
+              recorded by sim 0.3.0 with rules hw-truncation revision 7; this is 0.3.0 with revision 7
               try       sim replay edited.trace.ron --renew
               = help: `sim replay edited.trace.ron` shows the trace as it was recorded
             exit 5
@@ -144,11 +144,11 @@ fn a_trace_in_which_one_decision_was_changed() {
     );
     let fetch = text
         .lines()
-        .find(|line| line.trim_start().starts_with("(4,"))
-        .expect("it has a fourth step");
+        .find(|line| line.trim_start().starts_with("(5,"))
+        .expect("it has a fifth step");
     let nowhere = fetch.replace(
-        "(4,Deliver(Queue(Broker((1)),Broker((3))",
-        "(4,Deliver(Queue(Broker((1)),Broker((2))",
+        "(5,Deliver(Queue(Broker((1)),Broker((3))",
+        "(5,Deliver(Queue(Broker((1)),Broker((2))",
     );
     assert_ne!(fetch, nowhere);
     folder.write("nowhere.trace.ron", text.replace(fetch, &nowhere));
@@ -156,10 +156,10 @@ fn a_trace_in_which_one_decision_was_changed() {
         &folder,
         "shrink nowhere.trace.ron",
         expect![[r#"
-            error[replay]: step 4 no longer fits this build
+            error[replay]: step 5 no longer fits this build
               recorded  deliver broker 1 -> broker 3 fetch p0: Fetched 0 [m1@0 e0] hw 0, digest 66b0..
               now       not possible here
-              recorded by sim 0.3.0 with rules hw-truncation revision 6; this is 0.3.0 with revision 6
+              recorded by sim 0.3.0 with rules hw-truncation revision 7; this is 0.3.0 with revision 7
               try       sim replay nowhere.trace.ron --renew
               = help: `sim replay nowhere.trace.ron` shows the trace as it was recorded
             exit 5
@@ -313,7 +313,7 @@ fn a_file_that_is_there_already_is_not_written_over() {
         .find(|path| path.starts_with("out/"))
         .expect("it was kept there");
     folder.write(&path, "mine\n");
-    let ran = folder.line("explore tour --preset hw-truncation");
+    let ran = folder.line("explore tour --preset hw-truncation --seed 7");
     assert_eq!(ran.code, 0);
     assert_eq!(folder.read(&path), "mine\n");
     assert_eq!(ran.stderr, format!("{path} is another trace and is not replaced\n"));
