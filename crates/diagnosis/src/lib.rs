@@ -3,7 +3,7 @@
 //! | module | job |
 //! |---|---|
 //! | [`known`] | the known defects and accepted risks with their signatures, from `known.ron` |
-//! | [`case`], [`mark`], [`small`] | a violation with its scenario, the events of its trace, and the scenario that has only these |
+//! | [`case`], [`mark`], [`skips`], [`small`] | a violation with its scenario, the events of its trace, and the scenario that has only these |
 //! | [`search`] | a bounded search that goes on past known defects |
 //! | [`gaps`] | what a search without a violation has not exercised |
 //! | [`triage`] | the seeds of `sim explore`, which go on past them, too |
@@ -17,6 +17,7 @@ pub mod known;
 pub mod mark;
 pub mod migration_marks;
 pub mod search;
+pub mod skips;
 pub mod small;
 pub mod sweep;
 pub mod triage;

@@ -25,6 +25,7 @@ use sim_core::{Action, Op, Scratch};
 
 use crate::case::Case;
 use crate::migration_marks::{MigrationMark, MigrationMarks};
+use crate::skips::Skips;
 
 /// A kind of event in a trace.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
@@ -104,6 +105,8 @@ pub enum Mark {
     Migration(MigrationMark),
     /// Metadata makes a leader drop its pending ISR change, although its partition epoch stays the same.
     DroppedProposal,
+    /// The record of the violation was deleted before the replica that now leads has fetched it.
+    SkippedByLeader,
 }
 
 /// Collects the marks of a run, step by step.
@@ -112,6 +115,7 @@ struct Marks {
     rebuilding: BTreeSet<(Node, Partition)>,
     /// The replicas whose disks have lost anything.
     damaged: BTreeSet<(Partition, BrokerId)>,
+    skips: Skips,
     migration: Option<MigrationMarks>,
 }
 
@@ -123,6 +127,7 @@ pub(crate) fn marks(case: &Case) -> BTreeSet<Mark> {
         found: BTreeSet::from_iter(built.config.has_zookeeper().then_some(Mark::ZooKeeper)),
         rebuilding: BTreeSet::new(),
         damaged: BTreeSet::new(),
+        skips: Skips::default(),
         migration: MigrationMarks::of(&world),
     };
     for decision in &case.found.decisions {
@@ -166,6 +171,7 @@ impl Marks {
         self.found
             .extend(scratch.ops.iter().filter_map(|(_, op)| of_effect(op)));
         self.note_removals(action, scratch, after);
+        self.note_skips(before, after);
         for replica in outsiders
             .into_iter()
             .filter(|replica| is_incomplete_member(after, *replica))
@@ -203,6 +209,22 @@ impl Marks {
         }
     }
 
+    fn note_skips(&mut self, before: &World<'_>, after: &World<'_>) {
+        let config = after.config();
+        for (id, partition) in config
+            .broker_ids()
+            .flat_map(|id| config.hosted(id).map(move |own| (id, own)))
+        {
+            let slot = Slot::Log(id, partition);
+            if after.has(slot)
+                && let (Value::Log(earlier), Value::Log(log)) = (before.get(slot), after.get(slot))
+                && log.start() > earlier.end()
+            {
+                self.skips.note((id, partition), log.start());
+            }
+        }
+    }
+
     /// Returns all marks, with those of the last world. `subject` is what the violation is about.
     fn finish(mut self, world: &World<'_>, subject: &str) -> BTreeSet<Mark> {
         let of_migration = self.migration.into_iter().flat_map(|migration| migration.finish(world));
@@ -215,6 +237,8 @@ impl Marks {
             .extend(has_observer_ahead(world).then_some(Mark::ObserverAheadOfLeader));
         self.found
             .extend(awaits_unclean_election(world).then_some(Mark::UncleanElectionIsDue));
+        let is_skipped = self.skips.leader_has_skipped(world, subject);
+        self.found.extend(is_skipped.then_some(Mark::SkippedByLeader));
         self.found.extend(match premise(world, subject) {
             Some(Premise::NotCommitted) => Some(Mark::NotCommitted),
             Some(Premise::Committed(Excuse::CopiesDestroyed { .. })) => Some(Mark::CopiesLost),
