@@ -1,5 +1,6 @@
 package harness.cluster;
 
+import harness.fixes.Kip966;
 import harness.report.Report;
 import harness.report.Topics;
 import harness.runtime.Race;
@@ -42,7 +43,7 @@ final class Cluster {
 
     /** Starts all processes on empty disks, creates the topics, and lets each follower's fetch wait at its leader. */
     void settle(Setup setup) {
-        controller.start(setup.hasElr());
+        controller.start(Kip966.hasElr(setup.hasElr()));
         for (Host host : hosts.values()) {
             host.format();
             start(host.id());

@@ -72,12 +72,20 @@ public final class Commands implements Program {
             case "lag" -> broker(words).lag(words.number(), words.number());
             case "expire" -> cluster.controller().expire(words.number());
             case "task" -> cluster.controller().runTask(words.next());
-            case "stall" -> Race.begin(broker(words), words.number(), () -> step(words));
+            case "stall" -> stall(words);
             case "continue" -> Race.finish();
             case "client" -> ofClient(new Clients(cluster, words.next(), words.next(), words.number()), words);
             case "operator" -> ofOperator(new Operator(cluster), words);
             default -> throw new IllegalArgumentException("there is no command " + verb);
         }
+    }
+
+    /** The thread reports the state at its end, because the step that has let it go on can change that state again. */
+    private void stall(Words words) {
+        Race.begin(broker(words), words.number(), () -> {
+            step(words);
+            cluster.observe();
+        });
     }
 
     private static void ofClient(Clients client, Words words) {

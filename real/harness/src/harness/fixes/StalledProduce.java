@@ -34,6 +34,13 @@ public final class StalledProduce {
         return result;
     }
 
+    /** Without this, a write whose offset no other record takes waits for its whole timeout. */
+    @Hook.After("DelayedProduce.tryComplete")
+    public static Object endWait(Object isCompleted, Object operation, Object[] arguments) {
+        boolean ends = !(Boolean) isCompleted && isGone(APPENDS.get(operation)) && Fixes.applies("stalled-produce");
+        return ends ? Members.call(operation, "forceComplete") : isCompleted;
+    }
+
     @Hook.Before("DelayedProduce.onComplete")
     public static void checkEpoch(Object operation, Object[] arguments) {
         Append append = APPENDS.take(operation);

@@ -135,6 +135,14 @@ final class FixesTest {
     }
 
     @Test
+    void truncatedRecordOfAStalledThreadGetsAResponse() {
+        Function<List<String>, Boolean> everWaits = fixes -> IntStream.range(1, PRODUCE_LOCKS_MAX)
+                .anyMatch(lock -> play(new Topic(THREE, 2), fixes, script -> leavesWriteWaiting(script, lock)));
+        assertTrue(everWaits.apply(List.of()));
+        assertFalse(everWaits.apply(List.of("stalled-produce")));
+    }
+
+    @Test
     void lateCopyOfARejectedProposalIsRejected() {
         check("late-proposal", new Topic(TWO, 1), "1,2", "1", script -> {
             script.order("expire 2")
@@ -232,6 +240,26 @@ final class FixesTest {
     }
 
     @Test
+    void recordThatHasDivergedBelowTheLogStartIsNotAcknowledged() {
+        String write = "client shop 1 0 produce -1 9 1 7 0 0";
+        check("deleted-divergence", new Topic(THREE, 2), "offset=0", "offset=1", script -> {
+            script.hold("RESPONSE . 1 Fetch").order(write).deliver();
+            script.order("kill 1", "expire 1").release("RESPONSE . 1 Fetch").rest();
+            script.produce(2).order("client operator 2 0 delete -1", "start 1").rest();
+            return lead(script, "1,2,3").order(write).rest().last("call \\d+ RESPONSE shop", 6);
+        });
+    }
+
+    @Test
+    void lastReplicaInSyncDoesNotLeadAfterItHasLostRecords() {
+        check("kip-966", new Topic(THREE, 2, false), "1", "2", script -> {
+            script.produce(1).order("expire 3", "expire 2", "kill 1", "power 1 1", "expire 1", "start 1");
+            script.hold("heartbeat [23]").rest();
+            return decided(script.release("heartbeat [23]").hold("heartbeat 3").rest(), LEADER);
+        });
+    }
+
+    @Test
     void ordinaryRunReportsNoDefect() {
         boolean hasReported = play(new Topic(THREE, 2), List.of(), script -> {
             script.produce(1).order("kill 1", "expire 1").deliver().produce(2);
@@ -246,10 +274,21 @@ final class FixesTest {
     }
 
     private static boolean acknowledgesLostRecord(Script script, int lock) {
-        script.hold("RESPONSE . 1 Fetch").send(1).on("stall 1 " + lock + " take", "REQUEST producer");
-        lead(script, "2,1,3").produce(2).release("RESPONSE . 1 Fetch");
-        lead(script, "1,2,3").order("continue").deliver();
+        overtakeWrite(script, lock, () -> script.produce(2));
         return script.has("call \\d+ RESPONSE producer 1 Produce offset=0");
+    }
+
+    private static boolean leavesWriteWaiting(Script script, int lock) {
+        overtakeWrite(script, lock, script::deliver);
+        return !script.rest().has("call \\d+ RESPONSE producer 1 Produce");
+    }
+
+    /** Stalls a write at broker 1 while the leadership moves to broker 2 and back. */
+    private static void overtakeWrite(Script script, int lock, Runnable atBrokerTwo) {
+        script.hold("RESPONSE . 1 Fetch").send(1).on("stall 1 " + lock + " take", "REQUEST producer");
+        lead(script, "2,1,3");
+        atBrokerTwo.run();
+        lead(script.release("RESPONSE . 1 Fetch"), "1,2,3").order("continue").deliver();
     }
 
     /** Moves the leadership to the first of these replicas. */
