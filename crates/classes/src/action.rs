@@ -120,9 +120,9 @@ pub enum Action {
     },
     Controller(ControllerTask),
     Kill(BrokerId),
-    /// Each log of the broker loses at most this number of unflushed records.
+    /// Each log of the broker loses at most this number of unflushed records. The broker may be down already.
     Power(BrokerId, u32),
-    /// Like [`Action::Power`], with one number for each partition of the cluster. The broker may be down already.
+    /// Like [`Action::Power`], with one number for each partition of the cluster.
     PowerLogs(BrokerId, Vec<u32>),
     PowerAll(u32),
     Wipe(BrokerId),

@@ -56,8 +56,7 @@ impl Run<'_> {
             } => lag_cost(cluster, *leader, *partition, *follower).filter(|_| can_run(leader)),
             Action::Controller(task) => free(self.has_work(*task)),
             Action::Kill(id) => spends(Fault::Kill, can_end(id)),
-            Action::Power(id, _) => spends(Fault::Power, can_end(id)),
-            Action::PowerLogs(id, _) => spends(Fault::Power, can_end(id) || is_down(id)),
+            Action::Power(id, _) | Action::PowerLogs(id, _) => spends(Fault::Power, can_end(id) || is_down(id)),
             Action::PowerAll(_) => spends(Fault::PowerAll, !matches!(cluster.race, Some(Race::Stalled { .. }))),
             Action::Wipe(id) => spends(Fault::Wipe, is_down(id)),
             Action::Stop(id) => spends(Fault::Stop, can_run(id) && cluster.broker(*id).stage == Stage::Serving),
@@ -101,6 +100,15 @@ impl Run<'_> {
         let heals = cluster.cuts.iter().map(|(from, to)| Action::Heal(*from, *to));
         let tasks = [ControllerTask::ElectUnclean, ControllerTask::ElectPreferred].map(Action::Controller);
         self.free(heals.chain(of_brokers).chain(self.lags()).chain(tasks))
+    }
+
+    /// Returns the steps without a fault that bring a broker back after the end of its process.
+    pub(crate) fn restarts(&self) -> Vec<Action> {
+        let brokers = self.cluster().brokers.iter();
+        self.free(brokers.flat_map(|(id, broker)| {
+            let session = (broker.session == Session::Orphaned).then_some(Action::SessionEnds(*id));
+            session.into_iter().chain([Action::Start(*id)])
+        }))
     }
 
     /// Returns the periodic tasks of the brokers, and those that only clean up.
@@ -156,6 +164,13 @@ impl Run<'_> {
         };
         actions.retain(|action| self.cost(action) == Some(cost));
         actions
+    }
+
+    /// Returns the steps of all faults that the budget has left.
+    pub(crate) fn affordable_faults(&self) -> Vec<Action> {
+        let costs = Fault::ALL.iter().map(|fault| Cost::Fault(*fault)).chain([Cost::Race]);
+        let costs = costs.filter(|cost| self.affords(*cost));
+        costs.flat_map(|cost| self.faults(cost)).collect()
     }
 
     /// Returns false for a timer that probably changes nothing. Most would add three steps to a run.

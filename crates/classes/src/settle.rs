@@ -3,7 +3,7 @@
 use models::terms::Node;
 
 use crate::Error;
-use crate::action::Action;
+use crate::action::{Action, ControllerTask};
 use crate::cluster::{Ending, Stage};
 use crate::run::Run;
 
@@ -74,9 +74,11 @@ impl Run<'_> {
     }
 
     /// Returns the timers that have not fired since the last change. A lag timeout is certain only if all else rests.
+    ///
+    /// The balancing of leaders is left out, because it is optional, and would hide an election that the controller has missed.
     fn timers(&self) -> Vec<Action> {
         let tasks = self.recoveries().into_iter();
-        let tasks = tasks.filter(|action| matches!(action, Action::Controller(_)));
+        let tasks = tasks.filter(|action| *action == Action::Controller(ControllerTask::ElectUnclean));
         let mut timers: Vec<Action> = self.deliveries().into_iter().chain(tasks).collect();
         timers.retain(|action| action.is_timer() && !self.is_idle(action));
         if timers.is_empty() {

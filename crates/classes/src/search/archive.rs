@@ -8,10 +8,13 @@ use sim_core::Stream;
 
 use super::features::{Feature, Subject};
 use super::walk::Held;
+use crate::action::Action;
 use crate::run::History;
 
 /// A feature is continued about so often before that has halved its weight.
 const PICKS_PER_HALVING: u64 = 6;
+/// Each level of risk multiplies the weight of a feature by this, and so its number of runs by the root of this.
+const WEIGHT_PER_RISK: u64 = 12;
 
 /// The beginning of a run.
 #[derive(Clone, Default)]
@@ -30,6 +33,8 @@ pub(super) struct Mark {
     /// How much of the budget and of the workload is used up, and how long the way is.
     pub(super) price: u32,
     pub(super) held: Arc<Held>,
+    /// The delivery that would end the feature.
+    pub(super) ending: Option<Action>,
     pub(super) defects: Arc<BTreeSet<String>>,
 }
 
@@ -46,7 +51,8 @@ impl Cell {
     fn weight(&self) -> u32 {
         let price = u64::from(self.prefix.mark.price) + 40;
         let divisor = (self.visits + 1) * (self.picks + PICKS_PER_HALVING) * price * price;
-        ((1 << 36) / divisor).clamp(1, 1 << 20) as u32
+        let worth = WEIGHT_PER_RISK.pow(self.feature.risk.into()) << 32;
+        (worth / divisor).clamp(1, 1 << 22) as u32
     }
 }
 

@@ -5,6 +5,7 @@
 
 mod archive;
 mod features;
+mod odds;
 mod trial;
 mod walk;
 

@@ -7,7 +7,7 @@ use rustc_hash::FxHashSet;
 use sim_core::{Purpose, Stream};
 
 use super::archive::{Archive, Mark, Prefix};
-use super::features::{self, Feature};
+use super::features::{self, Feature, Sighting};
 use super::walk::{Held, Walk};
 use crate::Error;
 use crate::action::Action;
@@ -22,6 +22,8 @@ const SETTLE_PERCENT: u64 = 15;
 // The price of a way, in steps.
 const PRICE_OF_FAULT: usize = 25;
 const PRICE_OF_SEND: usize = 8;
+/// Most properties are about committed records, so a way without one is a poor beginning.
+const PRICE_OF_NO_COMMIT: usize = 40;
 
 /// The beginning of a run.
 pub(super) enum Origin {
@@ -51,16 +53,17 @@ pub(super) fn run(
         buffer: Vec::new(),
         new: 0,
     };
-    let (mut run, held) = match origin {
-        Origin::Archived(prefix) => (repeat(setup, harness, prefix)?, Arc::clone(&prefix.mark.held)),
-        Origin::Proposed(actions) => (follow(setup, harness, actions, &mut notes)?, Arc::default()),
+    let (mut run, mark) = match origin {
+        Origin::Archived(prefix) => (repeat(setup, harness, prefix)?, prefix.mark.clone()),
+        Origin::Proposed(actions) => (follow(setup, harness, actions, &mut notes)?, Mark::default()),
     };
     // The features of the first state count as old, so that a run does not credit itself with what it has inherited.
     notes.skip(&run);
-    let (mut random, mut held) = (Stream::new(seed, Purpose::Schedule), Held::clone(&held));
+    let mut random = Stream::new(seed, Purpose::Schedule);
+    let (mut held, mut ending) = (Held::clone(&mark.held), mark.ending);
     for _ in 0..WALKS_MAX {
         let before = notes.new;
-        let mut walk = Walk::new(&mut random, &run, held);
+        let mut walk = Walk::new(&mut random, &run, held, ending.take());
         for _ in 0..WALK_STEPS_MAX {
             let next = run.history().violation.is_none().then(|| walk.next(&run));
             let Some(action) = next.flatten() else { break };
@@ -115,7 +118,7 @@ struct Notes<'n> {
     archive: &'n Archive,
     seen: FxHashSet<Feature>,
     features: Vec<(Feature, Option<Mark>)>,
-    buffer: Vec<Feature>,
+    buffer: Vec<Sighting>,
     /// The number of those that no earlier run has reached.
     new: usize,
 }
@@ -123,7 +126,7 @@ struct Notes<'n> {
 impl Notes<'_> {
     fn skip(&mut self, run: &Run<'_>) {
         features::collect(run, &mut self.buffer);
-        self.seen.extend(self.buffer.drain(..));
+        self.seen.extend(self.buffer.drain(..).map(|sighting| sighting.feature));
     }
 
     fn look(&mut self, run: &Run<'_>, held: &Held) {
@@ -132,14 +135,9 @@ impl Notes<'_> {
             return;
         }
         features::collect(run, &mut self.buffer);
-        let sends = history
-            .actions
-            .iter()
-            .filter(|action| matches!(action, Action::Send(..)));
-        let price =
-            (history.actions.len() + PRICE_OF_FAULT * history.spent.len() + PRICE_OF_SEND * sends.count()) as u32;
+        let price = price(run);
         let mut mark = None;
-        for feature in self.buffer.drain(..).filter(|feature| self.seen.insert(*feature)) {
+        for Sighting { feature, ending } in self.buffer.drain(..).filter(|own| self.seen.insert(own.feature)) {
             self.new += usize::from(self.archive.price(feature).is_none());
             let is_better = self.archive.price(feature).is_none_or(|known| price < known);
             let way = is_better.then(|| {
@@ -149,11 +147,24 @@ impl Notes<'_> {
                     digest: history.digest,
                     price,
                     held: Arc::new(held.clone()),
+                    ending: None,
                     defects: Arc::new(history.defects.clone()),
                 };
-                mark.get_or_insert_with(new).clone()
+                Mark {
+                    ending,
+                    ..mark.get_or_insert_with(new).clone()
+                }
             });
             self.features.push((feature, way));
         }
     }
+}
+
+fn price(run: &Run<'_>) -> u32 {
+    let history = run.history();
+    let sends = history.actions.iter().filter(|own| matches!(own, Action::Send(..)));
+    let mut partitions = run.cluster().partitions.keys();
+    let has_commit = partitions.any(|partition| !run.ledger().promises(*partition).committed.is_empty());
+    let steps = history.actions.len() + PRICE_OF_FAULT * history.spent.len() + PRICE_OF_SEND * sends.count();
+    (steps + if has_commit { 0 } else { PRICE_OF_NO_COMMIT }) as u32
 }

@@ -2,17 +2,20 @@
 
 use std::collections::BTreeSet;
 
-use models::terms::{BrokerId, Fault};
+use models::message::Command;
+use models::terms::BrokerId;
 use sim_core::Stream;
 
-use crate::action::{Action, Batches};
+use super::odds;
+use crate::action::{Action, Batches, ControllerTask};
 use crate::run::{Cost, Run};
 
 /// A step takes up to some dozen locks.
 const LOCKS_MAX: [u64; 3] = [6, 16, 48];
-const RACE_WEIGHT: u32 = 6;
-/// A timeout has the effects of a crash on the metadata, without the twenty steps of a restart.
-const EXPIRY_WEIGHT: u32 = 32;
+/// The share of the walks that postpone the end of their feature, and otherwise go on as the earlier run would.
+const POSTPONING_PERCENT: u64 = 65;
+/// The share of the reassignments that an election of the preferred leader follows, as it does when an operator moves a leader.
+const ELECTION_PERCENT: u64 = 70;
 
 /// The deliveries that a walk holds back. That of all metadata stands for any of a broker.
 pub(super) type Held = BTreeSet<Action>;
@@ -21,13 +24,19 @@ pub(super) type Held = BTreeSet<Action>;
 pub(super) struct Walk<'w> {
     random: &'w mut Stream,
     pub(super) held: Held,
-    /// The number of steps and holds that are not prompt deliveries.
+    /// The delivery that is held back until no other move is left. The walk then goes on for a while, to show its effects.
+    postponed: Option<Action>,
+    /// The step that follows the last one, if it is possible.
+    sequel: Option<Action>,
+    /// The number of steps that are not prompt deliveries.
     moves_left: u64,
     /// Each fault on the way to a feature is missing later, so most walks have few.
     faults_left: u64,
     /// The chance of a move while a delivery is possible, and that of holding a delivery back, in percent.
     move_percent: u64,
     hold_percent: u64,
+    /// Whether a broker that has ended starts again without a move.
+    restarts: bool,
 }
 
 #[derive(Clone, Copy)]
@@ -44,43 +53,55 @@ enum Move {
 }
 
 impl<'w> Walk<'w> {
-    /// Begins a walk in the state of a run, which an earlier one has left with these deliveries held back.
-    pub(super) fn new(random: &'w mut Stream, run: &Run<'_>, mut held: Held) -> Self {
-        let keep_percent = *random.pick(&[100, 100, 70, 0]).expect("it has items");
-        held.retain(|_| random.below(100) < keep_percent);
-        // What makes a state rare is often in flight, and would be gone after the next few deliveries.
-        let freeze_percent = *random.pick(&[0, 30, 60, 100]).expect("it has items");
-        let in_flight = run.deliveries().into_iter().filter(|action| !action.is_timer());
-        held.extend(in_flight.filter(|_| random.below(100) < freeze_percent));
-        Self {
+    /// Begins a walk in the state of a run, which an earlier one has left with these deliveries held back. `ending` is the delivery
+    /// that would end the feature for which this state was chosen.
+    pub(super) fn new(random: &'w mut Stream, run: &Run<'_>, held: Held, ending: Option<Action>) -> Self {
+        let mut walk = Self {
             held,
-            moves_left: random.range(2..=12),
+            postponed: ending.filter(|_| random.below(100) < POSTPONING_PERCENT),
+            sequel: None,
+            moves_left: random.range(2..=10),
             faults_left: *random.pick(&[0, 1, 1, 1, 2, 2, 4]).expect("it has items"),
             move_percent: *random.pick(&[3, 10, 30]).expect("it has items"),
             hold_percent: *random.pick(&[0, 5, 15, 30]).expect("it has items"),
+            restarts: random.below(2) == 0,
             random,
+        };
+        match walk.postponed.clone() {
+            Some(ending) => {
+                walk.hold_anew(run, &[100, 100, 50, 0], &[0, 0, 0, 30]);
+                walk.held.insert(ending);
+                walk.moves_left = walk.random.range(1..=5);
+            }
+            // What makes a state rare is often in flight, and would be gone after the next few deliveries.
+            None => walk.hold_anew(run, &[100, 100, 70, 0], &[0, 0, 30, 60, 100]),
         }
-    }
-
-    fn chance(&mut self, percent: u64) -> bool {
-        self.random.below(100) < percent
+        walk
     }
 
     /// Returns the next step, or `None` at the end of the walk.
     pub(super) fn next(&mut self, run: &Run<'_>) -> Option<Action> {
+        if let Some(sequel) = self.sequel.take().filter(|own| run.cost(own) == Some(Cost::Free)) {
+            return Some(sequel);
+        }
         loop {
-            let mut prompt = run.deliveries();
-            prompt.retain(|action| !self.held.contains(action) && run.is_useful(action));
-            let wants_move = self.moves_left > 0 && (prompt.is_empty() || self.chance(self.move_percent));
-            if wants_move {
+            let prompt = self.prompt(run);
+            let wants_move = prompt.is_empty() || self.chance(self.move_percent);
+            if wants_move && self.moves_left > 0 {
                 self.moves_left -= 1;
                 match self.make_move(run) {
                     Some(action) => return Some(self.vary(run, action)),
                     None => continue,
                 }
             }
+            if prompt.is_empty() {
+                let postponed = self.postponed.take()?;
+                self.held.remove(&postponed);
+                self.moves_left = self.random.range(0..=3);
+                continue;
+            }
             let action = self.random.pick(&prompt)?.clone();
-            if self.moves_left > 0 && self.chance(self.hold_percent) {
+            if self.moves_left > 0 && self.chance(self.hold_percent * odds::of_hold(&action) / odds::USUAL_HOLD) {
                 self.held.insert(action);
             } else {
                 return Some(self.vary(run, action));
@@ -88,25 +109,48 @@ impl<'w> Walk<'w> {
         }
     }
 
+    fn chance(&mut self, percent: u64) -> bool {
+        self.random.below(100) < percent
+    }
+
+    /// Keeps a share of what is held back, and adds a share of what is in flight. Each share is one of these percentages.
+    fn hold_anew(&mut self, run: &Run<'_>, kept: &[u64], added: &[u64]) {
+        let [kept, added] = [kept, added].map(|shares| *self.random.pick(shares).expect("it has items"));
+        self.held.retain(|_| self.random.below(100) < kept);
+        let in_flight = run.deliveries().into_iter().filter(|action| !action.is_timer());
+        self.held.extend(in_flight.filter(|_| self.random.below(100) < added));
+    }
+
+    /// Returns the steps that happen unless the walk holds them back.
+    fn prompt(&self, run: &Run<'_>) -> Vec<Action> {
+        let mut prompt = run.deliveries();
+        if self.restarts {
+            prompt.extend(run.restarts());
+        }
+        prompt.retain(|action| !self.held.contains(action) && run.is_useful(action));
+        prompt
+    }
+
     fn make_move(&mut self, run: &Run<'_>) -> Option<Action> {
-        let (waiting, others): (Vec<Action>, Vec<Action>) = run
+        let (mut waiting, others): (Vec<Action>, Vec<Action>) = run
             .deliveries()
             .into_iter()
             .partition(|action| self.held.contains(action));
+        waiting.retain(|action| self.postponed.as_ref() != Some(action));
         let (sends, recoveries) = (run.sends(), run.recoveries());
         let weight = |actions: &[Action], weight: u32| if actions.is_empty() { 0 } else { weight };
         let moves = [
-            (Move::Fault, if self.faults_left > 0 { 12 } else { 0 }),
-            (Move::Send, weight(&sends, 7)),
+            (Move::Fault, if self.faults_left > 0 { 16 } else { 0 }),
+            (Move::Send, weight(&sends, 8)),
             (Move::Recovery, weight(&recoveries, 8)),
             (Move::Release, weight(&waiting, 5)),
-            (Move::Leak, weight(&waiting, 8)),
+            (Move::Leak, weight(&waiting, 6)),
             (Move::Background, 1),
         ];
         let (kind, _) = moves[self.random.weighted(&moves.map(|(_, weight)| weight))?];
         match kind {
             Move::Fault => self.fault(run),
-            Move::Send => self.send(run, &sends),
+            Move::Send => self.weighted(&sends, |send| odds::of_send(run, send)),
             Move::Recovery => self.random.pick(&recoveries).cloned(),
             Move::Release => {
                 let action = self.random.pick(&waiting)?.clone();
@@ -117,34 +161,18 @@ impl<'w> Walk<'w> {
         }
     }
 
-    /// Only a producer changes the state of a broker, so consumers get a small share.
-    fn send(&mut self, run: &Run<'_>, sends: &[Action]) -> Option<Action> {
-        let writes = |send: &Action| matches!(send, Action::Send(client, _) if run.batch_of(*client).is_some());
-        let weights: Vec<u32> = sends.iter().map(|send| if writes(send) { 3 } else { 1 }).collect();
-        self.random.weighted(&weights).map(|at| sends[at].clone())
-    }
-
     fn fault(&mut self, run: &Run<'_>) -> Option<Action> {
         self.faults_left -= 1;
-        let weight = |fault: Fault| {
-            if fault == Fault::Expiry {
-                EXPIRY_WEIGHT
-            } else {
-                fault.weight()
-            }
-        };
-        let kinds = Fault::ALL.iter().map(|fault| (Cost::Fault(*fault), weight(*fault)));
-        let kinds = kinds
-            .chain([(Cost::Race, RACE_WEIGHT)])
-            .filter(|(cost, _)| run.affords(*cost));
-        let mut kinds: Vec<(Cost, u32)> = kinds.collect();
-        loop {
-            let weights: Vec<u32> = kinds.iter().map(|(_, weight)| *weight).collect();
-            let (cost, _) = kinds.remove(self.random.weighted(&weights)?);
-            if let Some(action) = self.random.pick(&run.faults(cost)) {
-                return Some(action.clone());
-            }
+        let fault = self.weighted(&run.affordable_faults(), |fault| odds::of_fault(run.cluster(), fault))?;
+        if matches!(fault, Action::Command(Command::Reassign(..))) && self.chance(ELECTION_PERCENT) {
+            self.sequel = Some(Action::Controller(ControllerTask::ElectPreferred));
         }
+        Some(fault)
+    }
+
+    fn weighted(&mut self, actions: &[Action], weight: impl Fn(&Action) -> u32) -> Option<Action> {
+        let weights: Vec<u32> = actions.iter().map(weight).collect();
+        self.random.weighted(&weights).map(|at| actions[at].clone())
     }
 
     /// Draws the number of a step that has one.

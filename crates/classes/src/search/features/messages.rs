@@ -1,0 +1,114 @@
+//! The features of the messages in flight, which may have become outdated since they were sent.
+
+use models::terms::{BrokerId, Node};
+
+use super::{Subject, View};
+use crate::action::{Action, Api};
+use crate::cluster::{Call, CallStage, Message, PartitionFields, Replica};
+use crate::run::Run;
+
+impl View<'_> {
+    pub(super) fn of_messages(&mut self, id: BrokerId) {
+        let (broker, replica) = (self.cluster.broker(id), self.cluster.replica(id, self.partition));
+        for call in self.calls_of(id) {
+            match (call.link.api, call.stage, replica) {
+                (Api::AlterPartition, CallStage::Request | CallStage::Late, _) => self.of_proposal(call, replica),
+                (Api::AlterPartition, CallStage::Response, Some(replica)) => self.of_decision(call, replica),
+                (api, CallStage::Late, _) => {
+                    let relation = ("late", api, broker.stage, broker.session);
+                    self.add_risk(Subject::Messages, relation, &[], arrival(call));
+                }
+                (Api::Fetch, _, Some(replica)) if replica.leadership.is_none() => self.of_fetch(call, replica),
+                _ => {}
+            }
+        }
+    }
+
+    pub(super) fn of_retries(&mut self, run: &Run<'_>) {
+        let clients = run.setup().config().client_ids().filter_map(|id| run.client(id));
+        let partition = self.partition;
+        for client in clients.filter(|client| client.partition == partition && client.must_retry()) {
+            let first = client.batch().map(|(records, _)| records[0]);
+            let Some(leader) = self.state.leader else { continue };
+            let mut stored = self.cluster.records(leader, partition).iter();
+            let epoch = stored.find(|own| Some(own.record) == first).map(|own| own.epoch);
+            let is_of_this_epoch = epoch.map(|epoch| epoch == self.state.leader_epoch);
+            let relation = ("retry", is_of_this_epoch, self.cluster.broker(leader).life > 1);
+            self.add(Subject::Messages, relation);
+        }
+    }
+
+    /// Relates a proposal to what the controller and its sender have now.
+    fn of_proposal(&mut self, call: &Call, sender: Option<&Replica>) {
+        let (Some(proposal), state) = (self.fields(&call.request), self.state) else {
+            return;
+        };
+        let is_of_this_leader = proposal.epoch == Some(state.leader_epoch);
+        let is_current = proposal.partition_epoch == Some(state.partition_epoch);
+        let leadership = sender.and_then(|own| own.leadership.as_ref());
+        let is_awaited = leadership.is_some_and(|own| own.proposal == proposal.isr);
+        let added = || proposal.isr.iter().filter(|id| !state.isr.contains(id));
+        let (adds, adds_incomplete) = (added().next().is_some(), added().any(|id| !self.is_complete(*id)));
+        let adds_active = added().all(|id| self.cluster.broker(*id).is_active());
+        let epochs = (is_of_this_leader, is_current);
+        let relation = (
+            "request",
+            call.stage,
+            epochs,
+            is_awaited,
+            adds,
+            adds_incomplete,
+            adds_active,
+        );
+        let is_forgotten = !is_awaited || call.stage == CallStage::Late;
+        let dangers = [is_of_this_leader && is_forgotten, adds && !is_awaited, adds_incomplete];
+        self.add_risk(Subject::Proposal, relation, &dangers, arrival(call));
+    }
+
+    /// Relates the response to a proposal to what its receiver has now.
+    fn of_decision(&mut self, call: &Call, receiver: &Replica) {
+        let (Some(proposal), Some(decision)) = (self.fields(&call.request), self.fields(&call.response)) else {
+            return;
+        };
+        let is_outdated = proposal.partition_epoch != Some(receiver.partition_epoch);
+        let epochs = (proposal.epoch == Some(receiver.leader_epoch), is_outdated);
+        let sizes = receiver
+            .leadership
+            .as_ref()
+            .map(|own| own.isr.len().cmp(&proposal.isr.len()));
+        let has_other_isr = receiver.leadership.as_ref().is_some_and(|own| own.isr != decision.isr);
+        let relation = ("response", decision.error.is_some(), epochs, sizes);
+        self.add_risk(
+            Subject::Proposal,
+            relation,
+            &[is_outdated, has_other_isr],
+            arrival(call),
+        );
+    }
+
+    /// Relates a fetch to the present state of its follower.
+    fn of_fetch(&mut self, call: &Call, follower: &Replica) {
+        let asked = self.fields(&call.request);
+        let is_outdated = asked.is_some_and(|fields| fields.epoch != Some(follower.leader_epoch));
+        let has_moved = asked.is_some_and(|fields| fields.offset != Some(follower.end));
+        let got = self.fields(&call.response);
+        let got = got.map(|fields| (&fields.error, fields.records.is_empty(), fields.diverging_end.is_some()));
+        let is_to_leader = follower.leader.map(Node::Broker) == Some(call.link.to);
+        let relation = ("fetch", is_to_leader, is_outdated, has_moved, got);
+        self.add_risk(Subject::Messages, relation, &[is_outdated || has_moved], arrival(call));
+    }
+
+    fn fields<'m>(&self, message: &'m Message) -> Option<&'m PartitionFields> {
+        message.partitions.iter().find(|own| own.partition == self.partition)
+    }
+}
+
+/// Returns the step in which the message of a call arrives.
+fn arrival(call: &Call) -> Option<Action> {
+    match call.stage {
+        CallStage::Request => Some(Action::Request(call.link)),
+        CallStage::Late => Some(Action::LateRequest(call.link)),
+        CallStage::Response | CallStage::Closed => Some(Action::Response(call.link)),
+        CallStage::Handled | CallStage::Parked => None,
+    }
+}

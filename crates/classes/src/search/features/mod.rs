@@ -1,0 +1,155 @@
+//! Reduces a state to features: small relations between a few nodes, without ids and absolute offsets.
+//!
+//! Most compare what one node believes with what another one has, because Kafka's safety rests on these beliefs. A state is rare if
+//! one of its features is. There are only some thousand of them, so that a search can return to each many times.
+
+mod leaders;
+mod messages;
+mod replicas;
+
+use std::hash::{BuildHasher, Hash};
+
+use models::fact::Stored;
+use models::metadata::PartitionState;
+use models::terms::{BrokerId, Node, Partition};
+use rustc_hash::FxBuildHasher;
+
+use crate::action::{Action, Api, Batches, Link};
+use crate::cluster::{Call, Cluster, Replica};
+use crate::run::Run;
+
+/// What a feature is about. A search gives each subject the same share of its runs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(super) enum Subject {
+    /// The controller's state of a partition, and its view of each replica.
+    Controller,
+    /// A log, compared with the leader's.
+    Log,
+    /// Requests in flight other than proposals, compared with the state of their senders.
+    Messages,
+    /// A proposal or its response in flight, compared with the state of its receiver.
+    Proposal,
+    /// A leader's metadata, compared with the controller's.
+    Leader,
+    /// A follower as the elected leader counts it, compared with the controller's ISR and ELR.
+    Member,
+    /// A follower as any leader remembers it, compared with its log and its process.
+    Memory,
+    /// The place of a stalled thread.
+    Race,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(super) struct Feature {
+    pub(super) subject: Subject,
+    /// The number of wrong beliefs in it that only a further check of Kafka keeps from violating a property.
+    pub(super) risk: u8,
+    hash: u64,
+}
+
+/// A feature in a state.
+pub(super) struct Sighting {
+    pub(super) feature: Feature,
+    /// The delivery that would end it. A run that begins there lets other things happen first.
+    pub(super) ending: Option<Action>,
+}
+
+/// Adds the features of a run's state.
+pub(super) fn collect(run: &Run<'_>, sightings: &mut Vec<Sighting>) {
+    let cluster = run.cluster();
+    for (partition, state) in &cluster.partitions {
+        let promises = run.ledger().promises(*partition);
+        let mut view = View {
+            cluster,
+            partition: *partition,
+            state,
+            last_committed: promises.committed.values().next_back().map(|known| known.stored),
+            sightings,
+        };
+        view.of_controller();
+        for id in cluster.brokers.keys() {
+            view.of_replica(*id, run.ledger().is_lossy(*id));
+            view.of_messages(*id);
+            view.of_leader(*id);
+        }
+        view.of_retries(run);
+    }
+}
+
+/// One partition in a state.
+struct View<'v> {
+    cluster: &'v Cluster,
+    partition: Partition,
+    state: &'v PartitionState,
+    last_committed: Option<Stored>,
+    sightings: &'v mut Vec<Sighting>,
+}
+
+/// The controller's view of one broker in a partition.
+#[derive(Clone, Copy, PartialEq, Hash)]
+enum Standing {
+    InSync,
+    Eligible,
+    Outside,
+}
+
+impl<'v> View<'v> {
+    fn add(&mut self, subject: Subject, relation: impl Hash) {
+        self.add_risk(subject, relation, &[], None);
+    }
+
+    /// Adds a feature whose risk is the number of the first `dangers` that are true, because each one builds on those before it.
+    fn add_risk(&mut self, subject: Subject, relation: impl Hash, dangers: &[bool], ending: Option<Action>) {
+        let feature = Feature {
+            subject,
+            risk: dangers.iter().take_while(|is_true| **is_true).count() as u8,
+            hash: FxBuildHasher.hash_one(relation),
+        };
+        self.sightings.push(Sighting { feature, ending });
+    }
+
+    fn calls_of(&self, id: BrokerId) -> impl Iterator<Item = &'v Call> + use<'v> {
+        let calls = self.cluster.calls.values();
+        calls.filter(move |call| call.link.from == Node::Broker(id))
+    }
+
+    fn standing(&self, id: BrokerId) -> Standing {
+        match (self.state.isr.contains(&id), self.state.elr.contains(&id)) {
+            (true, _) => Standing::InSync,
+            (false, true) => Standing::Eligible,
+            (false, false) => Standing::Outside,
+        }
+    }
+
+    fn is_electable(&self, id: BrokerId) -> bool {
+        self.standing(id) != Standing::Outside
+    }
+
+    /// Returns true if a broker has the last committed record.
+    fn is_complete(&self, id: BrokerId) -> bool {
+        let is_deleted = |last: &Stored| {
+            let replica = self.cluster.replica(id, self.partition);
+            replica.is_some_and(|own| own.start > last.offset)
+        };
+        let records = self.cluster.records(id, self.partition);
+        self.last_committed
+            .is_none_or(|last| records.contains(&last) || is_deleted(&last))
+    }
+
+    fn epochs_behind(&self, replica: &Replica) -> u16 {
+        self.state.leader_epoch.0.saturating_sub(replica.leader_epoch.0).min(2)
+    }
+}
+
+fn metadata_of(id: BrokerId) -> Action {
+    Action::Metadata(id, Batches::All)
+}
+
+/// Returns the delivery without which a follower gets no further record.
+fn records_for(follower: BrokerId, leader: BrokerId) -> Action {
+    Action::Response(Link {
+        from: Node::Broker(follower),
+        to: Node::Broker(leader),
+        api: Api::Fetch,
+    })
+}

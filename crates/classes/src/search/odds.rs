@@ -1,0 +1,69 @@
+//! How often a walk takes each fault, and how often it holds each delivery back.
+
+use models::terms::{BrokerId, Node};
+
+use crate::action::{Action, Api, Link};
+use crate::cluster::Cluster;
+use crate::run::Run;
+
+/// The result of [`of_hold`] for a delivery that is held back as often as the walk has drawn.
+pub(super) const USUAL_HOLD: u64 = 4;
+
+/// Returns the weight of one step that spends a fault.
+///
+/// A timeout has the effects of a crash on the metadata, without the twenty steps of a restart. A fault that is seldom possible, such as
+/// a late proposal or a wiped disk, gets a large share of those moments.
+pub(super) fn of_fault(cluster: &Cluster, fault: &Action) -> u32 {
+    let by_role = |id: &BrokerId, weight: u32| {
+        let states = || cluster.partitions.values();
+        match states().any(|state| state.leader == Some(*id)) {
+            true => 2 * weight,
+            false if states().any(|state| state.replicas.contains(id)) => weight,
+            false => 1,
+        }
+    };
+    match fault {
+        Action::SessionEnds(id) => by_role(id, 10),
+        Action::Lag { .. } | Action::Wipe(_) => 16,
+        Action::Command(_) | Action::Timeout(_) => 6,
+        Action::Power(id, _) if !cluster.broker(*id).is_up() => 16,
+        Action::Kill(id) | Action::Power(id, _) | Action::Stop(id) | Action::Stall(id, _) => by_role(id, 3),
+        Action::Late(link) => 4 * of_link(*link),
+        Action::Reset(link) => of_link(*link),
+        Action::PowerAll(_) => 4,
+        // Holding a connection back does nearly the same as a pause or a cut.
+        _ => 1,
+    }
+}
+
+/// Only a producer changes the state of a broker, so consumers get a small share.
+pub(super) fn of_send(run: &Run<'_>, send: &Action) -> u32 {
+    match send {
+        Action::Send(client, _) if run.batch_of(*client).is_some() => 3,
+        _ => 1,
+    }
+}
+
+/// A start has many steps, and holding any of them back has the same effect.
+pub(super) fn of_hold(delivery: &Action) -> u64 {
+    match delivery {
+        Action::Request(link) | Action::Response(link) => match link.api {
+            Api::AlterPartition => 2 * USUAL_HOLD,
+            Api::Fetch => USUAL_HOLD,
+            _ => 1,
+        },
+        Action::LateRequest(_) => 4 * USUAL_HOLD,
+        Action::Metadata(..) => USUAL_HOLD,
+        _ => 1,
+    }
+}
+
+/// A broken fetch only happens again, whereas the other requests can take effect twice.
+fn of_link(link: Link) -> u32 {
+    match (link.api, link.from) {
+        (Api::AlterPartition, _) => 12,
+        (Api::Produce | Api::BrokerRegistration, _) => 4,
+        (_, Node::Client(_)) | (Api::Fetch, _) => 1,
+        _ => 2,
+    }
+}
