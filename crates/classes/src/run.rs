@@ -12,13 +12,14 @@ use models::message::Command;
 use models::state::ledger::Ledger;
 use models::terms::{BrokerId, ClientId, Faults, LeaderEpoch, Node, Partition, Records};
 use rustc_hash::FxHasher;
+use sim_diagnosis::skips::Skips;
 
 use crate::action::Action;
 use crate::clients::Client;
 use crate::cluster::{Cluster, PendingId, Race};
 use crate::event::{self, Event};
 use crate::harness::Harness;
-use crate::judge::{Facts, Judge};
+use crate::judge::{Facts, Judge, Thread};
 use crate::setup::Setup;
 use crate::{Error, order};
 
@@ -38,6 +39,7 @@ pub struct Run<'r> {
     /// The number of changes of any state, and that number at the last firing of each timer.
     changes: u32,
     fired: BTreeMap<Action, u32>,
+    skips: Skips,
     last: Step,
 }
 
@@ -111,6 +113,7 @@ impl<'r> Run<'r> {
             epochs: Vec::new(),
             changes: 0,
             fired: BTreeMap::new(),
+            skips: Skips::default(),
             last: Step::default(),
         };
         run.execute(&Action::Settle, std::slice::from_ref(&setup.order))?;
@@ -154,6 +157,11 @@ impl<'r> Run<'r> {
     /// Returns why Kafka may lose the record of a violation.
     pub fn premise(&self, violation: &Violation) -> Option<Premise> {
         self.judge.premise(violation)
+    }
+
+    /// Returns true if the record of a violation was deleted before the replica that now leads has fetched it.
+    pub(crate) fn is_skipped_by_leader(&self, violation: &Violation) -> bool {
+        self.skips.leader_has_skipped(self.world(), &violation.failure.about)
     }
 
     /// Returns the records that a producer has in flight, or is going to send next.
@@ -227,7 +235,7 @@ impl<'r> Run<'r> {
 
     pub(crate) fn fail(&mut self, violation: Violation) {
         self.history.violation.get_or_insert_with(|| violation.clone());
-        self.last.violation = Some(violation);
+        self.last.violation.get_or_insert(violation);
     }
 
     /// Takes a step that is possible, without listing it.
@@ -299,8 +307,22 @@ impl<'r> Run<'r> {
             self.history.digest = hasher.finish();
             events.extend(event::parse(line)?);
         }
-        let mut facts = Facts::new(self.setup.config(), action);
-        for event in &events {
+        self.last = Step::default();
+        // If a stalled thread goes on within another step, each of the two is judged in the state that it has left.
+        let continued = events.iter().position(|event| *event == Event::Continued);
+        let (of_stalled, rest) = events.split_at(continued.map_or(0, |at| at + 1));
+        if continued.is_some() {
+            self.follow(action, of_stalled, Thread::Stalled);
+        }
+        self.follow(action, rest, Thread::Undisturbed);
+        self.last.events = events;
+        Ok(())
+    }
+
+    /// Applies the events of one thread, and judges the result.
+    fn follow(&mut self, action: &Action, events: &[Event], thread: Thread) {
+        let mut facts = Facts::new(self.setup.config(), action, thread);
+        for event in events {
             facts.note(event, &self.cluster, &self.clients);
             if let Event::Done(id) = event {
                 facts.all.extend(self.end_call(*id));
@@ -311,14 +333,12 @@ impl<'r> Run<'r> {
         facts.finish(&self.cluster, self.judge.ledger(), |id, partition| {
             self.image_epoch(id, partition)
         });
+        for (replica, start) in facts.skips(&self.cluster) {
+            self.skips.note(replica, start);
+        }
         let violation = self.judge.after(&self.cluster, &facts.changes, &facts.all);
-        self.last = Step {
-            events,
-            facts: facts.all,
-            violation: None,
-        };
+        self.last.facts.extend(facts.all);
         violation.into_iter().for_each(|violation| self.fail(violation));
-        Ok(())
     }
 
     /// Gives a client the result of its call.

@@ -31,10 +31,19 @@ pub(super) struct Before {
     was_serving: bool,
 }
 
+/// The thread that has caused some events.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum Thread {
+    Undisturbed,
+    /// It has stalled, and other steps have overtaken it.
+    Stalled,
+}
+
 /// Collects the facts of one step.
 pub(crate) struct Facts<'f> {
     config: &'f Config,
     action: &'f Action,
+    thread: Thread,
     pub(crate) changes: Changes,
     pub(crate) all: Vec<(Node, Fact)>,
     /// The brokers whose running processes have registered.
@@ -44,10 +53,11 @@ pub(crate) struct Facts<'f> {
 }
 
 impl<'f> Facts<'f> {
-    pub(crate) fn new(config: &'f Config, action: &'f Action) -> Self {
+    pub(crate) fn new(config: &'f Config, action: &'f Action, thread: Thread) -> Self {
         Self {
             config,
             action,
+            thread,
             changes: Changes::default(),
             all: Vec::new(),
             registered: Brokers::new(),
@@ -121,7 +131,9 @@ impl<'f> Facts<'f> {
                 change.led(),
                 change.committed(ledger),
                 self.purged(&change),
-                change.took_late(newest).filter(|_| !cluster.has_stalled(id)),
+                change
+                    .took_late(newest)
+                    .filter(|_| self.thread == Thread::Undisturbed && !cluster.has_stalled(id)),
             ];
             self.all
                 .extend(facts.into_iter().flatten().map(|fact| (Node::Broker(id), fact)));
@@ -135,10 +147,7 @@ impl<'f> Facts<'f> {
                 continue;
             };
             // A thread that has stalled after its decision responds in a later state.
-            let leadership = now
-                .leadership
-                .as_ref()
-                .filter(|_| !matches!(self.action, Action::Continue(_)));
+            let leadership = now.leadership.as_ref().filter(|_| self.thread == Thread::Undisturbed);
             self.all.extend(leadership.map(|leadership| {
                 let isr = leadership.maximal_isr.clone();
                 let min_isr = min_isr(before, now, leadership);
@@ -153,6 +162,18 @@ impl<'f> Facts<'f> {
             }));
         }
         self.changes = changes;
+    }
+
+    /// Returns the followers that begin anew at their leader's log start. One that only adopts it still has its earlier segments.
+    pub(crate) fn skips(&self, cluster: &Cluster) -> Vec<((BrokerId, Partition), Offset)> {
+        let changed = self.changes.replicas.iter();
+        let skips = changed.filter_map(|(&(id, partition), before)| {
+            let (earlier, now) = (before.replica.as_ref()?, cluster.replica(id, partition)?);
+            let is_emptied = cluster.records(id, partition).iter().all(|own| own.offset >= now.start);
+            let is_fetched = now.leadership.is_none() && !matches!(self.action, Action::Fire(..));
+            (now.start > earlier.start && is_emptied && is_fetched).then_some(((id, partition), now.start))
+        });
+        skips.collect()
     }
 
     fn keep(&mut self, cluster: &Cluster, id: BrokerId, partition: Partition) {

@@ -18,7 +18,7 @@ use crate::clients::Client;
 use crate::cluster::Cluster;
 use crate::setup::Setup;
 
-pub(crate) use facts::{Changes, Facts};
+pub(crate) use facts::{Changes, Facts, Thread};
 
 /// The properties of one run, with the world that they read.
 pub(crate) struct Judge<'s> {
