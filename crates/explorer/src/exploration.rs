@@ -25,8 +25,8 @@ const ENDING_PERCENT: u64 = 30;
 const IDLE_RUNS_MAX: u64 = 2_000;
 /// The work of the exact search of a smallest part. It takes some tenths of a second.
 const EXACT_WORK: u64 = 500_000;
-/// The archive often selects a state again, so it takes several draws to get another one.
-const DRAWS_PER_STATE: usize = 4;
+/// The archive often selects a state again. The limit is the same for any number of states, so fewer states are the first of more.
+const DRAWS_MAX: usize = 200;
 
 /// A state of the archive.
 struct Entry {
@@ -78,7 +78,7 @@ pub fn ways_to_rare_states(plan: &Plan<'_>, seed: u64, events: u64, count: usize
     let scope = Scope::whole(plan.config, seed, events);
     let mut exploration = Exploration::of(plan.config, plan, (seed, &scope), &|| false);
     let mut selected = Vec::new();
-    for _ in 0..count * DRAWS_PER_STATE {
+    for _ in 0..DRAWS_MAX {
         let id = exploration.archive.select(&mut exploration.walk.random);
         if id != EntryId::ROOT && !selected.contains(&id) && selected.len() < count {
             selected.push(id);

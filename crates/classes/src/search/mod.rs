@@ -33,6 +33,7 @@ const ROUND_RUNS: u64 = 24;
 const FRESH_ONE_IN: u64 = 16;
 /// One run in so many begins with proposed steps, while there are any.
 const PROPOSED_ONE_IN: u64 = 8;
+const PROPOSALS_MAX: u64 = 48;
 
 /// The extent of a search.
 #[derive(Clone, Debug, Default)]
@@ -50,6 +51,13 @@ pub struct Plan {
     pub ends_at_any: bool,
     /// Beginnings of runs from elsewhere, such as the ways to the rare states of the model.
     pub proposals: Vec<Vec<Action>>,
+}
+
+impl Plan {
+    /// Returns the number of proposals that its runs can use. With these, a shorter search is the beginning of a longer one.
+    pub fn proposals_wanted(&self) -> usize {
+        self.runs.div_ceil(PROPOSED_ONE_IN).min(PROPOSALS_MAX) as usize
+    }
 }
 
 /// What a search has done so far.
@@ -92,6 +100,7 @@ pub fn search(
         random: Stream::new(plan.seed, Purpose::Choices),
         proposals: plan.proposals.iter(),
         outcome: Outcome::default(),
+        postponed: Vec::new(),
     };
     while search.outcome.runs < plan.runs {
         let origins = search.next_round();
@@ -99,6 +108,10 @@ pub fn search(
         if search.merge(trials, &mut harnesses[0])?.is_break() || progress(&search.outcome).is_break() {
             break;
         }
+    }
+    for (at, setup) in search.postponed {
+        let (_, finding) = &mut search.outcome.findings[at];
+        *finding = finding.clone().judge(&setup, &mut harnesses[0])?;
     }
     Ok(search.outcome)
 }
@@ -111,6 +124,9 @@ struct Search<'s> {
     random: Stream,
     proposals: std::slice::Iter<'s, Vec<Action>>,
     outcome: Outcome,
+    /// The places of the findings that are probably known defects, each with its setup. They are shrunk and judged after the search,
+    /// so that they do not use up a short budget.
+    postponed: Vec<(usize, Setup)>,
 }
 
 impl Search<'_> {
@@ -175,7 +191,11 @@ impl Search<'_> {
             }
             let mut finding = Finding::raw(&self.setup, violation.clone(), history.actions.clone());
             if !self.plan.skips_shrinking {
-                finding = finding.judge(&self.setup, harness)?;
+                finding.known = finding.suspect(&self.setup, harness, history)?;
+                match finding.known {
+                    Some(_) => self.postponed.push((self.outcome.findings.len(), self.setup.clone())),
+                    None => finding = finding.judge(&self.setup, harness)?,
+                }
             }
             let flow = self.go_past(&finding);
             self.outcome.findings.push((number, finding));

@@ -1,17 +1,20 @@
 //! Shrinks the steps of a violation, and asks Kafka's classes whether the fix of a known defect cures it.
 
+mod shrink;
+
 use std::collections::BTreeSet;
 
 use checker::losses::Premise;
 use checker::watch::Violation;
 use models::state::ledger::Excuse;
-use sim_diagnosis::known::{self, Known, KnownKind};
+use models::terms::Fault;
+use sim_diagnosis::known::{self, Known, KnownKind, Signature};
 use sim_diagnosis::mark::Mark;
 
 use crate::Error;
-use crate::action::{Action, Batches};
+use crate::action::Action;
 use crate::harness::Harness;
-use crate::run::{History, Run};
+use crate::run::{Cost, History, Run};
 use crate::setup::Setup;
 
 /// A violation with the steps that lead to it.
@@ -31,6 +34,8 @@ pub struct Finding {
 struct Outcome {
     history: History,
     premise: Option<Premise>,
+    /// The mark by which the list of accepted risks names the premise of its violation.
+    mark: Option<Mark>,
 }
 
 impl Finding {
@@ -50,13 +55,29 @@ impl Finding {
         self.known.map_or(self.violation.property, |known| &known.name)
     }
 
+    /// Returns the known defect whose fix alone cures the steps as they were found.
+    ///
+    /// In a long run, a fix can also make a later step impossible by chance. So this is a guess, which only [`Finding::judge`] confirms.
+    pub(crate) fn suspect(
+        &self,
+        setup: &Setup,
+        harness: &mut Harness,
+        history: &History,
+    ) -> Result<Option<&'static Known>, Error> {
+        Ok(match self.cures(setup, harness, history)?[..] {
+            [known] if known.kind == KnownKind::Defect => Some(known),
+            _ => None,
+        })
+    }
+
     /// Removes each step and each fix that the violation does not need, and recognises its cause.
     ///
     /// # Errors
     /// If the JVM fails.
     pub fn judge(mut self, setup: &Setup, harness: &mut Harness) -> Result<Self, Error> {
         let mut setup = setup.with_fixes(self.fixes.clone());
-        let mut outcome = self.shrink(&setup, harness)?;
+        let mut outcome = shrink::shrink(&setup, harness, &self.actions)?;
+        self.actions.clone_from(&outcome.history.actions);
         self.known = self.identify(&setup, harness, &outcome)?;
         // A fix stays if the steps need it, or if its defect could be mistaken for their cause.
         self.fixes.retain(|defect| outcome.history.defects.contains(defect));
@@ -64,47 +85,6 @@ impl Finding {
         outcome = play(&setup, harness, &self.actions)?;
         self.violation = outcome.history.violation.ok_or(Error::NotDeterministic)?;
         Ok(self)
-    }
-
-    fn shrink(&mut self, setup: &Setup, harness: &mut Harness) -> Result<Outcome, Error> {
-        let mut best = play(setup, harness, &self.actions)?;
-        if best.history.violation.is_none() {
-            return Err(Error::NotDeterministic);
-        }
-        let mut attempt = |actions: Vec<Action>, best: &mut Outcome| -> Result<bool, Error> {
-            let outcome = play(setup, harness, &actions)?;
-            let is_alike = |found: &Violation| found.is_like(&self.violation);
-            let is_kept = outcome.history.violation.as_ref().is_some_and(is_alike) && outcome.premise == best.premise;
-            if is_kept {
-                *best = outcome;
-            }
-            Ok(is_kept)
-        };
-        let mut length = best.history.actions.len().div_ceil(4);
-        loop {
-            let before = best.history.actions.len();
-            // From the end, because a later step is more often noise, and its removal leaves the earlier ones possible.
-            let mut end = before;
-            while end > 0 {
-                let (steps, start) = (&best.history.actions, end.saturating_sub(length));
-                attempt([&steps[..start], &steps[end..]].concat(), &mut best)?;
-                end = start.min(best.history.actions.len());
-            }
-            if length == 1 && best.history.actions.len() == before {
-                break;
-            }
-            length = length.div_ceil(2);
-        }
-        for at in 0..best.history.actions.len() {
-            let Some(simpler) = best.history.actions.get(at).and_then(simpler) else {
-                continue;
-            };
-            let mut steps = best.history.actions.clone();
-            steps[at] = simpler;
-            attempt(steps, &mut best)?;
-        }
-        self.actions.clone_from(&best.history.actions);
-        Ok(best)
     }
 
     /// A defect is the cause if the steps reach its place, and violate nothing with its fix.
@@ -119,7 +99,7 @@ impl Finding {
             let mut properties = properties.peekable();
             properties.peek().is_none() || properties.any(|name| name == self.violation.property)
         };
-        if let Some(mark) = outcome.premise.and_then(mark_of) {
+        if let Some(mark) = outcome.mark {
             let has_mark = |known: &&Known| known.signature.iter().any(|own| own.marks == BTreeSet::from([mark]));
             let mut accepted = known::all()
                 .iter()
@@ -129,19 +109,25 @@ impl Finding {
                 return Ok(Some(known));
             }
         }
-        let is_suspect =
-            |known: &&Known| outcome.history.defects.contains(&known.name) && !self.fixes.contains(&known.name);
-        for known in known::all().iter().filter(is_suspect) {
+        let cures = self.cures(setup, harness, &outcome.history)?;
+        Ok(cures.first().copied())
+    }
+
+    /// Returns the defects that a run has reached, and with whose fix its steps violate nothing.
+    fn cures(&self, setup: &Setup, harness: &mut Harness, history: &History) -> Result<Vec<&'static Known>, Error> {
+        let is_suspect = |known: &&Known| history.defects.contains(&known.name) && !self.fixes.contains(&known.name);
+        // Each run without ELR reports the loss of KIP-966, so the premise of that one is checked here.
+        let damages = [Fault::Power, Fault::PowerAll, Fault::Wipe].map(Cost::Fault);
+        let has_damage = damages.iter().any(|damage| history.spent.contains(damage));
+        let needs_damage = |own: &Signature| own.marks.contains(&Mark::LossyMemberWithoutElr);
+        let is_possible = |known: &&Known| has_damage || !known.signature.iter().any(needs_damage);
+        let mut cures = Vec::new();
+        for known in known::all().iter().filter(is_suspect).filter(is_possible) {
             let fixes = self.fixes.iter().cloned().chain([known.name.clone()]).collect();
-            if play(&setup.with_fixes(fixes), harness, &self.actions)?
-                .history
-                .violation
-                .is_none()
-            {
-                return Ok(Some(known));
-            }
+            let fixed = play(&setup.with_fixes(fixes), harness, &self.actions)?;
+            cures.extend(fixed.history.violation.is_none().then_some(known));
         }
-        Ok(None)
+        Ok(cures)
     }
 }
 
@@ -157,27 +143,18 @@ fn play(setup: &Setup, harness: &mut Harness, actions: &[Action]) -> Result<Outc
             break;
         }
     }
-    let premise = run
-        .history()
-        .violation
-        .as_ref()
-        .and_then(|violation| run.premise(violation));
+    let violation = run.history().violation.as_ref();
+    let premise = violation.and_then(|violation| run.premise(violation));
+    let is_skipped = violation.is_some_and(|violation| run.is_skipped_by_leader(violation));
     Ok(Outcome {
         history: run.into_history(),
         premise,
+        mark: is_skipped
+            .then_some(Mark::SkippedByLeader)
+            .or(premise.and_then(mark_of)),
     })
 }
 
-/// Returns a more ordinary form of a step.
-fn simpler(action: &Action) -> Option<Action> {
-    match action {
-        Action::Metadata(id, Batches::Next(_)) => Some(Action::Metadata(*id, Batches::All)),
-        Action::Power(id, _) => Some(Action::Kill(*id)),
-        _ => None,
-    }
-}
-
-/// Returns the mark by which the list of accepted risks names a premise.
 fn mark_of(premise: Premise) -> Option<Mark> {
     match premise {
         Premise::NotCommitted => Some(Mark::NotCommitted),
