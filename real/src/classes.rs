@@ -30,9 +30,23 @@ const MEMORY_FOLDER: &str = "/dev/shm";
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Duration {
-    /// The optimising compiler would cost more than it saves.
+    /// Up to a minute and a half. The optimising compiler would cost more than it saves.
     Seconds,
     Minutes,
+}
+
+impl Duration {
+    fn flags(self) -> &'static [&'static str] {
+        match self {
+            Self::Seconds => &["-XX:TieredStopAtLevel=1"],
+            // No code of a run is hot, so the compiler has thousands of methods. With its usual inlining, that takes it several minutes.
+            Self::Minutes => &[
+                "-XX:MaxInlineLevel=4",
+                "-XX:FreqInlineSize=60",
+                "-XX:InlineSmallCode=600",
+            ],
+        }
+    }
 }
 
 /// The harness, compiled for one release.
@@ -97,7 +111,7 @@ impl Classes {
         java.args(["-XX:+UseSerialGC", "-XX:-UsePerfData", "-Xms256m", "-Xmx1g"]);
         // Kafka throws an exception for each error in a response, and nobody reads most of its stack.
         java.arg("-XX:MaxJavaStackTraceDepth=16");
-        java.args((duration == Duration::Seconds).then_some("-XX:TieredStopAtLevel=1"));
+        java.args(duration.flags());
         java.arg("-cp")
             .arg(class_path(&[self.compiled.clone(), self.asm.join("*")]));
         java.arg("harness.boot.Boot").arg(&self.compiled).arg(self.kafka.libs());

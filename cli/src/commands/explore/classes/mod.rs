@@ -26,13 +26,11 @@ use crate::settings::Source;
 use crate::{classes, input, overrides, traces};
 use report::{ClassesReport, Saved};
 
-/// The default number of runs. They take about a minute of one core.
+/// The default number of runs, and the time that they take one JVM.
 const RUNS: u64 = 3_000;
+const SHORT_SECONDS: u64 = 90;
 /// Each JVM needs half a gigabyte, and a round of the search has no work for more of them.
 const JOBS_MAX: usize = 12;
-/// The number of the model's rare states from which runs begin. A short search takes fewer, because each costs one more run.
-const PROPOSALS_MAX: u64 = 48;
-const RUNS_PER_PROPOSAL: u64 = 16;
 
 /// Searches the classes of the release with this name.
 pub fn run(call: &mut Call<'_>, args: &Explore, name: &str) -> CommandResult {
@@ -43,17 +41,16 @@ pub fn run(call: &mut Call<'_>, args: &Explore, name: &str) -> CommandResult {
     let compiled = classes::prepare(call, &kafka)?;
     let expected = ExpectedVerdict::of(&scenario, args.expect);
     let mut plan = plan(call, args, &setup, &expected);
-    let duration = if plan.runs > RUNS {
-        Duration::Minutes
-    } else {
-        Duration::Seconds
-    };
     let jobs = call.settings.jobs().min(JOBS_MAX);
+    let is_short = match args.budget {
+        Some(budget) => budget.as_secs() <= SHORT_SECONDS,
+        None => plan.runs / jobs as u64 <= RUNS,
+    };
+    let duration = if is_short { Duration::Seconds } else { Duration::Minutes };
     let mut harnesses = (0..jobs)
         .map(|_| compiled.start(duration))
         .collect::<Result<Vec<_>, _>>()?;
-    let proposals = (plan.runs / RUNS_PER_PROPOSAL).min(PROPOSALS_MAX) as usize;
-    plan.proposals = ways_to_rare_states(&setup, &mut harnesses[0], args.seed, proposals)?;
+    plan.proposals = ways_to_rare_states(&setup, &mut harnesses[0], args.seed, plan.proposals_wanted())?;
 
     let mut progress = Progress::new(call.settings.verbosity);
     let mut so_far = Outcome::default();
