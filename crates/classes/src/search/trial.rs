@@ -71,7 +71,7 @@ pub(super) fn run(
             notes.look(&run, &walk.held);
         }
         held = walk.held;
-        // A new cluster costs as much as a hundred steps, so a run that is on to something goes on.
+        // A new cluster costs as much as fifty steps, so a run that is on to something goes on.
         if notes.new == before {
             break;
         }
