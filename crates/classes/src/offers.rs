@@ -193,15 +193,18 @@ impl Run<'_> {
         is_needed && !self.is_idle(action)
     }
 
-    /// Returns a lag timeout for each follower, whether or not it is possible.
+    /// Returns a lag timeout for each follower that is behind its leader, whether or not it is possible.
     pub(crate) fn lags(&self) -> impl Iterator<Item = Action> {
-        self.cluster().leaders().flat_map(|(leader, partition, _, leadership)| {
-            leadership.followers.iter().map(move |follower| Action::Lag {
-                leader,
-                partition,
-                follower: follower.id,
+        self.cluster()
+            .leaders()
+            .flat_map(|(leader, partition, replica, leadership)| {
+                let behind = leadership.followers.iter().filter(|own| own.end != Some(replica.end));
+                behind.map(move |follower| Action::Lag {
+                    leader,
+                    partition,
+                    follower: follower.id,
+                })
             })
-        })
     }
 
     fn free(&self, actions: impl Iterator<Item = Action>) -> Vec<Action> {
@@ -241,7 +244,11 @@ fn lag_cost(cluster: &Cluster, leader: BrokerId, partition: Partition, id: Broke
     let follower = leadership.follower(id)?;
     // Kafka counts a follower at the leader's log end as caught up, however old its fetch is.
     let is_behind = follower.end != Some(replica.end);
-    if !is_behind || !(follower.was_caught_up || leadership.isr.contains(&id) && leadership.proposal.is_empty()) {
+    // Outside the ISR, the age of its fetch still decides whether the high watermark waits for it after the next append.
+    let is_outside = !leadership.maximal_isr.contains(&id);
+    if !(is_behind || is_outside)
+        || !(follower.was_caught_up || leadership.isr.contains(&id) && leadership.proposal.is_empty())
+    {
         return None;
     }
     let own = cluster.broker(id);
