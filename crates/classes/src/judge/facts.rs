@@ -191,8 +191,13 @@ impl<'f> Facts<'f> {
         let added = state.isr.iter().filter(|id| is_proposal && !before.isr.contains(id));
         let admitted: Brokers = added.copied().collect();
         let is_moving = |own: &PartitionState| !own.adding.is_empty() || !own.removing.is_empty();
-        // A command that ends a reassignment cancels or replaces it.
-        let is_completed = is_moving(before) && !is_moving(state) && !matches!(self.action, Action::Command(_));
+        let could_complete = match self.action {
+            // A reassignment can begin and complete in one decision.
+            Action::Command(Command::Reassign(..)) => true,
+            Action::Command(Command::CancelReassignment(_)) => false,
+            _ => is_moving(before),
+        };
+        let is_completed = could_complete && !is_moving(state);
         Fact::Decided {
             partition,
             leader: state.leader,

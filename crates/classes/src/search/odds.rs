@@ -1,5 +1,6 @@
 //! How often a walk takes each fault, and how often it holds each delivery back.
 
+use models::message::Command;
 use models::terms::{BrokerId, Node};
 
 use crate::action::{Action, Api, Link};
@@ -9,11 +10,22 @@ use crate::run::Run;
 /// The result of [`of_hold`] for a delivery that is held back as often as the walk has drawn.
 pub(super) const USUAL_HOLD: u64 = 4;
 
+/// The factor for a fault that hits the message or the stopped broker which a walk has postponed.
+const FOCUS: u32 = 6;
+
 /// Returns the weight of one step that spends a fault.
-///
+pub(super) fn of_fault(cluster: &Cluster, fault: &Action, postponed: Option<&Action>) -> u32 {
+    let is_focused = match (fault, postponed) {
+        (Action::Power(id, _) | Action::Wipe(id), Some(Action::Start(own))) => id == own,
+        (Action::Late(link), Some(Action::Request(own))) => link == own,
+        _ => false,
+    };
+    by_target(cluster, fault) * if is_focused { FOCUS } else { 1 }
+}
+
 /// A timeout has the effects of a crash on the metadata, without the twenty steps of a restart. A fault that is seldom possible, such as
 /// a late proposal or a wiped disk, gets a large share of those moments.
-pub(super) fn of_fault(cluster: &Cluster, fault: &Action) -> u32 {
+fn by_target(cluster: &Cluster, fault: &Action) -> u32 {
     let by_role = |id: &BrokerId, weight: u32| {
         let states = || cluster.partitions.values();
         match states().any(|state| state.leader == Some(*id)) {
@@ -25,6 +37,7 @@ pub(super) fn of_fault(cluster: &Cluster, fault: &Action) -> u32 {
     match fault {
         Action::SessionEnds(id) => by_role(id, 10),
         Action::Lag { .. } | Action::Wipe(_) => 16,
+        Action::Command(command) if is_needless(cluster, command) => 1,
         Action::Command(_) | Action::Timeout(_) => 6,
         Action::Power(id, _) if !cluster.broker(*id).is_up() => 16,
         Action::Kill(id) | Action::Power(id, _) | Action::Stop(id) | Action::Stall(id, _) => by_role(id, 3),
@@ -55,6 +68,18 @@ pub(super) fn of_hold(delivery: &Action) -> u64 {
         Action::LateRequest(_) => 4 * USUAL_HOLD,
         Action::Metadata(..) => USUAL_HOLD,
         _ => 1,
+    }
+}
+
+/// Returns true if a command asks for what the cluster already has.
+fn is_needless(cluster: &Cluster, command: &Command) -> bool {
+    let state = |partition| &cluster.partitions[partition];
+    let is_at_rest = |partition| state(partition).adding.is_empty() && state(partition).removing.is_empty();
+    match command {
+        Command::CancelReassignment(partition) => is_at_rest(partition),
+        Command::Reassign(partition, target) => is_at_rest(partition) && state(partition).replicas == *target,
+        Command::Elect(partition, _) => state(partition).leader == state(partition).replicas.first().copied(),
+        _ => false,
     }
 }
 

@@ -70,6 +70,7 @@ impl<'w> Walk<'w> {
         match walk.postponed.clone() {
             Some(ending) => {
                 walk.hold_anew(run, &[100, 100, 50, 0], &[0, 0, 0, 30]);
+                walk.restarts |= matches!(ending, Action::Start(_));
                 walk.held.insert(ending);
                 walk.moves_left = walk.random.range(1..=5);
             }
@@ -137,7 +138,8 @@ impl<'w> Walk<'w> {
             .into_iter()
             .partition(|action| self.held.contains(action));
         waiting.retain(|action| self.postponed.as_ref() != Some(action));
-        let (sends, recoveries) = (run.sends(), run.recoveries());
+        let (sends, mut recoveries) = (run.sends(), run.recoveries());
+        recoveries.retain(|action| self.postponed.as_ref() != Some(action));
         let weight = |actions: &[Action], weight: u32| if actions.is_empty() { 0 } else { weight };
         let moves = [
             (Move::Fault, if self.faults_left > 0 { 16 } else { 0 }),
@@ -163,7 +165,9 @@ impl<'w> Walk<'w> {
 
     fn fault(&mut self, run: &Run<'_>) -> Option<Action> {
         self.faults_left -= 1;
-        let fault = self.weighted(&run.affordable_faults(), |fault| odds::of_fault(run.cluster(), fault))?;
+        let postponed = self.postponed.clone();
+        let weight = |fault: &Action| odds::of_fault(run.cluster(), fault, postponed.as_ref());
+        let fault = self.weighted(&run.affordable_faults(), weight)?;
         if matches!(fault, Action::Command(Command::Reassign(..))) && self.chance(ELECTION_PERCENT) {
             self.sequel = Some(Action::Controller(ControllerTask::ElectPreferred));
         }

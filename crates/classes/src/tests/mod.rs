@@ -109,6 +109,28 @@ fn an_election_from_outside_is_excused_only_if_somebody_has_allowed_it() {
 }
 
 #[test]
+fn a_reassignment_that_completes_at_once_is_judged() {
+    let reassign = |target: &[BrokerId]| Action::Command(Command::Reassign(P, target.iter().copied().collect()));
+    let completed = "|decision 0 1 1 1 1 - - 1 - - 0|result NONE";
+    assert_eq!(violated(&[(reassign(&[ONE]), &[completed])]), None);
+    let too_early = "|decision 0 1 1 1 1,2 - - 1 - - 0|result NONE";
+    assert_eq!(
+        violated(&[(reassign(&[ONE, TWO]), &[too_early])]),
+        Some("reassignment-keeps-copies")
+    );
+}
+
+#[test]
+fn a_stalled_thread_is_judged_in_the_state_that_it_has_left() {
+    let shrinks = "|replica 1 0 leader 1 0 1 0 1 1 1 0:0 1 1 - 2:1:1:6";
+    let in_one_thread = format!("{LEADER_COMMITS}{shrinks}");
+    let in_two_threads = format!("{LEADER_COMMITS}|continued{shrinks}");
+    let after = |events: &str| violated(&[(any(), &[BOTH_STORE_M1]), (any(), &[events])]);
+    assert_eq!(after(&in_one_thread), Some("quorum-superset"));
+    assert_eq!(after(&in_two_threads), None);
+}
+
+#[test]
 fn a_broker_that_has_lost_records_is_judged_again_once_its_new_process_has_registered() {
     let registration = link(Node::Broker(TWO), Node::Controller, Api::BrokerRegistration);
     let mut steps = vec![

@@ -60,8 +60,8 @@ impl View<'_> {
             adds_incomplete,
             adds_active,
         );
-        let is_forgotten = !is_awaited || call.stage == CallStage::Late;
-        let dangers = [is_of_this_leader && is_forgotten, adds && !is_awaited, adds_incomplete];
+        let is_outdated = !is_awaited || !is_current || call.stage == CallStage::Late;
+        let dangers = [is_of_this_leader && is_outdated, adds, adds_incomplete];
         self.add_risk(Subject::Proposal, relation, &dangers, arrival(call));
     }
 

@@ -50,7 +50,7 @@ pub(super) struct Feature {
 /// A feature in a state.
 pub(super) struct Sighting {
     pub(super) feature: Feature,
-    /// The delivery that would end it. A run that begins there lets other things happen first.
+    /// The step that would end it. A run that begins there lets other things happen first.
     pub(super) ending: Option<Action>,
 }
 

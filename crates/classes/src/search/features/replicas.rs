@@ -6,6 +6,7 @@ use models::fact::Stored;
 use models::terms::BrokerId;
 
 use super::{Subject, View, records_for};
+use crate::action::Action;
 use crate::cluster::{Ending, Race, Replica};
 
 impl View<'_> {
@@ -23,7 +24,13 @@ impl View<'_> {
         let changes = (state.adding.is_empty(), state.removing.is_empty());
         let outsiders = state.replicas.len().saturating_sub(state.isr.len()).min(2);
         let relation = (is_preferred, changes, state.replicas.len().min(4), outsiders);
-        self.add(Subject::Controller, ("assignment", relation));
+        let has_no_spare = state.replicas.len() <= min_isr;
+        self.add_risk(
+            Subject::Controller,
+            ("assignment", relation),
+            &[is_moving || has_no_spare],
+            None,
+        );
     }
 
     pub(super) fn of_replica(&mut self, id: BrokerId, is_lossy: bool) {
@@ -37,7 +44,12 @@ impl View<'_> {
         );
         let dangers = [self.is_electable(id) && (is_lossy || !broker.is_up()), !is_complete];
         let relation = ("replica", standing, is_complete, is_lossy, process);
-        self.add_risk(Subject::Controller, relation, &dangers, None);
+        self.add_risk(
+            Subject::Controller,
+            relation,
+            &dangers,
+            (!broker.is_up()).then_some(Action::Start(id)),
+        );
 
         let Some(replica) = self.cluster.replica(id, self.partition) else {
             return;

@@ -7,7 +7,8 @@ import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 /**
  * A follower ignores the high watermark of a response that makes it truncate, but its fetch session counts it as sent.
  *
- * <p>In Kafka, a session's {@code CachedPartition} would not cache the high watermark of such a response.
+ * <p>In Kafka, a session's {@code CachedPartition} would not cache the high watermark of such a response. That leaves
+ * the response which a follower ignores because the same leader has got a new epoch.
  */
 public final class StaleFollower {
     private static final String CACHED = "FetchSession$CachedPartition|CachedPartition";
