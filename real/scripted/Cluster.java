@@ -16,8 +16,11 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import kafka.tools.StorageTool;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.MetadataRequest;
@@ -74,7 +77,7 @@ final class Cluster {
             start(node);
         }
         for (int broker : brokers) {
-            await("broker " + broker + " serves clients", () -> metadata(broker) != null);
+            await("broker " + broker + " serves clients", () -> serves(broker));
         }
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", address(brokers.get(0))))) {
             admin.createTopics(List.of(new NewTopic(TOPIC, Map.of(0, brokers))))
@@ -107,6 +110,21 @@ final class Cluster {
     /** Sends SIGKILL, and waits for the end of the process. */
     void kill(int node) throws InterruptedException {
         processes.get(node).destroyForcibly().waitFor();
+    }
+
+    /** Sets `min.insync.replicas` of the topic through this broker. With ELR, that of a broker's file has no effect. */
+    void setMinimum(int broker, int minimum) throws Exception {
+        ConfigEntry entry = new ConfigEntry("min.insync.replicas", String.valueOf(minimum));
+        ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, TOPIC);
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", address(broker)))) {
+            admin.incrementalAlterConfigs(Map.of(topic, List.of(new AlterConfigOp(entry, AlterConfigOp.OpType.SET))))
+                    .all()
+                    .get();
+        }
+    }
+
+    boolean serves(int broker) {
+        return metadata(broker) != null;
     }
 
     boolean isRunning(int node) {

@@ -41,7 +41,8 @@ public final class DeletedDivergence {
     }
 
     private boolean run() throws Exception {
-        cluster.start(List.of(101), List.of(FIRST_LEADER, NEXT_LEADER, 3), "min.insync.replicas=2");
+        cluster.start(List.of(101), List.of(FIRST_LEADER, NEXT_LEADER, 3), "");
+        cluster.setMinimum(FIRST_LEADER, 2);
         KafkaProducer<String, String> shop = producer(SHOP);
         KafkaProducer<String, String> other = producer("other");
         Admin admin = Admin.create(settings("operator"));

@@ -111,6 +111,7 @@ public final class Commands implements Program {
             case "reassign" -> operator.reassign(words.number(), words.list());
             case "cancel" -> operator.reassign(words.number(), null);
             case "set" -> operator.set(words.next(), words.next(), words.next());
+            case "delete" -> operator.deleteTopicOf(words.number());
             default -> throw new IllegalArgumentException("an operator has no command " + verb);
         }
     }

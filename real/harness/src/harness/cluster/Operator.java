@@ -89,6 +89,12 @@ final class Operator {
         report(errors.get(resource).error().code());
     }
 
+    /** Only the tests of fixes delete a topic, because the simulator does not follow that. */
+    void deleteTopicOf(int index) {
+        Map<?, ApiError> errors = ask("deleteTopics", List.of(cluster.topics().idOf(index)));
+        errors.values().forEach(error -> report(error.error().code()));
+    }
+
     @SuppressWarnings("unchecked")
     private <T> T ask(String method, Object... arguments) {
         Object result = cluster.controller().command(method, arguments);

@@ -260,6 +260,20 @@ final class FixesTest {
     }
 
     @Test
+    void formerMemberOfAClearedElrStartsAfterTheDeletionOfItsTopic() {
+        Function<List<String>, String> stage = fixes -> {
+            try (Script script = new Script(root).begin(THREE, 2, true, fixes)) {
+                script.order("expire 2", "expire 3", SET_MINIMUM + 1).rest();
+                assertEquals(3, decided(script, ISR).split(",").length);
+                script.order("operator delete 0").rest().order("kill 3", "expire 3", "start 3");
+                return script.rest().last("process 3", 2);
+            }
+        };
+        assertEquals("loaded", stage.apply(List.of()));
+        assertEquals("serving", stage.apply(List.of("stale-elr-index")));
+    }
+
+    @Test
     void ordinaryRunReportsNoDefect() {
         boolean hasReported = play(new Topic(THREE, 2), List.of(), script -> {
             script.produce(1).order("kill 1", "expire 1").deliver().produce(2);
