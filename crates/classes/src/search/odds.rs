@@ -4,13 +4,13 @@ use models::message::Command;
 use models::terms::{BrokerId, Node};
 
 use crate::action::{Action, Api, Link};
-use crate::cluster::Cluster;
+use crate::cluster::{Call, Cluster};
 use crate::run::Run;
 
 /// The result of [`of_hold`] for a delivery that is held back as often as the walk has drawn.
 pub(super) const USUAL_HOLD: u64 = 4;
 
-/// The factor for a fault that hits the message or the stopped broker which a walk has postponed.
+/// The factor for a fault that hits what a walk has postponed: a stopped broker, a request, or the log that a request is about.
 const FOCUS: u32 = 6;
 
 /// Returns the weight of one step that spends a fault.
@@ -18,6 +18,9 @@ pub(super) fn of_fault(cluster: &Cluster, fault: &Action, postponed: Option<&Act
     let is_focused = match (fault, postponed) {
         (Action::Power(id, _) | Action::Wipe(id), Some(Action::Start(own))) => id == own,
         (Action::Late(link), Some(Action::Request(own))) => link == own,
+        (Action::Power(id, _), Some(Action::Request(link) | Action::LateRequest(link))) => {
+            cluster.calls_of(*link).any(|(_, call)| vouches_for(cluster, call, *id))
+        }
         _ => false,
     };
     by_target(cluster, fault) * if is_focused { FOCUS } else { 1 }
@@ -41,7 +44,7 @@ fn by_target(cluster: &Cluster, fault: &Action) -> u32 {
         Action::Command(_) | Action::Timeout(_) => 6,
         Action::Power(id, _) if !cluster.broker(*id).is_up() => 16,
         Action::Kill(id) | Action::Power(id, _) | Action::Stop(id) | Action::Stall(id, _) => by_role(id, 3),
-        Action::Late(link) => 4 * of_link(*link),
+        Action::Late(link) => 12 + 3 * of_link(*link),
         Action::Reset(link) => of_link(*link),
         Action::PowerAll(_) => 4,
         // Holding a connection back does nearly the same as a pause or a cut.
@@ -68,6 +71,15 @@ pub(super) fn of_hold(delivery: &Action) -> u64 {
         Action::LateRequest(_) => 4 * USUAL_HOLD,
         Action::Metadata(..) => USUAL_HOLD,
         _ => 1,
+    }
+}
+
+/// Returns true if a request says that a broker has records: it is that broker's fetch, or proposes it for an ISR.
+fn vouches_for(cluster: &Cluster, call: &Call, id: BrokerId) -> bool {
+    let mut parts = call.request.partitions.iter();
+    match call.link.api {
+        Api::Fetch => call.link.from == Node::Broker(id),
+        _ => parts.any(|own| own.isr.contains(&id) && !cluster.partitions[&own.partition].isr.contains(&id)),
     }
 }
 

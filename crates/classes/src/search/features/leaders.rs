@@ -85,7 +85,11 @@ impl<'v> View<'v> {
             .map(|end| (end >= replica.high_watermark, end == replica.end));
         let (is_informed, has_enough) = (self.is_informed(leader), leader.has_enough());
         let view = (is_counted, is_informed, has_enough, progress, follower.was_caught_up);
-        let dangers = [!is_counted && (is_proposed || self.is_electable(id)), has_enough];
+        let is_behind = follower.end != Some(replica.end);
+        let dangers = [
+            self.is_electable(id) || is_proposed && !is_counted,
+            has_enough && (is_behind || !is_counted),
+        ];
         let ending = match is_informed == (true, true) {
             true => records_for(id, leader.id),
             false => metadata_of(leader.id),

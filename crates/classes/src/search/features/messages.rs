@@ -1,6 +1,6 @@
 //! The features of the messages in flight, which may have become outdated since they were sent.
 
-use models::terms::{BrokerId, Node};
+use models::terms::{BrokerId, Node, Offset};
 
 use super::{Subject, View};
 use crate::action::{Action, Api};
@@ -14,11 +14,12 @@ impl View<'_> {
             match (call.link.api, call.stage, replica) {
                 (Api::AlterPartition, CallStage::Request | CallStage::Late, _) => self.of_proposal(call, replica),
                 (Api::AlterPartition, CallStage::Response, Some(replica)) => self.of_decision(call, replica),
+                (Api::Fetch, CallStage::Late, _) => self.of_late_fetch(id, call),
                 (api, CallStage::Late, _) => {
                     let relation = ("late", api, broker.stage, broker.session);
                     self.add_risk(Subject::Messages, relation, &[], arrival(call));
                 }
-                (Api::Fetch, _, Some(replica)) if replica.leadership.is_none() => self.of_fetch(call, replica),
+                (Api::Fetch, _, Some(replica)) => self.of_fetch(call, replica),
                 _ => {}
             }
         }
@@ -29,12 +30,16 @@ impl View<'_> {
         let partition = self.partition;
         for client in clients.filter(|client| client.partition == partition && client.must_retry()) {
             let first = client.batch().map(|(records, _)| records[0]);
-            let Some(leader) = self.state.leader else { continue };
-            let mut stored = self.cluster.records(leader, partition).iter();
-            let epoch = stored.find(|own| Some(own.record) == first).map(|own| own.epoch);
-            let is_of_this_epoch = epoch.map(|epoch| epoch == self.state.leader_epoch);
-            let relation = ("retry", is_of_this_epoch, self.cluster.broker(leader).life > 1);
-            self.add(Subject::Messages, relation);
+            for (id, broker) in &self.cluster.brokers {
+                let mut stored = self.cluster.records(*id, partition).iter();
+                let epoch = stored.find(|own| Some(own.record) == first).map(|own| own.epoch);
+                let is_of_this_epoch = epoch.map(|epoch| epoch == self.state.leader_epoch);
+                let (leads, has_restarted) = (self.state.leader == Some(*id), broker.life > 1);
+                let relation = ("retry", is_of_this_epoch, self.is_electable(*id), leads, has_restarted);
+                // Only the state of its producers lets a replica recognise the retry, and a restart has to rebuild that.
+                let dangers = [epoch.is_some(), has_restarted];
+                self.add_risk(Subject::Messages, relation, &dangers, None);
+            }
         }
     }
 
@@ -61,7 +66,11 @@ impl View<'_> {
             adds_active,
         );
         let is_outdated = !is_awaited || !is_current || call.stage == CallStage::Late;
-        let dangers = [is_of_this_leader && is_outdated, adds, adds_incomplete];
+        let dangers = [
+            is_of_this_leader && (adds || is_outdated),
+            adds && is_outdated || adds_incomplete,
+            adds_incomplete,
+        ];
         self.add_risk(Subject::Proposal, relation, &dangers, arrival(call));
     }
 
@@ -84,6 +93,28 @@ impl View<'_> {
             &[is_outdated, has_other_isr],
             arrival(call),
         );
+    }
+
+    /// Relates a fetch without a connection to the log and the process of its follower.
+    fn of_late_fetch(&mut self, id: BrokerId, call: &Call) {
+        let Some(asked) = self.fields(&call.request) else {
+            return;
+        };
+        let (broker, records) = (self.cluster.broker(id), self.cluster.records(id, self.partition));
+        let is_of_this_epoch = asked.epoch == Some(self.state.leader_epoch);
+        let confirms = asked.offset > Some(self.last_committed.map_or(Offset::ZERO, |last| last.offset.plus(1)));
+        let claims_more = asked.offset > Some(records.last().map_or(Offset::ZERO, |last| last.offset.plus(1)));
+        let process = (broker.is_up(), call.request.broker_epoch == broker.epoch);
+        let relation = (
+            "late fetch",
+            is_of_this_epoch,
+            confirms,
+            claims_more,
+            process,
+            self.is_electable(id),
+        );
+        let dangers = [is_of_this_epoch && confirms, claims_more];
+        self.add_risk(Subject::Messages, relation, &dangers, arrival(call));
     }
 
     /// Relates a fetch to the present state of its follower.
