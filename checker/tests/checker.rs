@@ -15,6 +15,7 @@ mod history;
 mod idempotent_records;
 mod interned;
 mod liveness;
+mod lock_step;
 mod metadata_snapshots;
 mod missed_deposition;
 mod moving_replicas;

@@ -51,7 +51,7 @@ fn three_brokers_with_two_records_have_the_states_that_the_explicit_engine_count
     let case = Case::new("kraft-4.4", 3, 2, &[Fault::Kill]);
     let checks = checks(&["no-committed-loss", "isr-complete", "leader-returns"]);
     let report = symbolic(&checks.question(&case.config), Vec::new());
-    assert_eq!((report.verdict, report.states), (SearchVerdict::Holds, 3_426_324));
+    assert_eq!((report.verdict, report.states), (SearchVerdict::Holds, 3_664_432));
 }
 
 #[test]

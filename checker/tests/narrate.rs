@@ -72,7 +72,7 @@ fn cluster(rules: &str) -> Config {
         tiers: Default::default(),
         reads: Default::default(),
         prelude: Default::default(),
-        has_stray_fetches: false,
+        is_earlier_model: false,
     }
 }
 

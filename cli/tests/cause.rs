@@ -32,7 +32,7 @@ fn an_explanation_names_the_rule_and_the_first_step_that_goes_otherwise() {
              here       step 5   broker 3 fetches offset 1; broker 1 HW 0 -> 1 (m1 is committed here)
              otherwise  step 5   broker 3 fetches offset 1
              searched            with the faults, commands and records of this trace, the violation is then in
-                                 none of all 302,368 states.
+                                 none of all 418,350 states.
 
               see it      sim replay scenarios/bugs/kip-497/regression.trace.ron --diff
         "#]],

@@ -72,6 +72,20 @@ fn a_late_report_of_a_disk_is_named_and_the_search_goes_on() {
 }
 
 #[test]
+fn the_defects_that_kafkas_classes_have_shown_first_are_named_and_the_search_goes_on() {
+    for (file, name, fix) in [
+        ("two-restarts.ron", "late-registration", "registration_order=on"),
+        ("near-reader.ron", "stale-follower", "ignored_offsets_resent=on"),
+    ] {
+        let folder = folder_with(file);
+        let line = format!("explore {file} --sampler explorer --runs 3");
+        let row = answer(&folder, &line, 1)["results"][0].take();
+        assert_eq!(names(&row["violations"]), [name]);
+        answer(&folder, &format!("{line} --set {fix}"), 0);
+    }
+}
+
+#[test]
 fn an_unknown_violation_behind_a_known_defect_comes_first() {
     let folder = folder_with("hiding.ron");
     let checked = answer(&folder, "check hiding.ron", 1);

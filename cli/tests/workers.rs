@@ -16,7 +16,7 @@ fn workers(folder: &Folder, count: usize) {
     folder.write("hosts", lines.collect::<String>());
 }
 
-/// Starts a process of a search with 3,426,324 states.
+/// Starts a process of a search with 3,664,432 states.
 fn start(folder: &Folder, process: usize) -> Child {
     let world = root().join("scenarios/worlds/two-records.ron").display().to_string();
     let (process, out) = (process.to_string(), format!("out-{process}"));
@@ -42,11 +42,11 @@ fn two_processes_print_the_answer_of_one() {
     let second = start(&folder, 1);
     let (first, second) = (end(first), end(second));
     assert_eq!((first.code, second.code), (0, 0), "{}{}", first.stderr, second.stderr);
-    let explored = "explored   3,426,324 states, 20,999,226 transitions, depth 39, frontier empty";
+    let explored = "explored   3,664,432 states, 20,999,226 transitions, depth 39, frontier empty";
     assert!(first.stdout.contains(explored), "{}", first.stdout);
     assert_eq!(
         second.stdout,
-        "Process 1 has finished: 3,426,324 states together. Process 0 prints the result.\n"
+        "Process 1 has finished: 3,664,432 states together. Process 0 prints the result.\n"
     );
 }
 

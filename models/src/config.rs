@@ -432,9 +432,10 @@ pub struct Config {
     pub reads: Reads,
     /// The steps that have happened in the settled cluster before a search begins.
     pub prelude: Prelude,
-    /// Whether a stopping broker goes on fetching outside the ISR, and a restarted one can get a response to its previous process.
-    /// Kafka does neither, but traces of earlier releases have such steps.
-    pub has_stray_fetches: bool,
+    /// Whether the model keeps simplifications that traces of earlier releases depend on. A stopping broker goes on fetching
+    /// outside the ISR, a restarted one can get a response to its previous process, a starting one can stop cleanly, fetches
+    /// have no sessions, and the controller has neither late registrations nor a stale index of the ELR.
+    pub is_earlier_model: bool,
 }
 
 /// The first steps of each run of a search. They do not count against its fault budget.
@@ -502,7 +503,7 @@ impl Config {
             fetch_batches: 4,
             reads: Reads::default(),
             prelude: Prelude::default(),
-            has_stray_fetches: false,
+            is_earlier_model: false,
             idempotent: BTreeSet::new(),
             senders: BTreeMap::new(),
             tiers: BTreeMap::new(),
@@ -632,6 +633,17 @@ impl Config {
     /// Whether the cluster uses ZooKeeper.
     pub fn has_zookeeper(&self) -> bool {
         matches!(self.control, Control::ZooKeeper { .. })
+    }
+
+    /// Whether this is a search with the details that only the lock step with Kafka's brokers has shown. Timed runs and the
+    /// [earlier model](Self::is_earlier_model) lack them, so that stored runs replay.
+    pub(crate) fn is_detailed_search(&self) -> bool {
+        self.pace == TimeModel::Free && !self.is_earlier_model
+    }
+
+    /// Whether one KRaft controller decides during the whole run.
+    pub(crate) fn has_single_controller(&self) -> bool {
+        self.control == Control::Kraft && self.migration.is_none()
     }
 
     /// Whether the fault budget lets a disk lose records.

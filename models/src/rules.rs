@@ -478,6 +478,10 @@ features! {
     registration_race: Race = Closed, Kraft, "3.5";
     /// A leader does not propose a follower whose last fetch had no broker epoch. It matters only with `registration_race=open`.
     isr_registered: Switch = Off, Kraft, "no release";
+    /// The controller refuses the late registration of a process if a later process of that broker has registered.
+    registration_order: Switch = Off, Kraft, "no release";
+    /// A fetch session sends the high watermark and the log start offset again if the follower has ignored them. It matters only with `truncate_before_hw` or `fetched_epoch`.
+    ignored_offsets_resent: Switch = Off, Both, "no release";
 }
 
 impl Features {

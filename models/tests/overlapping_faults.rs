@@ -129,8 +129,9 @@ fn a_late_heartbeat_does_not_make_a_dead_broker_heard() {
 
 /// The registration of the first incarnation is handled after that of the second one.
 #[test]
-fn a_late_registration_of_an_older_life_does_not_replace_the_newer_one() {
-    let config = config();
+fn with_its_fix_a_late_registration_of_an_older_life_does_not_replace_the_newer_one() {
+    let mut config = config();
+    config.controller.set("registration_order", "on").expect("a switch");
     let (broker, controller) = (Node::Broker(TWO), Node::Controller);
     let mut world = settled(&config);
     happens(&mut world, Event::Kill(TWO));

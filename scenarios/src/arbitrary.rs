@@ -150,7 +150,7 @@ pub fn scenarios(size: Size) -> impl Strategy<Value = Scenario> {
         expect: Expectation::Holds,
         migration: None,
         allow_invalid: false,
-        stray_fetches: false,
+        earlier_model: false,
         version: FORMAT_VERSION,
         prelude: None,
     })

@@ -19,7 +19,8 @@ fn a_trace_parts_where_the_safeguard_acts_and_only_one_side_loses() {
         let decisions = trace.decisions();
         let off = follow("off", &trace.scenario, TimeModel::Free, &decisions).expect("it was recorded");
         assert!(off.impossible.is_empty(), "{}", bug.name);
-        let (step, violation) = off.violation.as_ref().expect("it shows the bug");
+        let violation = off.violation.as_ref();
+        let (step, violation) = violation.unwrap_or_else(|| panic!("the trace of {} does not show it", bug.name));
         assert_eq!(
             (*step, violation.property),
             (decisions.len(), bug.card.property.as_str())

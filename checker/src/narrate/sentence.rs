@@ -14,7 +14,7 @@ use models::message::{Command, Election, FetchResult, Msg};
 use models::metadata::PartitionState;
 use models::replication::Role;
 use models::state::slots::{Slot, Value};
-use models::terms::actions::{Event, Timer};
+use models::terms::actions::{End, Event, Local, Timer};
 use models::terms::ids::{BrokerId, ControllerId, LeaderEpoch, Listed, Node, Offset, Partition, TopicIndex};
 use models::terms::migration::MigrationCommand;
 use models::{authority_of, authority_slot};
@@ -382,6 +382,15 @@ impl StepFormatter<'_, '_> {
         let between = |from, to| format!("{} and {}", self.node(from), self.node(to));
         match event {
             Event::Start(id) => format!("broker {id} restarts"),
+            Event::Stop(id)
+                if self
+                    .step
+                    .inputs
+                    .iter()
+                    .any(|(_, input)| *input == Input::Local(Local::End(End::Kill))) =>
+            {
+                format!("broker {id} is stopped during its start, and ends without a clean shutdown")
+            }
             Event::Stop(id) if self.step.facts().any(|(_, fact)| *fact == Fact::Ended) => {
                 format!("broker {id} is stopped before it has loaded its logs")
             }

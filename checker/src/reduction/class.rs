@@ -45,7 +45,8 @@ pub enum Class {
     /// A response to an ISR proposal of an older leader epoch, which blocks no further proposal. The broker ignores it, and its
     /// leader epoch only rises.
     OldProposal,
-    /// A response to a fetch of an older leader epoch. The follower ignores it (KAFKA-18991).
+    /// A response to a fetch of an older leader epoch. The follower ignores it (KAFKA-18991). Its fetch session can count
+    /// it, but only the next response on the same connection depends on that.
     OldFetch,
     /// A broker registers again, because its last process still has a session. No other node contacts a broker that registers.
     Registration,
@@ -108,10 +109,10 @@ impl Class {
     const fn changes(self) -> &'static [&'static str] {
         match self {
             Self::Unfenced | Self::Registration => &["queue", "life"],
-            Self::BeforeSnapshot | Self::OldProposal | Self::OldFetch => &["queue"],
+            Self::BeforeSnapshot | Self::OldProposal => &["queue"],
             Self::ToFollower | Self::ToLeaderOfFenced => &["queue", "image", "replica"],
             Self::KnownIsr | Self::ProposedIsr => &["queue", "image", "replica"],
-            Self::RefusedFetch | Self::EmptyFetch => &["queue", "replica"],
+            Self::OldFetch | Self::RefusedFetch | Self::EmptyFetch => &["queue", "replica"],
             Self::ToIdleProducer => &["queue", "client"],
         }
     }
@@ -182,7 +183,9 @@ impl Class {
             Self::ToFollower => fault != Fault::Stop,
             // A leader that is replaced while it runs still answers.
             Self::EmptyFetch => OF_PROCESSES.contains(&fault),
-            Self::Unfenced | Self::BeforeSnapshot | Self::KnownIsr | Self::ProposedIsr => true,
+            // Until a broker knows that it is unfenced, a stop ends it uncleanly.
+            Self::Unfenced => fault != Fault::Stop,
+            Self::BeforeSnapshot | Self::KnownIsr | Self::ProposedIsr => true,
             Self::OldProposal | Self::OldFetch | Self::ToIdleProducer => true,
         }
     }

@@ -107,6 +107,10 @@ pub enum Mark {
     DroppedProposal,
     /// The record of the violation was deleted before the replica that now leads has fetched it.
     SkippedByLeader,
+    /// The registration of an earlier process of a broker replaces that of a later one.
+    LateRegistration,
+    /// A follower ignores offsets that its fetch session does not send again.
+    IgnoredOffsets,
 }
 
 /// Collects the marks of a run, step by step.
@@ -164,6 +168,8 @@ impl Marks {
             (Mark::ElectionOutsideIsr, is_any_leader(after, &outsiders)),
             (Mark::LargerThanFirstPartition, has_larger_partition(after)),
             (Mark::DroppedProposal, drops_proposal(before, action, after)),
+            (Mark::LateRegistration, lowers_broker_epoch(before, after)),
+            (Mark::IgnoredOffsets, has_ignored_offsets(after)),
         ];
         self.found
             .extend(conditions.into_iter().filter(|(_, holds)| *holds).map(|(mark, _)| mark));
@@ -272,6 +278,23 @@ fn drops_proposal(before: &World<'_>, action: &Action<Kafka>, after: &World<'_>)
             Some((epoch, true)) => proposal(after, partition) == Some((epoch, false)),
             Some((_, false)) | None => false,
         })
+}
+
+fn lowers_broker_epoch(before: &World<'_>, after: &World<'_>) -> bool {
+    // A quorum can revert a registration, and has no late ones.
+    let mut earlier = authority(before).brokers().iter();
+    !after.config().has_quorum()
+        && earlier.any(|(id, old)| authority(after).broker(*id).is_some_and(|new| new.epoch < old.epoch))
+}
+
+fn has_ignored_offsets(world: &World<'_>) -> bool {
+    world.values().iter().any(|value| match value {
+        Value::Replica(Replica {
+            role: Role::Follower(following),
+            ..
+        }) => following.session.ignored.is_some(),
+        _ => false,
+    })
 }
 
 fn awaits_unclean_election(world: &World<'_>) -> bool {

@@ -121,6 +121,11 @@ pub fn on_metadata(mut at: BrokerSide<'_>, cx: &mut Context<'_>, records: &[Reco
         if changes_settings && !cx.config().has_zookeeper() && !cx.config().rules(at.me).min_isr_epoch().is_on() {
             continue;
         }
+        // Requests take the broker epoch from the image, but in Kafka a process keeps its own after a late registration.
+        let is_of_predecessor = matches!(record, Record::Broker(id, own) if *id == at.me && own.epoch < at.life.epoch);
+        if is_of_predecessor && !is_early && cx.config().has_single_controller() {
+            continue;
+        }
         at.image.0.apply(record);
         was_active |= at.image.0.is_active(at.me);
     }

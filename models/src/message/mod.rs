@@ -48,7 +48,7 @@ use zk_control::{LeaderAndIsr, StopReplica, UpdateMetadata};
 pub use command::{Command, InitialMetadata};
 pub use controller::{AlterPartition, Altered, ProposalId, RequestedState, Standing};
 pub use relayed::{Relayed, Sequence};
-pub use replication::{EpochEnd, Fetch, FetchResult, Fetched, Visible};
+pub use replication::{EpochEnd, Fetch, FetchResult, Fetched, LeaderOffsets, Visible};
 
 pub use crate::terms::{Acks, Code, Election, Lane, Records};
 

@@ -21,11 +21,11 @@ pub struct Fetch {
     pub from: Offset,
     /// The epoch of the follower's last batch (`lastFetchedEpoch`), if the leader checks for divergence.
     pub last_epoch: Option<LeaderEpoch>,
-    /// The follower's high watermark, if consumers may read from it.
+    /// The last high watermark that the follower was sent, if consumers may read from it.
     ///
-    /// Differs from Kafka: if consumers may read from a follower, its fetch carries its high watermark, and the leader
-    /// responds when that is outdated. In Kafka, an empty response updates it every 500 ms. This hides
-    /// `stale-follower`, in which a fetch session omits that update.
+    /// Differs from Kafka: if consumers may read from a follower, its fetch carries the last high watermark that it was sent,
+    /// and the leader responds when that is outdated. In Kafka, a response updates it within 500 ms. This hides no run,
+    /// because the fetch session omits an unchanged value.
     pub known: Option<Offset>,
     /// The follower's log start offset (`logStartOffset`).
     pub start: Offset,
@@ -56,6 +56,20 @@ pub struct Fetched {
     pub result: FetchResult,
     /// The leader's high watermark beside a diverging epoch. It is kept only if the race of KAFKA-14704 is open.
     pub diverging_high_watermark: Option<Offset>,
+    /// The leader's offsets beside a diverging epoch. They are kept only if the fetch session can omit them from the next response.
+    pub diverging_offsets: Option<LeaderOffsets>,
+    /// Whether a refused fetch diverges from the log of the broker that has refused it. Kafka has no such field. The follower
+    /// remembers its backoff only then, because it has no other effect on the fetch session.
+    pub would_diverge: bool,
+}
+
+/// The offsets that each fetch response has, and that a fetch session compares with those of its last response (KIP-227).
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct LeaderOffsets {
+    pub high_watermark: Offset,
+    /// The log start offset.
+    pub start: Offset,
 }
 
 impl fmt::Display for Fetched {

@@ -7,6 +7,7 @@ use alloc::sync::Arc;
 
 use sim_core::Since;
 
+use super::session::is_omitted;
 use super::truncation::offset_truncation_state;
 use super::{PartitionSide, append};
 use crate::Context;
@@ -23,6 +24,7 @@ pub fn on_fetch_response(mut at: PartitionSide<'_>, cx: &mut Context<'_>, from: 
     let current_leader_epoch = at.replica.leader_epoch;
     let fetch_offset = at.fetch_position().offset;
     let rules = at.rules(cx);
+    at.note_response_of_earlier_epoch(from, fetched);
     let Role::Follower(following) = &mut at.replica.role else {
         return;
     };
@@ -47,13 +49,20 @@ pub fn on_fetch_response(mut at: PartitionSide<'_>, cx: &mut Context<'_>, from: 
     if is_of_other_topic && rules.fetched_topic_id().is_on() {
         return;
     }
+    let session = core::mem::take(&mut following.session);
     match &fetched.result {
+        result if is_omitted(result, session.ignored) => {
+            following.session.ignored = session.ignored;
+            at.fetch(cx);
+        }
         FetchResult::Records {
             batches,
             high_watermark,
             start,
         } => at.process_partition_data(cx, batches, *high_watermark, *start),
         FetchResult::Diverging { epoch, end } => {
+            following.session.has_backed_off = session.has_backed_off;
+            following.session.ignored = fetched.diverging_offsets.filter(|_| !session.has_backed_off);
             at.handle_diverging_epoch(cx, *epoch, *end, fetched.diverging_high_watermark);
         }
         FetchResult::OutOfRange { start, end } => at.handle_out_of_range(cx, *start, *end),
@@ -66,7 +75,10 @@ pub fn on_fetch_response(mut at: PartitionSide<'_>, cx: &mut Context<'_>, from: 
         FetchResult::Fenced(_) if rules.truncate_on() == TruncateOn::EveryEpoch => {}
         // Before KAFKA-7164 a new epoch of the same leader does not restart the fetcher, so it has to retry. So it does
         // after any other error, which usually means that one of the two brokers is behind in its metadata.
-        FetchResult::Fenced(_) | FetchResult::Error(_) => at.back_off(cx),
+        FetchResult::Fenced(_) | FetchResult::Error(_) => {
+            following.session.has_backed_off = session.has_backed_off || fetched.would_diverge;
+            at.back_off(cx);
+        }
     }
 }
 
@@ -99,6 +111,7 @@ pub fn on_fetch_response_lost(mut at: PartitionSide<'_>, cx: &mut Context<'_>, f
     if let Role::Follower(following) = &at.replica.role
         && following.leader == Some(from)
     {
+        at.renew_session(cx);
         at.retry_request_in_flight(cx);
     }
 }
@@ -174,9 +187,10 @@ impl PartitionSide<'_> {
     /// Truncates to the leader's end of a diverging epoch. Kafka: `AbstractFetcherThread.truncateOnFetchResponse`.
     pub(super) fn truncate_on_fetch_response(&mut self, cx: &mut Context<'_>, epoch: LeaderEpoch, end_offset: Offset) {
         // An incomplete truncation needs no request of its own, because the leader checks the next fetch again.
-        let (truncation_offset, _) = offset_truncation_state(self.log, epoch, end_offset);
+        let (truncation_offset, completion) = offset_truncation_state(self.log, epoch, end_offset);
         self.reset_fetch_position();
         self.truncate(cx, truncation_offset);
+        self.note_truncation(completion);
         self.fetch(cx);
     }
 
@@ -262,6 +276,11 @@ impl PartitionSide<'_> {
         let Some(leader) = following.leader else { return };
         let truncates_on_fetch = rules.truncation() == Truncation::DivergingFetch;
         following.fetch = FetchState::InFlight(position.offset);
+        // A search lets a fetch time out as long as these are behind, which would never end for offsets that the session omits.
+        let (high_watermark, start) = match following.session.ignored {
+            Some(sent) => (sent.high_watermark, sent.start),
+            None => (self.log.high_watermark(), self.log.start()),
+        };
         // Older versions of the request lack the leader epoch (KIP-320), the last fetched epoch (KIP-595) and the broker
         // epoch (KIP-903).
         let fetch = Fetch {
@@ -271,8 +290,8 @@ impl PartitionSide<'_> {
             broker_epoch: broker_epoch.filter(|_| rules.isr_broker_epoch().is_on()),
             from: position.offset,
             last_epoch: position.last_epoch.filter(|_| truncates_on_fetch),
-            known: cx.config().has_redirects().then(|| self.log.high_watermark()),
-            start: self.log.start(),
+            known: cx.config().has_redirects().then_some(high_watermark),
+            start,
         };
         cx.send(Node::Broker(leader), Msg::Fetch(Arc::new(fetch)));
     }

@@ -24,6 +24,7 @@ use alloc::sync::Arc;
 use sim_core::{Arrival, Since, SmallVec};
 
 use super::isr::maximal_isr;
+use super::session::omits_ignored_offsets;
 use super::{PartitionSide, append, reader};
 use crate::Context;
 use crate::config::{Config, Flush, TimeModel};
@@ -195,9 +196,7 @@ fn find_duplicate_batch(
 
 /// Handles a follower's fetch. Kafka: `ReplicaManager.fetchMessages`, `Partition.fetchRecords`.
 ///
-/// Differs from Kafka: there are no fetch sessions (KIP-227), so each response has the high watermark. This hides
-/// `stale-follower`. The leader still handles each partition of a session, and only omits unchanged ones from its response
-/// (`CachedPartition.maybeUpdateResponseData`), so its own high watermark is not affected.
+/// Each response has the leader's offsets. The follower drops those that a fetch session would omit: see `session.rs`.
 pub fn on_fetch(mut at: PartitionSide<'_>, cx: &mut Context<'_>, follower: BrokerId, fetch: &Fetch) {
     if let Err(result) = at.validate_fetch(cx, follower, fetch) {
         return at.refuse_fetch(cx, follower, fetch, result);
@@ -313,6 +312,8 @@ fn fetch_response(fetch: &Fetch, result: FetchResult) -> Fetched {
         epoch: fetch.epoch,
         result,
         diverging_high_watermark: None,
+        diverging_offsets: None,
+        would_diverge: false,
     }
 }
 
@@ -441,6 +442,11 @@ impl PartitionSide<'_> {
         // Kafka always sends the high watermark. It matters only if the follower truncates in a later step (KAFKA-14704).
         if is_diverging && self.rules(cx).truncation_race().is_open() {
             response.diverging_high_watermark = Some(self.log.high_watermark());
+        }
+        response.diverging_offsets = self.diverging_offsets(cx, follower, &response.result);
+        if let (FetchResult::Error(_), Some(last_fetched_epoch)) = (&response.result, fetch.last_epoch) {
+            response.would_diverge = check_diverging_epoch(self.log, last_fetched_epoch, fetch.from).is_err()
+                && omits_ignored_offsets(cx, self.rules(cx));
         }
         cx.reply(Node::Broker(follower), Msg::Fetched(Arc::new(response)));
     }

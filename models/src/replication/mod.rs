@@ -15,6 +15,7 @@ mod relayed;
 mod remote_reads;
 pub mod segments;
 mod sending;
+mod session;
 mod stamped;
 pub mod tiered;
 mod truncation;
@@ -33,8 +34,8 @@ pub use isr::{on_alter_lane_lost, on_alter_partition_response, on_isr_check, on_
 pub use later::on_continue;
 pub use leader::{on_checkpoint, on_delete_records, on_fetch, on_move_log, on_produce};
 pub use ordered::{OrderedSide, on_leader_and_isr, on_metadata_updated, on_resend_isr_change, on_stop_replica};
-pub(crate) use publish::on_publish_change;
 pub use publish::{StoppingSide, on_end, on_publish, on_publish_unless_stopping, on_wipe};
+pub(crate) use publish::{on_publish_change, on_publish_snapshot};
 pub(crate) use purgatory::on_follower_restarted;
 pub use purgatory::{on_fetch_lane_lost, on_fetch_wait, on_produce_wait};
 pub use reader::{Reader, remote_store};

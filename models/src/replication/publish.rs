@@ -40,6 +40,15 @@ pub(crate) fn on_publish_change(at: StoppingSide<'_>, cx: &mut Context<'_>) {
     publish(at.without_life(), cx, Delta::Change(stage));
 }
 
+/// Applies a snapshot of a single controller. Only the first one of a process is news: a repeated registration gets another, but
+/// its broker has applied all records before it.
+pub(crate) fn on_publish_snapshot(at: StoppingSide<'_>, cx: &mut Context<'_>) {
+    match at.replica.role {
+        Role::Leader(_) => publish(at.without_life(), cx, Delta::Elsewhere),
+        Role::Follower(_) | Role::Offline => on_publish_change(at, cx),
+    }
+}
+
 fn publish(mut at: PartitionSide<'_>, cx: &mut Context<'_>, delta: Delta) {
     let partition = at.partition;
     let image = at.image;
@@ -74,7 +83,7 @@ fn publish(mut at: PartitionSide<'_>, cx: &mut Context<'_>, delta: Delta) {
         return at.retry_expansions(cx);
     }
     let is_in_sync = state.leader.is_some() && state.isr.contains(&at.me);
-    let stops_fetchers = cx.config().pace == TimeModel::Free && !cx.config().has_stray_fetches;
+    let stops_fetchers = cx.config().is_detailed_search();
     match delta {
         // Differs from Kafka: a broker that is not registered yet does not act on a leadership of its previous process. Kafka
         // calls `Partition.makeLeader`, but `BrokerServer.startup` accepts no request before the broker is unfenced.
@@ -176,6 +185,11 @@ pub fn on_end(at: ReplicaSide<'_>, cx: &mut Context<'_>, end: End) {
                 .lose_power(lost, if torn { Tear::Torn } else { Tear::Clean });
             cx.announce(lost_since(at.partition, &before, at.log));
         }
+    }
+    // A log does not remember how its process ended, so this part of the next start happens now.
+    let has_epochs = cx.config().topic_of(at.partition).format == MessageFormat::WithEpochs;
+    if end != End::Clean && !down && has_epochs {
+        at.log.recover_epochs();
     }
     at.log.forget_memory();
 }
@@ -390,6 +404,7 @@ impl PartitionSide<'_> {
     fn make_follower(&mut self, cx: &mut Context<'_>, state: &PartitionState) -> bool {
         self.finish_reads(cx);
         let newer = state.leader_epoch > self.replica.leader_epoch;
+        let session = self.session_in_epoch_of(cx, state);
         self.replica.leader_epoch = state.leader_epoch;
         self.replica.partition_epoch = state.partition_epoch;
         let notices = self.rules(cx).truncate_on() == TruncateOn::EveryEpoch;
@@ -410,6 +425,7 @@ impl PartitionSide<'_> {
         let following = Following {
             leader: state.leader,
             leftover,
+            session,
             ..Following::default()
         };
         self.turn(cx, Role::Follower(following), successor);

@@ -193,6 +193,8 @@ impl PartitionSide<'_> {
             epoch: has_leader_epoch.then_some(self.replica.leader_epoch),
             result,
             diverging_high_watermark: None,
+            diverging_offsets: None,
+            would_diverge: false,
         };
         self.send_records(cx, follower, response);
     }
@@ -235,6 +237,8 @@ pub(super) fn fail_delayed_fetches(
                 epoch: None,
                 result: FetchResult::Error(Code::NotLeaderOrFollower),
                 diverging_high_watermark: None,
+                diverging_offsets: None,
+                would_diverge: false,
             };
             cx.send(Node::Broker(*id), Msg::Fetched(Arc::new(response)));
         }

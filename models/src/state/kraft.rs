@@ -11,7 +11,7 @@ use crate::config::Config;
 use crate::levels::Levels;
 use crate::message::upgrade::RegisterBroker;
 use crate::metadata::Cluster;
-use crate::terms::{BrokerId, Timer};
+use crate::terms::{BrokerId, Partition, Timer};
 
 /// State of the controller.
 ///
@@ -29,6 +29,9 @@ pub struct Controller {
     pub departures: ControlledShutdowns,
     /// Registrations in the event queue, each with the levels at its arrival (before KAFKA-18844).
     pub registrations: Vec<(BrokerId, RegisterBroker, Levels)>,
+    /// The former members of each ELR that a change of settings has cleared, ascending and with repetitions. Kafka leaves them in
+    /// its index `brokersToElrs`.
+    pub stale_elr_index: Vec<(BrokerId, Partition)>,
 }
 
 impl Controller {
@@ -37,6 +40,7 @@ impl Controller {
         Self {
             cluster: Cluster::empty(config),
             registrations: Vec::new(),
+            stale_elr_index: Vec::new(),
             timers: Timers::default(),
             silent: MissedHeartbeats::default(),
             departures: ControlledShutdowns::default(),

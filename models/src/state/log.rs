@@ -38,7 +38,8 @@ pub struct Log {
     /// The partition's entry in `log-start-offset-checkpoint`, or the base offset of the first segment.
     ///
     /// Differs from Kafka: the log start offset is written to disk together with the high watermark. Kafka writes it
-    /// once a minute. This can hide deleted records that return after a crash.
+    /// once a minute. This can hide deleted records that return after a crash. A truncation below the log start offset
+    /// lowers it on disk at once, which can hide the loss of newer records below the old value after a crash.
     saved_start: Offset,
     segments: Option<Box<LocalSegments>>,
     #[serde(skip)]
@@ -138,16 +139,17 @@ impl Log {
     pub fn delete_below(&mut self, offset: Offset) {
         let before = self.start;
         self.start = before.max(offset.min(self.high_watermark));
+        if self.start > before {
+            self.truncate_epochs_from_start();
+        }
+    }
+
+    /// Lets the epoch of the log start offset begin there, and removes the earlier ones.
+    fn truncate_epochs_from_start(&mut self) {
         let begun = self.epochs.partition_point(|(_, begun)| *begun <= self.start);
-        let trims = begun > 0
-            && match self.segments {
-                // The first epoch decides which remote segments are deleted, so a tiered log follows Kafka exactly.
-                Some(_) => self.start > before,
-                None => self.epochs[begun - 1].1 < self.start,
-            };
-        if trims {
-            self.epochs[begun - 1].1 = self.start;
-            self.epochs.drain(..begun - 1);
+        if let Some(current) = begun.checked_sub(1) {
+            self.epochs[current].1 = self.start;
+            self.epochs.drain(..current);
         }
     }
 
@@ -430,7 +432,31 @@ impl Log {
         }
         self.truncate_segments();
         self.drop_empty_epochs();
+        // Only a recovery adds epochs below the log start offset.
+        if self.segments.is_none() {
+            self.truncate_epochs_from_start();
+        }
         self.set_high_watermark(self.checkpoint());
+    }
+
+    /// Adds the epochs of all batches that are newer than the cache, as the recovery after a crash does. That includes deleted
+    /// batches whose segment still exists. Kafka: `LogSegment.recover`.
+    pub(crate) fn recover_epochs(&mut self) {
+        // A tiered log recovers only its last segments, and gets the earlier epochs from the remote store.
+        if self.segments.is_some() {
+            return;
+        }
+        let readable = self.journal.readable();
+        // The epochs of a log do not fall, so the last batch shows whether any is missing.
+        if readable.last().map(|batch| batch.epoch) <= self.last_epoch() {
+            return;
+        }
+        let starts: SmallVec<[_; 4]> = readable.iter().map(|batch| (batch.epoch, batch.base)).collect();
+        for (epoch, start) in starts {
+            if Some(epoch) > self.last_epoch() {
+                self.assign_epoch(epoch, start);
+            }
+        }
     }
 
     /// Removes the leader epochs without records.
@@ -495,6 +521,26 @@ mod tests {
         assert_eq!(log.start(), Offset(2), "it never goes down");
         log.delete_below(Offset(9));
         assert_eq!(log.start(), Offset(3), "what is not committed cannot be deleted");
+    }
+
+    #[test]
+    fn deleting_up_to_the_first_offset_of_an_epoch_removes_the_earlier_epochs() {
+        let mut log = log(&[(0, &[1]), (5, &[2])]);
+        log.set_high_watermark(Offset(2));
+        log.delete_below(Offset(1));
+        assert_eq!(log.epochs(), [(LeaderEpoch(5), Offset(1))]);
+    }
+
+    #[test]
+    fn recovery_finds_the_last_epoch_of_deleted_records_again() {
+        let mut log = log(&[(0, &[1]), (2, &[2])]);
+        log.set_high_watermark(Offset(2));
+        log.delete_below(Offset(2));
+        log.load();
+        assert_eq!(log.epochs(), []);
+        log.recover_epochs();
+        log.load();
+        assert_eq!(log.epochs(), [(LeaderEpoch(2), Offset(2))]);
     }
 
     #[test]

@@ -8,7 +8,7 @@ use sim_core::{SmallVec, Timers};
 
 use super::continuation::{Continuation, NextStep};
 use super::tiered::RemoteLogManager;
-use crate::message::ProposalId;
+use crate::message::{LeaderOffsets, ProposalId};
 use crate::metadata::Recovery;
 use crate::terms::{
     BrokerEpoch, BrokerId, Brokers, ClientId, LeaderEpoch, Offset, PartitionEpoch, RecordId, Thread, Timer,
@@ -172,6 +172,19 @@ pub struct Following {
     /// Log end offsets of the other replicas from when this replica led. A follower redirects consumers by them (before
     /// KAFKA-13778).
     pub leftover: SmallVec<[(BrokerId, Offset); 1]>,
+    pub session: FetchSession,
+}
+
+/// What a follower's fetch session (KIP-227) has sent in vain. It is empty as long as the follower applies each response.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct FetchSession {
+    /// The offsets of the last response, if the follower has ignored them and they would have changed its log.
+    pub ignored: Option<LeaderOffsets>,
+    /// The leader epoch of the session's last request before the current epoch, until a response to it or a later one arrives.
+    pub unanswered_epoch: Option<LeaderEpoch>,
+    /// Whether the follower has backed off in this leader epoch, and may still have to truncate its log.
+    pub has_backed_off: bool,
 }
 
 /// The state of a follower's fetch.

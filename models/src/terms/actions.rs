@@ -428,6 +428,8 @@ pub enum Local {
     FollowerRestarted(Partition, BrokerId),
     /// A single controller sends the metadata to this broker, which is not registered yet.
     FetchMetadata(BrokerId),
+    /// Applies the snapshot with which a single controller accepts a registration.
+    PublishSnapshot(Partition),
 }
 
 impl fmt::Display for Local {

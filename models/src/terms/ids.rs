@@ -55,9 +55,9 @@ numbers! {
     /// The broker epoch.
     ///
     /// Differs from Kafka: a broker epoch counts the broker's starts, or its sessions with ZooKeeper, so that
-    /// equivalent states compare equal. KRaft uses the metadata offset of the registration (KIP-631). The two orders
-    /// differ only if the controller handles registrations in another order than that of the starts, which hides
-    /// `late-registration`.
+    /// equivalent states compare equal. KRaft uses the metadata offset of the registration (KIP-631). So a late registration
+    /// brings back the epoch of its process, where Kafka assigns a new one. That only adds runs, in which a second late
+    /// request of a process is accepted.
     BrokerEpoch(u16) "life ";
     /// The directory id of a broker's disk. Formatting the disk creates a new one (KIP-858).
     Directory(u8) "dir ";

@@ -101,6 +101,7 @@ impl<'c> Runs<'c> {
             let Some(offer) = world.find(&decision.action) else {
                 continue;
             };
+            renew_elr_index(&mut world);
             let input = offer.steps.iter().find(|(node, _)| *node == Node::Controller);
             let input = input.map(|(_, input)| (input, controller(&world).clone()));
             world.apply(&offer, &mut Recorded::new(&decision.choices), &mut scratch);
@@ -130,6 +131,21 @@ pub(super) fn controller<'w>(world: &'w World<'_>) -> &'w Controller {
         Value::Controller(controller) => controller,
         other => unreachable!("the slot of the controller holds {other:?}"),
     }
+}
+
+/// Removes the stale entries of the model's index of the ELR, because Kafka's controller builds a new index from each snapshot.
+/// The lock step of the brokers compares their effect.
+fn renew_elr_index(world: &mut World<'_>) {
+    if controller(world).stale_elr_index.is_empty() {
+        return;
+    }
+    let mut values = world.values().to_vec();
+    for value in &mut values {
+        if let Value::Controller(controller) = value {
+            controller.stale_elr_index.clear();
+        }
+    }
+    world.set_values(values);
 }
 
 /// Returns the result of the model's last step in Kafka's words. A request from a closed connection has none.

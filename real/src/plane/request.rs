@@ -133,19 +133,13 @@ impl Step<'_> {
                 epoch,
                 previous,
                 directory,
-            } => {
-                // The model numbers the processes of a broker, and drops the request of an earlier one.
-                if self.before.cluster.broker(id).is_some_and(|known| known.epoch > *epoch) {
-                    return None;
-                }
-                Request::Register {
-                    broker,
-                    epoch: epoch.0,
-                    previous: previous.map(|epoch| epoch.0),
-                    directory: directory.0,
-                    has_session: self.before.timers.is_armed(Timer::Session(id)),
-                }
-            }
+            } => Request::Register {
+                broker,
+                epoch: epoch.0,
+                previous: previous.map(|epoch| epoch.0),
+                directory: directory.0,
+                has_session: self.before.timers.is_armed(Timer::Session(id)),
+            },
             Msg::Heartbeat(epoch, wish) => Request::Heartbeat {
                 broker,
                 epoch: epoch.0,

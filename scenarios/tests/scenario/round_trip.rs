@@ -422,7 +422,7 @@ prop_compose! {
             expect: Expectation::default(),
             migration: None,
 allow_invalid: false,
-            stray_fetches: false,
+            earlier_model: false,
             version: FORMAT_VERSION,
             prelude: None,
         }

@@ -5,7 +5,8 @@ use models::fact::Fact;
 use models::message::{
     AlterPartition, Altered, Code, EpochEnd, Fetch, FetchResult, Fetched, Msg, RequestedState, Standing, Visible,
 };
-use models::state::slots::Value;
+use models::state::replica::{FetchSession, Replica, Role};
+use models::state::slots::{Slot, Value};
 use models::terms::ids::{BrokerId, LeaderEpoch, Listed, Node, Offset, Partition, RecordId};
 
 use super::super::names::records;
@@ -17,6 +18,10 @@ impl StepFormatter<'_, '_> {
             Msg::Register { epoch, .. } => match self.refused() {
                 true => format!(
                     "{} registers too early: its old session is still active",
+                    self.node(from)
+                ),
+                false if self.replaces_newer_registration(from) => format!(
+                    "the registration of a dead process of {} ({epoch}) replaces that of a later one",
                     self.node(from)
                 ),
                 false => format!("{} registers ({epoch})", self.node(from)),
@@ -185,6 +190,30 @@ impl StepFormatter<'_, '_> {
         if ignored { ", ignored" } else { "" }
     }
 
+    fn replaces_newer_registration(&self, from: Node) -> bool {
+        let change = self.replayed.change(self.step, Slot::Controller);
+        let (Node::Broker(id), Some((Value::Controller(before), Value::Controller(after)))) = (from, change) else {
+            return false;
+        };
+        let epochs = [before, after].map(|own| own.cluster.broker(id).map(|known| known.epoch));
+        epochs[1] < epochs[0]
+    }
+
+    /// Returns a follower's fetch session before the step, and after it.
+    fn sessions(&self, to: Node, partition: Partition) -> [FetchSession; 2] {
+        let session_after = |number| match to {
+            Node::Broker(id) => match self.replayed.value(Slot::Replica(id, partition), number) {
+                Some(Value::Replica(Replica {
+                    role: Role::Follower(following),
+                    ..
+                })) => following.session,
+                _ => FetchSession::default(),
+            },
+            _ => FetchSession::default(),
+        };
+        [self.step.number - 1, self.step.number].map(session_after)
+    }
+
     fn refused(&self) -> bool {
         self.step
             .sent()
@@ -300,10 +329,22 @@ impl StepFormatter<'_, '_> {
     }
 
     fn fetched(&self, to: Node, from: Node, fetched: &Fetched) -> String {
-        let (me, within, late) = (self.node(to), self.names.within(fetched.partition), self.if_ignored());
+        let (me, within) = (self.node(to), self.names.within(fetched.partition));
+        let [before, after] = self.sessions(to, fetched.partition);
+        // Such a response changes only the session, which counts its offsets as sent.
+        let is_of_earlier_epoch = fetched.epoch.is_some() && fetched.epoch == before.unanswered_epoch;
+        let late = if is_of_earlier_epoch {
+            ", ignored"
+        } else {
+            self.if_ignored()
+        };
+        let is_omitted = late.is_empty() && after.ignored.is_some();
         let cut = self.truncated_to(to, fetched.partition);
         let cut = cut.map_or_else(String::new, |end| format!(" and truncates its log to {end}"));
         match &fetched.result {
+            FetchResult::Records { high_watermark, .. } if is_omitted => {
+                format!("{me} receives an empty response{within}: its fetch session counts HW {high_watermark} as sent")
+            }
             FetchResult::Records {
                 batches,
                 high_watermark,

@@ -168,7 +168,7 @@ pub fn description(scenario: &Scenario) -> String {
     text = text.replacen(", race: 0", "", 1);
     text = text.replacen(", migration: None", "", 1);
     text = text.replacen(", prelude: None", "", 1);
-    text = text.replacen(", stray_fetches: false", "", 1);
+    text = text.replacen(", earlier_model: false", "", 1);
     text = text.replacen(", features: {}, controller_settings: {}", "", 1);
     text = text.replacen(", unclean_default: OfRelease", "", 1);
     // A search has no clock, so its followers are never stuck.
@@ -225,7 +225,7 @@ fn without_room(scenario: &Scenario, pace: TimeModel) -> Result<ClusterSetup, Re
         fetch_batches: FETCH_BATCHES,
         reads: Reads::default(),
         prelude: Default::default(),
-        has_stray_fetches: scenario.stray_fetches,
+        is_earlier_model: scenario.earlier_model,
         idempotent: roster.idempotent(scenario),
         coordination,
         senders: roster.senders(),

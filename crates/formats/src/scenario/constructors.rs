@@ -48,7 +48,7 @@ impl Scenario {
             expect: Expectation::default(),
             migration: None,
             allow_invalid: false,
-            stray_fetches: false,
+            earlier_model: false,
             version: FORMAT_VERSION,
             prelude: None,
         }

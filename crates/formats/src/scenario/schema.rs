@@ -162,10 +162,10 @@ pub struct Scenario {
     /// Accepts a topic that a real cluster would refuse, so that the run shows Kafka's error. Example: `allow_invalid: true`.
     #[serde(default, skip_serializing_if = "is_default")]
     pub allow_invalid: bool,
-    /// Lets a stopping broker fetch outside the ISR, and a restarted one receive a response to its previous process. Kafka does
-    /// neither. A trace saved by 0.2.0 or earlier gets this if it replays only so. Example: `stray_fetches: true`.
+    /// Keeps the simplifications of 0.2.0 in fetches, late registrations, stops during a start and the index of the ELR.
+    /// They can hide violations. A trace saved by 0.2.0 or earlier gets this if it replays only so. Example: `earlier_model: true`.
     #[serde(default, skip_serializing_if = "is_default")]
-    pub stray_fetches: bool,
+    pub earlier_model: bool,
     /// The format version of this file. Default: 1. Example: `version: 1`.
     #[serde(default = "format_version", skip_serializing_if = "is_format_version")]
     pub version: u32,

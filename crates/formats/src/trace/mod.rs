@@ -69,8 +69,8 @@ pub const KAFKA_ORDER_REVISION: u32 = 5;
 /// The first revision in which releases before 0.11 have unclean elections by default. See `Scenario::keep_earlier_defaults`.
 pub const UNCLEAN_DEFAULT_REVISION: u32 = 6;
 
-/// The first revision without stray fetches. See `Scenario::stray_fetches`.
-const EXACT_FETCHES_REVISION: u32 = 7;
+/// The first revision that was compared with Kafka's brokers in lock step. See `Scenario::earlier_model`.
+const LOCK_STEP_REVISION: u32 = 7;
 
 /// Version of this build.
 pub const BUILD: &str = env!("CARGO_PKG_VERSION");

@@ -18,7 +18,7 @@ use sim_text::input::quote::quoted;
 use sim_text::input::source::Source;
 
 use super::{
-    EXACT_FETCHES_REVISION, FORMAT_VERSION, Header, KAFKA_ORDER_REVISION, RACK_AWARE_REVISION, Replay, TraceFile,
+    FORMAT_VERSION, Header, KAFKA_ORDER_REVISION, LOCK_STEP_REVISION, RACK_AWARE_REVISION, Replay, TraceFile,
     TraceStep, UNCLEAN_DEFAULT_REVISION, Violated,
 };
 use crate::build::{ClusterSetup, names, order_decides_placement, racks_decide_placement};
@@ -96,21 +96,21 @@ impl TraceFile {
             trace.scenario.keep_earlier_defaults();
         }
         let built = trace.built().map_err(|problem| in_scenario(file, *problem))?;
-        if trace.header.rules_revision < EXACT_FETCHES_REVISION && !built.config.has_zookeeper() {
-            trace.keep_stray_fetches_if_needed(&built);
+        if trace.header.rules_revision < LOCK_STEP_REVISION {
+            trace.keep_earlier_model_if_needed(&built);
         }
         Ok(trace)
     }
 
-    /// Allows stray fetches if the steps fit only with them. All other traces keep their scenario as it was written.
-    fn keep_stray_fetches_if_needed(&mut self, built: &ClusterSetup) {
+    /// Selects the earlier model if the steps fit only with it. All other traces keep their scenario as it was written.
+    fn keep_earlier_model_if_needed(&mut self, built: &ClusterSetup) {
         let fits = |trace: &Self, built| Replay::new(trace, built).finish().is_ok();
-        if self.scenario.stray_fetches || fits(self, built) {
+        if self.scenario.earlier_model || fits(self, built) {
             return;
         }
-        self.scenario.stray_fetches = true;
+        self.scenario.earlier_model = true;
         let lenient = self.built();
-        self.scenario.stray_fetches = lenient.as_ref().is_ok_and(|lenient| fits(self, lenient));
+        self.scenario.earlier_model = lenient.as_ref().is_ok_and(|lenient| fits(self, lenient));
     }
 }
 

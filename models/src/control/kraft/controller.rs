@@ -88,14 +88,8 @@ pub(crate) fn register(
         release,
     } = request;
     let known = at.controller.cluster.broker(id).copied();
-    if known.is_some_and(|known| known.epoch > epoch) || at.controller.cluster.is_unregistered(id, epoch) {
-        // Ignores a late request of an earlier process.
-        //
-        // Differs from Kafka: the controller ignores a registration from an earlier process of a broker, which the
-        // fault `late` can deliver. `ClusterControlManager.registerBroker` accepts it if the current process has no
-        // session, as before its first heartbeat. This hides `late-registration`, in which that process stays fenced.
-        // Such a registration counts as an unclean shutdown, so it can also hide the removal of a complete replica from
-        // the ELR.
+    let is_late = known.is_some_and(|known| known.epoch > epoch);
+    if (is_late && !at.accepts_late_registration(cx)) || at.controller.cluster.is_unregistered(id, epoch) {
         return;
     }
     let same_life = known.is_some_and(|known| known.epoch == epoch);
@@ -135,6 +129,10 @@ pub(crate) fn register(
         at.controller.timers.cancel(Timer::Session(id));
         at.controller.departures.forget(id);
         cx.announce(Fact::Registered(id, epoch));
+        if is_late {
+            // The sender is dead. A running process reads these records like any others, and its epoch is stale from now on.
+            return at.commit(cx, batch, None);
+        }
         at.commit(cx, batch, Some(id));
     }
     // With a quorum, the broker receives its registration from the metadata log. Until it is committed, a new controller can revert it,
@@ -285,6 +283,17 @@ impl ControllerSide<'_> {
         self.controller.cluster.controller_rules(cx.config())
     }
 
+    /// Whether the registration of an earlier process can replace a newer one. Kafka cannot tell which of two incarnation ids is
+    /// the newer, so only a session protects a registration (the finding `late-registration`).
+    ///
+    /// Differs from Kafka: in a timed run, with a quorum of controllers and in a migration, the controller ignores the
+    /// registration of an earlier process of a broker. This hides `late-registration` there, which a search with a single
+    /// controller shows.
+    fn accepts_late_registration(&self, cx: &Context<'_>) -> bool {
+        let config = cx.config();
+        config.is_detailed_search() && config.has_single_controller() && !self.rules(cx).registration_order().is_on()
+    }
+
     fn session_is_valid(&self, config: &Config, id: BrokerId, known: Option<Registration>) -> bool {
         let Some(known) = known else { return false };
         let counts = self
@@ -348,9 +357,7 @@ impl ControllerSide<'_> {
     pub(crate) fn leave_all(&mut self, cx: &mut Context<'_>, batch: &mut Batch, id: BrokerId, why: Leaving) {
         let eligible_too = why == Leaving::Unclean;
         let visits_elr = eligible_too || why == Leaving::Unregistered;
-        let concerned =
-            self.partitions_where(|state| state.isr.contains(&id) || (visits_elr && state.elr.contains(&id)));
-        for partition in concerned {
+        for (partition, visits) in self.visits(id, visits_elr) {
             let isr = self
                 .controller
                 .cluster
@@ -361,7 +368,7 @@ impl ControllerSide<'_> {
             } else {
                 Brokers::new()
             };
-            self.change(
+            let change = self.change(
                 cx,
                 batch,
                 partition,
@@ -372,7 +379,24 @@ impl ControllerSide<'_> {
                     ..PartitionTarget::default()
                 },
             );
+            // Each visit starts from the state before the batch, so it writes the same record, which raises the epochs again.
+            for _ in (1..visits).filter(|_| !change.is_empty()) {
+                self.write_change(cx, batch, partition, change.clone());
+            }
         }
+    }
+
+    /// Returns the partitions that the controller's indexes list for a broker, each with the number of its entries. Kafka:
+    /// `BrokersToIsrs`, `BrokersToElrs`.
+    fn visits(&self, id: BrokerId, with_elr: bool) -> Vec<(Partition, usize)> {
+        let count = |(partition, state): (Partition, &PartitionState)| {
+            let stale = self.controller.stale_elr_index.iter();
+            let stale = stale.filter(|entry| **entry == (id, partition)).count();
+            let in_elr_index = stale + usize::from(state.elr.contains(&id));
+            let entries = usize::from(state.isr.contains(&id)) + if with_elr { in_elr_index } else { 0 };
+            (entries > 0).then_some((partition, entries))
+        };
+        self.controller.cluster.partitions().filter_map(count).collect()
     }
 
     /// Fences a broker and removes it from all ISRs.
@@ -491,10 +515,24 @@ impl ControllerSide<'_> {
                 moved: moved(&begun, &next),
             };
             announce_decision(cx, partition, &next, decision);
+            self.remove_from_elr_index(cx.config(), partition, &difference(&state.elr, &next.elr));
             batch.log.push(LogRecord::PartitionChange(partition, change.clone()));
             self.put(batch, Record::Partition(partition, next));
         }
         change
+    }
+
+    /// Updates the stale entries of brokers that leave an ELR. `BrokersToElrs.remove` drops each entry of the partition, but shortens
+    /// its array by only one, so the others become entries of partition 0.
+    fn remove_from_elr_index(&mut self, config: &Config, partition: Partition, leaving: &[BrokerId]) {
+        let index = &mut self.controller.stale_elr_index;
+        for (id, listed) in index.iter_mut() {
+            if *listed == partition && leaving.contains(id) {
+                let mut of_topic = config.partitions_of(config.placed(partition).topic);
+                *listed = of_topic.next().expect("the topic has this partition");
+            }
+        }
+        index.sort_unstable();
     }
 
     pub(crate) fn put(&mut self, batch: &mut Batch, record: Record) {

@@ -178,6 +178,7 @@ impl ControllerSide<'_> {
         for partition in cx.config().partitions_of(topic) {
             if self.controller.cluster.partition(partition).is_some() {
                 cx.announce(Fact::Deleted(partition));
+                self.controller.stale_elr_index.retain(|(_, other)| *other != partition);
                 self.put(&mut batch, Record::NoPartition(partition));
             }
         }
@@ -345,11 +346,25 @@ impl ControllerSide<'_> {
             return;
         }
         let mut next = state.clone();
+        self.leave_in_elr_index(cx, partition, &next.elr);
         next.elr.clear();
         next.last_known_elr.clear();
         next.partition_epoch = next.partition_epoch.next();
         announce_decision(cx, partition, &next, Decision::default());
         self.put(batch, Record::Partition(partition, next));
+    }
+
+    /// Notes the members of a cleared ELR, because `ReplicationControlManager.removeTopicElrs` does not update its index.
+    ///
+    /// Differs from Kafka: only a search with a single controller leaves the members of a cleared ELR in the index
+    /// `brokersToElrs`, and it drops them with their topic. Elsewhere, this can hide an election at the next unclean
+    /// registration of such a member. By Kafka's source, that registration fails if the topic was deleted.
+    fn leave_in_elr_index(&mut self, cx: &Context<'_>, partition: Partition, elr: &[BrokerId]) {
+        if cx.config().is_detailed_search() && cx.config().has_single_controller() {
+            let index = &mut self.controller.stale_elr_index;
+            index.extend(elr.iter().map(|id| (*id, partition)));
+            index.sort_unstable();
+        }
     }
 
     fn elect(&mut self, cx: &mut Context<'_>, partition: Partition, election: Election) -> Result<(), Code> {

@@ -52,7 +52,9 @@ pub(super) fn of_life(config: &Config, id: BrokerId, life: &Life, out: &mut Offe
             end(config, offer, id, End::Clean)
         });
     }
-    if matches!(life.stage, Stage::Serving | Stage::Loaded) {
+    if life.stage == Stage::Loaded && stops_uncleanly_during_start(config) {
+        fault(Event::Stop(id), Fault::Stop, &|offer| end(config, offer, id, End::Kill));
+    } else if matches!(life.stage, Stage::Serving | Stage::Loaded) {
         fault(Event::Stop(id), Fault::Stop, &|offer| {
             offer.step(me, Input::Local(Local::Stop))
         });
@@ -133,6 +135,16 @@ fn stops_while_loading(config: &Config, id: BrokerId, life: &Life) -> bool {
         && !life.host.running.is_some_and(has_fix)
 }
 
+/// Whether a broker that has not been unfenced yet ends without a clean shutdown marker when it is stopped.
+/// `BrokerServer.shutdown` returns at once until `BrokerServer.startup` has ended.
+///
+/// Differs from Kafka: in a timed run, with a quorum of controllers and in a migration, a broker that is stopped before it is
+/// unfenced shuts down cleanly. Kafka's process ends as if it were killed. This can hide a loss from a scenario that has the
+/// fault `stop`, but not `kill`.
+fn stops_uncleanly_during_start(config: &Config) -> bool {
+    config.is_detailed_search() && config.has_single_controller()
+}
+
 fn start(config: &Config, id: BrokerId, life: &Life) -> Offer<Kafka> {
     let me = Node::Broker(id);
     // A broker accepts requests of a ZooKeeper-mode controller only after its registration.
@@ -170,7 +182,7 @@ fn start(config: &Config, id: BrokerId, life: &Life) -> Offer<Kafka> {
 /// Adds what the restart of a KRaft broker means to the other nodes.
 fn with_restart_steps(config: &Config, mut offer: Offer<Kafka>, id: BrokerId) -> Offer<Kafka> {
     // The new process listens on the same queues, but in Kafka a response goes to the connection of its request.
-    for partition in config.hosted(id).filter(|_| !config.has_stray_fetches) {
+    for partition in config.hosted(id).filter(|_| !config.is_earlier_model) {
         let hosts = &config.placed(partition).hosts;
         for other in config
             .broker_ids()

@@ -267,12 +267,11 @@ fn publish(
         }
     }
     changed.sort_unstable();
-    let steps = partitions.map(
-        |partition| match has_snapshot || changed.binary_search(&partition).is_ok() {
-            true => Local::PublishChange(partition),
-            false => Local::Publish(partition),
-        },
-    );
+    let steps = partitions.map(|partition| match changed.binary_search(&partition).is_ok() {
+        false if has_snapshot && config.has_single_controller() => Local::PublishSnapshot(partition),
+        false if !has_snapshot => Local::Publish(partition),
+        true | false => Local::PublishChange(partition),
+    });
     for local in steps.chain(settings) {
         offer.steps.push((Node::Broker(id), Input::Local(local)));
     }

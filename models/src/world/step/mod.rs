@@ -429,6 +429,9 @@ fn local(config: &Config, me: BrokerId, local: Local, stage: &mut Stage<'_>) {
         }
         Local::Publish(partition) => stage.run::<PartitionSide>((me, partition), replication::on_publish),
         Local::PublishChange(partition) => stage.run::<StoppingSide>((me, partition), replication::on_publish_change),
+        Local::PublishSnapshot(partition) => {
+            stage.run::<StoppingSide>((me, partition), replication::on_publish_snapshot);
+        }
         Local::PublishSettings(topic, settings) => {
             stage.run::<BrokerSide>((me,), |at, _| broker::on_settings(at, topic, settings));
         }
