@@ -12,6 +12,8 @@ pub enum Bridge {
     RepeatedRegistration,
     /// A controlled shutdown begins after the heartbeat that the model has sent before it.
     LaterStop,
+    /// A stopping broker repeats an earlier heartbeat after a disconnect, while that has no effect.
+    RepeatedHeartbeat,
     /// The other brokers confirm a controlled shutdown with their heartbeats. The model does not wait for them.
     ShutdownHeartbeats,
     /// The session of a stopping broker ends, because another broker has not read the records of its shutdown.
@@ -22,6 +24,8 @@ pub enum Bridge {
     RepeatedFetch,
     /// A further fetch stays in flight when its follower ends or changes its epoch, so that it can arrive for such a proposal.
     SpareFetch,
+    /// A connection breaks once more before a fetch is delayed, because only a full fetch outlives its session.
+    FullFetch,
     /// The lag time of a follower outside the ISR passes, so that the high watermark does not wait for it.
     LagTime,
     /// A proposal that the model has dropped is sent again and refused.
@@ -41,11 +45,13 @@ impl Bridge {
             Self::FencedSession => "fenced-session",
             Self::RepeatedRegistration => "repeated-registration",
             Self::LaterStop => "later-stop",
+            Self::RepeatedHeartbeat => "repeated-heartbeat",
             Self::ShutdownHeartbeats => "shutdown-heartbeats",
             Self::ShutdownTimeout => "shutdown-timeout",
             Self::EarlierFetch => "earlier-fetch",
             Self::RepeatedFetch => "repeated-fetch",
             Self::SpareFetch => "spare-fetch",
+            Self::FullFetch => "full-fetch",
             Self::LagTime => "lag-time",
             Self::RepeatedProposal => "repeated-proposal",
             Self::Checkpoint => "checkpoint",

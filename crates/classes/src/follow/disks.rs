@@ -41,6 +41,36 @@ impl Mapping<'_, '_> {
         }
     }
 
+    /// Notes the replicas whose checkpoints only one of the two changes at once. That shows when a later process loads them.
+    pub(super) fn note_stale_checkpoints(&mut self, id: BrokerId) {
+        if !self.before.life(id).is_up() || !self.after.life(id).is_up() {
+            return;
+        }
+        for partition in self.after.config().hosted(id) {
+            let Some((old, new)) = self.before.log(id, partition).zip(self.after.log(id, partition)) else {
+                continue;
+            };
+            let is_loaded = |model: Model<'_>| {
+                model
+                    .replica(id, partition)
+                    .is_some_and(|own| own.role != Role::Offline)
+            };
+            let is_loading = !is_loaded(self.before) && is_loaded(self.after);
+            if is_loaded(self.before) && !is_loaded(self.after) {
+                // Kafka: `LogManager.asyncDelete`.
+                let with_deletions =
+                    |other: &Partition| self.after.log(id, *other).is_some_and(|log| log.start().0 > 0);
+                let others = self.after.config().hosted(id).filter(with_deletions);
+                self.memory.stale_checkpoints.extend(others.map(|other| (id, other)));
+            }
+            if new.start() < old.start() || new.checkpoint() < old.checkpoint() {
+                self.memory.stale_checkpoints.insert((id, partition));
+            } else if is_loading && self.memory.stale_checkpoints.contains(&(id, partition)) {
+                self.memory.suspects.add(Cause::StaleCheckpoint, id, partition);
+            }
+        }
+    }
+
     /// Writes the checkpoint files if the model has chosen that they are up to date.
     fn write_checkpoints(&mut self, id: BrokerId) {
         let (written, outdated) = checkpoints(self.before, self.after, id);
@@ -48,6 +78,7 @@ impl Mapping<'_, '_> {
             return;
         }
         self.kafka.note(Bridge::Checkpoint);
+        self.memory.stale_checkpoints.retain(|(other, _)| *other != id);
         for task in CHECKPOINT_TASKS {
             self.kafka.take(&Action::Fire(id, Timer::Task(task.into())));
         }

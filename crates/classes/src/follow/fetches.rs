@@ -47,15 +47,8 @@ impl Mapping<'_, '_> {
         let Some(call) = found(CallStage::Response).or_else(|| found(CallStage::Closed)) else {
             return;
         };
-        let is_omitted = self.kafka.call(call).is_some_and(|own| {
-            let mut partitions = own.response.partitions.iter();
-            own.stage == CallStage::Response && partitions.all(|fields| fields.partition != position.partition)
-        });
-        if is_omitted {
-            self.memory
-                .suspects
-                .add(Cause::StaleFollower, pair.0, position.partition);
-        }
+        self.note_renewed_session(pair.0, response, call);
+        self.note_outdated_range(pair, response);
         if let FetchResult::Records { batches, .. } = &response.result
             && batches.len() == usize::from(self.after.config().fetch_batches)
         {
@@ -117,7 +110,7 @@ impl Mapping<'_, '_> {
                 if self.memory.spares.contains_key(&key) || !self.changes_fetcher(follower, partition) {
                     continue;
                 }
-                let Some(copy) = self.send_fetch(key.0, position).and_then(|call| self.kafka.delay(call)) else {
+                let Some(copy) = self.delay_full_fetch(key.0, position) else {
                     continue;
                 };
                 self.kafka.note(Bridge::SpareFetch);
@@ -131,7 +124,7 @@ impl Mapping<'_, '_> {
         }
     }
 
-    /// Returns the leader at which a follower's fetch waits, with its position, unless the follower is in the maximal ISR.
+    /// Returns the leader at which a follower's fetch waits, with its position, unless the follower is in the ISR.
     fn waiting_outside_isr(&self, follower: BrokerId, partition: Partition) -> Option<(BrokerId, FetchPosition)> {
         let replica = self.kafka.cluster().replica(follower, partition)?;
         let leader = replica.leader?;
@@ -141,7 +134,7 @@ impl Mapping<'_, '_> {
             offset: leading.peer(follower)?.parked?,
             epoch: self.before.replica(leader, partition)?.leader_epoch,
         };
-        (!leading.maximal_isr().contains(&follower)).then_some((leader, position))
+        (!leading.isr.contains(&follower)).then_some((leader, position))
     }
 
     /// Returns true if the step ends a follower, or gives its fetches another leader epoch or broker epoch.
@@ -175,7 +168,12 @@ impl Mapping<'_, '_> {
     }
 
     pub(super) fn delay_fetch(&mut self, pair: Pair, fetch: &Fetch) {
-        if let Some(call) = self.send_fetch(pair, position_of(fetch)) {
+        let position = position_of(fetch);
+        // A fetcher that has moved to another leader epoch cannot send this fetch again.
+        let replica = self.kafka.cluster().replica(pair.0, position.partition);
+        if replica.is_some_and(|own| own.leader_epoch == position.epoch) {
+            self.delay_full_fetch(pair, position);
+        } else if let Some(call) = self.send_fetch(pair, position) {
             self.kafka.delay(call);
         }
     }
@@ -185,7 +183,7 @@ impl Mapping<'_, '_> {
         let calls = calls.filter(|(_, call)| position_in(call, partition).is_some());
         for call in calls.map(|(call, _)| call).collect::<Vec<_>>() {
             self.note_shared_fetch(pair, call);
-            self.kafka.reset(call);
+            self.reset_fetch(pair, partition, call);
         }
     }
 
@@ -253,10 +251,13 @@ impl Mapping<'_, '_> {
             // The model is going to deliver this request, and to ignore its response.
             CallStage::Request if positions_in(in_flight).any(|own| own == position) => {
                 self.kafka.note(Bridge::EarlierFetch);
+                self.memory.disconnected.insert((pair.0, next.partition));
                 self.kafka.delay(id);
             }
-            CallStage::Request => self.kafka.reset(id),
-            CallStage::Response if self.would_change_follower(pair.0, call, position) => self.kafka.reset(id),
+            CallStage::Request => self.reset_fetch(pair, next.partition, id),
+            CallStage::Response if self.would_change_follower(pair.0, call, position) => {
+                self.reset_fetch(pair, next.partition, id);
+            }
             CallStage::Response => {
                 self.kafka.note(Bridge::EarlierFetch);
                 self.kafka.advance(id);
@@ -281,6 +282,55 @@ impl Mapping<'_, '_> {
             let is_plain = fields.error.is_none() && fields.diverging_end.is_none() && fields.records.is_empty();
             !is_plain || has_higher_start || fields.high_watermark != Some(replica.high_watermark)
         })
+    }
+
+    /// Notes a response that only one of the two sessions omits, after a broken connection.
+    fn note_renewed_session(&mut self, follower: BrokerId, response: &Fetched, call: PendingId) {
+        let (FetchResult::Records { .. }, partition) = (&response.result, response.partition) else {
+            return;
+        };
+        let role = self.after.replica(follower, partition).map(|own| &own.role);
+        let is_omitted_by_model = matches!(role, Some(Role::Follower(own)) if own.session.ignored.is_some());
+        let is_omitted_by_kafka = self.kafka.call(call).is_some_and(|own| {
+            let mut partitions = own.response.partitions.iter();
+            own.stage == CallStage::Response && partitions.all(|fields| fields.partition != partition)
+        });
+        if is_omitted_by_model != is_omitted_by_kafka && self.memory.disconnected.contains(&(follower, partition)) {
+            self.memory.suspects.add(Cause::RenewedSession, follower, partition);
+        }
+        if !is_omitted_by_model {
+            self.memory.disconnected.remove(&(follower, partition));
+        }
+    }
+
+    /// Notes a response to a fetch out of range, if the leader no longer has that range or that leader epoch.
+    fn note_outdated_range(&mut self, (follower, leader): Pair, response: &Fetched) {
+        let (&FetchResult::OutOfRange { start, end }, partition) = (&response.result, response.partition) else {
+            return;
+        };
+        let replica = self.kafka.cluster().replica(leader, partition);
+        let now = replica.map(|own| (own.start, own.end, Some(own.leader_epoch)));
+        if now != Some((start, end, response.epoch)) {
+            self.memory.suspects.add(Cause::OutdatedRange, follower, partition);
+        }
+    }
+
+    /// Breaks the connection of a fetch.
+    fn reset_fetch(&mut self, (follower, _): Pair, partition: Partition, call: PendingId) {
+        self.memory.disconnected.insert((follower, partition));
+        self.kafka.reset(call);
+    }
+
+    /// Lets a fetch outlive its connection. Returns its copy.
+    ///
+    /// The next request closes the session, after which a leader refuses an incremental fetch. So the copy is a full fetch, which a
+    /// fetcher sends after a disconnect.
+    fn delay_full_fetch(&mut self, pair: Pair, position: FetchPosition) -> Option<PendingId> {
+        let incremental = self.send_fetch(pair, position)?;
+        self.reset_fetch(pair, position.partition, incremental);
+        self.kafka.note(Bridge::FullFetch);
+        let full = self.send_fetch(pair, position)?;
+        self.kafka.delay(full)
     }
 
     fn note_unsent_fetch(&mut self, (follower, leader): Pair, position: FetchPosition) {

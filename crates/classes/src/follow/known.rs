@@ -5,7 +5,6 @@
 
 use std::collections::BTreeSet;
 
-use models::state::broker::Stage;
 use models::state::replica::Role;
 use models::terms::{BrokerId, Partition};
 
@@ -48,9 +47,8 @@ macro_rules! causes {
 }
 
 causes! {
-    StaleFollower "stale-follower": HighWatermark, LogStart, EpochCache, Records;
-    LateRegistration "late-registration": Registration, PartitionState;
-    StaleElrIndex "stale-elr-index": PartitionState;
+    ReusedEpoch "reused-epoch": Registration, PartitionState;
+    RenewedSession "renewed-session": HighWatermark, LogStart, EpochCache, Records;
     SeveralLagging "several-lagging": Proposal;
     RepeatedProposal "repeated-proposal": PartitionState;
     RepeatedHeartbeat "repeated-heartbeat": Registration, PartitionState;
@@ -58,10 +56,9 @@ causes! {
     AwaitedFollower "awaited-follower": HighWatermark;
     ExpansionWithoutFetch "expansion-without-fetch": Proposal;
     ImmediateFetch "immediate-fetch": Proposal, HighWatermark;
-    OlderEpochs "older-epochs": EpochCache;
-    RebuiltEpoch "rebuilt-epoch": EpochCache;
+    OutdatedRange "outdated-range": Records, HighWatermark, LogStart, EpochCache;
     FetchSize "fetch-size": Records, HighWatermark, EpochCache;
-    StopDuringStart "stop-during-start": Registration, PartitionState, HighWatermark, LogStart, Records;
+    StaleCheckpoint "stale-checkpoint": HighWatermark, LogStart, Records, EpochCache;
     SharedRequest "shared-request": PartitionState, Isr, Proposal, HighWatermark;
     SharedFetch "shared-fetch": Proposal, Records, HighWatermark, LogStart, EpochCache;
     SharedCheckpoint "shared-checkpoint": HighWatermark, LogStart, Records, EpochCache;
@@ -116,7 +113,7 @@ impl Suspects {
     pub(super) fn cause_of(&self, mismatches: &[Mismatch], model: Model<'_>, kafka: &Cluster) -> Option<Cause> {
         let of_state = mismatches
             .iter()
-            .flat_map(|mismatch| suspects_in_state(mismatch, model, kafka));
+            .filter_map(|mismatch| suspect_in_state(mismatch, model, kafka));
         let suspects: Vec<Suspect> = self.0.iter().copied().chain(of_state).collect();
         Cause::ALL.iter().copied().find(|cause| {
             let own = || suspects.iter().filter(|suspect| suspect.cause == *cause);
@@ -141,7 +138,6 @@ impl Suspect {
             (Cause::SharedCheckpoint, Some(partition)) => model
                 .replica(broker, partition)
                 .is_some_and(|own| own.role == Role::Offline),
-            (Cause::StopDuringStart, _) => !matches!(model.life(broker).stage, Stage::Loaded | Stage::Serving),
             (Cause::SharedRequest, _) => kafka
                 .calls_of(to_controller(broker, Api::AlterPartition))
                 .next()
@@ -164,32 +160,17 @@ fn has_other_follower_ends(model: Model<'_>, kafka: &Cluster, leader: BrokerId, 
         })
 }
 
-/// Returns the causes that the two states of a replica show by themselves.
-fn suspects_in_state(mismatch: &Mismatch, model: Model<'_>, kafka: &Cluster) -> Vec<Suspect> {
-    let Some((broker, partition)) = mismatch.broker.zip(mismatch.partition) else {
-        return Vec::new();
-    };
-    let Some((log, replica)) = model.log(broker, partition).zip(kafka.replica(broker, partition)) else {
-        return Vec::new();
-    };
+/// Returns the cause that the two states of a replica show by themselves.
+fn suspect_in_state(mismatch: &Mismatch, model: Model<'_>, kafka: &Cluster) -> Option<Suspect> {
+    let (broker, partition) = mismatch.broker.zip(mismatch.partition)?;
+    let (log, replica) = model.log(broker, partition).zip(kafka.replica(broker, partition))?;
     let mut outsiders = replica.leadership.iter().flat_map(caught_up_outsiders);
     let awaits_follower =
         replica.high_watermark < log.high_watermark() && outsiders.any(|own| own.end <= Some(replica.high_watermark));
-    let from_start = log.epochs().iter().filter(|(_, first)| *first >= log.start());
-    let has_older_epochs = from_start.eq(&replica.epochs);
-    let is_rebuilt = log.epochs().is_empty()
-        && matches!(replica.epochs[..], [(_, first)] if first == replica.start && first == replica.end);
-    let has_deleted_records = !kafka.records(broker, partition).is_empty();
-    let causes = [
-        (Cause::AwaitedFollower, awaits_follower),
-        (Cause::OlderEpochs, has_older_epochs),
-        (Cause::RebuiltEpoch, is_rebuilt && has_deleted_records),
-    ];
-    let causes = causes.into_iter().filter(|(_, is_shown)| *is_shown);
-    let suspect = |(cause, _)| Suspect {
-        cause,
+    let suspect = Suspect {
+        cause: Cause::AwaitedFollower,
         broker,
         partition: Some(partition),
     };
-    causes.map(suspect).collect()
+    awaits_follower.then_some(suspect)
 }

@@ -11,7 +11,7 @@ use sim_core::Arrival;
 use super::mapping::{Mapping, ROUNDS_MAX, to_controller};
 use super::{Bridge, Cause};
 use crate::action::{Action, Api, Batches, Timer};
-use crate::cluster::{CallStage, PendingId, Session, Stage};
+use crate::cluster::{Call, CallStage, PendingId, Session, Stage};
 
 impl Mapping<'_, '_> {
     pub(super) fn register(&mut self, id: BrokerId, epoch: BrokerEpoch, arrival: Arrival) {
@@ -25,12 +25,15 @@ impl Mapping<'_, '_> {
         if epoch == known.epoch {
             return;
         }
-        if epoch < known.epoch {
-            self.memory.suspects.add_for_broker(Cause::LateRegistration, id);
+        if is_accepted {
+            let is_reused = self
+                .memory
+                .registered
+                .entry((id, epoch))
+                .and_modify(|twice| *twice = true);
+            is_reused.or_insert(false);
         }
-        for (_, partition) in self.memory.cleared.iter().filter(|(member, _)| *member == id) {
-            self.memory.suspects.add(Cause::StaleElrIndex, id, *partition);
-        }
+        self.note_reused_epoch(id);
         if let Some(call) = overdue {
             self.kafka.advance(call);
         }
@@ -51,6 +54,7 @@ impl Mapping<'_, '_> {
     }
 
     pub(super) fn heartbeat(&mut self, id: BrokerId, wish: RequestedState, arrival: Arrival) {
+        self.note_reused_epoch(id);
         match self.take_overdue(id, arrival) {
             Some(call) => self.kafka.advance(call),
             None if arrival == Arrival::InOrder => self.exchange_heartbeat(id, wish),
@@ -113,10 +117,6 @@ impl Mapping<'_, '_> {
             }
             self.exchange_heartbeat(id, RequestedState::ShutDown);
         }
-        // `BrokerServer.shutdown` does nothing while the broker is starting, so its process ends like a killed one.
-        if self.kafka.cluster().broker(id).stage == Stage::Loaded {
-            self.memory.suspects.add_for_broker(Cause::StopDuringStart, id);
-        }
         self.kafka.take(&Action::Kill(id));
     }
 
@@ -130,7 +130,40 @@ impl Mapping<'_, '_> {
         }
         if self.after.life(id).stage == ModelStage::Stopping {
             self.try_to_stop(id);
+            self.flush_repeated_heartbeat(id);
         }
+    }
+
+    /// Completes a heartbeat from before a controlled shutdown, which Kafka repeats after a disconnect. That has no effect as long as
+    /// the broker is unfenced.
+    fn flush_repeated_heartbeat(&mut self, id: BrokerId) {
+        if !self.kafka.cluster().broker(id).is_active() || self.has_heartbeat_to_serve(id) {
+            return;
+        }
+        let link = to_controller(id, Api::BrokerHeartbeat);
+        let is_earlier = |call: &Call| !call.request.wants_shutdown && !call.request.wants_fence;
+        for _ in 0..ROUNDS_MAX {
+            let Some((call, stage)) = self
+                .kafka
+                .awaited(link, is_earlier)
+                .map(|(call, own)| (call, own.stage))
+            else {
+                return;
+            };
+            if stage == CallStage::Request {
+                self.kafka.note(Bridge::RepeatedHeartbeat);
+            }
+            self.kafka.advance(call);
+        }
+    }
+
+    /// Returns true if the model has a heartbeat in flight that asks to be unfenced.
+    fn has_heartbeat_to_serve(&self, id: BrokerId) -> bool {
+        let mut in_flight = self
+            .after
+            .messages(Node::Broker(id), Node::Controller, Lane::Control)
+            .iter();
+        in_flight.any(|request| matches!(request, Msg::Heartbeat(_, RequestedState::Serve)))
     }
 
     pub(super) fn delay_control(&mut self, id: BrokerId, request: &Msg) {
@@ -150,6 +183,14 @@ impl Mapping<'_, '_> {
         }
     }
 
+    /// Notes a request of a broker whose registration has an epoch for the second time.
+    pub(super) fn note_reused_epoch(&mut self, id: BrokerId) {
+        let epoch = self.after.registration(id).epoch;
+        if self.memory.registered.get(&(id, epoch)) == Some(&true) {
+            self.memory.suspects.add_for_broker(Cause::ReusedEpoch, id);
+        }
+    }
+
     fn take_overdue(&mut self, id: BrokerId, arrival: Arrival) -> Option<PendingId> {
         match arrival {
             Arrival::InOrder => None,
@@ -159,10 +200,8 @@ impl Mapping<'_, '_> {
 
     /// Begins the controlled shutdown, unless the model has yet to deliver an earlier heartbeat. Returns true if it has begun now.
     fn try_to_stop(&mut self, id: BrokerId) -> bool {
-        let in_flight = self.after.messages(Node::Broker(id), Node::Controller, Lane::Control);
-        let asks_to_serve = |request: &Msg| matches!(request, Msg::Heartbeat(_, RequestedState::Serve));
         let is_serving = self.kafka.cluster().broker(id).stage == Stage::Serving;
-        is_serving && !in_flight.iter().any(asks_to_serve) && self.kafka.take(&Action::Stop(id))
+        is_serving && !self.has_heartbeat_to_serve(id) && self.kafka.take(&Action::Stop(id))
     }
 
     /// Kafka's controller fences a stopping broker only when all others have read the records of its shutdown, or after its session.
@@ -218,7 +257,6 @@ impl Mapping<'_, '_> {
         let link = to_controller(id, Api::BrokerHeartbeat);
         let wants_shutdown = wish == RequestedState::ShutDown;
         if wants_shutdown && self.kafka.cluster().broker(id).stage != Stage::Stopping {
-            self.memory.suspects.add_for_broker(Cause::StopDuringStart, id);
             return None;
         }
         for _ in 0..ROUNDS_MAX {

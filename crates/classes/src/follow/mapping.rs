@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use models::Kafka;
 use models::message::{Command, Msg, Standing};
 use models::state::slots::Slot;
-use models::terms::{BrokerId, Event, Lane, Node, Partition, RecordId, Timer, TopicIndex, TopicSettings};
+use models::terms::{BrokerEpoch, BrokerId, Event, Lane, Node, Partition, RecordId, Timer, TopicIndex, TopicSettings};
 use sim_core::{Action as ModelAction, Arrival, Op};
 
 use super::Bridge;
@@ -46,8 +46,12 @@ pub(super) struct Memory {
     pub(super) spares: BTreeMap<((BrokerId, BrokerId), Partition), PendingId>,
     /// All such copies so far. No message of the model corresponds to them.
     pub(super) copies: BTreeSet<PendingId>,
-    /// The former members of each ELR that a change of settings has cleared.
-    pub(super) cleared: BTreeSet<(BrokerId, Partition)>,
+    /// The broker epochs that the model's controller has registered during the run, each with whether it has done so twice.
+    pub(super) registered: BTreeMap<(BrokerId, BrokerEpoch), bool>,
+    /// The followers whose connection has broken since they have applied a response.
+    pub(super) disconnected: BTreeSet<(BrokerId, Partition)>,
+    /// The replicas whose entries in Kafka's checkpoint files differ from those of the model, after a truncation or a removal.
+    pub(super) stale_checkpoints: BTreeSet<(BrokerId, Partition)>,
     pub(super) epochs: Epochs,
     pub(super) suspects: Suspects,
 }
@@ -78,6 +82,7 @@ impl Mapping<'_, '_> {
         for id in self.after.config().broker_ids() {
             self.catch_up_lifecycle(id);
             self.note_metadata(id);
+            self.note_stale_checkpoints(id);
         }
     }
 
@@ -117,9 +122,6 @@ impl Mapping<'_, '_> {
     }
 
     fn command(&mut self, node: Node, command: &Command) {
-        if matches!(command, Command::SetMinIsr { .. } | Command::AlterTopic(..)) {
-            self.note_cleared_elrs();
-        }
         match (node, command) {
             (Node::Client(_), _) => {}
             (Node::Broker(id), Command::DeleteRecords(partition, below))
@@ -130,19 +132,6 @@ impl Mapping<'_, '_> {
             (_, Command::AlterTopic(topic, settings)) => self.alter_topic(command, *topic, *settings),
             _ => {
                 self.kafka.take(&Action::Command(command.clone()));
-            }
-        }
-    }
-
-    fn note_cleared_elrs(&mut self) {
-        for (partition, state) in self.before.metadata().partitions() {
-            if self
-                .after
-                .metadata()
-                .partition(partition)
-                .is_some_and(|now| now.elr.is_empty())
-            {
-                self.memory.cleared.extend(state.elr.iter().map(|id| (*id, partition)));
             }
         }
     }
@@ -171,8 +160,9 @@ impl Mapping<'_, '_> {
             Event::Wipe(id) => {
                 self.kafka.take(&Action::Wipe(id));
             }
-            Event::Stop(id) => self.stop(id),
-            Event::Kill(id) => self.kill(id),
+            Event::Stop(id) if self.after.life(id).is_up() => self.stop(id),
+            // `BrokerServer.shutdown` does nothing while the broker is starting, so its process ends like a killed one.
+            Event::Stop(id) | Event::Kill(id) => self.kill(id),
             Event::Power(id) => self.lose_power(id),
             Event::PowerAll => self.lose_all_power(),
             Event::Merge(id) => {

@@ -135,6 +135,11 @@ impl Mapping<'_, '_> {
         if before.is_placed(partition, id) || !after.is_placed(partition, id) {
             return;
         }
+        // The request for the previous partition has had this directory, too.
+        if self.memory.reporting == Some(id) {
+            return;
+        }
+        self.note_reused_epoch(id);
         for other in self
             .after
             .config()
