@@ -310,6 +310,20 @@ mod tests {
     }
 
     #[test]
+    fn a_deletion_excuses_a_later_acknowledgement_only_of_the_deleted_record() {
+        let purged = Fact::Purged {
+            partition: P,
+            topic: TopicId(0),
+            below: Offset(1),
+        };
+        for (stored, is_promised) in [(M1, false), (M2, true)] {
+            let mut ledger = told(&[(broker(1), committed(M1, &[1, 2], 2)), (broker(1), purged.clone())]);
+            ledger.record(Node::Client(ClientId(0)), &acked(stored));
+            assert_eq!(ledger.promises(P).acked.contains_key(&Offset::ZERO), is_promised);
+        }
+    }
+
+    #[test]
     fn a_disk_that_never_had_the_record_has_not_lost_it() {
         let facts = [
             (broker(1), committed(M1, &[1, 2], 2)),

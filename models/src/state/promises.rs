@@ -180,7 +180,10 @@ impl Promises {
 
     /// Records the acknowledgement of one record.
     fn answered(&mut self, acks: Acks, offset: Offset, record: RecordId) {
-        if offset < self.purged {
+        // A deletion ends the promise for the record that was committed there, but not for another one with the same offset.
+        let is_other_record = self.committed_at(offset).is_some_and(|stored| stored.record != record);
+        let is_misplaced = acks == Acks::All && is_other_record && !self.gave_way.contains(&offset);
+        if offset < self.purged && !is_misplaced {
             return;
         }
         match acks {
