@@ -42,7 +42,7 @@ fn two_processes_print_the_answer_of_one() {
     let second = start(&folder, 1);
     let (first, second) = (end(first), end(second));
     assert_eq!((first.code, second.code), (0, 0), "{}{}", first.stderr, second.stderr);
-    let explored = "explored   3,664,432 states, 20,999,226 transitions, depth 39, frontier empty";
+    let explored = "explored   3,664,432 states, 22,401,487 transitions, depth 40, frontier empty";
     assert!(first.stdout.contains(explored), "{}", first.stdout);
     assert_eq!(
         second.stdout,

@@ -7,7 +7,7 @@ use models::message::{
 };
 use models::state::replica::{FetchSession, Replica, Role};
 use models::state::slots::{Slot, Value};
-use models::terms::ids::{BrokerId, LeaderEpoch, Listed, Node, Offset, Partition, RecordId};
+use models::terms::ids::{BrokerEpoch, BrokerId, LeaderEpoch, Listed, Node, Offset, Partition, RecordId};
 
 use super::super::names::records;
 use super::StepFormatter;
@@ -15,17 +15,7 @@ use super::StepFormatter;
 impl StepFormatter<'_, '_> {
     pub(super) fn delivery(&self, to: Node, from: Node, msg: &Msg) -> String {
         match msg {
-            Msg::Register { epoch, .. } => match self.refused() {
-                true => format!(
-                    "{} registers too early: its old session is still active",
-                    self.node(from)
-                ),
-                false if self.replaces_newer_registration(from) => format!(
-                    "the registration of a dead process of {} ({epoch}) replaces that of a later one",
-                    self.node(from)
-                ),
-                false => format!("{} registers ({epoch})", self.node(from)),
-            },
+            Msg::Register { epoch, .. } => self.registration(from, *epoch),
             Msg::DuplicateRegistration => format!("{} receives DUPLICATE_BROKER_REGISTRATION", self.node(to)),
             Msg::Heartbeat(_, wish) => self.heartbeat(from, *wish),
             Msg::HeartbeatAnswer(_, standing) => self.standing(to, *standing),
@@ -188,6 +178,17 @@ impl StepFormatter<'_, '_> {
         let silent = self.step.is_idle() && self.step.sent().next().is_none();
         let ignored = silent && self.step.facts().next().is_none();
         if ignored { ", ignored" } else { "" }
+    }
+
+    fn registration(&self, from: Node, epoch: BrokerEpoch) -> String {
+        let broker = self.node(from);
+        if self.refused() {
+            format!("{broker} registers too early: its old session is still active")
+        } else if self.replaces_newer_registration(from) {
+            format!("the registration of a dead process of {broker} ({epoch}) replaces that of a later one")
+        } else {
+            format!("{broker} registers ({epoch})")
+        }
     }
 
     fn replaces_newer_registration(&self, from: Node) -> bool {
