@@ -21,6 +21,7 @@
 //! # no_small_cluster_loses_a_record();
 //! ```
 
+use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
 use models::rules::PRESETS;
@@ -101,7 +102,20 @@ pub fn presets() -> Vec<&'static str> {
     std::iter::once(NEWEST_PRESET).chain(others).collect()
 }
 
+/// Returns the fixes of the known defects of KRaft that these faults can show: `late-registration` and `forgotten-proposal`.
+fn fixes(preset: &str, faults: &Faults) -> BTreeMap<String, ConfigValue> {
+    let switches = [("registration_order", faults.late), ("proposal_kept", faults.expiry)];
+    let needed = switches
+        .into_iter()
+        .filter(|(_, budget)| *budget > 0 && preset.starts_with("kraft-"));
+    needed
+        .map(|(switch, _)| (switch.to_owned(), ConfigValue::Text("on".to_owned())))
+        .collect()
+}
+
 /// Generates scenarios of this size. The loader accepts them, and the simulator can build them.
+///
+/// Their `switches` fix two known defects of Kafka, which would let a test fail now and then. Clear them to find these, too.
 pub fn scenarios(size: Size) -> impl Strategy<Value = Scenario> {
     let faults = faults(size.faults);
     let cluster = (size.brokers, size.partitions)
@@ -124,6 +138,7 @@ pub fn scenarios(size: Size) -> impl Strategy<Value = Scenario> {
         clients,
         script: Vec::new(),
         meanwhile: Vec::new(),
+        switches: fixes(preset, &faults),
         faults,
         bounds: Bounds {
             steps: Some(STEPS_MAX),
@@ -133,7 +148,6 @@ pub fn scenarios(size: Size) -> impl Strategy<Value = Scenario> {
         start: Start::Settled,
         state: Default::default(),
         clock: None,
-        switches: Default::default(),
         broker_presets: Default::default(),
         features: Default::default(),
         controller_settings: Default::default(),
