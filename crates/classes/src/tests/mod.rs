@@ -51,7 +51,8 @@ fn setup_with(fields: &str) -> Result<Setup, Error> {
 
 /// Takes steps, each with the responses to its orders, and looks at the run afterwards.
 fn after<T>(steps: &[(Action, &[&str])], look: impl FnOnce(&Run<'_>) -> T) -> T {
-    let setup = setup_with("control: Kraft(controllers: [101]), faults: (kill: 1, power: 2, expiry: 1)").unwrap();
+    let faults = r#"(kill: 1, power: 2, expiry: 1, admin: [Reassign(topic: "t", to: {0: [1]})])"#;
+    let setup = setup_with(&format!("control: Kraft(controllers: [101]), faults: {faults}")).unwrap();
     let responses = steps.iter().flat_map(|(_, lines)| *lines);
     let lines = [START].iter().chain(responses).map(ToString::to_string);
     let mut harness = Harness::new(Box::new(Prepared(lines.collect())));
