@@ -1,12 +1,11 @@
 //! Shrinks the steps of a violation, and asks Kafka's classes whether the fix of a known defect cures it.
 
+mod play;
 mod shrink;
 
 use std::collections::BTreeSet;
 
-use checker::losses::Premise;
 use checker::watch::Violation;
-use models::state::ledger::Excuse;
 use models::terms::Fault;
 use sim_diagnosis::known::{self, Known, KnownKind, Signature};
 use sim_diagnosis::mark::Mark;
@@ -14,8 +13,9 @@ use sim_diagnosis::mark::Mark;
 use crate::Error;
 use crate::action::Action;
 use crate::harness::Harness;
-use crate::run::{Cost, History, Run};
+use crate::run::{Cost, History};
 use crate::setup::Setup;
+use play::{Outcome, play};
 
 /// A violation with the steps that lead to it.
 #[derive(Clone, Debug)]
@@ -28,14 +28,6 @@ pub struct Finding {
     /// The defects whose fixes Kafka's classes have in these steps.
     pub fixes: BTreeSet<String>,
     pub known: Option<&'static Known>,
-}
-
-/// The result of a list of steps.
-struct Outcome {
-    history: History,
-    premise: Option<Premise>,
-    /// The mark by which the list of accepted risks names the premise of its violation.
-    mark: Option<Mark>,
 }
 
 impl Finding {
@@ -128,39 +120,5 @@ impl Finding {
             cures.extend(fixed.history.violation.is_none().then_some(known));
         }
         Ok(cures)
-    }
-}
-
-/// Takes those of the steps that are possible and within the budget, up to the first violation.
-fn play(setup: &Setup, harness: &mut Harness, actions: &[Action]) -> Result<Outcome, Error> {
-    let mut run = Run::start(setup, harness)?;
-    for action in actions {
-        // Without an earlier step, a timeout can become a fault.
-        if run.cost(action).is_some_and(|cost| run.affords(cost)) {
-            run.take(action)?;
-        }
-        if run.history().violation.is_some() {
-            break;
-        }
-    }
-    let violation = run.history().violation.as_ref();
-    let premise = violation.and_then(|violation| run.premise(violation));
-    let is_skipped = violation.is_some_and(|violation| run.is_skipped_by_leader(violation));
-    Ok(Outcome {
-        history: run.into_history(),
-        premise,
-        mark: is_skipped
-            .then_some(Mark::SkippedByLeader)
-            .or(premise.and_then(mark_of)),
-    })
-}
-
-fn mark_of(premise: Premise) -> Option<Mark> {
-    match premise {
-        Premise::NotCommitted => Some(Mark::NotCommitted),
-        Premise::Committed(Excuse::CopiesDestroyed { .. }) => Some(Mark::CopiesLost),
-        Premise::Committed(Excuse::UncleanShutdowns { .. }) => Some(Mark::LostWithLastKnownLeader),
-        Premise::Committed(Excuse::UncleanElection) => Some(Mark::LostByUncleanElection),
-        _ => None,
     }
 }

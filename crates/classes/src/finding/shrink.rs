@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use checker::watch::Violation;
 use models::terms::{BrokerId, Node};
 
-use super::{Outcome, play};
+use super::play::{Outcome, play};
 use crate::Error;
 use crate::action::{Action, Api, Batches, Link};
 use crate::harness::Harness;
