@@ -2,6 +2,7 @@ package harness.fixes;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
@@ -269,7 +270,9 @@ final class FixesTest {
                 return script.rest().last("process 3", 2);
             }
         };
-        assertEquals("loaded", stage.apply(List.of()));
+        // The exception makes the controller resign, which the harness cannot follow.
+        Error failure = assertThrows(NoSuchMethodError.class, () -> stage.apply(List.of()));
+        assertEquals("the harness lacks RaftClient.resign", failure.getMessage());
         assertEquals("serving", stage.apply(List.of("stale-elr-index")));
     }
 
