@@ -129,7 +129,7 @@ impl Run<'_> {
     }
 
     /// Returns the steps that would spend a fault of this kind. A power loss has the damage 0, and a race the lock 1.
-    pub fn faults(&self, cost: Cost) -> Vec<Action> {
+    fn faults(&self, cost: Cost) -> Vec<Action> {
         let cluster = self.cluster();
         let each = |action: fn(BrokerId) -> Action| cluster.brokers.keys().map(move |id| action(*id));
         let links = |action: fn(Link) -> Action| cluster.calls.values().map(move |call| action(call.link));

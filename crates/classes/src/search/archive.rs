@@ -33,7 +33,7 @@ pub(super) struct Mark {
     /// How much of the budget and of the workload is used up, and how long the way is.
     pub(super) price: u32,
     pub(super) held: Arc<Held>,
-    /// The delivery that would end the feature.
+    /// The step that would end the feature.
     pub(super) ending: Option<Action>,
     pub(super) defects: Arc<BTreeSet<String>>,
 }
