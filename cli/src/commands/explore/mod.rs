@@ -270,7 +270,8 @@ fn sample_or_search(
     if end.is_some() && searched.as_ref().is_none_or(|searched| searched.found.is_none()) {
         let again = sample(set, (plan, source), end, progress);
         // The search may have left too little time even for the first seeds.
-        if again.runs.len() >= part.runs.len() {
+        let events = |own: &Part| own.runs.iter().map(|run| run.events).sum::<u64>();
+        if again.first.is_some() || events(&again) >= events(&part) {
             part = again;
         }
     }
