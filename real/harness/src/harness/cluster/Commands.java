@@ -84,7 +84,9 @@ public final class Commands implements Program {
     private void stall(Words words) {
         Race.begin(broker(words), words.number(), () -> {
             step(words);
-            cluster.observe();
+            if (!Race.isOtherAmidChange()) {
+                cluster.observe();
+            }
         });
     }
 

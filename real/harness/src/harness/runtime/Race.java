@@ -19,11 +19,18 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
  * <p>Only one thread runs at a time, so a run still repeats. A thread that cannot get a lock lets the other one go on.
  */
 public final class Race {
-    /** A thread, with the monitors that it holds. */
+    /** A thread, with the monitors and write locks that it holds. */
     private static final class Side {
         private final Semaphore turn = new Semaphore(0);
         private final List<Object> monitors = new ArrayList<>();
+        private int monitorsBeforeLog = Integer.MAX_VALUE;
+        private int writeLocks;
         private boolean isBlocked;
+
+        /** Write locks and the monitors of logs protect state that the checks read after each step. */
+        boolean isAmidChange() {
+            return writeLocks > 0 || monitorsBeforeLog != Integer.MAX_VALUE;
+        }
     }
 
     static Race running;
@@ -33,12 +40,6 @@ public final class Race {
     private final Machine machine;
     private final Thread thread;
     private int locksLeft;
-    /**
-     * The stalled thread's write locks and monitors of logs. They protect state that the checks read after each step.
-     */
-    private int exclusiveLocks;
-
-    private int monitorsBeforeLog = Integer.MAX_VALUE;
     private Throwable failure;
 
     private Race(Machine machine, int lock, Runnable step) {
@@ -61,6 +62,11 @@ public final class Race {
         return running != null && running.machine == machine;
     }
 
+    /** Returns true if the other thread waits in the middle of a change, whose state must not be reported. */
+    public static boolean isOtherAmidChange() {
+        return running != null && running.other().isAmidChange();
+    }
+
     /** Lets the stalled thread, if there is one, run to the end of its step. */
     public static void finish() {
         while (running != null && running.own() == running.first) {
@@ -74,11 +80,11 @@ public final class Race {
             waitForOther();
         }
         own().isBlocked = false;
-        exclusiveLocks += isExclusive(lock) ? 1 : 0;
+        own().writeLocks += isWriteLock(lock) ? 1 : 0;
     }
 
     void unlocked(Lock lock) {
-        exclusiveLocks -= isExclusive(lock) ? 1 : 0;
+        own().writeLocks -= isWriteLock(lock) ? 1 : 0;
         other().isBlocked = false;
         mayStall();
     }
@@ -90,8 +96,8 @@ public final class Race {
         }
         Side own = own();
         own.isBlocked = false;
-        if (isOfLog && own == second) {
-            monitorsBeforeLog = Math.min(monitorsBeforeLog, own.monitors.size());
+        if (isOfLog) {
+            own.monitorsBeforeLog = Math.min(own.monitorsBeforeLog, own.monitors.size());
         }
         own.monitors.add(monitor);
     }
@@ -102,13 +108,13 @@ public final class Race {
             held.remove(held.size() - 1);
             other().isBlocked = false;
         }
-        if (second.monitors.size() <= monitorsBeforeLog) {
-            monitorsBeforeLog = Integer.MAX_VALUE;
+        if (held.size() <= own().monitorsBeforeLog) {
+            own().monitorsBeforeLog = Integer.MAX_VALUE;
         }
     }
 
-    private boolean isExclusive(Lock lock) {
-        return own() == second && lock instanceof ReentrantReadWriteLock.WriteLock;
+    private static boolean isWriteLock(Lock lock) {
+        return lock instanceof ReentrantReadWriteLock.WriteLock;
     }
 
     private void work(Runnable step) {
@@ -127,10 +133,9 @@ public final class Race {
     }
 
     private void mayStall() {
-        boolean isConsistent = exclusiveLocks == 0 && monitorsBeforeLog == Integer.MAX_VALUE;
         // An event queue has a single thread, so nothing could overtake one of its events.
         boolean canBeOvertaken = Machine.current == machine && !Threads.isEventQueue(Loop.current);
-        if (locksLeft == 0 || own() == first || !isConsistent || !canBeOvertaken) {
+        if (locksLeft == 0 || own() == first || second.isAmidChange() || !canBeOvertaken) {
             return;
         }
         if (locksLeft > 1) {

@@ -59,6 +59,20 @@ final class RaceTest {
     }
 
     @Test
+    void stalledThreadKnowsThatTheOtherOneWaitsUnderAWriteLock() {
+        Lock exclusive = new ReentrantReadWriteLock().writeLock();
+        for (Lock held : List.of(exclusive, new ReentrantLock())) {
+            Runnable look = () -> order.add(Race.isOtherAmidChange() ? "amid a change" : "consistent");
+            stall(2, () -> {
+                Section.under(outer, () -> Section.under(inner, () -> {}));
+                look.run();
+            });
+            machine.run(() -> Section.under(held, () -> Section.under(outer, () -> {})));
+        }
+        assertEquals(List.of("amid a change", "consistent"), order);
+    }
+
+    @Test
     void failureOfTheStalledThreadReachesTheCaller() {
         stall(1, () -> Section.under(outer, () -> order.get(0)));
         assertThrows(IndexOutOfBoundsException.class, Race::finish);
