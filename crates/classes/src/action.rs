@@ -4,9 +4,10 @@ use std::sync::Arc;
 
 use models::message::Command;
 use models::terms::{BrokerId, ClientId, Fault, Node, Offset, Partition};
+use serde::{Deserialize, Serialize};
 
 /// A kind of request.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum Api {
     Produce,
@@ -53,7 +54,7 @@ impl Api {
 }
 
 /// The requests of one kind from one node to another, and their responses.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Link {
     pub from: Node,
     pub to: Node,
@@ -61,7 +62,7 @@ pub struct Link {
 }
 
 /// A timeout or a task of a broker.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum Timer {
     /// The lifecycle manager sends its next heartbeat or registration.
@@ -75,7 +76,7 @@ pub enum Timer {
 }
 
 /// A periodic task of the controller.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum ControllerTask {
     ElectPreferred,
@@ -83,7 +84,7 @@ pub enum ControllerTask {
 }
 
 /// The batches of the metadata log that a broker applies as one delta.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Batches {
     /// The next ones. For a new process, all that existed at its start count as the first.
     Next(u32),
@@ -91,7 +92,7 @@ pub enum Batches {
 }
 
 /// One step. If several messages or timers fit, it is about the oldest.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum Action {
     /// A request arrives.

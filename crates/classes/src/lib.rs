@@ -13,7 +13,7 @@
 //! | [`action`], `offers` | the steps of a run, and those that are possible in a state |
 //! | `judge` | shows that state to the properties of `checker` |
 //! | [`run`], `settle` | one run, and its end without faults |
-//! | [`search`] | chooses the steps of many runs |
+//! | [`search`] | chooses the steps of many runs, and has the corpus with which they begin |
 //! | [`finding`] | shrinks a violation, and recognises a known defect |
 //! | [`observed`] | the states of a run after each of its steps |
 //! | [`sentence`], [`narrate`] | the line for a step in a file, and the step with its effects in words |

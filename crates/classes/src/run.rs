@@ -178,6 +178,11 @@ impl<'r> Run<'r> {
         }
     }
 
+    /// Returns true if a step is possible, and within the budget.
+    pub(crate) fn allows(&self, action: &Action) -> bool {
+        self.cost(action).is_some_and(|cost| self.affords(cost))
+    }
+
     /// Returns true for a timer that has fired, if no step has changed any state since. It would probably change nothing again.
     pub fn is_idle(&self, action: &Action) -> bool {
         self.fired.get(action) == Some(&self.changes)

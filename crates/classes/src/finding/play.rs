@@ -23,7 +23,7 @@ pub(super) fn play(setup: &Setup, harness: &mut Harness, actions: &[Action]) -> 
     let mut run = Run::start(setup, harness)?;
     for action in actions {
         // Without an earlier step, a timeout can become a fault.
-        if run.cost(action).is_some_and(|cost| run.affords(cost)) {
+        if run.allows(action) {
             run.take(action)?;
         }
         if run.history().violation.is_some() {

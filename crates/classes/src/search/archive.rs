@@ -112,6 +112,18 @@ impl Archive {
         }
     }
 
+    /// Returns each feature's way, followed by the step that ends the feature.
+    pub(super) fn ways(&self) -> impl Iterator<Item = Vec<Action>> {
+        self.cells.iter().map(|cell| {
+            let Prefix { run, mark } = &cell.prefix;
+            run.actions[..mark.actions]
+                .iter()
+                .chain(&mark.ending)
+                .cloned()
+                .collect()
+        })
+    }
+
     /// Drops the ways that pass the place of a defect, because its fix changes them.
     pub(super) fn forget(&mut self, defect: &str) {
         self.cells.retain(|cell| !cell.prefix.mark.defects.contains(defect));

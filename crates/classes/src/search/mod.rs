@@ -4,15 +4,17 @@
 //! depend on the number of JVMs.
 
 mod archive;
+mod corpus;
+mod cover;
 mod features;
+mod jobs;
 mod odds;
 mod trial;
 mod walk;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::ops::ControlFlow;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicUsize, Ordering};
 
 use checker::witness::Reached;
 use models::message::Command;
@@ -26,6 +28,8 @@ use crate::harness::Harness;
 use crate::run::Cost;
 use crate::setup::Setup;
 use archive::{Archive, Prefix};
+pub use corpus::Corpus;
+use jobs::{share, share_with};
 use trial::{Origin, Trial};
 
 const ROUND_RUNS: u64 = 24;
@@ -34,6 +38,8 @@ const FRESH_ONE_IN: u64 = 16;
 /// One run in so many begins with proposed steps, while there are any.
 const PROPOSED_ONE_IN: u64 = 8;
 const PROPOSALS_MAX: u64 = 48;
+/// All runs but one in so many take a way of the corpus, while there are any.
+const NOT_STORED_ONE_IN: u64 = 4;
 
 /// The extent of a search.
 #[derive(Clone, Debug, Default)]
@@ -43,7 +49,7 @@ pub struct Plan {
     pub runs: u64,
     /// Whether it goes on after an unknown violation, without that property.
     pub keeps_going: bool,
-    /// Whether it ends at the first violation, as that was found.
+    /// Whether its findings stay as they were found. The names of their known defects are then guesses.
     pub skips_shrinking: bool,
     /// A violation of this property ends the search, even if it is a known defect.
     pub expected: Option<String>,
@@ -51,6 +57,8 @@ pub struct Plan {
     pub ends_at_any: bool,
     /// Beginnings of runs from elsewhere, such as the ways to the rare states of the model.
     pub proposals: Vec<Vec<Action>>,
+    /// The ways of a [`Corpus`] that fit the scenario.
+    pub stored: Vec<Vec<Action>>,
 }
 
 impl Plan {
@@ -72,6 +80,8 @@ pub struct Outcome {
     pub digest: u64,
     /// The first violation of each kind, with the number of its run, from 1.
     pub findings: Vec<(u64, Finding)>,
+    /// The places in `findings` whose known defect is only a guess, because their steps are not shrunk yet.
+    pub guesses: Vec<usize>,
     pub reached: Reached,
     /// The kinds of faults that have happened.
     pub spent: BTreeSet<Cost>,
@@ -93,27 +103,24 @@ pub fn search(
     plan: &Plan,
     progress: &mut dyn FnMut(&Outcome) -> ControlFlow<()>,
 ) -> Result<Outcome, Error> {
-    let mut search = Search {
-        plan,
-        setup: setup.clone(),
-        archive: Archive::default(),
-        random: Stream::new(plan.seed, Purpose::Choices),
-        proposals: plan.proposals.iter(),
-        outcome: Outcome::default(),
-        postponed: Vec::new(),
-    };
-    while search.outcome.runs < plan.runs {
-        let origins = search.next_round();
-        let trials = search.run_all(harnesses, &origins)?;
-        if search.merge(trials, &mut harnesses[0])?.is_break() || progress(&search.outcome).is_break() {
-            break;
-        }
-    }
-    for (at, setup) in search.postponed {
-        let (_, finding) = &mut search.outcome.findings[at];
-        *finding = finding.clone().judge(&setup, &mut harnesses[0])?;
-    }
+    let mut search = Search::new(setup, plan);
+    search.run(harnesses, progress)?;
     Ok(search.outcome)
+}
+
+/// Searches like [`search`], and returns a corpus of at most `count` of the ways that it has found.
+///
+/// # Errors
+/// If a JVM fails.
+pub fn search_for_corpus(
+    (setup, harnesses): (&Setup, &mut [Harness]),
+    (plan, count): (&Plan, usize),
+    progress: &mut dyn FnMut(&Outcome) -> ControlFlow<()>,
+) -> Result<(Outcome, Corpus), Error> {
+    let mut search = Search::new(setup, plan);
+    search.run(harnesses, progress)?;
+    let ways = cover::choose(setup, harnesses, search.archive.ways().collect(), count)?;
+    Ok((search.outcome, Corpus::of(&ways)))
 }
 
 struct Search<'s> {
@@ -123,20 +130,57 @@ struct Search<'s> {
     archive: Archive,
     random: Stream,
     proposals: std::slice::Iter<'s, Vec<Action>>,
+    stored: VecDeque<Vec<Action>>,
     outcome: Outcome,
-    /// The places of the findings that are probably known defects, each with its setup. They are shrunk and judged after the search,
-    /// so that they do not use up a short budget.
-    postponed: Vec<(usize, Setup)>,
+    /// The setup of each guess. These findings are shrunk and judged after the search, so that they do not use up a short budget.
+    postponed: Vec<Setup>,
 }
 
-impl Search<'_> {
+impl<'s> Search<'s> {
+    fn new(setup: &Setup, plan: &'s Plan) -> Self {
+        Self {
+            plan,
+            setup: setup.clone(),
+            archive: Archive::default(),
+            random: Stream::new(plan.seed, Purpose::Choices),
+            proposals: plan.proposals.iter(),
+            stored: plan.stored.iter().cloned().collect(),
+            outcome: Outcome::default(),
+            postponed: Vec::new(),
+        }
+    }
+
+    fn run(
+        &mut self,
+        harnesses: &mut [Harness],
+        progress: &mut dyn FnMut(&Outcome) -> ControlFlow<()>,
+    ) -> Result<(), Error> {
+        while self.outcome.runs < self.plan.runs {
+            let origins = self.next_round();
+            let archive = &self.archive;
+            let trials = share_with(&self.setup, harnesses, origins, |setup, (origin, seed), harness| {
+                Ok((trial::run(setup, harness, archive, &origin, seed)?, origin))
+            })?;
+            if self.merge(trials, &mut harnesses[0])?.is_break() || progress(&self.outcome).is_break() {
+                break;
+            }
+        }
+        match self.plan.skips_shrinking {
+            true => Ok(()),
+            false => self.judge_postponed(harnesses),
+        }
+    }
+
     /// Returns the beginning and the seed of each run.
     fn next_round(&mut self) -> Vec<(Origin, u64)> {
         let count = ROUND_RUNS.min(self.plan.runs - self.outcome.runs);
         let origin = |at: u64| {
             let proposal = at.is_multiple_of(PROPOSED_ONE_IN).then(|| self.proposals.next());
-            let origin = match proposal.flatten() {
-                Some(actions) => Origin::Proposed(actions.clone()),
+            let proposal = proposal.flatten().cloned().map(Origin::Proposed);
+            let is_stored = !at.is_multiple_of(NOT_STORED_ONE_IN);
+            let stored = || is_stored.then(|| self.stored.pop_front()).flatten().map(Origin::Stored);
+            let origin = match proposal.or_else(stored) {
+                Some(origin) => origin,
                 None if self.random.below(FRESH_ONE_IN) == 0 => Origin::Archived(Prefix::default()),
                 None => Origin::Archived(self.archive.choose(&mut self.random).unwrap_or_default()),
             };
@@ -145,37 +189,30 @@ impl Search<'_> {
         (0..count).map(origin).collect()
     }
 
-    fn run_all(&self, harnesses: &mut [Harness], origins: &[(Origin, u64)]) -> Result<Vec<Trial>, Error> {
-        let next = AtomicUsize::new(0);
-        // A configuration notes which switches are read, so each thread needs its own.
-        let work = |harness: &mut Harness, setup: Setup, archive: &Archive| {
-            let claimed = std::iter::repeat_with(|| next.fetch_add(1, Ordering::Relaxed));
-            let own = claimed.map_while(|at| Some((at, origins.get(at)?)));
-            own.map(|(at, (origin, seed))| Ok((at, trial::run(&setup, harness, archive, origin, *seed)?)))
-                .collect::<Result<Vec<_>, Error>>()
-        };
-        let parts: Vec<_> = std::thread::scope(|scope| {
-            let spawn = |harness| {
-                let (setup, archive) = (self.setup.clone(), &self.archive);
-                scope.spawn(move || work(harness, setup, archive))
-            };
-            let threads: Vec<_> = harnesses.iter_mut().map(spawn).collect();
-            let results = threads.into_iter().map(std::thread::ScopedJoinHandle::join);
-            results
-                .map(|result| result.unwrap_or_else(|panic| std::panic::resume_unwind(panic)))
-                .collect()
-        });
-        let parts: Vec<Vec<(usize, Trial)>> = parts.into_iter().collect::<Result<_, _>>()?;
-        let trials: BTreeMap<usize, Trial> = parts.into_iter().flatten().collect();
-        Ok(trials.into_values().collect())
+    /// Shrinks and judges the findings that were only suspected to be known defects.
+    fn judge_postponed(&mut self, harnesses: &mut [Harness]) -> Result<(), Error> {
+        let places = std::mem::take(&mut self.outcome.guesses);
+        let findings = places.iter().map(|at| self.outcome.findings[*at].1.clone());
+        let findings = findings.zip(self.postponed.drain(..)).collect();
+        let judged = share(harnesses, findings, |(finding, setup), harness| {
+            finding.judge(&setup, harness)
+        })?;
+        for (at, finding) in places.into_iter().zip(judged) {
+            self.outcome.findings[at].1 = finding;
+        }
+        Ok(())
     }
 
-    fn merge(&mut self, trials: Vec<Trial>, harness: &mut Harness) -> Result<ControlFlow<()>, Error> {
+    fn merge(&mut self, trials: Vec<(Trial, Origin)>, harness: &mut Harness) -> Result<ControlFlow<()>, Error> {
         let (first_run, setup) = (self.outcome.runs + 1, self.setup.clone());
-        trials.iter().for_each(|trial| self.count(trial));
-        for (number, trial) in (first_run..).zip(trials) {
+        trials.iter().for_each(|(trial, _)| self.count(trial));
+        for (number, (trial, origin)) in (first_run..).zip(trials) {
             let history = &trial.history;
             let Some(violation) = &history.violation else { continue };
+            // The search either ends here, or later runs get past this violation. Then the rest of the way can be tested.
+            if let Origin::Stored(way) = origin {
+                self.stored.push_front(way);
+            }
             // An earlier run of this round may have added a fix, or given up the property.
             let is_outdated = history
                 .defects
@@ -190,12 +227,12 @@ impl Search<'_> {
                 continue;
             }
             let mut finding = Finding::raw(&self.setup, violation.clone(), history.actions.clone());
-            if !self.plan.skips_shrinking {
-                finding.known = finding.suspect(&self.setup, harness, history)?;
-                match finding.known {
-                    Some(_) => self.postponed.push((self.outcome.findings.len(), self.setup.clone())),
-                    None => finding = finding.judge(&self.setup, harness)?,
-                }
+            finding.known = finding.suspect(&self.setup, harness, history)?;
+            if finding.known.is_some() {
+                self.outcome.guesses.push(self.outcome.findings.len());
+                self.postponed.push(self.setup.clone());
+            } else if !self.plan.skips_shrinking {
+                finding = finding.judge(&self.setup, harness)?;
             }
             let flow = self.go_past(&finding);
             self.outcome.findings.push((number, finding));

@@ -30,6 +30,8 @@ pub(super) enum Origin {
     Archived(Prefix),
     /// Steps from elsewhere, of which those happen that are possible.
     Proposed(Vec<Action>),
+    /// A way of the corpus. The cluster settles directly after it, so that its last step shows its effects.
+    Stored(Vec<Action>),
 }
 
 pub(super) struct Trial {
@@ -56,6 +58,10 @@ pub(super) fn run(
     let (mut run, mark) = match origin {
         Origin::Archived(prefix) => (repeat(setup, harness, prefix)?, prefix.mark.clone()),
         Origin::Proposed(actions) => (follow(setup, harness, actions, &mut notes)?, Mark::default()),
+        Origin::Stored(actions) => {
+            let run = follow(setup, harness, actions, &mut notes)?;
+            return end(run, notes, Ending::Settled);
+        }
     };
     // The features of the first state count as old, so that a run does not credit itself with what it has inherited.
     notes.skip(&run);
@@ -76,7 +82,20 @@ pub(super) fn run(
             break;
         }
     }
-    if run.history().violation.is_none() && random.below(100) < SETTLE_PERCENT {
+    match random.below(100) < SETTLE_PERCENT {
+        true => end(run, notes, Ending::Settled),
+        false => end(run, notes, Ending::AsItIs),
+    }
+}
+
+#[derive(PartialEq)]
+enum Ending {
+    Settled,
+    AsItIs,
+}
+
+fn end(mut run: Run<'_>, notes: Notes<'_>, ending: Ending) -> Result<Trial, Error> {
+    if run.history().violation.is_none() && ending == Ending::Settled {
         run.take(&Action::Settle)?;
     }
     Ok(Trial {
@@ -106,7 +125,7 @@ fn follow<'r>(
 ) -> Result<Run<'r>, Error> {
     let mut run = Run::start(setup, harness)?;
     for action in actions {
-        if run.history().violation.is_none() && run.cost(action).is_some_and(|cost| run.affords(cost)) {
+        if run.history().violation.is_none() && run.allows(action) {
             run.take(action)?;
             notes.look(&run, &Held::new());
         }

@@ -1,5 +1,7 @@
 //! Tests of runs against a stand-in for the JVM, which responds with prepared lines of events.
 
+mod search;
+
 use std::collections::VecDeque;
 
 use models::message::Command;

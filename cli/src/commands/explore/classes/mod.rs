@@ -7,7 +7,7 @@ use std::ops::ControlFlow;
 use real::classes::Duration;
 use sim_classes::follow::ways_to_rare_states;
 use sim_classes::harness::Harness;
-use sim_classes::search::{Outcome, Plan, search};
+use sim_classes::search::{Corpus, Outcome, Plan, search};
 use sim_classes::setup::Setup;
 use sim_formats::build::names;
 use sim_formats::scenario::load::load;
@@ -109,6 +109,7 @@ fn plan(call: &Call<'_>, args: &Explore, setup: &Setup, expected: &ExpectedVerdi
         (None, Source::Default) => RUNS,
         (None, _) => call.settings.number("runs"),
     };
+    plan.stored = Corpus::stored().ways_for(setup);
     plan.keeps_going = args.keep_going;
     plan.skips_shrinking = args.no_shrink;
     plan.ends_at_any = *expected == ExpectedVerdict::SomeViolation;

@@ -137,6 +137,11 @@ impl<'r> ClassesReport<'r> {
             let text = format!("after {finding}, the search went on without {property}");
             gaps.push(gap("without-property", property, text));
         }
+        for (run, finding) in outcome.guesses.iter().map(|at| &outcome.findings[*at]) {
+            let name = finding.name();
+            let text = format!("run {run} was not shrunk, so its cause {name} is a guess, and may be an unknown one");
+            gaps.push(gap("guess", &name, text));
+        }
         for property in self.setup.not_checked() {
             let text = format!("{property} is not checked, because the consumer is not Kafka's");
             gaps.push(gap("omitted", property, text));
@@ -158,6 +163,10 @@ impl<'r> ClassesReport<'r> {
     fn verdict_line(&self, out: &Output) -> String {
         let unknown = self.saved.iter().filter(|saved| saved.finding.known.is_none()).count();
         let known = counted(self.saved.len() - unknown, "known cause");
+        let known = match self.outcome.guesses.len() {
+            0 => known,
+            count => format!("{known} ({count} only guessed)"),
+        };
         match (self.saved.first(), self.hollow()) {
             (Some(first), _) => {
                 let word = if is_loss(first.finding.violation.property) {
@@ -243,7 +252,7 @@ impl Report for ClassesReport<'_> {
     /// # JSON: sim.explore/1
     ///
     /// With `--kafka`, there is one result. The `trace` of a violation is a file of steps, and `run` is the number of the run that has
-    /// found it. Its `switches` are `fix:NAME` for each known defect that had to be fixed. A gap can have the kind `exception`.
+    /// found it. Its `switches` are `fix:NAME` for each known defect that had to be fixed. A gap can have the kind `exception` or `guess`.
     /// Its `model` says whether the model has the violation, too: the `outcome` is `found`, `impossible` or `not-found`, `known` is the
     /// name of the defect that explains it there, and `text` has the answer in words.
     ///

@@ -86,15 +86,23 @@ impl<'v> View<'v> {
         let (is_informed, has_enough) = (self.is_informed(leader), leader.has_enough());
         let view = (is_counted, is_informed, has_enough, progress, follower.was_caught_up);
         let is_behind = follower.end != Some(replica.end);
+        let is_ahead = |other: &Follower| other.end > Some(replica.high_watermark);
+        let mut members = leader
+            .leadership
+            .followers
+            .iter()
+            .filter(|own| leader.leadership.isr.contains(&own.id));
+        let holds_commit_back = replica.high_watermark < replica.end && members.all(is_ahead);
         let dangers = [
-            self.is_electable(id) || is_proposed && !is_counted,
+            self.is_electable(id) || is_proposed,
             has_enough && (is_behind || !is_counted),
+            holds_commit_back,
         ];
         let ending = match is_informed == (true, true) {
             true => records_for(id, leader.id),
             false => metadata_of(leader.id),
         };
-        let relation = (view, self.standing(id), is_proposed);
+        let relation = (view, self.standing(id), is_proposed, holds_commit_back);
         self.add_risk(Subject::Member, relation, &dangers, Some(ending));
     }
 

@@ -2,10 +2,9 @@
 
 use models::terms::{BrokerId, Node, Offset};
 
-use super::{Subject, View};
-use crate::action::{Action, Api};
+use super::{Subject, View, arrival};
+use crate::action::Api;
 use crate::cluster::{Call, CallStage, Message, PartitionFields, Replica};
-use crate::run::Run;
 
 impl View<'_> {
     pub(super) fn of_messages(&mut self, id: BrokerId) {
@@ -21,24 +20,6 @@ impl View<'_> {
                 }
                 (Api::Fetch, _, Some(replica)) => self.of_fetch(call, replica),
                 _ => {}
-            }
-        }
-    }
-
-    pub(super) fn of_retries(&mut self, run: &Run<'_>) {
-        let clients = run.setup().config().client_ids().filter_map(|id| run.client(id));
-        let partition = self.partition;
-        for client in clients.filter(|client| client.partition == partition && client.must_retry()) {
-            let first = client.batch().map(|(records, _)| records[0]);
-            for (id, broker) in &self.cluster.brokers {
-                let mut stored = self.cluster.records(*id, partition).iter();
-                let epoch = stored.find(|own| Some(own.record) == first).map(|own| own.epoch);
-                let is_of_this_epoch = epoch.map(|epoch| epoch == self.state.leader_epoch);
-                let (leads, has_restarted) = (self.state.leader == Some(*id), broker.life > 1);
-                let relation = ("retry", is_of_this_epoch, self.is_electable(*id), leads, has_restarted);
-                // Only the state of its producers lets a replica recognise the retry, and a restart has to rebuild that.
-                let dangers = [epoch.is_some(), has_restarted];
-                self.add_risk(Subject::Messages, relation, &dangers, None);
             }
         }
     }
@@ -70,6 +51,7 @@ impl View<'_> {
             is_of_this_leader && (adds || is_outdated),
             adds && is_outdated || adds_incomplete,
             adds_incomplete,
+            adds_active,
         ];
         self.add_risk(Subject::Proposal, relation, &dangers, arrival(call));
     }
@@ -86,7 +68,7 @@ impl View<'_> {
             .as_ref()
             .map(|own| own.isr.len().cmp(&proposal.isr.len()));
         let has_other_isr = receiver.leadership.as_ref().is_some_and(|own| own.isr != decision.isr);
-        let relation = ("response", decision.error.is_some(), epochs, sizes);
+        let relation = ("response", &decision.error, epochs, sizes, has_other_isr);
         self.add_risk(
             Subject::Proposal,
             relation,
@@ -113,7 +95,7 @@ impl View<'_> {
             process,
             self.is_electable(id),
         );
-        let dangers = [is_of_this_epoch && confirms, claims_more];
+        let dangers = [is_of_this_epoch && confirms, claims_more, broker.is_up()];
         self.add_risk(Subject::Messages, relation, &dangers, arrival(call));
     }
 
@@ -125,21 +107,16 @@ impl View<'_> {
         let got = self.fields(&call.response);
         let got = got.map(|fields| (&fields.error, fields.records.is_empty(), fields.diverging_end.is_some()));
         let is_to_leader = follower.leader.map(Node::Broker) == Some(call.link.to);
-        let relation = ("fetch", is_to_leader, is_outdated, has_moved, got);
-        self.add_risk(Subject::Messages, relation, &[is_outdated || has_moved], arrival(call));
+        let news = (
+            self.epochs_behind(follower) > 0,
+            self.state.leader.map(Node::Broker) == Some(call.link.from),
+        );
+        let relation = ("fetch", is_to_leader, is_outdated, has_moved, news, got);
+        let dangers = [is_outdated || has_moved || news.0];
+        self.add_risk(Subject::Messages, relation, &dangers, arrival(call));
     }
 
     fn fields<'m>(&self, message: &'m Message) -> Option<&'m PartitionFields> {
         message.partitions.iter().find(|own| own.partition == self.partition)
-    }
-}
-
-/// Returns the step in which the message of a call arrives.
-fn arrival(call: &Call) -> Option<Action> {
-    match call.stage {
-        CallStage::Request => Some(Action::Request(call.link)),
-        CallStage::Late => Some(Action::LateRequest(call.link)),
-        CallStage::Response | CallStage::Closed => Some(Action::Response(call.link)),
-        CallStage::Handled | CallStage::Parked => None,
     }
 }

@@ -3,7 +3,9 @@
 //! Most compare what one node believes with what another one has, because Kafka's safety rests on these beliefs. A state is rare if
 //! one of its features is. There are only some thousand of them, so that a search can return to each many times.
 
+mod clients;
 mod leaders;
+mod lives;
 mod messages;
 mod replicas;
 
@@ -15,7 +17,7 @@ use models::terms::{BrokerId, Node, Partition};
 use rustc_hash::FxBuildHasher;
 
 use crate::action::{Action, Api, Batches, Link};
-use crate::cluster::{Call, Cluster, Replica};
+use crate::cluster::{Call, CallStage, Cluster, Replica};
 use crate::run::Run;
 
 /// What a feature is about. A search gives each subject the same share of its runs.
@@ -25,7 +27,7 @@ pub(super) enum Subject {
     Controller,
     /// A log, compared with the leader's.
     Log,
-    /// Requests in flight other than proposals, compared with the state of their senders.
+    /// Requests of brokers other than proposals, compared with the state of their senders.
     Messages,
     /// A proposal or its response in flight, compared with the state of its receiver.
     Proposal,
@@ -35,6 +37,10 @@ pub(super) enum Subject {
     Member,
     /// A follower as any leader remembers it, compared with its log and its process.
     Memory,
+    /// A client's request, compared with the state of its receiver.
+    Clients,
+    /// The last faults and tasks of a broker.
+    Life,
     /// The place of a stalled thread.
     Race,
 }
@@ -67,12 +73,14 @@ pub(super) fn collect(run: &Run<'_>, sightings: &mut Vec<Sighting>) {
             sightings,
         };
         view.of_controller();
+        view.of_copies(run.ledger());
         for id in cluster.brokers.keys() {
             view.of_replica(*id, run.ledger().is_lossy(*id));
             view.of_messages(*id);
             view.of_leader(*id);
+            view.of_life(*id, &run.history().actions);
         }
-        view.of_retries(run);
+        view.of_clients(run);
     }
 }
 
@@ -86,7 +94,7 @@ struct View<'v> {
 }
 
 /// The controller's view of one broker in a partition.
-#[derive(Clone, Copy, PartialEq, Hash)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 enum Standing {
     InSync,
     Eligible,
@@ -152,4 +160,14 @@ fn records_for(follower: BrokerId, leader: BrokerId) -> Action {
         to: Node::Broker(leader),
         api: Api::Fetch,
     })
+}
+
+/// Returns the step in which the message of a call arrives.
+fn arrival(call: &Call) -> Option<Action> {
+    match call.stage {
+        CallStage::Request => Some(Action::Request(call.link)),
+        CallStage::Late => Some(Action::LateRequest(call.link)),
+        CallStage::Response | CallStage::Closed => Some(Action::Response(call.link)),
+        CallStage::Handled | CallStage::Parked => None,
+    }
 }

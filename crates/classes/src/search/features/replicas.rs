@@ -3,6 +3,7 @@
 use std::cmp::Ordering;
 
 use models::fact::Stored;
+use models::state::ledger::Ledger;
 use models::terms::BrokerId;
 
 use super::{Subject, View, records_for};
@@ -31,6 +32,31 @@ impl View<'_> {
             &[is_moving || has_no_spare],
             None,
         );
+    }
+
+    /// Describes together the replicas that can be elected, because a loss needs the failure of each complete one.
+    pub(super) fn of_copies(&mut self, ledger: &Ledger) {
+        let state = self.state;
+        let is_last_leader = |id: &BrokerId| state.leader == Some(*id) || state.last_known_elr.contains(id);
+        let candidates = state
+            .replicas
+            .iter()
+            .filter(|id| self.is_electable(**id) || is_last_leader(id));
+        let describe = |id: &BrokerId| {
+            let broker = self.cluster.broker(*id);
+            let has_crashed = ledger.is_lossy(*id) || !broker.is_up() && broker.ending != Some(Ending::Exited);
+            let process = (broker.is_active(), broker.is_up(), has_crashed);
+            (self.is_complete(*id), self.standing(*id), is_last_leader(id), process)
+        };
+        let mut copies: Vec<_> = candidates.map(describe).collect();
+        copies.sort_unstable();
+        let complete = || copies.iter().filter(|(is_complete, ..)| *is_complete);
+        let dangers = [
+            complete().count() < copies.len(),
+            complete().count() == 1,
+            complete().all(|(.., (is_active, is_up, _))| !(*is_active && *is_up)),
+        ];
+        self.add_risk(Subject::Controller, ("copies", &copies), &dangers, None);
     }
 
     pub(super) fn of_replica(&mut self, id: BrokerId, is_lossy: bool) {

@@ -1,0 +1,57 @@
+//! The features of what has happened to a broker. A safeguard that works leaves no mark in the state, so only the steps can show it.
+
+use models::terms::BrokerId;
+
+use super::{Subject, View};
+use crate::action::{Action, Timer};
+
+/// A step that changes what the next process of a broker finds on its disk.
+#[derive(Clone, Copy, PartialEq, Hash)]
+enum Happening<'h> {
+    Kill,
+    Power,
+    Wipe,
+    Exit,
+    Task(&'h str),
+}
+
+impl View<'_> {
+    pub(super) fn of_life(&mut self, id: BrokerId, steps: &[Action]) {
+        let happenings = || steps.iter().rev().filter_map(|step| happening(step, id));
+        let is_task = |own: &Happening<'_>| matches!(own, Happening::Task(_));
+        let Some(latest) = happenings().next() else { return };
+        let broker = self.cluster.broker(id);
+        let ending = (!broker.is_up()).then_some(Action::Start(id));
+        let has_records = self.last_committed.is_some();
+
+        let mut faults = happenings().filter(|own| !is_task(own));
+        let faults = (faults.next(), faults.next());
+        let place = (self.standing(id), self.state.leader == Some(id));
+        let relation = ("faults", faults, broker.is_up(), place, has_records);
+        let dangers = [has_records && self.is_electable(id), faults.1.is_some() || place.1];
+        self.add_risk(Subject::Life, relation, &dangers, ending.clone());
+
+        // What a task has written may be outdated when the process ends.
+        let records = self.cluster.records(id, self.partition);
+        let epochs = records
+            .first()
+            .zip(records.last())
+            .map(|(first, last)| first.epoch != last.epoch);
+        let is_trimmed = records.first().is_some_and(|first| first.offset.0 > 0);
+        let (task, is_after_task) = (happenings().find(is_task), is_task(&latest));
+        let relation = ("disk", task, is_after_task, broker.is_up(), epochs, is_trimmed);
+        self.add_risk(Subject::Life, relation, &[epochs.is_some() && !is_after_task], ending);
+    }
+}
+
+fn happening(step: &Action, id: BrokerId) -> Option<Happening<'_>> {
+    match step {
+        Action::Kill(own) if *own == id => Some(Happening::Kill),
+        Action::Power(own, _) if *own == id => Some(Happening::Power),
+        Action::PowerAll(_) => Some(Happening::Power),
+        Action::Wipe(own) if *own == id => Some(Happening::Wipe),
+        Action::Fire(own, Timer::Exit) if *own == id => Some(Happening::Exit),
+        Action::Fire(own, Timer::Task(name)) if *own == id => Some(Happening::Task(name)),
+        _ => None,
+    }
+}
