@@ -104,6 +104,23 @@ def control_plane_without_a_rule(run: Run) -> None:
     compare_decisions(run, "4.4.0", "--runs", 20, "--set", "isr_eligible=off")
 
 
+def classes(run: Run) -> None:
+    need_java(run)
+    runs = run.scaled(50_000, minimum=1_500)
+    # A search needs 30 MB and 120 files, so it ends with an error if each run leaks 5 KB, or one run in 300 a file.
+    limited = run.changed_sim("ulimit -n 256; export _JAVA_OPTIONS=-Xmx256m")
+    flags: list[Word] = ["--runs", runs, "--seed", run.settings.seed, "--jobs", 1, "--keep-going", "--out", run.settings.out]
+    answer = run.ask("explore", "--kafka", "4.4.0", *flags, "--expect", "any", program=limited)
+    if not answer.has_exit():
+        return
+    result = answer.json["results"][0]
+    answer.expect(answer.json["runs"] == runs, f"only {answer.json['runs']} runs")
+    for violation in result.get("violations", []):
+        answer.expect(violation["known"] is not None, f"an unknown violation of {violation['property']}")
+    for gap in result.get("gaps", []):
+        answer.expect(gap["kind"] != "exception", gap["text"])
+
+
 def responses(run: Run) -> None:
     need_java(run)
     need_tests(run, "wire", "responses::")

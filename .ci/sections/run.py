@@ -133,12 +133,12 @@ class Run:
         self.require(done.returncode == 0, f"exit {done.returncode}: {shown(words)}")
         return done.stdout
 
-    def ask(self, *arguments: Word, is_quiet: bool = False) -> "Answer":
-        """Runs `sim`, and returns its JSON. The caller judges it."""
+    def ask(self, *arguments: Word, is_quiet: bool = False, program: Path | None = None) -> "Answer":
+        """Runs `sim`, or the `program` of `changed_sim`, and returns its JSON. The caller judges it."""
         command = f"sim {shown(arguments)}"
         if not is_quiet:
             self.say(f"$ {command}")
-        words = [str(word) for word in (self.sim(), *arguments, "--no-config", "--format", "json")]
+        words = [str(word) for word in (program or self.sim(), *arguments, "--no-config", "--format", "json")]
         done = subprocess.run(words, cwd=ROOT, env=self.environment, capture_output=True, text=True, check=False)
         self.checks += 1
         if not is_quiet or not done.stdout:
@@ -193,7 +193,7 @@ class Run:
         return self.settings.sim
 
     def changed_sim(self, change: str) -> Path:
-        """For planted faults: returns a program that runs this line of Bash on its arguments, and then is `sim`."""
+        """Returns a program that runs this line of Bash on its arguments, and then is `sim`."""
         program = self.work / "sim"
         program.write_text(f'#!/usr/bin/env bash\n{change}\nexec -a sim {shlex.quote(str(self.sim()))} "$@"\n')
         program.chmod(0o755)

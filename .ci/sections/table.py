@@ -176,6 +176,7 @@ SECTIONS = [
         "kafka",
         [
             Part("control-plane", "the model decides as Kafka's own classes do, and its brokers have their state", real.control_plane),
+            Part("classes", "a search of Kafka's classes finds nothing unknown, and leaks no memory or files", real.classes, size_min=10),
             Part("responses", "`sim serve` and real Kafka give the same responses to the same requests", real.responses, size_min=10),
             Part("real-kafka", "real brokers confirm the findings, and new recordings agree with the model", real.real_kafka, size_min=100),
         ],
