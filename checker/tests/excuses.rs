@@ -52,6 +52,12 @@ impl Bench<'_> {
         self.told(CONTROLLER, decided(id, 5, &[id], Choice::LastKnown))
     }
 
+    /// The leader of this epoch commits a record at offset 0 with all replicas, and acknowledges it.
+    fn commits_first(self, leader: u32, epoch: u16, record: u32) -> Self {
+        self.told(broker(leader), committed(epoch, &[1, 2, 3], 0, record))
+            .told(PRODUCER, acked(0, record))
+    }
+
     fn excuse_of_m1(&self) -> Option<Excuse> {
         match premise(&self.0, "m1")? {
             Premise::Committed(excuse) => Some(excuse),
@@ -170,6 +176,42 @@ fn the_last_known_leader_excuses_only_the_records_that_its_disk_has_lost() {
     let bench = crashed.electable(0, 1, &[]).elects_last_known(1).log(1, &[], 0);
     let reason = "m1 was committed in e0 at offset 0, but leader 1 ends at offset 0";
     fails(bench.judge("leader-complete"), "m1", reason);
+}
+
+/// Broker 1 is deposed, and commits `m1` for a fetch that broker 3 has sent before it lost that record.
+#[test]
+fn a_commit_after_the_election_of_the_last_known_leader_has_the_excuse_of_one_just_before_it() {
+    let config = fragile();
+    let deposed = |crashed: &[u32]| {
+        let bench = Bench(World::new(&config)).electable(1, 0, &[1, 2, 3]);
+        let bench = crashed
+            .iter()
+            .fold(bench, |bench, id| bench.told(broker(*id), Fact::Crashed));
+        bench.electable(3, 1, &[2, 3])
+    };
+    let offline = |crashed| deposed(crashed).loses_m1(3).electable(0, 2, &[]).registers(3);
+    let excuse = Excuse::UncleanShutdowns {
+        crashed: 2,
+        promised: 2,
+        leader: BrokerId(3),
+    };
+    let early = offline(&[2]).commits_first(1, 0, 1).elects_last_known(3);
+    assert_eq!(early.excuse_of_m1(), Some(excuse));
+    let late = offline(&[2]).elects_last_known(3).commits_first(1, 0, 1);
+    assert_eq!(
+        (late.excuse_of_m1(), late.judge("leader-complete")),
+        (Some(excuse), Ok(()))
+    );
+
+    let one_crash = offline(&[]).elects_last_known(3).commits_first(1, 0, 1);
+    let reason = "m1 was committed in e0 at offset 0, but leader 3 ends at offset 0";
+    fails(one_crash.judge("leader-complete"), "m1", reason);
+    let later_crash = offline(&[]).elects_last_known(3).told(broker(2), Fact::Crashed);
+    assert_eq!(later_crash.commits_first(1, 0, 1).excuse_of_m1(), None);
+    let by_new_leader = offline(&[2]).elects_last_known(3).commits_first(3, 5, 1);
+    assert_eq!(by_new_leader.excuse_of_m1(), None);
+    let not_lost = offline(&[2]).elects_last_known(3).commits_first(1, 0, 2);
+    assert_eq!(premise(&not_lost.0, "m2"), None);
 }
 
 /// One copy is promised, but a higher minimum has kept broker 2 in the ELR after the last leader has left it.

@@ -47,6 +47,8 @@ pub(super) struct ClusterLedger {
     pub(super) commits: Commits,
     /// Whether a disk can lose records in this world.
     pub(super) can_lose_data: bool,
+    /// The number of brokers. It is 0 unless a disk can lose records.
+    pub(super) brokers: u8,
     pub(super) failures: BTreeMap<Partition, Failures>,
 }
 
@@ -61,14 +63,20 @@ enum Written {
         BTreeMap<(ClientId, u8), Ending>,
     ),
     All(bool, Commits),
-    WithFailures(bool, Commits, bool, BTreeMap<Partition, Failures>),
+    WithFailures(bool, Commits, bool, u8, BTreeMap<Partition, Failures>),
 }
 
 impl From<ClusterLedger> for Written {
     fn from(ledger: ClusterLedger) -> Self {
         let (told_late, commits) = (ledger.told_late, ledger.commits);
         if ledger.can_lose_data || !ledger.failures.is_empty() {
-            return Self::WithFailures(told_late, commits, ledger.can_lose_data, ledger.failures);
+            return Self::WithFailures(
+                told_late,
+                commits,
+                ledger.can_lose_data,
+                ledger.brokers,
+                ledger.failures,
+            );
         }
         match (told_late, commits == Commits::default()) {
             (false, true) => Self::Nothing,
@@ -95,11 +103,12 @@ impl From<Written> for ClusterLedger {
                 (told_late, commits)
             }
             Written::All(told_late, commits) => (told_late, commits),
-            Written::WithFailures(told_late, commits, can_lose_data, failures) => {
+            Written::WithFailures(told_late, commits, can_lose_data, brokers, failures) => {
                 return Self {
                     told_late,
                     commits,
                     can_lose_data,
+                    brokers,
                     failures,
                 };
             }

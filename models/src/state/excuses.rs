@@ -5,6 +5,7 @@
 //! these brokers counts, and only until that broker is back in sync. `docs/excuses.md` has the sources.
 
 use alloc::collections::{BTreeMap, BTreeSet};
+use alloc::vec::Vec;
 use core::fmt;
 
 use serde::{Deserialize, Serialize};
@@ -55,6 +56,35 @@ pub(super) struct Decision<'d> {
     pub(super) lossy: &'d BTreeSet<BrokerId>,
     /// Whether any disk can fail in this world. Otherwise the order in which replicas left must not distinguish states.
     pub(super) can_lose_data: bool,
+    /// The number of brokers in this world.
+    pub(super) brokers: u8,
+}
+
+/// The failures at an election of the last known leader. They decide about the records that a deposed leader commits afterwards.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
+struct LastKnownElection {
+    leader: BrokerId,
+    epoch: LeaderEpoch,
+    crashed: BTreeSet<BrokerId>,
+    /// The losses of records that were not committed yet.
+    lost: BTreeSet<(Offset, RecordId, BrokerId)>,
+    /// Before the first commit, only the replicas that a leader counts have a promised copy.
+    precedes_commits: bool,
+}
+
+impl LastKnownElection {
+    /// Returns the excuse that a record would have got if it had been committed just before this election.
+    fn excuse(&self, quorum: &[BrokerId], stored: Stored, promised: u8) -> Option<Excuse> {
+        let has_lost = |id: &BrokerId| quorum.contains(id) && self.lost.contains(&(stored.offset, stored.record, *id));
+        let has_copy = |id: &&BrokerId| !self.precedes_commits || quorum.contains(id);
+        let only_lost = quorum.iter().filter(|id| has_lost(id) && !self.crashed.contains(id));
+        let crashed = (self.crashed.iter().filter(has_copy).count() + only_lost.count()) as u8;
+        (has_lost(&self.leader) && crashed >= promised).then_some(Excuse::UncleanShutdowns {
+            crashed,
+            promised,
+            leader: self.leader,
+        })
+    }
 }
 
 /// The failures of one partition on which an excuse can rest.
@@ -77,6 +107,8 @@ pub(super) struct Failures {
     forfeited: BTreeMap<(Offset, RecordId), Excuse>,
     /// The leader epoch of the latest unclean election.
     unclean_epoch: Option<LeaderEpoch>,
+    /// The elections of a last known leader that had lost a record which a deposed leader may still commit.
+    last_known_elections: Vec<LastKnownElection>,
     /// The `min.insync.replicas` and the number of replicas that an operator has asked for. A leader may not know them yet.
     asked_minimum: Option<u8>,
     asked_replicas: Option<u8>,
@@ -151,7 +183,10 @@ impl Failures {
     pub(super) fn decide(&mut self, promises: &mut Promises, decision: &Decision<'_>) {
         let elected_uncleanly = decision.election.filter(|(.., choice)| *choice != Choice::Clean);
         match elected_uncleanly {
-            Some((leader, _, Choice::LastKnown)) => self.elect_last_known(promises, leader),
+            Some((leader, epoch, Choice::LastKnown)) => {
+                self.elect_last_known(promises, leader);
+                self.keep_election(promises, (leader, epoch), decision.brokers);
+            }
             Some((_, epoch, _)) => self.elect_uncleanly(promises, epoch),
             None => {}
         }
@@ -210,7 +245,7 @@ impl Failures {
     ) {
         let (key, promised) = ((stored.offset, stored.record), self.at_most_asked(promised));
         let is_deposed = promises.decided.is_some_and(|(latest, _)| epoch < latest);
-        let is_overruled = self.unclean_epoch.is_some_and(|unclean| epoch < unclean);
+        let overruled = self.excuse_of_late_commit((epoch, quorum), stored, promised);
         if let Some(known) = promises.committed_at(stored.offset).copied() {
             if known == stored {
                 // A deposed leader counts old fetches, so it proves nothing about the copies that are left.
@@ -220,12 +255,11 @@ impl Failures {
                 return;
             }
             let is_excused = self.excuse(promises, known.offset, known.record);
-            if is_excused.is_some() || is_overruled {
+            if is_excused.is_some() || overruled.is_some() {
                 promises.gave_way.insert(stored.offset);
             }
             let Some(excuse) = is_excused else {
-                self.forfeited
-                    .extend(is_overruled.then_some((key, Excuse::UncleanElection)));
+                self.forfeited.extend(overruled.map(|excuse| (key, excuse)));
                 return;
             };
             // The acknowledgement of the old record may still be in flight.
@@ -236,8 +270,8 @@ impl Failures {
         let has_lost = |id: &BrokerId| promises.lost_early.contains(&(stored.offset, stored.record, *id));
         let mut lost_by: Brokers = quorum.iter().copied().filter(has_lost).collect();
         lost_by.sort_unstable();
-        if is_overruled {
-            self.forfeited.insert(key, Excuse::UncleanElection);
+        if let Some(excuse) = overruled {
+            self.forfeited.insert(key, excuse);
         } else {
             self.forfeited.remove(&key);
         }
@@ -250,10 +284,30 @@ impl Failures {
         promises.insert_commitment(stored, Copies { promised, lost_by });
     }
 
+    /// Returns the excuse that an election has for a record which the leader of an earlier epoch commits after it. No other node can
+    /// tell that from a commit just before the election.
+    fn excuse_of_late_commit(
+        &self,
+        (epoch, quorum): (LeaderEpoch, &[BrokerId]),
+        stored: Stored,
+        promised: u8,
+    ) -> Option<Excuse> {
+        let mut later = self
+            .last_known_elections
+            .iter()
+            .filter(|election| epoch < election.epoch);
+        let is_overruled = self.unclean_epoch.is_some_and(|unclean| epoch < unclean);
+        later
+            .find_map(|election| election.excuse(quorum, stored, promised))
+            .or(is_overruled.then_some(Excuse::UncleanElection))
+    }
+
     /// Drops the entries about deleted records below an offset.
     pub(super) fn forget(&mut self, below: Offset) {
         self.forfeited.retain(|(offset, _), _| *offset >= below);
         self.unnoticed.retain(|(_, stored)| stored.offset >= below);
+        self.last_known_elections
+            .retain(|election| election.lost.iter().any(|(offset, ..)| *offset >= below));
     }
 
     /// A replica that has fetched a new record since its loss has all earlier ones again. With ZooKeeper it may never have left the ISR.
@@ -325,6 +379,28 @@ impl Failures {
                 };
                 self.forfeited.insert((stored.offset, stored.record), excuse);
             }
+        }
+    }
+
+    /// Keeps the failures at the election of a last known leader, but only if a late commit can need them. Otherwise they would
+    /// distinguish equivalent states.
+    fn keep_election(&mut self, promises: &Promises, (leader, epoch): (BrokerId, LeaderEpoch), brokers: u8) {
+        let mut lost = promises.lost_early.clone();
+        lost.retain(|(offset, record, _)| promises.committed_at(*offset).is_none_or(|own| own.record != *record));
+        let mut failed = self.crashed.clone();
+        failed.extend(lost.iter().map(|(.., id)| *id));
+        // If one failure is enough, the lost copy is an excuse by itself.
+        let is_needed = failed.len() > 1 && lost.iter().any(|(.., id)| *id == leader);
+        // A deposed leader is a broker whose process has not ended.
+        failed.extend(self.restarting.iter().copied());
+        if is_needed && failed.len() < usize::from(brokers) {
+            self.last_known_elections.push(LastKnownElection {
+                leader,
+                epoch,
+                crashed: self.crashed.clone(),
+                lost,
+                precedes_commits: promises.committed.is_empty(),
+            });
         }
     }
 

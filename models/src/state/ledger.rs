@@ -27,14 +27,17 @@ impl Ledger {
     /// A ledger without promises.
     pub fn new(config: &Config) -> Self {
         let mut ledger = Self::default();
-        ledger.widen(config);
         ledger.remarks.can_lose_data = config.can_lose_data();
+        ledger.widen(config);
         ledger
     }
 
-    /// Adds the partitions that a larger configuration appends.
+    /// Adds the partitions and the brokers that a larger configuration appends.
     pub(crate) fn widen(&mut self, config: &Config) {
         self.partitions.resize_with(config.partitions.len(), Promises::empty);
+        if self.remarks.can_lose_data {
+            self.remarks.brokers = config.broker_ids().count().try_into().unwrap_or(u8::MAX);
+        }
     }
 
     /// The promises about a partition.
@@ -192,6 +195,7 @@ impl Ledger {
             election,
             lossy: &lossy,
             can_lose_data: self.remarks.can_lose_data,
+            brokers: self.remarks.brokers,
         };
         self.with_failures(partition, |failures, promises| failures.decide(promises, &decision));
         self.lossy = lossy;
