@@ -10,7 +10,7 @@ pub enum Bridge {
     FencedSession,
     /// A broker repeats a late registration, because only a response gives it its epoch.
     RepeatedRegistration,
-    /// A controlled shutdown begins after the heartbeat that the model has sent before it.
+    /// A controlled shutdown begins after the heartbeat that the model has sent before it, or with the metadata that stops a fetcher.
     LaterStop,
     /// A stopping broker repeats an earlier heartbeat after a disconnect, while that has no effect.
     RepeatedHeartbeat,
@@ -26,6 +26,8 @@ pub enum Bridge {
     SpareFetch,
     /// A connection breaks once more before a fetch is delayed, because only a full fetch outlives its session.
     FullFetch,
+    /// A follower repeats its fetch with a new session, because its leader has restarted.
+    NewSession,
     /// The lag time of a follower outside the ISR passes, so that the high watermark does not wait for it.
     LagTime,
     /// A proposal that the model has dropped is sent again and refused.
@@ -52,6 +54,7 @@ impl Bridge {
             Self::RepeatedFetch => "repeated-fetch",
             Self::SpareFetch => "spare-fetch",
             Self::FullFetch => "full-fetch",
+            Self::NewSession => "new-session",
             Self::LagTime => "lag-time",
             Self::RepeatedProposal => "repeated-proposal",
             Self::Checkpoint => "checkpoint",

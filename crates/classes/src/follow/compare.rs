@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use models::metadata::PartitionState;
+use models::metadata::{PartitionState, Recovery};
 use models::state::log::Log;
 use models::state::replica::{Replica as ModelReplica, Role};
 use models::terms::{BrokerEpoch, BrokerId, Brokers, LeaderEpoch, Listed, Offset, Partition, RecordId};
@@ -133,7 +133,7 @@ fn registration(model: Model<'_>, kafka: &Cluster, id: BrokerId, epochs: &mut Ep
 }
 
 /// The harness fixes the order of Java's sets, so that of an ISR is not the one of a real cluster.
-fn normalised(state: &PartitionState) -> PartitionState {
+pub(super) fn normalised(state: &PartitionState) -> PartitionState {
     PartitionState {
         isr: sorted(state.isr.iter().copied()),
         elr: sorted(state.elr.iter().copied()),
@@ -147,7 +147,15 @@ fn text_of(state: &PartitionState) -> String {
         .last_known_elr
         .first()
         .map(|id| format!(" last known leader {id}"));
-    format!("{state} {}{}", state.partition_epoch, last_known.unwrap_or_default())
+    let recovery = match state.recovery {
+        Recovery::Recovering => " recovering",
+        Recovery::Recovered => "",
+    };
+    format!(
+        "{state} {}{}{recovery}",
+        state.partition_epoch,
+        last_known.unwrap_or_default()
+    )
 }
 
 fn replica(model: Model<'_>, kafka: &Cluster, id: BrokerId, partition: Partition) -> Vec<Mismatch> {

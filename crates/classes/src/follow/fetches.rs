@@ -10,6 +10,7 @@ use models::state::slots::Slot;
 use models::terms::{BrokerId, Lane, Node, Partition};
 use sim_core::{Arrival, Op};
 
+use super::known::has_other_follower_ends;
 use super::mapping::{Mapping, ROUNDS_MAX};
 use super::model::Model;
 use super::{Bridge, Cause};
@@ -31,7 +32,7 @@ impl Mapping<'_, '_> {
         match in_order.or_else(|| self.find_fetch(pair, position, CallStage::Late)) {
             Some(call) => {
                 self.note_shared_fetch(pair, call);
-                self.kafka.advance(call);
+                self.serve_fetch(pair, position, call);
             }
             None if self.before.leading(leader, fetch.partition) != self.after.leading(leader, fetch.partition) => {
                 self.note_unsent_fetch((follower, leader), position);
@@ -86,7 +87,7 @@ impl Mapping<'_, '_> {
                 match spare.or_else(|| self.send_fetch((follower, *leader), position)) {
                     Some(call) => {
                         self.kafka.note(Bridge::RepeatedFetch);
-                        self.kafka.advance(call);
+                        self.serve_fetch((follower, *leader), position, call);
                     }
                     None => self
                         .memory
@@ -174,7 +175,8 @@ impl Mapping<'_, '_> {
         if replica.is_some_and(|own| own.leader_epoch == position.epoch) {
             self.delay_full_fetch(pair, position);
         } else if let Some(call) = self.send_fetch(pair, position) {
-            self.kafka.delay(call);
+            let copy = self.kafka.delay(call);
+            self.memory.incremental.extend(copy);
         }
     }
 
@@ -184,6 +186,29 @@ impl Mapping<'_, '_> {
         for call in calls.map(|(call, _)| call).collect::<Vec<_>>() {
             self.note_shared_fetch(pair, call);
             self.reset_fetch(pair, partition, call);
+        }
+    }
+
+    /// Delivers a fetch. If the leader no longer has its session, the follower repeats it as a full fetch.
+    ///
+    /// That happens if the leader has restarted while the follower had a response in flight, so that it has seen no disconnect.
+    fn serve_fetch(&mut self, pair: Pair, position: FetchPosition, call: PendingId) {
+        let ((follower, leader), partition) = (pair, position.partition);
+        self.kafka.advance(call);
+        let is_refused = self.kafka.call(call).is_some_and(has_session_error);
+        if is_refused {
+            self.memory.disconnected.insert((follower, partition));
+            self.kafka.advance(call);
+            if let Some(full) = self.send_fetch(pair, position) {
+                self.kafka.note(Bridge::NewSession);
+                return self.kafka.advance(full);
+            }
+        }
+        // A late request gets no response, so only the leader's state shows that it was refused.
+        if (is_refused || self.memory.incremental.remove(&call))
+            && has_other_follower_ends(self.after, self.kafka.cluster(), leader, partition)
+        {
+            self.memory.suspects.add(Cause::ClosedSession, leader, partition);
         }
     }
 
@@ -360,6 +385,14 @@ fn link((follower, leader): Pair) -> Link {
         to: Node::Broker(leader),
         api: Api::Fetch,
     }
+}
+
+fn has_session_error(call: &Call) -> bool {
+    let error = call.response.error.as_deref();
+    matches!(
+        error,
+        Some("FETCH_SESSION_ID_NOT_FOUND" | "INVALID_FETCH_SESSION_EPOCH")
+    )
 }
 
 fn position_of(fetch: &Fetch) -> FetchPosition {

@@ -51,11 +51,14 @@ causes! {
     RenewedSession "renewed-session": HighWatermark, LogStart, EpochCache, Records;
     SeveralLagging "several-lagging": Proposal;
     RepeatedProposal "repeated-proposal": PartitionState;
+    ReportedRecovery "reported-recovery": PartitionState;
     RepeatedHeartbeat "repeated-heartbeat": Registration, PartitionState;
+    KeptShutdown "kept-shutdown": Registration;
     ProducerSequence "producer-sequence": Records, HighWatermark, EpochCache;
     AwaitedFollower "awaited-follower": HighWatermark;
     ExpansionWithoutFetch "expansion-without-fetch": Proposal;
     ImmediateFetch "immediate-fetch": Proposal, HighWatermark;
+    ClosedSession "closed-session": Proposal, HighWatermark;
     OutdatedRange "outdated-range": Records, HighWatermark, LogStart, EpochCache;
     FetchSize "fetch-size": Records, HighWatermark, EpochCache;
     StaleCheckpoint "stale-checkpoint": HighWatermark, LogStart, Records, EpochCache;
@@ -142,14 +145,21 @@ impl Suspect {
                 .calls_of(to_controller(broker, Api::AlterPartition))
                 .next()
                 .is_some(),
-            (Cause::ImmediateFetch, Some(partition)) => has_other_follower_ends(model, kafka, broker, partition),
+            (Cause::ImmediateFetch | Cause::ClosedSession, Some(partition)) => {
+                has_other_follower_ends(model, kafka, broker, partition)
+            }
             _ => false,
         }
     }
 }
 
 /// Returns true if the two leaders have different log end offsets for a follower.
-fn has_other_follower_ends(model: Model<'_>, kafka: &Cluster, leader: BrokerId, partition: Partition) -> bool {
+pub(super) fn has_other_follower_ends(
+    model: Model<'_>,
+    kafka: &Cluster,
+    leader: BrokerId,
+    partition: Partition,
+) -> bool {
     let leadership = kafka.replica(leader, partition).and_then(|own| own.leadership.as_ref());
     model
         .leading(leader, partition)

@@ -5,6 +5,7 @@
 use models::message::{Msg, RequestedState};
 use models::metadata::BrokerState;
 use models::state::broker::Stage as ModelStage;
+use models::state::replica::{FetchState, Role};
 use models::terms::{BrokerEpoch, BrokerId, Lane, Node};
 use sim_core::Arrival;
 
@@ -55,13 +56,30 @@ impl Mapping<'_, '_> {
 
     pub(super) fn heartbeat(&mut self, id: BrokerId, wish: RequestedState, arrival: Arrival) {
         self.note_reused_epoch(id);
-        match self.take_overdue(id, arrival) {
+        let copy = match arrival {
+            Arrival::InOrder => self.take_early_heartbeat(id, wish),
+            Arrival::Overdue => self.take_overdue(id, arrival),
+        };
+        match copy {
             Some(call) => self.kafka.advance(call),
             None if arrival == Arrival::InOrder => self.exchange_heartbeat(id, wish),
             None => {}
         }
         if self.after.registration(id).is_fenced() {
             self.end_controlled_shutdown(id);
+        }
+        self.note_kept_shutdown(id);
+    }
+
+    /// Notes a heartbeat that unfences a broker whose registration has been in a controlled shutdown.
+    fn note_kept_shutdown(&mut self, id: BrokerId) {
+        let registration = self.after.registration(id);
+        if registration.state == BrokerState::ShuttingDown {
+            self.memory.shutdowns.insert((id, registration.epoch));
+        }
+        let is_unfenced = self.before.registration(id).is_fenced() && registration.state == BrokerState::Unfenced;
+        if is_unfenced && self.is_shutting_down(id) && self.memory.shutdowns.contains(&(id, registration.epoch)) {
+            self.memory.suspects.add_for_broker(Cause::KeptShutdown, id);
         }
     }
 
@@ -81,6 +99,9 @@ impl Mapping<'_, '_> {
             }
         }
         self.send_fetches_of_old_epoch(id);
+        if self.stops_fetcher(id) {
+            self.stop_before_heartbeats(id);
+        }
         let broker = self.kafka.cluster().broker(id);
         // All batches from before the start of the process count as one.
         let first = broker.backlog.max(broker.applied + 1);
@@ -122,6 +143,9 @@ impl Mapping<'_, '_> {
 
     /// Takes the steps of a broker that the model has taken earlier, or does not have.
     pub(super) fn catch_up_lifecycle(&mut self, id: BrokerId) {
+        if !self.has_heartbeat_to_serve(id) {
+            self.memory.early.remove(&id);
+        }
         let broker = self.kafka.cluster().broker(id);
         // A late heartbeat has unfenced it, but only a response lets it accept connections.
         if broker.stage == Stage::Loaded && broker.is_active() && broker.session == Session::Live {
@@ -159,14 +183,54 @@ impl Mapping<'_, '_> {
 
     /// Returns true if the model has a heartbeat in flight that asks to be unfenced.
     fn has_heartbeat_to_serve(&self, id: BrokerId) -> bool {
-        let mut in_flight = self
-            .after
-            .messages(Node::Broker(id), Node::Controller, Lane::Control)
-            .iter();
-        in_flight.any(|request| matches!(request, Msg::Heartbeat(_, RequestedState::Serve)))
+        self.heartbeats_to_serve(id) > 0
+    }
+
+    fn heartbeats_to_serve(&self, id: BrokerId) -> usize {
+        let in_flight = self.after.messages(Node::Broker(id), Node::Controller, Lane::Control);
+        let is_to_serve = |request: &&Msg| matches!(request, Msg::Heartbeat(_, RequestedState::Serve));
+        in_flight.iter().filter(is_to_serve).count()
+    }
+
+    /// Returns true if the step stops a fetcher of the model, because its broker is in a controlled shutdown and outside the ISR.
+    fn stops_fetcher(&self, id: BrokerId) -> bool {
+        let is_stopped = |partition| {
+            let replica = self.after.replica(id, partition);
+            let is_idle = replica.is_some_and(
+                |own| matches!(&own.role, Role::Follower(own) if own.leader.is_some() && own.fetch == FetchState::Idle),
+            );
+            is_idle && replica != self.before.replica(id, partition)
+        };
+        self.after.life(id).stage == ModelStage::Stopping && self.after.config().hosted(id).any(is_stopped)
+    }
+
+    /// Begins a controlled shutdown that has waited for earlier heartbeats, and leaves those in flight. Kafka has one request in
+    /// flight, so all but the last outlive their connections.
+    fn stop_before_heartbeats(&mut self, id: BrokerId) {
+        if self.kafka.cluster().broker(id).stage != Stage::Serving {
+            return;
+        }
+        for _ in 1..self.heartbeats_to_serve(id) {
+            let call = self.send_heartbeat(id, RequestedState::Serve);
+            let copy = call.and_then(|call| self.kafka.delay(call));
+            self.memory.early.entry(id).or_default().extend(copy);
+        }
+        self.send_heartbeat(id, RequestedState::Serve);
+        self.kafka.take(&Action::Stop(id));
+    }
+
+    /// Returns the copy of a heartbeat that a broker has sent before its controlled shutdown.
+    fn take_early_heartbeat(&mut self, id: BrokerId, wish: RequestedState) -> Option<PendingId> {
+        let copies = self.memory.early.get_mut(&id);
+        copies.filter(|_| wish == RequestedState::Serve)?.pop_front()
     }
 
     pub(super) fn delay_control(&mut self, id: BrokerId, request: &Msg) {
+        if let Msg::Heartbeat(_, wish) = request
+            && let Some(copy) = self.take_early_heartbeat(id, *wish)
+        {
+            return self.memory.overdue.entry(id).or_default().push_back(Some(copy));
+        }
         let call = match request {
             Msg::Heartbeat(_, wish) => self.send_heartbeat(id, *wish),
             _ => self.send_registration(id),

@@ -38,6 +38,8 @@ pub(super) struct Memory {
     pub(super) metadata: BTreeMap<BrokerId, VecDeque<u32>>,
     /// Kafka's call for each overdue registration or heartbeat of a broker, if it has one.
     pub(super) overdue: BTreeMap<BrokerId, VecDeque<Option<PendingId>>>,
+    /// The late copies that stand for heartbeats in flight, which a broker has sent before its controlled shutdown.
+    pub(super) early: BTreeMap<BrokerId, VecDeque<PendingId>>,
     /// The first record in each call of a producer.
     pub(super) batches: BTreeMap<PendingId, RecordId>,
     /// The broker whose report of directories Kafka's controller has just handled.
@@ -46,8 +48,12 @@ pub(super) struct Memory {
     pub(super) spares: BTreeMap<((BrokerId, BrokerId), Partition), PendingId>,
     /// All such copies so far. No message of the model corresponds to them.
     pub(super) copies: BTreeSet<PendingId>,
+    /// The late fetches that belong to a session, because their follower could not send them again as full fetches.
+    pub(super) incremental: BTreeSet<PendingId>,
     /// The broker epochs that the model's controller has registered during the run, each with whether it has done so twice.
     pub(super) registered: BTreeMap<(BrokerId, BrokerEpoch), bool>,
+    /// The registrations for which the controller has begun a controlled shutdown.
+    pub(super) shutdowns: BTreeSet<(BrokerId, BrokerEpoch)>,
     /// The followers whose connection has broken since they have applied a response.
     pub(super) disconnected: BTreeSet<(BrokerId, Partition)>,
     /// The replicas whose entries in Kafka's checkpoint files differ from those of the model, after a truncation or a removal.

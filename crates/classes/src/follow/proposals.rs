@@ -1,12 +1,13 @@
 //! Follows the changes of an ISR: lag timeouts, proposals and their responses. Reports of directories share their connection in the model.
 
 use models::message::{AlterPartition, Altered, Msg};
+use models::metadata::{PartitionState, Recovery};
 use models::state::log::Log;
 use models::state::replica::Leading;
 use models::terms::{BrokerId, Lane, Node, Partition};
 use sim_core::Arrival;
 
-use super::compare::sorted;
+use super::compare::{normalised, sorted};
 use super::mapping::{Mapping, ROUNDS_MAX, to_controller};
 use super::{Bridge, Cause};
 use crate::action::{Action, Api};
@@ -58,15 +59,29 @@ impl Mapping<'_, '_> {
                 .filter(|own| own.was_caught_up && own.end < high_watermark);
             let awaited = behind
                 .filter(|own| is_ignored(&own.id) && is_safe(&own.id) && self.after.image(leader).is_active(own.id));
-            lags.extend(awaited.map(|own| Action::Lag {
-                leader,
-                partition,
-                follower: own.id,
-            }));
+            for follower in awaited {
+                // The end of the lag time does not make Kafka check its high watermark, and neither does metadata that it has
+                // applied already, in one batch with that of another partition.
+                if follower.end <= Some(replica.high_watermark) && self.is_ahead_in_metadata(leader) {
+                    self.memory.suspects.add(Cause::AwaitedFollower, leader, partition);
+                }
+                lags.push(Action::Lag {
+                    leader,
+                    partition,
+                    follower: follower.id,
+                });
+            }
         }
         for lag in &lags {
             self.kafka.bridge(Bridge::LagTime, lag);
         }
+    }
+
+    /// Returns true if the step delivers metadata to a broker, and Kafka's broker has applied that already.
+    fn is_ahead_in_metadata(&self, id: BrokerId) -> bool {
+        let end = self.memory.metadata.get(&id).and_then(|ends| ends.front());
+        let is_applied = end.is_some_and(|end| *end <= self.kafka.cluster().broker(id).applied);
+        is_applied && self.before.image(id) != self.after.image(id)
     }
 
     pub(super) fn deliver_proposal(&mut self, leader: BrokerId, proposal: &AlterPartition, arrival: Arrival) {
@@ -80,6 +95,22 @@ impl Mapping<'_, '_> {
         if let Some(call) = call {
             self.note_shared_request(leader, call);
             self.kafka.advance(call);
+            self.note_recovery(leader, proposal.partition);
+        }
+    }
+
+    /// Notes a proposal that has led to an unclean election, if the two controllers agree on all but the recovery state.
+    fn note_recovery(&mut self, leader: BrokerId, partition: Partition) {
+        let state = self.after.metadata().partition(partition);
+        let Some(state) = state.filter(|own| own.leader != Some(leader) && own.recovery == Recovery::Recovering) else {
+            return;
+        };
+        let recovered = PartitionState {
+            recovery: Recovery::Recovered,
+            ..normalised(state)
+        };
+        if recovered == normalised(&self.kafka.cluster().partitions[&partition]) {
+            self.memory.suspects.add(Cause::ReportedRecovery, leader, partition);
         }
     }
 
