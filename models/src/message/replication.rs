@@ -120,9 +120,9 @@ pub enum FetchResult {
     /// The fetch offset is outside the leader's log.
     ///
     /// Differs from Kafka: the response to a follower's fetch out of range contains the leader's range of offsets. In
-    /// Kafka, the follower gets it with two `ListOffsets` requests. This can hide a wrong truncation if the leader
-    /// changes its log between the requests of `AbstractFetcherThread.fetchOffsetAndTruncate`. Since KIP-320, they
-    /// carry the leader epoch, so the log can only have grown or lost its start.
+    /// Kafka, the follower gets it with two `ListOffsets` requests. Since KIP-320, they carry the leader epoch, so
+    /// `AbstractFetcherThread.fetchOffsetAndTruncate` acts as if the fetch had arrived as late as they do, which a search
+    /// tries. Before that, this can hide a wrong truncation if the leader changes between the requests.
     OutOfRange {
         /// The leader's log start offset.
         start: Offset,

@@ -27,6 +27,10 @@ pub fn on_lag(mut at: PartitionSide<'_>, cx: &mut Context<'_>, follower: BrokerI
         return at.maybe_increment_high_watermark(cx);
     }
     // A search has no periodic ISR check. The timer can fire at any moment, so it stands for that check too.
+    //
+    // Differs from Kafka: in a search, each proposal removes one lagging follower. `Partition.maybeShrinkIsr` removes all at
+    // once, so the ELR can get more members. Each has all committed records then, and keeps them under the same condition as
+    // the follower that a search removes last. This can hide a run that elects two of them in turn. Timed runs follow Kafka.
     if cx.config().pace == TimeModel::Free {
         return at.maybe_shrink_isr(cx, &[follower]);
     }

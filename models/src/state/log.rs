@@ -39,7 +39,7 @@ pub struct Log {
     ///
     /// Differs from Kafka: the log start offset is written to disk together with the high watermark. Kafka writes it
     /// once a minute. This can hide deleted records that return after a crash. A truncation below the log start offset
-    /// lowers it on disk at once, which can hide the loss of newer records below the old value after a crash.
+    /// lowers it on disk at once, which hides the first sequence of the loss `kept-log-start`.
     saved_start: Offset,
     segments: Option<Box<LocalSegments>>,
     #[serde(skip)]

@@ -164,13 +164,17 @@ public final class Script implements AutoCloseable {
         return PATTERNS.computeIfAbsent(pattern, Pattern::compile).matcher(text).lookingAt();
     }
 
+    private static String nameOfTask(String[] words) {
+        return words[3].equals("background") ? " " + words[4] : "";
+    }
+
     private void follow(String[] words) {
         switch (words[0]) {
             case "call" ->
                 pending.put(
                         Integer.valueOf(words[1]),
                         String.join(" ", List.of(words).subList(2, 6)));
-            case "timer" -> pending.put(Integer.valueOf(words[1]), words[3] + " " + words[2]);
+            case "timer" -> pending.put(Integer.valueOf(words[1]), words[3] + " " + words[2] + nameOfTask(words));
             case "done" -> pending.remove(Integer.valueOf(words[1]));
             case "metadata" -> batches = Integer.parseInt(words[1]);
             case "process" -> applied.put(Integer.valueOf(words[1]), Integer.valueOf(words[4]));

@@ -23,6 +23,7 @@ final class FixesTest {
     private static final int ISR = 8;
     private static final int ELR = 9;
     // The words of the event `replica`.
+    private static final int LOG_START = 7;
     private static final int HIGH_WATERMARK = 8;
     private static final int PROPOSAL = 14;
 
@@ -248,6 +249,21 @@ final class FixesTest {
             script.order("kill 1", "expire 1").release("RESPONSE . 1 Fetch").rest();
             script.produce(2).order("client operator 2 0 delete -1", "start 1").rest();
             return lead(script, "1,2,3").order(write).rest().last("call \\d+ RESPONSE shop", 6);
+        });
+    }
+
+    @Test
+    void logStartStaysLowAfterATruncationAndACrash() {
+        check("kept-log-start", new Topic(TWO, 1), "1", "0", script -> {
+            script.order("expire 2")
+                    .hold("(REQUEST|RESPONSE) 2 1 Fetch")
+                    .deliver()
+                    .produce(1);
+            script.order("client operator 1 0 delete -1").on("take", "background 1 kafka-log-start-offset");
+            script.order("expire 1").hold("heartbeat 1").rest();
+            script.order("operator elect 0 UNCLEAN").release("heartbeat 1").rest();
+            script.produce(2).order("kill 1", "expire 1", "start 1").rest();
+            return script.last("replica 1 0", LOG_START);
         });
     }
 
