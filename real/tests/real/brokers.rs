@@ -6,13 +6,13 @@ use std::fmt::Write;
 use models::config::TimeModel;
 use models::message::Command;
 use models::state::slots::Slot;
-use models::terms::{BrokerId, ClientId, Lane, Node, Partition, Timer};
+use models::terms::{BrokerId, ClientId, Event, Lane, Node, Partition, Timer};
 use real::Kafka;
 use real::classes::{Classes, Duration};
 use real::plane::brokers::Walks;
 use real::plane::worlds;
 use sim_classes::Error;
-use sim_classes::follow::{Cause, Followed, Purpose};
+use sim_classes::follow::{Bridge, Cause, Followed, Purpose};
 use sim_classes::harness::{Harness, Jvm};
 use sim_core::Action;
 use sim_core::trace::Decision;
@@ -22,6 +22,7 @@ use sim_formats::scenario::schema::Scenario;
 use sim_formats::trace::TraceFile;
 
 const LEADER: Node = Node::Broker(BrokerId(1));
+const FOLLOWER: Node = Node::Broker(BrokerId(2));
 
 /// Each line of its file has an order, a tab, and the response.
 struct Stored {
@@ -186,6 +187,52 @@ fn a_proposal_that_overtakes_that_of_another_partition_is_known_and_a_comparison
         compared.decisions,
         decisions(&[shrink_isr(0), shrink_isr(1), confirm(0), confirm(1)])
     );
+}
+
+/// Follows a run in which broker 1 has appended a record, and its response to broker 2 is in flight. Returns the bridges.
+fn follow_with_response_in_flight(name: &str, steps: &[Action<models::Kafka>]) -> Vec<Bridge> {
+    let text = r#"(name: "three", preset: "kraft-4.4", control: Kraft(controllers: [101]), brokers: [1, 2, 3],
+        topics: [(name: "t", assignment: [[1, 2, 3]], config: {"min.insync.replicas": 1})],
+        clients: [Producer(id: "a", topic: "t", records: 1)], faults: (expiry: 2, kill: 1, stop: 1))"#;
+    let scenario = load("three", text.as_bytes(), &names()).unwrap().scenario;
+    let response = Action::Deliver(Slot::Queue(LEADER, FOLLOWER, Lane::Fetch(Partition(0))));
+    let run = decisions(&[shrink_isr(0)[..2].to_vec(), steps.to_vec(), vec![response]]);
+    let followed = follow(&mut harness(name), &scenario, &run, Purpose::Replay);
+    assert_eq!((followed.decisions, followed.difference), (run, None));
+    followed.bridges.into_keys().collect()
+}
+
+fn end_session(id: u32) -> Action<models::Kafka> {
+    Action::Fire(Node::Controller, Timer::Session(BrokerId(id)))
+}
+
+#[test]
+fn a_stopping_follower_drops_its_response_while_an_earlier_heartbeat_is_in_flight() {
+    let metadata = Action::Deliver(Slot::Queue(Node::Controller, FOLLOWER, Lane::Metadata));
+    let stop = Action::Environment(Event::Stop(BrokerId(2)));
+    let steps = [end_session(2), metadata.clone(), stop, end_session(3), metadata];
+    assert!(follow_with_response_in_flight("stopping", &steps).contains(&Bridge::LaterStop));
+}
+
+#[test]
+fn a_follower_begins_a_new_session_with_a_leader_that_has_restarted() {
+    let control = |from, to| Action::Deliver(Slot::Queue(from, to, Lane::Control));
+    let metadata = Action::Deliver(Slot::Queue(Node::Controller, LEADER, Lane::Metadata));
+    let steps = [
+        end_session(2),
+        end_session(3),
+        Action::Environment(Event::Kill(BrokerId(1))),
+        end_session(1),
+        Action::Environment(Event::Start(BrokerId(1))),
+        control(LEADER, Node::Controller),
+        metadata.clone(),
+        control(LEADER, Node::Controller),
+        control(Node::Controller, LEADER),
+        metadata,
+        Action::Environment(Event::Merge(BrokerId(2))),
+        Action::Deliver(Slot::Queue(FOLLOWER, LEADER, Lane::Fetch(Partition(0)))),
+    ];
+    assert!(follow_with_response_in_flight("session", &steps).contains(&Bridge::NewSession));
 }
 
 #[test]
