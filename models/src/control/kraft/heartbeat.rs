@@ -44,6 +44,9 @@ pub fn on_heartbeat(
     let standing = at.next_standing(cx, id, (known.state, requested_state), read);
     let mut batch = Batch::new();
     match (known.state, standing) {
+        // Differs from Kafka: a broker that a late heartbeat unfences after its controlled shutdown is active again. In Kafka,
+        // its registration keeps `inControlledShutdown`. This hides no loss, because `ClusterControlManager.isActive` then only
+        // keeps it from later elections and from the ISR, as the end of its session does here.
         (BrokerState::Fenced, Standing::Unfenced) => at.unfence(cx, &mut batch, id),
         (BrokerState::Unfenced, Standing::ShuttingDown) => {
             at.set_state(&mut batch, id, BrokerState::ShuttingDown);
