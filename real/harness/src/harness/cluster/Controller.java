@@ -81,7 +81,7 @@ final class Controller extends Node {
                     .setFatalFaultHandler(FAULTS)
                     .setNonFatalFaultHandler(FAULTS)
                     .build();
-            listener.handleLeaderChange(MetadataLog.LEADER);
+            elect();
         });
     }
 
@@ -202,11 +202,19 @@ final class Controller extends Node {
             case "prepareAppend" -> log.append(Values.cast(arguments[1]));
             case "schedulePreparedAppend" -> commit();
             case "logEndOffset" -> log.lastOffsetOf(log.size()) + 1;
-            case "leaderAndEpoch" -> MetadataLog.LEADER;
+            case "leaderAndEpoch" -> log.leader();
+            case "resign" -> elect();
             case "kraftVersion" -> KRaftVersion.KRAFT_VERSION_0;
             case "latestSnapshotId" -> Optional.empty();
             default -> throw new NoSuchMethodError("the harness lacks RaftClient." + method);
         };
+    }
+
+    /** A controller resigns after an unexpected exception, and as the only voter it is elected again. */
+    private Object elect() {
+        mayHaveNews = true;
+        listener.handleLeaderChange(log.elect());
+        return null;
     }
 
     private Object commit() {

@@ -16,11 +16,10 @@ import org.apache.kafka.server.common.ApiMessageAndVersion;
 
 /** The metadata log. It has no quorum, so each batch is committed at once. */
 final class MetadataLog {
-    static final LeaderAndEpoch LEADER = new LeaderAndEpoch(OptionalInt.of(Controller.ID), 1);
-
     private final List<Batch<ApiMessageAndVersion>> batches = new ArrayList<>();
     private final MetadataBatchLoader ownLoader;
     private MetadataImage image = MetadataImage.EMPTY;
+    private LeaderAndEpoch leader = new LeaderAndEpoch(OptionalInt.empty(), 0);
 
     MetadataLog(Topics topics) {
         ownLoader = loader((delta, next, manifest) -> {
@@ -39,6 +38,16 @@ final class MetadataLog {
         return image;
     }
 
+    LeaderAndEpoch leader() {
+        return leader;
+    }
+
+    /** Elects the only controller in a new epoch. */
+    LeaderAndEpoch elect() {
+        leader = new LeaderAndEpoch(OptionalInt.of(Controller.ID), leader.epoch() + 1);
+        return leader;
+    }
+
     int size() {
         return batches.size();
     }
@@ -54,7 +63,7 @@ final class MetadataLog {
 
     /** Appends a batch, and returns its last offset. */
     long append(List<ApiMessageAndVersion> records) {
-        batches.add(Batch.data(lastOffsetOf(size()) + 1, LEADER.epoch(), 0, 1, new ArrayList<>(records)));
+        batches.add(Batch.data(lastOffsetOf(size()) + 1, leader.epoch(), 0, 1, new ArrayList<>(records)));
         load(ownLoader, size() - 1, 1);
         Report.add("metadata").number(size());
         return lastOffsetOf(size());
@@ -62,7 +71,7 @@ final class MetadataLog {
 
     /** Gives some batches to a loader, which publishes them as one delta. */
     void load(MetadataBatchLoader loader, int first, int count) {
-        batches.subList(first, first + count).forEach(batch -> loader.loadBatch(batch, LEADER));
-        loader.maybeFlushBatches(LEADER, true);
+        batches.subList(first, first + count).forEach(batch -> loader.loadBatch(batch, leader));
+        loader.maybeFlushBatches(leader, true);
     }
 }

@@ -2,7 +2,6 @@ package harness.fixes;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
@@ -286,9 +285,7 @@ final class FixesTest {
                 return script.rest().last("process 3", 2);
             }
         };
-        // The exception makes the controller resign, which the harness cannot follow.
-        Error failure = assertThrows(NoSuchMethodError.class, () -> stage.apply(List.of()));
-        assertEquals("the harness lacks RaftClient.resign", failure.getMessage());
+        assertEquals("starting", stage.apply(List.of()));
         assertEquals("serving", stage.apply(List.of("stale-elr-index")));
     }
 
