@@ -54,6 +54,7 @@ causes! {
     ReportedRecovery "reported-recovery": PartitionState;
     RepeatedHeartbeat "repeated-heartbeat": Registration, PartitionState;
     KeptShutdown "kept-shutdown": Registration;
+    RemovedLastLeader "removed-last-leader": Registration, PartitionState;
     ProducerSequence "producer-sequence": Records, HighWatermark, EpochCache;
     AwaitedFollower "awaited-follower": HighWatermark;
     ExpansionWithoutFetch "expansion-without-fetch": Proposal;
@@ -117,6 +118,7 @@ impl Suspects {
         let of_state = mismatches
             .iter()
             .filter_map(|mismatch| suspect_in_state(mismatch, model, kafka));
+        let of_state = of_state.chain(suspects_of_removed_leader(model, kafka));
         let suspects: Vec<Suspect> = self.0.iter().copied().chain(of_state).collect();
         Cause::ALL.iter().copied().find(|cause| {
             let own = || suspects.iter().filter(|suspect| suspect.cause == *cause);
@@ -183,4 +185,18 @@ fn suspect_in_state(mismatch: &Mismatch, model: Model<'_>, kafka: &Cluster) -> O
         partition: Some(partition),
     };
     awaits_follower.then_some(suspect)
+}
+
+/// Returns a suspect for each broker if the model has elected a last known leader that is no replica. Kafka then drops the whole request.
+fn suspects_of_removed_leader(model: Model<'_>, kafka: &Cluster) -> impl Iterator<Item = Suspect> {
+    let is_elected = kafka.partitions.iter().any(|(partition, state)| {
+        let elected = model.metadata().partition(*partition).and_then(|own| own.leader);
+        elected.is_some_and(|id| state.last_known_elr[..] == [id] && !state.replicas.contains(&id))
+    });
+    let brokers = kafka.brokers.keys().filter(move |_| is_elected);
+    brokers.map(|broker| Suspect {
+        cause: Cause::RemovedLastLeader,
+        broker: *broker,
+        partition: None,
+    })
 }

@@ -54,7 +54,7 @@ pub(super) struct Memory {
     pub(super) registered: BTreeMap<(BrokerId, BrokerEpoch), bool>,
     /// The registrations for which the controller has begun a controlled shutdown.
     pub(super) shutdowns: BTreeSet<(BrokerId, BrokerEpoch)>,
-    /// The followers whose connection has broken since they have applied a response.
+    /// The followers whose connection has broken, in Kafka or in the model, since they have applied a response.
     pub(super) disconnected: BTreeSet<(BrokerId, Partition)>,
     /// The replicas whose entries in Kafka's checkpoint files differ from those of the model, after a truncation or a removal.
     pub(super) stale_checkpoints: BTreeSet<(BrokerId, Partition)>,
@@ -73,6 +73,10 @@ impl Mapping<'_, '_> {
             }
             (ModelAction::DeliverOverdue(Slot::Queue(from, to, _)), Some(message)) => {
                 self.deliver((*from, *to), message, Arrival::Overdue);
+            }
+            // Both directions between two brokers share this connection, so Kafka's fetcher may not have lost its own.
+            (ModelAction::Deliver(Slot::Queue(_, Node::Broker(id), Lane::Fetch(partition))), None) => {
+                self.memory.disconnected.insert((*id, *partition));
             }
             // Kafka's sender detects a disconnect only when the model's next request needs that.
             (ModelAction::Deliver(_) | ModelAction::DeliverOverdue(_), _) => {}
