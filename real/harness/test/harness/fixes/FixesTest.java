@@ -285,7 +285,8 @@ final class FixesTest {
                 return script.rest().last("process 3", 2);
             }
         };
-        assertEquals("starting", stage.apply(List.of()));
+        // The controller resigns after each attempt to register, and is elected again.
+        assertEquals("loaded", stage.apply(List.of()));
         assertEquals("serving", stage.apply(List.of("stale-elr-index")));
     }
 
