@@ -165,13 +165,17 @@ impl<'f> Facts<'f> {
     }
 
     /// Returns the followers that begin anew at their leader's log start. One that only adopts it still has its earlier segments.
+    ///
+    /// A truncation has the same effect, because `ProducerStateManager.truncateAndReload` reads the log only from its start.
     pub(crate) fn skips(&self, cluster: &Cluster) -> Vec<((BrokerId, Partition), Offset)> {
         let changed = self.changes.replicas.iter();
         let skips = changed.filter_map(|(&(id, partition), before)| {
             let (earlier, now) = (before.replica.as_ref()?, cluster.replica(id, partition)?);
             let is_emptied = cluster.records(id, partition).iter().all(|own| own.offset >= now.start);
             let is_fetched = now.leadership.is_none() && !matches!(self.action, Action::Fire(..));
-            (now.start > earlier.start && is_emptied && is_fetched).then_some(((id, partition), now.start))
+            let begins_anew = now.start > earlier.start && is_emptied;
+            let has_truncated = now.end < earlier.end;
+            ((begins_anew || has_truncated) && is_fetched).then_some(((id, partition), now.start))
         });
         skips.collect()
     }
