@@ -120,7 +120,7 @@ fn of_fact(config: &Config, fact: &Fact) -> u32 {
         Fact::Forgotten(..) | Fact::Progress(_) | Fact::Crashed | Fact::Limited(..) => 0,
         Fact::Upgrade(_) => 0,
         Fact::Ordered(_) | Fact::Ended | Fact::ToldLate | Fact::Deleted(_) | Fact::WrittenBy { .. } => 0,
-        Fact::Purged { .. } | Fact::Tier(..) => 0,
+        Fact::Purged { .. } | Fact::Tier(..) | Fact::Disk(..) => 0,
         Fact::Dropped(_) => bit(14, true),
     }
 }

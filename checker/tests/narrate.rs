@@ -73,6 +73,7 @@ fn cluster(rules: &str) -> Config {
         reads: Default::default(),
         prelude: Default::default(),
         is_earlier_model: false,
+        disks: Default::default(),
     }
 }
 

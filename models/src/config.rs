@@ -379,6 +379,25 @@ pub enum Flush {
     EveryAppend,
 }
 
+/// The disks of each broker.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Disks {
+    /// The number of directories in `log.dirs`, at least 1.
+    pub directories: u8,
+    /// Whether `metadata.log.dir` is on a disk of its own. Otherwise the first log directory has the metadata log.
+    pub has_metadata_directory: bool,
+}
+
+impl Default for Disks {
+    fn default() -> Self {
+        Self {
+            directories: 1,
+            has_metadata_directory: false,
+        }
+    }
+}
+
 /// The complete configuration of a scenario.
 #[derive(Clone, Debug)]
 pub struct Config {
@@ -434,8 +453,10 @@ pub struct Config {
     pub prelude: Prelude,
     /// Whether the model keeps simplifications that traces of earlier releases depend on. A stopping broker goes on fetching
     /// outside the ISR, a restarted one can get a response to its previous process, a starting one can stop cleanly, fetches
-    /// have no sessions, and the controller has neither late registrations nor a stale index of the ELR.
+    /// have no sessions, the controller has neither late registrations nor a stale index of the ELR, and a start frees a full disk.
     pub is_earlier_model: bool,
+    /// The log directories of each broker.
+    pub disks: Disks,
 }
 
 /// The first steps of each run of a search. They do not count against its fault budget.
@@ -504,6 +525,7 @@ impl Config {
             reads: Reads::default(),
             prelude: Prelude::default(),
             is_earlier_model: false,
+            disks: Disks::default(),
             idempotent: BTreeSet::new(),
             senders: BTreeMap::new(),
             tiers: BTreeMap::new(),
@@ -646,9 +668,20 @@ impl Config {
         self.control == Control::Kraft && self.migration.is_none()
     }
 
+    /// Whether a broker tells the controller which of its several log directories are online (KIP-858).
+    pub fn reports_directories(&self, broker: BrokerId) -> bool {
+        self.disks.directories > 1 && !self.has_zookeeper() && self.rules(broker).directories().is_on()
+    }
+
     /// Whether the fault budget lets a disk lose records.
     pub fn can_lose_data(&self) -> bool {
-        let faults = [Fault::Power, Fault::PowerAll, Fault::Wipe, Fault::DirFail];
+        let faults = [
+            Fault::Power,
+            Fault::PowerAll,
+            Fault::Wipe,
+            Fault::DirFail,
+            Fault::Restore,
+        ];
         faults
             .into_iter()
             .any(|fault| self.faults.left(fault).allows() || self.prelude.faults.contains(&fault))

@@ -1,12 +1,14 @@
 //! Facts: events in the past that handlers announce to the ledger and to properties.
 
 use alloc::boxed::Box;
+use alloc::vec::Vec;
 use core::fmt;
 
 use serde::{Deserialize, Serialize};
 use sim_core::SmallVec;
 
 use crate::metadata::{LogRecord, UpgradeFact};
+use crate::terms::disks::DiskEffect;
 use crate::terms::tiered::TierFact;
 use crate::terms::{
     Acks, BrokerEpoch, BrokerId, Brokers, Choice, Code, ControllerEpoch, GroupIndex, LeaderEpoch, Listed, Offset,
@@ -264,6 +266,23 @@ pub enum Fact {
     Crashed,
     /// The controller has accepted a command that limits the copies of a partition. Only announced if disks can lose records.
     Limited(Partition, Limit),
+    /// Something has happened to the files of a replica.
+    Disk(Partition, Box<DiskFact>),
+}
+
+/// What has happened to the files of a replica.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct DiskFact {
+    pub effect: DiskEffect,
+    /// The records that the replica has lost by it, or whose epoch or high watermark it has changed.
+    pub records: Vec<Stored>,
+}
+
+impl DiskFact {
+    pub fn new(effect: DiskEffect, records: Vec<Stored>) -> Self {
+        Self { effect, records }
+    }
 }
 
 /// The copies that an operator asks for.
@@ -337,6 +356,11 @@ impl fmt::Display for Fact {
             Self::Purged { partition, below, .. } => write!(f, "purged {partition} below {below}"),
             Self::Dropped(partition) => write!(f, "dropped its replica of {partition}"),
             Self::Tier(partition, fact) => write!(f, "{fact} {partition}"),
+            Self::Disk(partition, fact) => {
+                write!(f, "{} {partition}", fact.effect)?;
+                let mut records = fact.records.iter();
+                records.try_for_each(|stored| write!(f, " -{}@{}", stored.record, stored.offset))
+            }
             other => other.of_client(f),
         }
     }
@@ -365,6 +389,7 @@ impl Fact {
             | Self::Forgotten(partition, _)
             | Self::Limited(partition, _)
             | Self::Tier(partition, _)
+            | Self::Disk(partition, _)
             | Self::Purged { partition, .. } => Some(*partition),
             Self::Wrote(_) | Self::Registered(..) | Self::GaveUp { .. } | Self::Ordered(_) | Self::Crashed => None,
             Self::Ended | Self::ToldLate | Self::Upgrade(_) | Self::WrittenBy { .. } | Self::Progress(_) => None,

@@ -37,6 +37,7 @@ pub mod consensus;
 pub mod control;
 pub mod coordinator;
 pub mod decisions;
+mod disks;
 pub mod fact;
 pub mod hosting;
 mod kafka;

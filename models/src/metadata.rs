@@ -1,5 +1,6 @@
 //! Cluster metadata: the state of brokers, topics and partitions, and the records that change it.
 
+mod directories;
 mod rare;
 mod rows;
 mod upgrade_fact;
@@ -17,6 +18,7 @@ use crate::terms::{
 use rare::Rare;
 use rows::Rows;
 
+pub use directories::{BrokerDirectories, DirectoryIds, DirectoryRecord};
 pub use upgrade_fact::UpgradeFact;
 pub use versions::{UpgradeRecord, Versions};
 
@@ -205,9 +207,9 @@ impl Cluster {
         self.brokers.retain(|(other, _)| *other != id);
     }
 
-    /// Whether the metadata has the replica in the directory that its broker registered (KIP-858).
+    /// Whether the metadata has the replica in a directory that its broker has online (KIP-858).
     pub fn is_placed(&self, partition: Partition, id: BrokerId) -> bool {
-        self.misplaced.binary_search(&(partition, id)).is_err()
+        self.misplaced.binary_search(&(partition, id)).is_err() && !self.is_in_offline_directory(partition, id)
     }
 
     /// The state of a partition, if it exists.
@@ -280,6 +282,7 @@ impl Cluster {
                 // current directory.
                 self.misplaced
                     .retain(|(other, id)| *other != *partition || state.replicas.contains(id));
+                self.keep_directories(*partition, &state.replicas);
                 self.set(*partition, Some(state.clone()));
             }
             Record::NoTopic(topic) => {
@@ -288,9 +291,11 @@ impl Cluster {
             }
             Record::NoPartition(partition) => {
                 self.misplaced.retain(|(other, _)| *other != *partition);
+                self.keep_directories(*partition, &[]);
                 self.set(*partition, None);
             }
             Record::Placed(partition, id) => self.misplaced.retain(|replica| *replica != (*partition, *id)),
+            Record::Directory(id, record) => self.apply_directory(*id, record),
         }
     }
 
@@ -352,6 +357,8 @@ pub enum Record {
     NoPartition(Partition),
     /// A level, or the release in a registration.
     Upgrade(UpgradeRecord),
+    /// The log directories of a broker that has several.
+    Directory(BrokerId, DirectoryRecord),
 }
 
 impl fmt::Display for Record {
@@ -364,6 +371,7 @@ impl fmt::Display for Record {
             Self::Partition(partition, state) => write!(f, "{partition} {state}"),
             Self::Placed(partition, id) => write!(f, "{partition} of broker {id} is on its disk"),
             Self::Upgrade(record) => write!(f, "{record}"),
+            Self::Directory(id, record) => write!(f, "broker {id} {record}"),
             Self::NoTopic(topic) => write!(f, "{topic} is gone"),
             Self::NoPartition(partition) => write!(f, "{partition} is gone"),
         }

@@ -21,10 +21,10 @@ pub use release_table::{
     releases,
 };
 pub use values::{
-    BounceDetection, ExpiredController, FollowerEnds, FollowerState, HwRecheck, IsrAuthority, IsrCasFailure,
-    IsrEligible, IsrOrder, LongerFollower, MaximalIsr, MigrationClaim, NotASwitch, Race, ReadBounds,
-    ReassignmentCompletion, ReassignmentIsr, RedirectBy, RedirectTo, ShutdownTarget, StrayCleanup, Switch,
-    TopicIdentity, TruncateOn, Truncation, UncleanShutdown, UnfenceAt, ZkWriteFencing,
+    AbandonedCopy, BounceDetection, ExpiredController, FollowerEnds, FollowerState, HwRecheck, IsrAuthority,
+    IsrCasFailure, IsrEligible, IsrOrder, LongerFollower, MaximalIsr, MigrationClaim, NotASwitch, OfflineReplicas,
+    Race, ReadBounds, ReassignmentCompletion, ReassignmentIsr, RecoveryErrors, RedirectBy, RedirectTo, ShutdownTarget,
+    StrayCleanup, Switch, TopicIdentity, TruncateOn, Truncation, UncleanShutdown, UnfenceAt, ZkWriteFencing,
 };
 pub(crate) use values::{meanings_of, put, switch_values, word};
 
@@ -482,6 +482,18 @@ features! {
     registration_order: Switch = Off, Kraft, "no release";
     /// A fetch session sends the high watermark and the log start offset again if the follower has ignored them. It matters only with `truncate_before_hw` or `fetched_epoch`.
     ignored_offsets_resent: Switch = Off, Both, "no release";
+    /// How a start reacts to an I/O error in the recovery of a log, such as that of a full disk.
+    recovery_errors: RecoveryErrors = EmptySegment, Both, "KAFKA-13773, no release";
+    /// What a broker does with a replica in an offline log directory.
+    offline_replicas: OfflineReplicas = Wait, Kraft, "KAFKA-16157, KAFKA-16234";
+    /// What a start does with the copy of a moving replica if the metadata already has the new directory.
+    abandoned_copy: AbandonedCopy = Adopted, Kraft, "KAFKA-16082, no release";
+    /// A start counts as unclean if a directory has left `log.dirs`.
+    dropped_directory_unclean: Switch = Off, Kraft, "no release";
+    /// A leader serves fetches although its high watermark is below its local segments.
+    remote_high_watermark: Switch = On, Both, "KAFKA-16452";
+    /// With a clock: a fetch returns its first batch whole, even if that is larger than the limit of the fetch.
+    first_batch_whole: Switch = On, Both, "KIP-74";
 }
 
 impl Features {

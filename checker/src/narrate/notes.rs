@@ -89,6 +89,7 @@ fn note(replayed: &ReplayedTrace<'_>, step: &Step, node: Node, fact: &Fact) -> O
         Fact::IsrProposed { .. } if !matches!(step.action, Action::Fire(..)) => Some(alone(about_to_ask(step)?)),
         Fact::Progress(progress) => of_progress(progress).map(alone),
         Fact::Upgrade(fact) => Some(alone(fact.to_string())),
+        Fact::Disk(partition, fact) => beside(*partition, format!("it has {} this partition", fact.effect)),
         Fact::Forgotten(..) | Fact::Crashed | Fact::Limited(..) => None,
         Fact::IsrProposed { .. } | Fact::Ordered(_) | Fact::Ended | Fact::ToldLate | Fact::Deleted(_) => None,
         Fact::WrittenBy { .. } | Fact::Assigned { .. } | Fact::Purged { .. } | Fact::Tier(..) => None,

@@ -94,6 +94,10 @@ impl StepFormatter<'_, '_> {
         let asked = |partition| self.result_of_isr_check(partition);
         match timer {
             Timer::Registration => "the controller handles a registration that has waited in its queue".to_owned(),
+            Timer::CopyLog(partition) => {
+                let name = self.replayed.config().partition_name(partition);
+                format!("{me} copies {name} to its new log directory")
+            }
             Timer::Session(id) => self.session_ends(node, id),
             Timer::IsrNotice => "the ISR change notifications are published".into(),
             Timer::Leave if matches!(node, Node::Voter(_)) => {
@@ -314,6 +318,10 @@ impl StepFormatter<'_, '_> {
             }
             Command::DeleteTopic(topic) => format!("operator deletes topic {}", self.topic(*topic)),
             Command::Tier(partition, command) => self.tier_command(node, *partition, command),
+            Command::Log(partition, command) => {
+                let name = self.replayed.config().partition_name(*partition);
+                format!("{}: {command} {name}", self.node(node))
+            }
             Command::MoveLog(partition) => {
                 let name = self.replayed.config().partition_name(*partition);
                 format!("operator moves a replica of {name} to another log directory")
@@ -408,6 +416,7 @@ impl StepFormatter<'_, '_> {
             Event::Unstall(id) => format!("the disk of broker {id} recovers"),
             Event::FailDisk(id) => format!("the disk of broker {id} fails, and it halts"),
             Event::FillDisk(id) => format!("the disk of broker {id} is full, and it halts"),
+            Event::Disk(id, event) => format!("{event} at broker {id}"),
             Event::Cut(a, b) => format!("the network between {} is cut", between(a, b)),
             Event::CutOneWay(from, to) => {
                 format!("the network from {} to {} is cut", self.node(from), self.node(to))
@@ -501,7 +510,7 @@ fn stops(event: Event) -> Option<BrokerId> {
         | Event::AddReplica(..)
         | Event::AddClient(_)
         | Event::AddBroker(_) => None,
-        Event::KillServer(_) | Event::StartServer(_) => None,
+        Event::KillServer(_) | Event::StartServer(_) | Event::Disk(..) => None,
         Event::KillZooKeeper(_) | Event::PowerZooKeeper(_) | Event::StartZooKeeper(_) => None,
         Event::StartController(_) | Event::KillController(_) | Event::StopController(_) => None,
         Event::PowerController(_) | Event::WipeController(_) => None,

@@ -50,12 +50,19 @@ pub enum Need {
     Upgrade,
     /// Controllers that add themselves to the voters.
     AutoJoin,
+    /// A fault that changes files without an error.
+    SilentDamage,
+    /// A full disk.
+    FullDisk,
 }
 
 impl Need {
     /// Whether this is a mechanism that few clusters use. The others do not list its properties as not applicable.
     pub const fn is_optional(self) -> bool {
-        matches!(self, Self::Tiers | Self::Migration | Self::Upgrade | Self::AutoJoin)
+        matches!(
+            self,
+            Self::Tiers | Self::Migration | Self::Upgrade | Self::AutoJoin | Self::SilentDamage | Self::FullDisk
+        )
     }
 
     /// Returns the reason that is printed if the requirement is missing.
@@ -83,6 +90,8 @@ impl Need {
             Self::Transactions => "no transactional producer",
             Self::Upgrade => "no change of a release or a feature level",
             Self::AutoJoin => "no controller with auto-join",
+            Self::SilentDamage => "no silent damage of files",
+            Self::FullDisk => "no full disk",
             Self::Numbering => "no producer that numbers its batches",
         }
     }

@@ -73,6 +73,8 @@ pub enum Obstacle {
     Partitions,
     /// A thread can be interrupted in its work. The classes are known to commute only with whole steps.
     SplitSteps,
+    /// Brokers have several log directories, so metadata can make them report one or end a move.
+    Directories,
 }
 
 impl fmt::Display for Obstacle {
@@ -83,6 +85,7 @@ impl fmt::Display for Obstacle {
             Self::Fault(fault) => write!(f, "fault {fault}"),
             Self::ReadReplicas => f.write_str("preferred read replicas"),
             Self::SplitSteps => f.write_str("an open race or tiered storage"),
+            Self::Directories => f.write_str("several log directories"),
             Self::Partitions => f.write_str("number of partitions"),
         }
     }
@@ -206,6 +209,18 @@ impl Class {
         let mut found: Vec<Obstacle> = seen.map(|property| Obstacle::Property(property.name)).collect();
         found.extend(switches.map(|(name, _)| Obstacle::Switch(name)));
         found.extend(faults.map(|fault| Obstacle::Fault(*fault)));
+        // The classes are known to commute only with faults that act on a whole broker.
+        let is_of_files =
+            |fault: &&Fault| Fault::OF_FILES.contains(fault) && **fault != Fault::DirFail || **fault == Fault::Roll;
+        let of_files = Fault::ALL.iter().filter(is_of_files);
+        found.extend(
+            of_files
+                .filter(|fault| possible.left(**fault).allows())
+                .map(|fault| Obstacle::Fault(*fault)),
+        );
+        if config.disks.directories > 1 {
+            found.push(Obstacle::Directories);
+        }
         if config.splits_steps() {
             found.push(Obstacle::SplitSteps);
         }
@@ -266,6 +281,7 @@ fn removes_replicas(command: &Command) -> bool {
         | Command::AddPartitions(..)
         | Command::DeleteRecords(..)
         | Command::MoveLog(_)
+        | Command::Log(..)
         | Command::Tier(..) => false,
         Command::Upgrade(_) => false,
         Command::AddController(_) | Command::RemoveController(_) | Command::Restore(_) => false,

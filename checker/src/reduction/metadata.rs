@@ -41,7 +41,7 @@ impl Broker<'_> {
                 let alone = records.len() == 1;
                 self.of_partition(config, faults, (*partition, next), alone)
             }
-            Record::Upgrade(_) => None,
+            Record::Upgrade(_) | Record::Directory(..) => None,
             Record::Topic(..) | Record::Placed(..) | Record::NoTopic(_) | Record::NoPartition(_) => None,
         });
         let first = classes.next()??;

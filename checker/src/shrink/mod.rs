@@ -180,7 +180,7 @@ fn restarts(event: Event) -> Option<Action<Kafka>> {
         Event::FailDisk(_) | Event::FillDisk(_) | Event::Heal(..) | Event::Reset(..) | Event::Late(..) => None,
         Event::KillServer(down) => Some(Action::Environment(Event::StartServer(down - 1))),
         Event::KillZooKeeper(id) | Event::PowerZooKeeper(id) => Some(Action::Environment(Event::StartZooKeeper(id))),
-        Event::StartZooKeeper(_) => None,
+        Event::StartZooKeeper(_) | Event::Disk(..) => None,
         Event::KillController(id) | Event::PowerController(id) | Event::StopController(id) => {
             Some(Action::Environment(Event::StartController(id)))
         }

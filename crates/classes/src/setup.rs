@@ -19,12 +19,18 @@ use crate::Error;
 
 /// These judge a consumer's own code, and the consumer is ours.
 const OF_OUR_CLIENTS: [&str; 2] = [no_silent_skip::ABOUT.name, reads_catch_up::ABOUT.name];
-const UNSUPPORTED_FAULTS: [Fault; 5] = [
+const UNSUPPORTED_FAULTS: [Fault; 11] = [
     Fault::SlowDisk,
     Fault::DirFail,
     Fault::FullDisk,
     Fault::Snapshot,
     Fault::Store,
+    Fault::Damage,
+    Fault::Shorten,
+    Fault::RemoveFile,
+    Fault::SpoilFile,
+    Fault::Restore,
+    Fault::Roll,
 ];
 /// The only switch of the model that is a feature of a real cluster.
 const ELR: &str = "elr";

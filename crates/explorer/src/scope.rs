@@ -95,7 +95,8 @@ impl Scope {
                 // Without this exception, the draws of all other scenarios would move.
                 Fault::Store if config.tiers.is_empty() => continue,
                 Fault::Kill | Fault::Store => 65,
-                Fault::Admin => 100,
+                Fault::Damage | Fault::Shorten | Fault::RemoveFile | Fault::SpoilFile | Fault::Restore => 65,
+                Fault::Admin | Fault::Roll => 100,
                 _ => 30,
             };
             if !random.percent(keep_percent) {

@@ -103,6 +103,7 @@ pub(crate) fn happening(event: Environment) -> Option<(Happening, Node)> {
         Environment::Unstall(id) => (Happening::Unstall, Node::Broker(id)),
         Environment::FailDisk(id) => (Happening::FailDisk, Node::Broker(id)),
         Environment::FillDisk(id) => (Happening::FillDisk, Node::Broker(id)),
+        Environment::Disk(..) => return None,
         Environment::KillServer(_) => (Happening::Kill, Node::ZooKeeper),
         Environment::StartServer(_) => (Happening::Start, Node::ZooKeeper),
         Environment::KillZooKeeper(id) => (Happening::Kill, Node::Server(id)),

@@ -62,6 +62,7 @@ timers! {
     "transactional id expiration" => Timer::Coordinator(_, CoordinatorTimer::Expiry(_)),
     "marker backoff" => Timer::Coordinator(_, CoordinatorTimer::Markers(_)),
     "coordinator load" => Timer::Coordinator(_, CoordinatorTimer::Load),
+    "log mover" => Timer::CopyLog(_),
     "fetcher thread" => Timer::Continue(_, Thread::Fetcher, _),
     "network thread" => Timer::Continue(_, Thread::Network, _),
     "copy task" => Timer::Tier(_, TierTimer::Copy) | Timer::Continue(_, Thread::Copy, _),

@@ -185,6 +185,7 @@ impl Names<'_, '_> {
                     .text("delete", order.fate == Fate::Deleted)
                     .controller_is(End::Sender)
             }
+            Msg::OnlineDirectories(..) => request("BrokerHeartbeat"),
             Msg::AssignDirectory { partition, .. } => request("AssignReplicasToDirs").about(*partition),
             Msg::UpdateMetadata(_) | Msg::CloseChannel => {
                 request("UpdateMetadata").background().controller_is(End::Sender)

@@ -13,7 +13,7 @@ use crate::message::producing::Response;
 use crate::message::upgrade::{RegisterBroker, UpgradeMsg};
 use crate::message::{Msg, RequestedState, Standing};
 use crate::metadata::{Cluster, Record};
-use crate::state::broker::Stage;
+use crate::state::broker::{Life, Stage};
 use crate::terms::{
     BrokerEpoch, BrokerId, ClientId, Directory, Disk, End, LeaderEpoch, Node, Partition, Timer, TopicIndex,
     TopicSettings,
@@ -99,8 +99,13 @@ pub fn on_snapshot(mut at: BrokerSide<'_>, cx: &mut Context<'_>, cluster: &Clust
     if matches!(life.life.stage, Stage::Registering(_)) {
         life.life.stage = Stage::Loaded;
         life.life.timers.cancel(Timer::Retry);
-        beat(life, cx, RequestedState::Serve);
+        // Kafka asks to be unfenced only after it has loaded its logs, and by then it has usually reported their directories.
+        match cx.config().pace == TimeModel::Clock && cx.config().reports_directories(at.me) {
+            true => cx.arm(&mut life.life.timers, Timer::Heartbeat, Since::Now),
+            false => beat(life, cx, RequestedState::Serve),
+        }
     }
+    at.note_reported_directories();
     at.track_registration(cx);
 }
 
@@ -132,6 +137,7 @@ pub fn on_metadata(mut at: BrokerSide<'_>, cx: &mut Context<'_>, records: &[Reco
     if is_early {
         return at.forget_previous_registration();
     }
+    at.note_reported_directories();
     at.track_registration(cx);
     let own = at.image.0.broker(at.me).copied();
     let fenced = own.is_some_and(|own| own.epoch == at.life.epoch && own.is_fenced());
@@ -157,6 +163,15 @@ pub(crate) fn on_settings(at: BrokerSide<'_>, topic: TopicIndex, settings: Topic
 }
 
 impl BrokerSide<'_> {
+    /// Notes whether the metadata has the log directories that are online, so that heartbeats need not name them any more.
+    #[inline]
+    fn note_reported_directories(&mut self) {
+        if let Some(directories) = &mut self.life.directories {
+            let known = self.image.0.directories(self.me);
+            directories.are_reported = known.is_some_and(|known| known.online == directories.online_ids());
+        }
+    }
+
     /// Whether the broker has applied metadata, and so has loaded its logs, although it is not registered yet.
     fn has_early_metadata(&self, cx: &Context<'_>) -> bool {
         matches!(self.life.stage, Stage::Registering(_))
@@ -246,6 +261,9 @@ pub fn on_end(at: BrokerSide<'_>, cx: &mut Context<'_>, end: End) {
         }
         _ => clean.then_some(at.life.epoch),
     };
+    if let Some(directories) = &mut at.life.directories {
+        directories.close(at.life.clean_marker);
+    }
     at.life.host.is_amending = false;
     at.life.stage = Stage::Down;
     at.life.gave_up = end == End::Exit;
@@ -272,7 +290,10 @@ pub fn on_disk(at: LifeSide<'_>, _cx: &mut Context<'_>, disk: Disk) {
 /// Empties and formats the data folder: new directory id, no clean shutdown marker.
 pub fn on_wipe(at: LifeSide<'_>, _cx: &mut Context<'_>) {
     at.life.clean_marker = None;
-    at.life.directory = Directory(at.life.directory.0 + 1);
+    match &mut at.life.directories {
+        Some(directories) => directories.wipe(),
+        None => at.life.directory = Directory(at.life.directory.0 + 1),
+    }
     at.life.disk = Disk::Healthy;
     at.life.gave_up = false;
 }
@@ -308,7 +329,27 @@ fn leader_for_clients(at: &ImageSide<'_>, cx: &Context<'_>, partition: Partition
     Some((state.leader.filter(is_known)?, state.leader_epoch))
 }
 
+/// Names the log directories that are online, until the metadata has them (rule 17).
+#[inline]
+pub(crate) fn report_directories(life: &Life, cx: &mut Context<'_>, me: BrokerId) {
+    if let Some(directories) = &life.directories
+        && !directories.are_reported
+        && !life.timers.is_armed(Timer::Halt)
+        && !life.timers.is_frozen()
+        && cx.config().reports_directories(me)
+    {
+        cx.send(
+            Node::Controller,
+            Msg::OnlineDirectories(life.epoch, directories.online_ids()),
+        );
+    }
+}
+
 fn register(at: LifeSide<'_>, cx: &mut Context<'_>) {
+    // This start has failed to load its logs.
+    if at.life.directories.is_some() && at.life.timers.is_armed(Timer::Halt) {
+        return;
+    }
     if cx.config().has_zookeeper() {
         return zookeeper::connect(at.life, cx);
     }
@@ -328,6 +369,7 @@ fn register(at: LifeSide<'_>, cx: &mut Context<'_>) {
             })),
         };
         cx.send(Node::Controller, request);
+        report_directories(at.life, cx, at.me);
     }
 }
 
@@ -335,5 +377,6 @@ fn beat(at: LifeSide<'_>, cx: &mut Context<'_>, requested_state: RequestedState)
     if cx.config().has_zookeeper() {
         return zookeeper::ping(at.life, cx);
     }
+    report_directories(at.life, cx, at.me);
     cx.send(Node::Controller, Msg::Heartbeat(at.life.epoch, requested_state));
 }

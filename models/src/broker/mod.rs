@@ -7,11 +7,11 @@ use crate::state::broker::Image;
 use crate::state::{Slot, Value};
 use crate::terms::BrokerId;
 
-pub(crate) use lifecycle::on_settings;
 pub use lifecycle::{
     on_control_lost, on_disk, on_duplicate, on_end, on_heartbeat_due, on_heartbeat_response, on_isr_check, on_metadata,
     on_metadata_request, on_retry, on_snapshot, on_start, on_stop, on_topic_metadata, on_wipe,
 };
+pub(crate) use lifecycle::{on_settings, report_directories};
 pub use zookeeper::{
     ZkBrokerSide, on_controlled_shutdown_response, on_controller_lost, on_leave_due, on_update_metadata, on_zk_lost,
     on_zk_response, on_zk_stop,

@@ -9,6 +9,7 @@ use super::Relayed;
 use super::producing::Write;
 use super::upgrade::UpgradeCommand;
 use crate::metadata::PartitionState;
+use crate::terms::disks::LogCommand;
 use crate::terms::migration::MigrationCommand;
 use crate::terms::tiered::TierCommand;
 use crate::terms::{
@@ -74,7 +75,7 @@ pub enum Command {
     Relay(ClientId, BrokerId, Partition, Relayed),
     /// An application calls its producer, which has the rules of a library.
     Write(Write),
-    /// A broker moves its replica to another of its log directories (`AlterReplicaLogDirs`).
+    /// A broker replaces the log of its replica by a complete copy. Stored traces have this step for a move between log directories.
     MoveLog(Partition),
     /// A command for the tiered storage of a partition. It goes to a broker that may have a replica.
     Tier(Partition, TierCommand),
@@ -82,15 +83,20 @@ pub enum Command {
     Migration(MigrationCommand),
     /// An operator changes a release, a level or a registration.
     Upgrade(UpgradeCommand),
+    /// A command for the segments or the directory of a replica. It goes to the broker of that replica.
+    Log(Partition, LogCommand),
 }
 
 impl Command {
-    /// Whether the command goes to the controller. `DeleteRecords`, `MoveLog` and `Tier` go to a broker with a replica.
+    /// Whether the command goes to the controller. `DeleteRecords`, `MoveLog`, `Log` and `Tier` go to a broker with a replica.
     pub fn is_for_controller(&self) -> bool {
         if let Self::Upgrade(command) = self {
             return !command.is_for_host();
         }
-        !matches!(self, Self::DeleteRecords(..) | Self::MoveLog(_) | Self::Tier(..))
+        !matches!(
+            self,
+            Self::DeleteRecords(..) | Self::MoveLog(_) | Self::Log(..) | Self::Tier(..)
+        )
     }
 }
 
@@ -140,6 +146,7 @@ impl fmt::Display for Command {
             Self::DeleteRecords(partition, Some(offset)) => write!(f, "delete records of {partition} below {offset}"),
             Self::DeleteRecords(partition, None) => write!(f, "delete the records of {partition}"),
             Self::MoveLog(partition) => write!(f, "move {partition} to another log directory"),
+            Self::Log(partition, command) => write!(f, "{command} {partition}"),
             Self::Tier(partition, command) => write!(f, "{command} {partition}"),
             Self::Restore(states) => {
                 f.write_str("restore")?;

@@ -41,7 +41,7 @@ use alloc::vec::Vec;
 
 use serde::{Deserialize, Serialize};
 
-use crate::metadata::{Cluster, Record};
+use crate::metadata::{Cluster, DirectoryIds, Record};
 use crate::terms::{BrokerEpoch, BrokerId, Directory, LeaderEpoch, Offset, Partition, RecordId, TopicId, members};
 use zk_control::{LeaderAndIsr, StopReplica, UpdateMetadata};
 
@@ -225,6 +225,9 @@ pub enum Msg {
     Migration(Box<migration::MigrationMsg>),
     /// A registration or a change of voters during an upgrade.
     Upgrade(upgrade::UpgradeMsg),
+    /// A broker with several log directories names those that are online. In Kafka this is a part of its registration
+    /// (`logDirs`) and of its heartbeats (`offlineLogDirs`). New metadata is the response.
+    OnlineDirectories(BrokerEpoch, DirectoryIds),
 }
 
 impl Msg {
@@ -232,7 +235,7 @@ impl Msg {
     pub fn lane(&self) -> Lane {
         match self {
             Self::Register { .. } | Self::DuplicateRegistration => Lane::Control,
-            Self::Heartbeat(..) | Self::HeartbeatAnswer(..) => Lane::Control,
+            Self::Heartbeat(..) | Self::HeartbeatAnswer(..) | Self::OnlineDirectories(..) => Lane::Control,
             Self::Snapshot(_) | Self::Metadata(_) => Lane::Metadata,
             Self::AssignDirectory { partition, .. } => Lane::Alter(*partition),
             Self::AlterPartition(alter) => Lane::Alter(alter.partition),
@@ -308,7 +311,7 @@ impl Msg {
             Self::ZkAnswer(_) | Self::CloseChannel | Self::ControlledShutdownAnswer(_) => false,
             Self::Zab(msg) => msg.lane() == members::Lane::Ask,
             Self::ZkReply(..) => false,
-            Self::ZkTouch(..) => true,
+            Self::ZkTouch(..) | Self::OnlineDirectories(..) => true,
             Self::Migration(msg) => !matches!(**msg, migration::MigrationMsg::Response(_)),
             Self::Upgrade(msg) => msg.is_request(),
             Self::Call(call) => call.is_request(),

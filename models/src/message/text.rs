@@ -27,6 +27,10 @@ impl fmt::Display for Msg {
                 records.iter().try_for_each(|record| write!(f, " [{record}]"))
             }
             Self::AssignDirectory { directory, .. } => write!(f, "AssignReplicasToDirs {directory}"),
+            Self::OnlineDirectories(epoch, online) => {
+                write!(f, "Heartbeat {epoch} online")?;
+                online.iter().try_for_each(|directory| write!(f, " {directory}"))
+            }
             Self::AlterPartition(alter) => write!(f, "{alter}"),
             Self::Altered(altered) => match &altered.result {
                 Ok((isr, epoch)) => write!(f, "Altered isr {} {epoch}", Listed(isr)),

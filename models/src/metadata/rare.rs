@@ -1,12 +1,14 @@
 //! The parts of the metadata that most runs leave empty, behind one pointer.
 
+use alloc::collections::BTreeMap;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 use serde::{Deserialize, Serialize};
 
+use super::directories::BrokerDirectories;
 use super::versions::Versions;
-use crate::terms::{TopicId, TopicIndex};
+use crate::terms::{BrokerId, TopicId, TopicIndex};
 
 /// Searches copy the metadata often, so these parts take no room until they are used.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
@@ -17,6 +19,7 @@ pub(super) struct Parts {
     /// Deleted topics, ascending. Each has the topic id of the current or next topic of that name.
     pub(super) reborn: Vec<(TopicIndex, TopicId)>,
     pub(super) versions: Option<Versions>,
+    pub(super) directories: BTreeMap<BrokerId, BrokerDirectories>,
 }
 
 impl Rare {
@@ -28,6 +31,11 @@ impl Rare {
     #[inline]
     pub(super) fn versions(&self) -> Option<&Versions> {
         self.0.as_ref()?.versions.as_ref()
+    }
+
+    #[inline]
+    pub(super) fn directories(&self) -> Option<&BTreeMap<BrokerId, BrokerDirectories>> {
+        Some(&self.0.as_ref()?.directories)
     }
 
     /// The caller must leave a part that is not empty, so that equal metadata compares equal.

@@ -7,17 +7,19 @@ use alloc::sync::Arc;
 
 use sim_core::Since;
 
+use super::damage::{announce, missing_records};
 use super::session::is_omitted;
 use super::truncation::offset_truncation_state;
 use super::{PartitionSide, append};
 use crate::Context;
-use crate::config::Flush;
+use crate::config::{Flush, TimeModel};
 use crate::decisions::producers;
 use crate::message::{Fetch, FetchResult, Fetched, Msg};
 use crate::rules::{LongerFollower, Rules, TruncateOn, Truncation};
 use crate::state::continuation::NextStep;
 use crate::state::replica::{FetchState, Role};
-use crate::terms::{Batch, BrokerId, LeaderEpoch, Node, Offset, Thread, Timer, UncleanElection, supplied};
+use crate::terms::disks::{Damage, DiskEffect};
+use crate::terms::{Batch, BrokerId, Code, LeaderEpoch, Node, Offset, Thread, Timer, UncleanElection, supplied};
 
 /// Handles a fetch response. Kafka: `AbstractFetcherThread.processFetchRequest`.
 pub fn on_fetch_response(mut at: PartitionSide<'_>, cx: &mut Context<'_>, from: BrokerId, fetched: &Fetched) {
@@ -73,6 +75,7 @@ pub fn on_fetch_response(mut at: PartitionSide<'_>, cx: &mut Context<'_>, from: 
         FetchResult::Fenced(epoch) if *epoch == current_leader_epoch => following.fetch = FetchState::Failed,
         // The fetch was of an older epoch, and the follower has sent another one when it applied the new epoch.
         FetchResult::Fenced(_) if rules.truncate_on() == TruncateOn::EveryEpoch => {}
+        FetchResult::Error(Code::CorruptMessage | Code::OffsetOutOfRange) => at.retry_in_vain(cx),
         // Before KAFKA-7164 a new epoch of the same leader does not restart the fetcher, so it has to retry. So it does
         // after any other error, which usually means that one of the two brokers is behind in its metadata.
         FetchResult::Fenced(_) | FetchResult::Error(_) => {
@@ -87,9 +90,20 @@ fn exceeds_segment(cx: &mut Context<'_>, rules: Rules<'_>) -> bool {
     cx.supplied(supplied::LARGER_THAN_SEGMENT).is_some() && !rules.large_follower_append().is_on()
 }
 
-/// Whether a follower skips batches of a later leader epoch than its own. Only the race of KAFKA-18723 makes that matter.
+/// Whether a follower skips batches of a later leader epoch than its own. If fetches carry the epoch, only the race of
+/// KAFKA-18723 or a damaged epoch (rule 5) makes that matter.
 fn skips_later_epochs(rules: Rules<'_>) -> bool {
-    rules.send_race().is_open() && rules.fetched_batch_epoch().is_on()
+    (rules.send_race().is_open() || rules.fetch_epoch().is_on()) && rules.fetched_batch_epoch().is_on()
+}
+
+/// Whether the first batch of a response is cut off, because it is larger than the limit of the fetch (before KIP-74).
+fn exceeds_fetch(cx: &mut Context<'_>, rules: Rules<'_>) -> bool {
+    cx.supplied(supplied::LARGER_THAN_FETCH).is_some() && !rules.first_batch_whole().is_on()
+}
+
+/// Whether the offsets of a response go back (`OffsetsOutOfOrderException`). Only a damaged file has such batches.
+fn is_out_of_order(batches: &[Batch]) -> bool {
+    batches.windows(2).any(|pair| pair[1].base < pair[0].end())
 }
 
 /// Repeats the request that failed, after `replica.fetch.backoff.ms`.
@@ -132,7 +146,16 @@ impl PartitionSide<'_> {
             if exceeds_segment(cx, self.rules(cx)) || self.fetch_position().offset != self.log.end() {
                 return self.mark_partition_failed();
             }
+            if cx.config().pace == TimeModel::Clock && exceeds_fetch(cx, self.rules(cx)) {
+                return self.retry_in_vain(cx);
+            }
+            if is_out_of_order(batches) {
+                return self.mark_partition_failed();
+            }
             self.align_log_end_with(cx, first_batch.base);
+            if self.log.has_irregular_files() && self.log.fails_to_index(batches) {
+                return self.mark_partition_failed();
+            }
         }
         for batch in batches {
             // Before KAFKA-6003, a follower checks sequence numbers as a leader does, and can refuse a replicated batch.
@@ -162,7 +185,31 @@ impl PartitionSide<'_> {
         self.log.delete_below(leader_log_start_offset);
         debug_assert!((self.log.start()..=self.log.end()).contains(&self.log.high_watermark()));
         self.schedule_log_tasks(cx);
-        self.fetch(cx);
+        // No leader has reached the epoch of a damaged batch, so the next response begins with it again.
+        match batches
+            .first()
+            .is_some_and(|first| first.base >= self.log.end() && self.is_damaged_epoch(first.epoch))
+        {
+            true => self.retry_in_vain(cx),
+            false => self.fetch(cx),
+        }
+    }
+
+    /// Whether an epoch is so far ahead of this replica's that only a damaged batch can have it.
+    fn is_damaged_epoch(&self, epoch: LeaderEpoch) -> bool {
+        epoch.0 > self.replica.leader_epoch.0.saturating_add(Damage::EPOCH_RAISE / 2)
+    }
+
+    /// Repeats a fetch that fails again as long as the leader stays, because of its files (rule 4).
+    ///
+    /// Differs from Kafka: in a search, a follower that gets a damaged batch waits for the next leader epoch. Kafka retries for
+    /// ever, and a follower at the high watermark returns to the ISR with each retry. This can hide an ISR that flaps, but no loss,
+    /// because such a follower has all committed records.
+    fn retry_in_vain(&mut self, cx: &mut Context<'_>) {
+        match cx.config().pace {
+            TimeModel::Clock => self.back_off(cx),
+            TimeModel::Free => self.mark_partition_failed(),
+        }
     }
 
     /// Handles a response with a diverging epoch. It has a high watermark only if `truncation_race` is open.
@@ -205,7 +252,7 @@ impl PartitionSide<'_> {
     /// Makes the log end where the first batch of a response begins. A leader sends whole batches, so the first one begins
     /// before the fetch offset if that is inside it. Kafka: `Partition.appendRecordsToFollowerOrFutureReplica`.
     ///
-    /// Differs from Kafka: if the leader's first batch begins before the end of a follower's log, the follower
+    /// Differs from Kafka: if the leader's first batch begins before the end of a follower's log, a follower of 0.11 or later
     /// truncates and stores the whole batch. Kafka does so only if the log is empty (KAFKA-6975), and otherwise fails
     /// the replica until the next leader epoch. This can hide a follower that stays outside the ISR, after
     /// `Partition.appendRecordsToFollowerOrFutureReplica` has thrown. It needs logs whose batches have other bounds, so
@@ -217,6 +264,16 @@ impl PartitionSide<'_> {
         if self.log.end() == self.log.start() {
             // The empty log starts at the leader's log start offset, which `DeleteRecords` can put inside a batch.
             self.log.begin_at(base_offset);
+        } else if self.rules(cx).truncation() == Truncation::HighWatermark && !cx.config().is_earlier_model {
+            // Before KIP-101, the follower appends the batch behind those with the same offsets (KAFKA-3919).
+            let before = self.log.clone();
+            self.log.disregard_from(base_offset);
+            announce(
+                cx,
+                self.partition,
+                DiskEffect::Overlapped,
+                missing_records(&before, self.log),
+            );
         } else {
             self.truncate_to_leader(cx, base_offset);
         }
@@ -230,7 +287,7 @@ impl PartitionSide<'_> {
         leader_end_offset: Offset,
     ) {
         self.reset_fetch_position();
-        // The leader has deleted the records that the follower needs next. A log has no gaps, so the follower starts anew.
+        // The leader has deleted the records that the follower needs next, so the follower starts anew.
         if self.log.end() < leader_start_offset {
             self.log.begin_at(leader_start_offset);
             self.schedule_log_tasks(cx);
@@ -243,6 +300,11 @@ impl PartitionSide<'_> {
         // the rate of its requests differs.
         if leader_end_offset == self.log.end() && cx.supplied(supplied::LEADER_MOVED).is_some() {
             return self.back_off(cx);
+        }
+        // Before 3.9.1, a follower stores a batch with a damaged epoch, which the leader cannot place.
+        if leader_end_offset >= self.log.end() && self.log.last_epoch().is_some_and(|last| self.is_damaged_epoch(last))
+        {
+            return self.retry_in_vain(cx);
         }
         // Up to 2.0.0, a follower ahead of its leader halts the whole broker: without unclean elections it suggests a
         // loss of committed records, and the follower may have their last copy.

@@ -21,7 +21,7 @@
 use alloc::boxed::Box;
 use alloc::sync::Arc;
 
-use sim_core::{Arrival, Since, SmallVec};
+use sim_core::{Arrival, Since};
 
 use super::isr::maximal_isr;
 use super::session::omits_ignored_offsets;
@@ -33,7 +33,7 @@ use crate::message::{Command, Fetch, FetchResult, Fetched, Msg};
 use crate::metadata::PartitionState;
 use crate::rules::{TopicIdentity, Truncation};
 use crate::state::Slot;
-use crate::state::log::Log;
+use crate::state::log::{CorruptFile, FileSlice, Log};
 use crate::state::replica::{Peer, Role, Waiting};
 use crate::terms::{
     Acks, Batch, BrokerId, Brokers, ClientId, Code, Header, LeaderEpoch, Mark, Moment, Node, Offset, Partition,
@@ -87,6 +87,9 @@ pub(super) fn produce(
     // A duplicate is not appended, but it waits for the original, which may not be committed yet.
     if duplicate_offset.is_none() {
         let batch = Batch::new(base_offset, at.replica.leader_epoch, records.clone(), header);
+        if at.log.has_irregular_files() && at.log.fails_to_index(core::slice::from_ref(&batch)) {
+            return respond(cx, Err(Code::UnknownServerError));
+        }
         append(at.log, cx, partition, batch);
     }
     announce_if_deposed(at.image.0.partition(partition), cx, partition, at.replica.leader_epoch);
@@ -206,7 +209,10 @@ pub fn on_fetch(mut at: PartitionSide<'_>, cx: &mut Context<'_>, follower: Broke
     // follower's high watermark therefore lags, and a truncation to it can remove committed records (KIP-101).
     let high_watermark_to_send = at.log.high_watermark();
     let log_start_offset = at.log.start();
-    let batches = read_batches(at.log, cx, fetch.from);
+    // The exception comes before the fetch is counted, so this follower cannot return to the ISR (rules 1 and 4).
+    let Ok(slice) = read_batches(at.log, cx, fetch.from) else {
+        return at.refuse_fetch(cx, follower, fetch, FetchResult::Error(Code::CorruptMessage));
+    };
     let is_overdue = cx.arrival() == Arrival::Overdue;
     let changes_broker_epoch =
         is_overdue && at.follower_state(follower).and_then(|peer| peer.epoch) != fetch.broker_epoch;
@@ -224,7 +230,7 @@ pub fn on_fetch(mut at: PartitionSide<'_>, cx: &mut Context<'_>, follower: Broke
         return;
     };
     let Some(peer) = leading.peer_mut(follower) else { return };
-    if batches.is_empty() {
+    if slice.batches.is_empty() {
         // `replica.fetch.min.bytes` is 1, so the fetch waits for an append or for `replica.fetch.wait.max.ms`.
         peer.parked = Some(fetch.from);
         peer.told = fetch.known.or(peer.told);
@@ -234,25 +240,33 @@ pub fn on_fetch(mut at: PartitionSide<'_>, cx: &mut Context<'_>, follower: Broke
         peer.parked = None;
         peer.told = Some(high_watermark_to_send);
         at.replica.timers.cancel(Timer::FetchWait(at.partition, follower));
-        let result = FetchResult::Records {
-            batches,
-            high_watermark: high_watermark_to_send,
-            start: log_start_offset,
-        };
+        let result = fetch_result(slice, high_watermark_to_send, log_start_offset);
         at.send_records(cx, follower, fetch_response(fetch, result));
     }
 }
 
 /// Returns the batches for one response. Followers read up to the log end offset, not up to the high watermark.
-fn read_batches(log: &Log, cx: &mut Context<'_>, fetch_offset: Offset) -> SmallVec<[Batch; 1]> {
+fn read_batches(log: &Log, cx: &mut Context<'_>, fetch_offset: Offset) -> Result<FileSlice, CorruptFile> {
     // The model has no bytes, so a timed run supplies the number of batches that fit.
-    match cx.supplied(supplied::FETCH_BATCHES) {
-        Some(fitting) => {
-            // Kafka returns the first batch even if it exceeds the limit, so that the follower makes progress (KIP-74).
-            let count = fitting.max(1) as usize;
-            log.read_from(fetch_offset).iter().take(count).cloned().collect()
-        }
-        None => log.read(fetch_offset, cx.config().fetch_batches),
+    let most = match cx.supplied(supplied::FETCH_BATCHES) {
+        // Kafka returns the first batch even if it exceeds the limit, so that the follower makes progress (KIP-74).
+        Some(fitting) => fitting.max(1) as usize,
+        None => usize::from(cx.config().fetch_batches),
+    };
+    log.read_slice(fetch_offset, most)
+}
+
+/// Returns the result that a follower gets for these batches. It rejects a whole response with an invalid one (rule 4), so the
+/// model sends the error in place of the bytes.
+#[inline]
+pub(super) fn fetch_result(slice: FileSlice, high_watermark: Offset, start: Offset) -> FetchResult {
+    match slice.first_invalid {
+        Some(_) => FetchResult::Error(Code::CorruptMessage),
+        None => FetchResult::Records {
+            batches: slice.batches,
+            high_watermark,
+            start,
+        },
     }
 }
 
@@ -364,7 +378,10 @@ impl PartitionSide<'_> {
 
     /// The error for a request that only a leader serves. Kafka: `ReplicaManager.getPartitionOrError`.
     pub(super) fn why_not_leader(&self) -> Code {
-        reader::why_not_leader(self.cluster(), self.partition)
+        match self.replica.has_failed_log {
+            true => Code::StorageError,
+            false => reader::why_not_leader(self.cluster(), self.partition),
+        }
     }
 
     /// Returns the response to a fetch that gets no records, as an error.
@@ -423,6 +440,14 @@ impl PartitionSide<'_> {
         // This comes after the divergence, because a longer log must be truncated by its epochs, not to the log end.
         if fetch.from > self.log.end() {
             return Err(out_of_range);
+        }
+        // The leader cannot find its high watermark in a local segment (KAFKA-16452). Kafka 3.7:
+        // `UnifiedLog.fetchHighWatermarkMetadata`.
+        //
+        // Differs from Kafka: up to 3.7, a leader refuses fetches for a high watermark in the remote store only after a fault of
+        // its checkpoint file. In Kafka, a file that a crash has left outdated is enough. This hides that form of KAFKA-16452.
+        if self.log.has_lost_high_watermark() && !self.rules(cx).remote_high_watermark().is_on() {
+            return Err(FetchResult::Error(Code::OffsetOutOfRange));
         }
         // The records are only in the remote store (KIP-405). Kafka: `ReplicaManager.handleOffsetOutOfRangeError`.
         if fetch.from < self.log.local_base() {
@@ -513,8 +538,8 @@ impl PartitionSide<'_> {
 
     /// Raises the high watermark to the smallest log end offset in the maximal ISR. Kafka: `Partition.maybeIncrementLeaderHW`.
     ///
-    /// Differs from Kafka: only members of the ISR, including proposed ones, hold the high watermark back. In Kafka, so
-    /// does a replica that has recently caught up. That wait in `Partition.maybeIncrementLeaderHW` only lowers the high
+    /// Differs from Kafka: only members of the ISR, including proposed ones, hold the high watermark back, and with a clock
+    /// a follower whose log directory has failed. In Kafka, so does any replica that has recently caught up. That wait in `Partition.maybeIncrementLeaderHW` only lowers the high
     /// watermark, and ends after `replica.lag.time.max.ms`, so it hides no loss. It can hide a write that times out,
     /// and a loss of the model can need a longer delay in Kafka.
     pub(super) fn maybe_increment_high_watermark(&mut self, cx: &mut Context<'_>) {
@@ -522,6 +547,10 @@ impl PartitionSide<'_> {
         if self.awaits_stopped_follower(cx) {
             return;
         }
+        let has_several_directories = cx.config().disks.directories > 1;
+        let offline_end = has_several_directories
+            .then(|| self.end_of_offline_followers(cx))
+            .flatten();
         let rules = self.rules(cx);
         let min_isr = self.effective_min_isr(cx);
         let Role::Leader(leading) = &self.replica.role else {
@@ -533,7 +562,7 @@ impl PartitionSide<'_> {
             return;
         }
         let maximal_isr = maximal_isr(rules, leading);
-        let mut new_high_watermark = self.log.end();
+        let mut new_high_watermark = self.log.end().min(offline_end.unwrap_or(Offset(u32::MAX)));
         for (_, peer) in leading.peers.iter().filter(|(id, _)| maximal_isr.contains(id)) {
             // A member that has not fetched from this leader yet has the offset -1 in Kafka, and blocks any progress.
             let Some(follower_end_offset) = peer.end else { return };

@@ -2,6 +2,7 @@
 //! `ReplicaFetcherThread`.
 
 pub mod connection;
+pub(crate) mod damage;
 mod follower;
 mod isr;
 mod later;

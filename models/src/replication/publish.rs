@@ -2,6 +2,7 @@
 
 use sim_core::{Since, Tear, Trust};
 
+use super::damage::apply_deferred_faults;
 use super::purgatory::{fail_delayed_fetches, fail_delayed_produces};
 use super::{PartitionSide, ReplicaSide};
 use crate::Context;
@@ -52,6 +53,9 @@ pub(crate) fn on_publish_snapshot(at: StoppingSide<'_>, cx: &mut Context<'_>) {
 fn publish(mut at: PartitionSide<'_>, cx: &mut Context<'_>, delta: Delta) {
     let partition = at.partition;
     let image = at.image;
+    if at.replica.has_failed_log {
+        return;
+    }
     let Some(state) = image.0.partition(partition) else {
         if at.cluster().is_gone(cx.config().placed(partition).topic) {
             at.drop_replica(cx);
@@ -154,9 +158,15 @@ pub(super) fn wait_for_leader(replica: &mut Replica, cx: &mut Context<'_>, parti
 ///
 /// Differs from Kafka: a power loss keeps the flushed batches and possibly some later ones, and the first lost batch
 /// may be torn. Small files, such as the epoch cache and the clean-shutdown marker, are durable as soon as they are
-/// written. On a real disk, any unflushed page can be lost. This can hide a log with a gap (`segment-gap`), and an
+/// written. On a real disk, any unflushed page can be lost. This can hide records that survive behind a gap, and an
 /// epoch cache or a marker that does not match its log.
 pub fn on_end(at: ReplicaSide<'_>, cx: &mut Context<'_>, end: End) {
+    // A log in a failed directory is neither flushed nor closed.
+    let end = if at.replica.has_failed_log && end == End::Clean {
+        End::Kill
+    } else {
+        end
+    };
     let down = at.replica.role == Role::Offline;
     let waits = down && at.replica.timers.is_armed(Timer::Checkpoint(at.partition));
     *at.replica = Replica::default();
@@ -180,10 +190,11 @@ pub fn on_end(at: ReplicaSide<'_>, cx: &mut Context<'_>, end: End) {
             let lost = cx.choose("unflushed batches lost", at_risk + 1) as usize;
             let torn = lost > 0 && cx.choose("the first of them torn", 2) == 1;
             let before = at.log.clone();
-            at.log
-                .journal_mut()
-                .lose_power(lost, if torn { Tear::Torn } else { Tear::Clean });
+            at.log.lose_power(lost, if torn { Tear::Torn } else { Tear::Clean });
             cx.announce(lost_since(at.partition, &before, at.log));
+            if at.log.can_end_with_gap() && cx.choose("the file of the next segment survives", 2) == 1 {
+                at.log.end_with_gap();
+            }
         }
     }
     // A log does not remember how its process ended, so this part of the next start happens now.
@@ -192,6 +203,7 @@ pub fn on_end(at: ReplicaSide<'_>, cx: &mut Context<'_>, end: End) {
         at.log.recover_epochs();
     }
     at.log.forget_memory();
+    apply_deferred_faults(at.log, cx, at.partition);
 }
 
 /// Empties the data folder.
@@ -255,7 +267,9 @@ impl PartitionSide<'_> {
         let Some(own) = self.cluster().broker(self.me) else {
             return;
         };
-        if !self.cluster().is_placed(partition, self.me) && self.rules(cx).directories().is_on() {
+        // With several directories, a step of its own does this.
+        let has_one = cx.config().disks.directories == 1;
+        if has_one && !self.cluster().is_placed(partition, self.me) && self.rules(cx).directories().is_on() {
             let (epoch, directory) = (own.epoch, own.directory);
             cx.send(
                 Node::Controller,
@@ -456,8 +470,8 @@ impl PartitionSide<'_> {
         }
         self.finish_reads(cx);
         if let Role::Leader(_) = self.replica.role {
-            // The high watermark file is still due, and so is the end of the process.
-            let stays = |timer| matches!(timer, Timer::Checkpoint(_) | Timer::Exit(_));
+            // The high watermark file is still due, and so are the end of the process and a move.
+            let stays = |timer| matches!(timer, Timer::Checkpoint(_) | Timer::Exit(_) | Timer::CopyLog(_));
             self.replica.timers.cancel_where(|timer| !stays(timer));
         }
         self.replica.timers.cancel(Timer::FetchBackoff(self.partition));

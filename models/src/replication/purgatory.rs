@@ -7,13 +7,14 @@ use alloc::sync::Arc;
 use sim_core::{Since, SmallVec};
 
 use super::isr::awaits_broker_epoch;
-use super::leader::send_produce_response;
+use super::leader::{fetch_result, send_produce_response};
 use super::{PartitionSide, ReplicaSide};
 use crate::Context;
 use crate::config::TimeModel;
 use crate::fact::Fact;
 use crate::message::{FetchResult, Fetched, Msg};
 use crate::rules::Rules;
+use crate::state::log::CorruptFile;
 use crate::state::replica::{Leading, Role, Waiting};
 use crate::terms::{BrokerId, Brokers, ClientId, Code, LeaderEpoch, Node, Partition, Thread, Timer, TopicId};
 
@@ -181,10 +182,9 @@ impl PartitionSide<'_> {
         let Some(peer) = leading.peer_mut(follower) else { return };
         let Some(fetch_offset) = peer.parked.take() else { return };
         peer.told = Some(high_watermark);
-        let result = FetchResult::Records {
-            batches: self.log.read(fetch_offset, cx.config().fetch_batches),
-            high_watermark,
-            start: self.log.start(),
+        let result = match self.log.read_slice(fetch_offset, cx.config().fetch_batches.into()) {
+            Ok(slice) => fetch_result(slice, high_watermark, self.log.start()),
+            Err(CorruptFile) => FetchResult::Error(Code::CorruptMessage),
         };
         let response = Fetched {
             partition: self.partition,

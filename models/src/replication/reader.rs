@@ -60,7 +60,52 @@ impl<'a> Reader<'a> {
             return self.fetch_remote(wanted);
         }
         let end = self.log.high_watermark();
-        Ok(self.between(wanted.start, wanted.end.min(end), end))
+        if self.log.has_irregular_files() {
+            return self.fetch_irregular(wanted);
+        }
+        // A read skips missing offsets (rule 2).
+        let next_base = self
+            .log
+            .read_from(wanted.start)
+            .first()
+            .map_or(wanted.start, |batch| batch.base);
+        let skipped = next_base.0.saturating_sub(wanted.start.0);
+        Ok(self.between(wanted.start, Offset(wanted.end.0.saturating_add(skipped)).min(end), end))
+    }
+
+    /// Returns the records that a Java consumer takes from a damaged log: those before the first invalid batch (rule 3), and of
+    /// those only the ones whose offsets rise. Kafka: `CompletedFetch.nextFetchedRecord`.
+    #[cold]
+    fn fetch_irregular(&self, wanted: Range<Offset>) -> Result<Visible, Code> {
+        let end = self.log.high_watermark();
+        let mut visible = self.between(wanted.start, wanted.start, end);
+        // The read ends at the position of the high watermark in the file, whatever offsets the batches before it have.
+        let committed = self
+            .log
+            .read_from(wanted.start)
+            .partition_point(|batch| batch.base < end);
+        if committed == 0 {
+            return Ok(visible);
+        }
+        let slice = self
+            .log
+            .read_slice(wanted.start, committed)
+            .map_err(|_| Code::CorruptMessage)?;
+        if slice.first_invalid == Some(0) {
+            return Err(Code::CorruptMessage);
+        }
+        let has_epochs = self.config.topic_of(self.partition).format == MessageFormat::WithEpochs;
+        let (mut next, most) = (wanted.start, wanted.end.0.saturating_sub(wanted.start.0) as usize);
+        for batch in &slice.batches[..slice.first_invalid.unwrap_or(slice.batches.len())] {
+            for (offset, record) in batch.offsets() {
+                if offset >= next && visible.records.len() < most {
+                    visible.records.push((offset, record));
+                    visible.last_epoch = has_epochs.then_some(batch.epoch);
+                    next = offset.plus(1);
+                }
+            }
+        }
+        Ok(visible)
     }
 
     /// Returns the records in this range from one remote segment. Kafka: `DelayedRemoteFetch`.

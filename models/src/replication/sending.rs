@@ -13,7 +13,7 @@ impl PartitionSide<'_> {
     #[inline]
     pub(super) fn send_records(&mut self, cx: &mut Context<'_>, follower: BrokerId, response: Fetched) {
         let has_records = matches!(&response.result, FetchResult::Records { batches, .. } if !batches.is_empty());
-        if has_records && self.rules(cx).send_race().is_open() {
+        if has_records && self.rules(cx).send_race().is_open() && !self.log.has_irregular_files() {
             return self.continue_later(cx, Thread::Network, follower, NextStep::SendRecords(response));
         }
         cx.send(Node::Broker(follower), Msg::Fetched(Arc::new(response)));

@@ -2,8 +2,8 @@
 
 use super::{
     BounceDetection, ExpiredController, Features, FollowerState, HwRecheck, IsrAuthority, IsrCasFailure, IsrEligible,
-    IsrOrder, LongerFollower, ReadBounds, ReassignmentCompletion, RedirectBy, RedirectTo, StrayCleanup, Switch,
-    TopicIdentity, TruncateOn, Truncation, UncleanShutdown, ZkWriteFencing,
+    IsrOrder, LongerFollower, ReadBounds, ReassignmentCompletion, RecoveryErrors, RedirectBy, RedirectTo, StrayCleanup,
+    Switch, TopicIdentity, TruncateOn, Truncation, UncleanShutdown, ZkWriteFencing,
 };
 
 impl Features {
@@ -40,11 +40,12 @@ impl Features {
         ..Self::KRAFT_4_1
     };
 
-    /// Rules of 3.9: eligible leader replicas are not available with stable settings.
+    /// Rules of 3.9: eligible leader replicas are not available with stable settings, and a full disk empties no segment.
     pub const KRAFT_3_9: Self = Self {
         unclean_shutdown: UncleanShutdown::Ignored,
         fenced_sessions: Switch::Off,
         periodic_tasks: Switch::Off,
+        recovery_errors: RecoveryErrors::FailDirectory,
         activation_skips_fenced: Switch::On,
         ..Self::KRAFT_4_0
     };
@@ -64,6 +65,7 @@ impl Features {
     pub const KRAFT_3_7: Self = Self {
         reassignment_completion: ReassignmentCompletion::AnyTarget,
         remote_start_largest: Switch::Off,
+        remote_high_watermark: Switch::Off,
         ..Self::KRAFT_3_8
     };
 
@@ -157,6 +159,7 @@ impl Features {
         leader_in_errors: Switch::Off,
         growing_backoff: Switch::Off,
         stop_replica_same_epoch: Switch::Off,
+        recovery_errors: RecoveryErrors::MarkClean,
         ..Self::ZK_3_9
     };
 
@@ -242,6 +245,7 @@ impl Features {
         longer_follower: LongerFollower::Truncate,
         hw_file_complete: Switch::Off,
         isr_cas_failure: IsrCasFailure::RetrySame,
+        first_batch_whole: Switch::Off,
         ..Self::ZK_0_10
     };
 

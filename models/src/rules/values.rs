@@ -36,6 +36,45 @@ switch_values! {
 }
 
 switch_values! {
+    /// How a start reacts to an I/O error in the recovery of a log (KAFKA-13773).
+    #[non_exhaustive]
+    pub enum RecoveryErrors {
+        /// The broker shuts down, and writes a clean shutdown marker for the logs that it has not recovered (up to 3.2.0).
+        MarkClean = "mark-clean",
+        /// The log directory fails (3.2.1 to 3.9).
+        FailDirectory = "fail-directory",
+        /// The broker empties the segment, and deletes all later ones (4.0).
+        EmptySegment = "empty-segment",
+    }
+}
+
+switch_values! {
+    /// What a broker does with a replica in an offline log directory (KAFKA-16157, KAFKA-16234).
+    #[non_exhaustive]
+    pub enum OfflineReplicas {
+        /// It stays offline even if its topic is deleted and created again, and the controller never learns that (3.7.0).
+        BlockNewTopic = "block-new-topic",
+        /// The broker creates an empty log in another directory (between the two fixes).
+        Recreate = "recreate",
+        /// It stays offline until the directory is repaired, replaced or dropped (3.7.1).
+        Wait = "wait",
+    }
+}
+
+switch_values! {
+    /// What a start does with the copy of a moving replica if the metadata already has the new directory (KAFKA-16082).
+    #[non_exhaustive]
+    pub enum AbandonedCopy {
+        /// Nothing. If the old directory has failed, the replica begins empty (3.7.0).
+        Ignored = "ignored",
+        /// The copy replaces the log, even if that has more records (3.7.1).
+        Adopted = "adopted",
+        /// The copy replaces only a log that is not available. No release does this.
+        AdoptedWithoutLog = "adopted-without-log",
+    }
+}
+
+switch_values! {
     /// How a follower finds the truncation offset (KIP-101, KIP-279, KIP-595).
     pub enum Truncation {
         /// Truncates to its own high watermark on every leader change (before KIP-101).

@@ -1,8 +1,11 @@
 //! The state of a broker: its process and disk, its metadata, and the controller that it follows.
 
+use alloc::boxed::Box;
+
 use serde::{Deserialize, Serialize};
 use sim_core::Timers;
 
+use super::directories::LogDirectories;
 use super::host::Host;
 use crate::message::zk_control::Sender;
 use crate::metadata::Cluster;
@@ -32,6 +35,8 @@ pub struct Life {
     pub timers: Timers<Timer>,
     /// The installed release.
     pub host: Host,
+    /// The log directories. `None` stands for one that works, with `directory` and `clean_marker`.
+    pub directories: Option<Box<LogDirectories>>,
 }
 
 /// The lifecycle stage of a broker.
@@ -56,6 +61,18 @@ impl Life {
     /// Whether the process is running.
     pub fn is_up(&self) -> bool {
         self.stage != Stage::Down
+    }
+
+    /// The log directories. The first call creates so many.
+    pub(crate) fn directories_mut(&mut self, count: u8) -> &mut LogDirectories {
+        let (first, marker) = (self.directory, self.clean_marker);
+        self.directories
+            .get_or_insert_with(|| Box::new(LogDirectories::new(count, first, marker)))
+    }
+
+    /// Whether the next process would end by itself, as the last one did.
+    pub fn would_fail_again(&self) -> bool {
+        self.host.would_fail_again() || self.directories.as_ref().is_some_and(|own| own.would_fail_again)
     }
 }
 

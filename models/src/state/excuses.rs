@@ -11,6 +11,7 @@ use core::fmt;
 use serde::{Deserialize, Serialize};
 
 use super::promises::{Commitment, Copies, Promises};
+use super::silent_damage::SilentDamage;
 use crate::fact::{Limit, Stored};
 use crate::terms::{BrokerId, Brokers, Choice, LeaderEpoch, Offset, RecordId};
 
@@ -28,6 +29,9 @@ pub enum Excuse {
     },
     /// A replica that was not in sync was elected after the commit.
     UncleanElection,
+    /// The disk of this broker has damaged or lost the record without an error. Kafka promises nothing then, so other properties
+    /// report how far the damage spreads.
+    SilentDamage { broker: BrokerId },
 }
 
 impl fmt::Display for Excuse {
@@ -43,6 +47,10 @@ impl fmt::Display for Excuse {
                  leader, broker {leader}, was elected without it"
             ),
             Self::UncleanElection => f.write_str("a replica that was not in sync was elected"),
+            Self::SilentDamage { broker } => write!(
+                f,
+                "Kafka does not notice silent damage, as on the disk of broker {broker}"
+            ),
         }
     }
 }
@@ -112,13 +120,36 @@ pub(super) struct Failures {
     /// The `min.insync.replicas` and the number of replicas that an operator has asked for. A leader may not know them yet.
     asked_minimum: Option<u8>,
     asked_replicas: Option<u8>,
+    pub(super) silent: SilentDamage,
 }
 
 impl Failures {
     /// Returns the excuse for the loss of a record, if there is one now.
     pub(super) fn excuse(&self, promises: &Promises, offset: Offset, record: RecordId) -> Option<Excuse> {
         let destroyed = copies_of(promises, offset, record).and_then(destroyed);
-        destroyed.or_else(|| self.forfeited.get(&(offset, record)).copied())
+        let forfeited = || self.forfeited.get(&(offset, record)).copied();
+        let damaged = || self.silent.brokers_of(offset, record).next();
+        destroyed
+            .or_else(forfeited)
+            .or_else(|| damaged().map(|broker| Excuse::SilentDamage { broker }))
+    }
+
+    /// Returns the committed records whose excuse is silent damage, including those that another record has replaced.
+    pub(super) fn damaged_records(&self, promises: &Promises) -> Vec<(Stored, Brokers)> {
+        let was_committed = |stored: &Stored| {
+            promises.committed_at(stored.offset) == Some(stored)
+                || self.forfeited.contains_key(&(stored.offset, stored.record))
+        };
+        let is_reported = |stored: &Stored| {
+            let excuse = self.excuse(promises, stored.offset, stored.record);
+            stored.offset >= promises.purged
+                && was_committed(stored)
+                && matches!(excuse, Some(Excuse::SilentDamage { .. }))
+        };
+        let records = self.silent.records().filter(is_reported);
+        records
+            .map(|stored| (stored, self.silent.brokers_of(stored.offset, stored.record).collect()))
+            .collect()
     }
 
     /// Notes the unclean shutdown of a broker.

@@ -11,7 +11,8 @@ pub use super::excuses::Excuse;
 use super::excuses::{Decision, Failures};
 pub use super::promises::{Commitment, Copies, Promise, Promises};
 use crate::config::Config;
-use crate::fact::{Fact, Stored};
+use crate::fact::{DiskFact, Fact, Stored};
+use crate::terms::disks::DiskEffect;
 use crate::terms::{BrokerId, Brokers, Choice, LeaderEpoch, Node, Offset, Partition, RecordId};
 
 /// The promises about all partitions.
@@ -65,6 +66,18 @@ impl Ledger {
         offset < promises.purged
             || promises.gave_way.contains(&offset)
             || current.is_some_and(|stored| self.excuse(partition, offset, stored.record).is_some())
+    }
+
+    /// The brokers whose files of this partition have had silent damage.
+    pub fn damaged_brokers(&self, partition: Partition) -> impl Iterator<Item = BrokerId> + '_ {
+        let failures = self.remarks.failures.get(&partition);
+        failures.into_iter().flat_map(|failures| failures.silent.brokers())
+    }
+
+    /// The committed records whose only excuse is silent damage, each with the brokers whose disks have damaged it.
+    pub fn damaged_records(&self, partition: Partition) -> Vec<(Stored, Brokers)> {
+        let failures = self.remarks.failures.get(&partition);
+        failures.map_or_else(Vec::new, |failures| failures.damaged_records(self.promises(partition)))
     }
 
     /// Whether a fact is about a topic that was deleted meanwhile.
@@ -137,6 +150,7 @@ impl Ledger {
                 ..
             } => self.of(*partition).delivered(records, *end),
             Fact::Lost { partition, records, .. } => self.lose(node, *partition, records),
+            Fact::Disk(partition, fact) => self.note_disk(node, *partition, fact),
             Fact::Deleted(partition) => {
                 self.remarks.failures.remove(partition);
                 self.of(*partition).bury();
@@ -171,6 +185,16 @@ impl Ledger {
                 failures.lose(promises, broker, *stored);
             }
         });
+    }
+
+    fn note_disk(&mut self, node: Node, partition: Partition, fact: &DiskFact) {
+        let Node::Broker(broker) = node else { return };
+        if fact.effect.is_silent_damage() {
+            self.with_failures(partition, |failures, _| failures.silent.add(broker, &fact.records));
+        } else if fact.effect == DiskEffect::EmptiedOnFullDisk {
+            // The controller has not heard of this process yet. But no fault has destroyed a copy, so this excuses nothing.
+            self.lossy.insert(broker);
+        }
     }
 
     fn crash(&mut self, node: Node) {

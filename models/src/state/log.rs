@@ -1,23 +1,31 @@
 //! The log of one replica: batches, leader epochs, high watermark, log start offset, and their state on disk.
 
+mod faults;
+mod files;
+mod recovery;
+mod rolling;
+mod segments;
 mod tiered;
 
 use alloc::boxed::Box;
 
 use serde::{Deserialize, Serialize};
-use sim_core::{File, Journal, SmallVec, Trust};
+use sim_core::{File, Journal, SmallVec, Tear, Trust};
 
 use super::sums::{Derived, LogSums};
-use super::tiered::LocalSegments;
+use crate::terms::disks::Damage;
 use crate::terms::{LeaderEpoch, Offset, RecordId, Records, TopicId};
+
+pub use files::{CorruptFile, FileEntry, FileSlice, Index, SegmentFile};
+pub(crate) use recovery::{FailedSnapshot, LoadFailure, Startup};
+pub use segments::{LocalSegment, LocalSegments, TextFile};
 
 pub use crate::terms::Batch;
 
 /// A partition's log on one broker. Kafka: `UnifiedLog`, `LeaderEpochFileCache`.
 ///
-/// Differs from Kafka: replication and recovery treat a log as one segment without gaps, unless it is tiered. Recovery
-/// begins at the flushed end, whereas Kafka begins at the start of a segment. This hides `segment-gap`, and can hide
-/// other losses at the bounds of segments.
+/// Differs from Kafka: in a search, a log is one segment unless it is tiered or the budget `roll` allows more. Without that
+/// budget, this hides `segment-gap`, and can hide other losses at the bounds of segments.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
 pub struct Log {
     journal: Journal<Batch>,
@@ -41,6 +49,7 @@ pub struct Log {
     /// once a minute. This can hide deleted records that return after a crash. A truncation below the log start offset
     /// lowers it on disk at once, which hides the first sequence of the loss `kept-log-start`.
     saved_start: Offset,
+    /// The segments, and the faults of the files. `None` stands for one intact segment.
     segments: Option<Box<LocalSegments>>,
     #[serde(skip)]
     sums: Derived<LogSums>,
@@ -59,8 +68,11 @@ pub struct Outline {
 }
 
 impl Log {
-    /// Returns the summary of the log. `None` between a power loss and the recovery of the log.
+    /// Returns the summary of the log. `None` between a power loss and the recovery of the log, and for damaged files.
     pub fn outline(&self) -> Option<Outline> {
+        if self.has_irregular_files() {
+            return None;
+        }
         let Self {
             journal,
             epochs,
@@ -123,10 +135,21 @@ impl Log {
     }
 
     /// The log end offset (LEO).
+    #[inline]
     pub fn end(&self) -> Offset {
-        self.batches()
-            .last()
-            .map_or_else(|| self.start.max(self.local_base()), Batch::end)
+        self.end_after(self.batches())
+    }
+
+    /// The log end offset if these are the batches.
+    #[inline]
+    fn end_after(&self, batches: &[Batch]) -> Offset {
+        let last_end = batches.last().map(Batch::end);
+        match &self.segments {
+            None => last_end.unwrap_or(self.start),
+            Some(segments) => last_end
+                .unwrap_or(self.start.max(self.local_base()))
+                .max(segments.gap_end),
+        }
     }
 
     /// The log start offset.
@@ -160,8 +183,10 @@ impl Log {
         (self.start, self.high_watermark) = (start, start);
         match &mut self.segments {
             // The first segment of a tiered log says nothing about its start. Only the checkpoint file does.
-            Some(segments) => (**segments, self.saved_start) = (LocalSegments::new(start), self.saved_start.min(start)),
-            None => self.saved_start = start,
+            Some(segments) if segments.is_tiered => {
+                (**segments, self.saved_start) = (LocalSegments::new(start), self.saved_start.min(start));
+            }
+            Some(_) | None => (self.segments, self.saved_start) = (None, start),
         }
     }
 
@@ -200,6 +225,13 @@ impl Log {
 
     /// The batch with this offset, if it is readable.
     pub fn batch_at(&self, offset: Offset) -> Option<&Batch> {
+        let batch = self.batch_covering(offset)?;
+        let is_readable = matches!(self.damage_at(batch.base), Some(Damage::Epoch) | None);
+        is_readable.then_some(batch)
+    }
+
+    /// The batch that the broker has written for this offset, even if it is damaged since.
+    pub fn batch_covering(&self, offset: Offset) -> Option<&Batch> {
         let readable = self.journal.readable();
         let at = readable.partition_point(|batch| batch.end() <= offset);
         readable.get(at).filter(|batch| batch.base <= offset)
@@ -217,7 +249,7 @@ impl Log {
     pub fn forget_below(&mut self, offset: Offset) -> Offset {
         let below = offset.min(self.saved_start);
         let count = self.journal.readable().partition_point(|batch| batch.end() <= below);
-        if !self.journal.is_torn() {
+        if !self.journal.is_torn() && !self.has_irregular_files() {
             self.journal.forget_first(count);
             self.sums.0.renew(self.journal.entries());
         }
@@ -226,10 +258,7 @@ impl Log {
 
     /// The offset after the last readable record. A torn batch makes all later ones unreadable.
     pub fn readable_end(&self) -> Offset {
-        self.journal
-            .readable()
-            .last()
-            .map_or_else(|| self.start.max(self.local_base()), Batch::end)
+        self.end_after(self.journal.readable())
     }
 
     /// The record at this offset, and its leader epoch.
@@ -238,15 +267,15 @@ impl Log {
         Some((batch.records[(offset.0 - batch.base.0) as usize], batch.epoch))
     }
 
-    /// Returns at most `most` readable batches, starting with the one that contains `from`.
+    /// Returns the batches of [`Log::read_slice`], or none if that fails.
     ///
-    /// Differs from Kafka: a fetch from the offset of a torn batch returns no records. Kafka returns an error, and the
+    /// Differs from Kafka: a fetch from the offset of a batch that a power loss has torn returns no records. Kafka returns an error, and the
     /// follower retries for ever. This can hide an error of a consumer. The follower makes no progress in either.
     pub fn read(&self, from: Offset, most: u8) -> SmallVec<[Batch; 1]> {
-        self.read_from(from).iter().take(usize::from(most)).cloned().collect()
+        self.read_slice(from, most.into()).unwrap_or_default().batches
     }
 
-    /// Returns all readable batches, starting with the one that contains `from`.
+    /// Returns the batches that the broker counts, from the first one that reaches `from` up to a torn one.
     pub fn read_from(&self, from: Offset) -> &[Batch] {
         let readable = self.journal.readable();
         &readable[readable.partition_point(|batch| batch.end() <= from)..]
@@ -278,7 +307,11 @@ impl Log {
     /// Appends a batch of a message format without epochs. The batch still has its epoch for properties, but the epoch
     /// cache ignores it.
     pub fn append_without_epoch(&mut self, batch: Batch) {
-        assert_eq!(batch.base, self.end(), "a log has no gaps");
+        assert!(batch.base >= self.end(), "the offsets of a log rise");
+        // A follower copies the gaps of its leader (rule 2).
+        if self.segments.is_some() || batch.base > self.end() {
+            self.segments_mut().gap_end = Offset::ZERO;
+        }
         self.sums.0.append(self.journal.entries(), &batch);
         self.journal.append(batch);
     }
@@ -337,12 +370,10 @@ impl Log {
         }
         let cuts = to < self.end();
         self.start = self.start.min(to);
-        if cuts {
-            let keep = self.batches().partition_point(|batch| batch.end() <= to);
-            // Batches that end before the log start offset are unreadable.
-            let readable = keep > 0 && self.batches()[keep - 1].end() >= self.start;
-            self.keep(if readable { keep } else { 0 });
-            self.truncate_segments();
+        if cuts && self.segments.is_some() {
+            self.truncate_in_segments(to);
+        } else if cuts {
+            self.truncate_journal(to);
         }
         if self.epochs.last().is_some_and(|(_, begun)| *begun >= to) {
             self.epochs.retain(|(_, begun)| *begun < to);
@@ -354,10 +385,37 @@ impl Log {
         }
     }
 
+    fn truncate_journal(&mut self, to: Offset) {
+        let keep = self.batches().partition_point(|batch| batch.end() <= to);
+        // Batches that end before the log start offset are unreadable.
+        let readable = keep > 0 && self.batches()[keep - 1].end() >= self.start;
+        self.keep(if readable { keep } else { 0 });
+    }
+
+    /// Truncates a log with segments. If the offset is in a gap, the log ends there all the same (rule 5).
+    fn truncate_in_segments(&mut self, to: Offset) {
+        let is_in_batch = self.batch_covering(to).is_some_and(|batch| batch.base < to);
+        self.saved_start = self.saved_start.min(self.start);
+        match self.has_irregular_files() {
+            true => self.truncate_files(to),
+            false => self.truncate_journal(to),
+        }
+        self.segments_mut().gap_end = Offset::ZERO;
+        if !is_in_batch && self.end() < to {
+            self.segments_mut().gap_end = to;
+        }
+        self.truncate_segments();
+    }
+
+    /// Removes the segments that begin after the end of the log.
     fn truncate_segments(&mut self) {
         let end = self.end();
         if let Some(segments) = &mut self.segments {
             segments.truncate(end);
+            if !segments.is_tiered && segments.first_base() > end {
+                segments.set_bases([end].into_iter());
+            }
+            self.drop_needless_segments();
         }
     }
 
@@ -369,7 +427,7 @@ impl Log {
     /// A checksum of the records between two offsets. Equal sums mean equal records with equal epochs. `None` if it is
     /// unknown, or if some of the records are unreadable.
     pub fn sum(&self, from: Offset, to: Offset) -> Option<u64> {
-        let can_be_read = !self.journal.is_torn() || to <= self.readable_end();
+        let can_be_read = (!self.journal.is_torn() || to <= self.readable_end()) && !self.has_irregular_files();
         let sums = can_be_read.then_some(&self.sums.0)?;
         sums.between(self.journal.entries(), from, to)
     }
@@ -400,6 +458,22 @@ impl Log {
     /// Flushes all batches.
     pub fn flush(&mut self) {
         self.journal.flush();
+        if let Some(segments) = &mut self.segments {
+            segments.recovery_point = None;
+        }
+    }
+
+    /// Loses the last unflushed batches in a power loss.
+    pub(crate) fn lose_power(&mut self, lost: usize, tear: Tear) {
+        self.journal_mut().lose_power(lost, tear);
+        if let Some(segments) = self.segments.as_mut().filter(|_| lost > 0) {
+            segments.gap_end = Offset::ZERO;
+            let end = self.journal.entries().last().map_or(Offset::ZERO, Batch::end);
+            for file in segments.irregular.values_mut() {
+                file.entries
+                    .retain(|entry| !entry.is_counted || entry.batch.end() <= end);
+            }
+        }
     }
 
     /// The log on disk, mutable. Only a power loss changes it directly.
@@ -418,47 +492,6 @@ impl Log {
         self.journal.trust(trust);
     }
 
-    /// Loads the log in a new process. Kafka: `LogLoader.load`.
-    /// Removes a torn batch at the end, unless a clean shutdown marker vouches for the log. Removes epochs without
-    /// records, and reads the high watermark from its file.
-    pub fn load(&mut self) {
-        if !self.journal.is_trusted() {
-            self.journal.cut_tear();
-        }
-        self.sums.0.renew(self.journal.entries());
-        // Kafka: a log that ends before its start offset is deleted and recreated there (`LogLoader.recoverLog`).
-        if self.end() < self.start {
-            self.begin_at(self.start);
-        }
-        self.truncate_segments();
-        self.drop_empty_epochs();
-        // Only a recovery adds epochs below the log start offset.
-        if self.segments.is_none() {
-            self.truncate_epochs_from_start();
-        }
-        self.set_high_watermark(self.checkpoint());
-    }
-
-    /// Adds the epochs of all batches that are newer than the cache, as the recovery after a crash does. That includes deleted
-    /// batches whose segment still exists. Kafka: `LogSegment.recover`.
-    pub(crate) fn recover_epochs(&mut self) {
-        // A tiered log recovers only its last segments, and gets the earlier epochs from the remote store.
-        if self.segments.is_some() {
-            return;
-        }
-        let readable = self.journal.readable();
-        // The epochs of a log do not fall, so the last batch shows whether any is missing.
-        if readable.last().map(|batch| batch.epoch) <= self.last_epoch() {
-            return;
-        }
-        let starts: SmallVec<[_; 4]> = readable.iter().map(|batch| (batch.epoch, batch.base)).collect();
-        for (epoch, start) in starts {
-            if Some(epoch) > self.last_epoch() {
-                self.assign_epoch(epoch, start);
-            }
-        }
-    }
-
     /// Removes the leader epochs without records.
     pub fn drop_empty_epochs(&mut self) {
         let end = self.end();
@@ -468,7 +501,7 @@ impl Log {
     /// Resets the values in memory to those on disk, because the process has ended.
     pub fn forget_memory(&mut self) {
         self.start = self.saved_start;
-        if let Some(segments) = &mut self.segments {
+        if let Some(segments) = self.segments.as_mut().filter(|own| own.is_tiered) {
             segments.start = segments.first_base();
         }
         self.high_watermark = self.checkpoint().min(self.end());

@@ -36,6 +36,8 @@ pub struct Replica {
     pub remote: Option<Box<RemoteLogManager>>,
     /// With KRaft: the ISR proposal that awaits its response. It blocks the next one, also in a later leader epoch.
     pub unanswered: Option<ProposalId>,
+    /// Whether the replica stays offline in this process, because its log directory has failed. Kafka: `HostedPartition.Offline`.
+    pub has_failed_log: bool,
 }
 
 impl Replica {

@@ -4,6 +4,7 @@ use core::fmt;
 
 use serde::{Deserialize, Serialize};
 
+use super::disks::{DirectoryChange, DirectoryIndex, DiskEvent, FileFault};
 use super::ids::in_trace;
 use super::members::{Epoch, NodeId, Waiting};
 use super::migration::MigrationTimer;
@@ -50,9 +51,9 @@ pub enum Event {
     Stall(#[serde(with = "in_trace")] BrokerId),
     /// Ends the stall of the broker's disk.
     Unstall(#[serde(with = "in_trace")] BrokerId),
-    /// Fails the broker's only log directory. The broker halts.
+    /// Fails all log directories of the broker, which halts.
     FailDisk(#[serde(with = "in_trace")] BrokerId),
-    /// Fills the broker's disk. The broker halts.
+    /// Fills all log directories of the broker, which halts.
     FillDisk(#[serde(with = "in_trace")] BrokerId),
     /// Cuts the link between two nodes in both directions.
     Cut(Node, Node),
@@ -97,6 +98,8 @@ pub enum Event {
     AddClient(ClientId),
     /// Prepares a broker that a running cluster got room for. Earlier faults do not affect it.
     AddBroker(BrokerId),
+    /// Changes a file or a log directory of the broker.
+    Disk(#[serde(with = "in_trace")] BrokerId, DiskEvent),
 }
 
 impl fmt::Display for Event {
@@ -136,6 +139,7 @@ impl fmt::Display for Event {
             Self::AddReplica(broker, partition) => write!(f, "make room for {partition} on broker {broker}"),
             Self::AddClient(client) => write!(f, "make room for client {client}"),
             Self::AddBroker(broker) => write!(f, "make room for broker {broker}"),
+            Self::Disk(broker, event) => write!(f, "{event} at broker {broker}"),
         }
     }
 }
@@ -221,6 +225,8 @@ pub enum Timer {
     Migration(MigrationTimer),
     /// The controller handles a registration whose levels it has read before (before KAFKA-18844).
     Registration,
+    /// A broker copies the next batches of a replica that moves to another log directory.
+    CopyLog(Partition),
 }
 
 /// Names of the timers that a producer has for a batch.
@@ -319,6 +325,7 @@ impl fmt::Display for Timer {
             Self::QuorumWait => f.write_str("answer the fetches that wait"),
             Self::Channel => f.write_str("ask the controller again"),
             Self::Registration => f.write_str("handle the next registration"),
+            Self::CopyLog(partition) => write!(f, "copy to the other log directory {partition}"),
             Self::Idle => f.write_str("write an idle record"),
             Self::Backoff(_) => f.write_str("retry"),
             Self::MetadataAge => f.write_str("metadata too old"),
@@ -430,6 +437,20 @@ pub enum Local {
     FetchMetadata(BrokerId),
     /// Applies the snapshot with which a single controller accepts a registration.
     PublishSnapshot(Partition),
+    /// Applies a fault to the folder of a replica.
+    FileFault(Partition, FileFault),
+    /// Changes a log directory.
+    Directory(DirectoryIndex, DirectoryChange),
+    /// Applies that change to one replica.
+    DirectoryAtReplica(Partition, DirectoryIndex, DirectoryChange),
+    /// A starting broker opens its log directories.
+    OpenDirectories,
+    /// It checks and loads the log of one replica.
+    LoadLog(Partition),
+    /// It has loaded all logs, and halts if it lacks a directory that it needs.
+    LogsLoaded,
+    /// Finds the log directory of a replica, and reports it.
+    PlaceLog(Partition),
 }
 
 impl fmt::Display for Local {

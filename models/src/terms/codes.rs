@@ -45,6 +45,7 @@ pub enum Code {
     InvalidTxnState,
     ConcurrentTransactions,
     TransactionCoordinatorFenced,
+    CorruptMessage,
 }
 
 impl Code {
@@ -103,6 +104,7 @@ impl Code {
             Self::InvalidTxnState => "INVALID_TXN_STATE",
             Self::ConcurrentTransactions => "CONCURRENT_TRANSACTIONS",
             Self::TransactionCoordinatorFenced => "TRANSACTION_COORDINATOR_FENCED",
+            Self::CorruptMessage => "CORRUPT_MESSAGE",
         }
     }
 }

@@ -90,9 +90,9 @@ kinds! {
     SlowDisk "slow-disk" { target: Disk, delays: true, weight: 1 }
         "A disk stalls: operations on the log wait, heartbeats continue.";
     DirFail "dir-fail" { target: Disk, delays: false, weight: 2 }
-        "The log directory fails, and the broker halts.";
+        "A log directory fails; then it is repaired, replaced or dropped. A broker halts with its last one.";
     FullDisk "full-disk" { target: Disk, delays: false, weight: 2 }
-        "The disk is full: the next append fails and the broker halts.";
+        "A log directory is full, also across starts, until space is freed.";
     Expiry "expiry" { target: Other, delays: false, weight: 16 }
         "A timeout of a running node expires: session, lag, request.";
     Admin "admin" { target: Other, delays: false, weight: 8 }
@@ -101,9 +101,35 @@ kinds! {
         "A process replaces a committed prefix of its metadata log by a snapshot.";
     Store "store" { target: Other, delays: false, weight: 8 }
         "One request to the remote store of a tiered topic fails.";
+    Damage "damage" { target: Disk, delays: false, weight: 3 }
+        "The body, the header, the offset or the epoch of a batch changes on a disk.";
+    Shorten "shorten" { target: Disk, delays: false, weight: 3 }
+        "A segment of a stopped broker ends before or inside a batch.";
+    RemoveFile "remove-file" { target: Disk, delays: false, weight: 3 }
+        "A stopped broker loses a segment, an index, a small file or the folder of a replica.";
+    SpoilFile "spoil-file" { target: Disk, delays: false, weight: 3 }
+        "A small file of a stopped broker is malformed, or has a wrong number.";
+    Restore "restore" { target: Disk, delays: false, weight: 3 }
+        "A log directory of a stopped broker is copied, and that copy replaces it later.";
+    Roll "roll" { target: Other, delays: false, weight: 6 }
+        "A replica begins a new segment. This is no fault, but a search needs a bound for it.";
 }
 
 impl Fault {
+    /// The kinds that change files without an error, so that no broker notices them.
+    pub const SILENT: [Fault; 4] = [Self::Damage, Self::Shorten, Self::RemoveFile, Self::SpoilFile];
+
+    /// The kinds that act on single files or log directories.
+    pub const OF_FILES: [Fault; 7] = [
+        Self::Damage,
+        Self::Shorten,
+        Self::RemoveFile,
+        Self::SpoilFile,
+        Self::Restore,
+        Self::DirFail,
+        Self::FullDisk,
+    ];
+
     /// Whether a random run draws numbers for this kind even if its budget is 0. A kind after `Store` must not, because the
     /// additional draw would change the runs of all stored seeds.
     pub const fn is_drawn_without_budget(self) -> bool {

@@ -2,6 +2,7 @@
 
 pub mod actions;
 pub mod codes;
+pub mod disks;
 pub mod faults;
 pub mod ids;
 pub mod lanes;

@@ -6,6 +6,9 @@ pub const FETCH_BATCHES: &str = "batches that fit into the fetch";
 /// Supplied if the records of a fetch response have more bytes than the follower's `segment.bytes`.
 pub const LARGER_THAN_SEGMENT: &str = "the response is larger than a segment";
 
+/// Supplied if the first batch of a fetch response has more bytes than `replica.fetch.max.bytes`.
+pub const LARGER_THAN_FETCH: &str = "the first batch is larger than the fetch";
+
 /// Supplied if the leader's replica has moved to another log directory.
 pub const LEADER_MOVED: &str = "the leader has moved to another directory";
 

@@ -31,6 +31,7 @@ impl StepFormatter<'_, '_> {
                 self.node(from),
                 self.names.within(*partition)
             ),
+            Msg::OnlineDirectories(..) => format!("{} reports which log directories it has online", self.node(from)),
             Msg::AlterPartition(alter) => self.alter(from, alter),
             Msg::Altered(altered) => self.altered(to, altered),
             Msg::Fetch(fetch) => self.fetch(to, from, fetch),

@@ -1,6 +1,7 @@
 //! Describes in words how a broker applies metadata, and the roles that it gets.
 
 use models::fact::Fact;
+use models::metadata::DirectoryRecord;
 use models::metadata::Record;
 use models::replication::{Replica, Role};
 use models::rules::Truncation;
@@ -108,6 +109,11 @@ impl StepFormatter<'_, '_> {
                 format!("{} min.insync.replicas={}", self.topic(*topic), settings.min_isr)
             }
             Record::Upgrade(record) => record.to_string(),
+            Record::Directory(id, DirectoryRecord::Assigned(partition, directory)) => {
+                let name = self.replayed.config().partition_name(*partition);
+                format!("{name} is in {directory} of broker {id}")
+            }
+            Record::Directory(id, record) => format!("broker {id} has {record}"),
             Record::Placed(partition, id) => {
                 let name = self.replayed.config().partition_name(*partition);
                 format!("{name} has a log directory on broker {id}")

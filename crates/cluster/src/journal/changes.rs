@@ -254,6 +254,7 @@ fn sentence(
             partition: p, below, ..
         } => Some(format!("{}  {who} deletes what is below offset {below}", partition(p))),
         Fact::Tier(p, fact) => Some(format!("{} {who} {fact}", partition(p))),
+        Fact::Disk(p, fact) => Some(format!("{who} has {} {}", fact.effect, partition(p))),
         Fact::Upgrade(fact) => Some(fact.to_string()),
         Fact::Forgotten(..) | Fact::Progress(_) => None,
         Fact::IsrProposed { .. } | Fact::Ordered(_) | Fact::ToldLate | Fact::Deleted(_) => None,

@@ -118,7 +118,8 @@ fn of_kind(scenario: &Scenario, kind: Fault) -> Option<Vec<Offered>> {
         Fault::FullDisk => running
             .map(|broker| halt(Event::FullDisk { broker, at }, broker))
             .collect(),
-        Fault::Late | Fault::Expiry | Fault::Snapshot | Fault::Store | Fault::Admin => return None,
+        Fault::Damage | Fault::Shorten | Fault::RemoveFile | Fault::SpoilFile | Fault::Restore => return None,
+        Fault::Late | Fault::Expiry | Fault::Snapshot | Fault::Store | Fault::Admin | Fault::Roll => return None,
     })
 }
 

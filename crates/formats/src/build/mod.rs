@@ -4,6 +4,7 @@ mod clients;
 mod compared_placement;
 mod continued;
 mod coordination;
+mod disks;
 mod ensemble;
 mod extension;
 mod in_force;
@@ -164,6 +165,11 @@ fn may_place_differently(one: &Scenario, other: &Scenario) -> bool {
 /// It omits the fields that stored checkpoints lack, as long as these have no effect.
 pub fn description(scenario: &Scenario) -> String {
     let mut text = format!("{scenario:?}").replacen(&format!(", deployment: {:?}", scenario.deployment), "", 1);
+    text = text.replacen(
+        ", damage: 0, shorten: 0, remove_file: 0, spoil_file: 0, restore: 0, roll: 0",
+        "",
+        1,
+    );
     text = text.replacen(", store: 0, consumer_kill", ", consumer_kill", 1);
     text = text.replacen(", race: 0", "", 1);
     text = text.replacen(", migration: None", "", 1);
@@ -226,6 +232,7 @@ fn without_room(scenario: &Scenario, pace: TimeModel) -> Result<ClusterSetup, Re
         reads: Reads::default(),
         prelude: Default::default(),
         is_earlier_model: scenario.earlier_model,
+        disks: disks::of(scenario),
         idempotent: roster.idempotent(scenario),
         coordination,
         senders: roster.senders(),

@@ -12,6 +12,7 @@ use models::Kafka;
 use models::config::TimeModel;
 use models::consensus::{raft, zab};
 use models::rules::{Features, PRESETS, coordination};
+use models::terms::Fault;
 use sim_core::{Registered, StepProperty};
 
 use crate::build::coordination::is_hosted;
@@ -226,6 +227,11 @@ pub fn meets_need(scenario: &Scenario, pace: TimeModel, need: Need) -> bool {
         Need::Migration => scenario.migration.is_some(),
         Need::Upgrade => super::upgrade::is_used(scenario),
         Need::AutoJoin => scenario.has_auto_join(),
+        // The shell can type any fault, so each run with a clock has these properties.
+        Need::SilentDamage => {
+            pace == TimeModel::Clock || Fault::SILENT.iter().any(|fault| scenario.faults.number(*fault) > 0)
+        }
+        Need::FullDisk => pace == TimeModel::Clock || scenario.faults.full_disk > 0,
         Need::Numbering => has_numbering(scenario),
     }
 }

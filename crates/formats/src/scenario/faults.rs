@@ -96,6 +96,12 @@ budget! {
     expiry: Expiry,
     snapshot: Snapshot,
     store: Store,
+    damage: Damage,
+    shorten: Shorten,
+    remove_file: RemoveFile,
+    spoil_file: SpoilFile,
+    restore: Restore,
+    roll: Roll,
 }
 
 impl Faults {

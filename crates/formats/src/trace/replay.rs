@@ -265,7 +265,7 @@ fn can_take(world: &World<'_>, node: &Node, command: &Command) -> bool {
         Command::CancelReassignment(partition) => has_partition(partition),
         Command::Elect(partition, _) | Command::Send { partition, .. } => has_partition(partition),
         Command::DeleteRecords(partition, _) => has_partition(partition),
-        Command::MoveLog(partition) => {
+        Command::MoveLog(partition) | Command::Log(partition, _) => {
             matches!(node, Node::Broker(id) if world.has(Slot::Log(*id, *partition)))
         }
         Command::Tier(partition, _) => {
@@ -312,7 +312,7 @@ fn timer_belongs(node: Node, timer: Timer) -> bool {
         Timer::Lag(..) | Timer::FetchWait(..) | Timer::Propose(_) | Timer::LookAgain(_) => {
             matches!(node, Node::Broker(_))
         }
-        Timer::Continue(..) | Timer::Tier(..) => matches!(node, Node::Broker(_)),
+        Timer::Continue(..) | Timer::Tier(..) | Timer::CopyLog(_) => matches!(node, Node::Broker(_)),
         Timer::FetchBackoff(_) | Timer::Checkpoint(_) | Timer::ProduceWait(..) | Timer::Slice(..) => {
             matches!(node, Node::Broker(_))
         }

@@ -15,7 +15,8 @@ use crate::levels::Levels;
 use crate::message::upgrade::RegisterBroker;
 use crate::message::{AlterPartition, Altered, Msg, Standing};
 use crate::metadata::{
-    Assignment, BrokerState, LogRecord, PartitionChange, PartitionState, Record, Recovery, Registration,
+    Assignment, BrokerState, DirectoryRecord, LogRecord, PartitionChange, PartitionState, Record, Recovery,
+    Registration,
 };
 use crate::rules::{Rules, Switch, UncleanShutdown};
 use crate::state::kraft::Controller;
@@ -193,16 +194,23 @@ pub fn on_assign(
     directory: Directory,
 ) {
     let cluster = &at.controller.cluster;
-    let known = cluster
-        .broker(id)
-        .is_some_and(|known| known.epoch == epoch && known.directory == directory);
-    let Some(state) = cluster
-        .partition(partition)
-        .filter(|_| known && !cluster.is_placed(partition, id))
-        .cloned()
-    else {
+    let Some((known, state)) = cluster.broker(id).zip(cluster.partition(partition)) else {
         return;
     };
+    let (is_news, placed) = match cx.config().disks.directories {
+        1 => (
+            known.directory == directory && !cluster.is_placed(partition, id),
+            Record::Placed(partition, id),
+        ),
+        _ => (
+            state.replicas.contains(&id) && cluster.directory_of(partition, id) != Some(directory),
+            Record::Directory(id, DirectoryRecord::Assigned(partition, directory)),
+        ),
+    };
+    if known.epoch != epoch || !is_news {
+        return;
+    }
+    let state = state.clone();
     let targets = PartitionTarget {
         election: Some(Election::Online),
         // Kafka up to 4.2 does not enable the ELR feature in this `PartitionChangeBuilder`.
@@ -212,7 +220,7 @@ pub fn on_assign(
     let mut batch = Batch::new();
     let sees_new_directory = at.rules(cx).report_elects().is_on();
     if sees_new_directory {
-        at.put(&mut batch, Record::Placed(partition, id));
+        at.put(&mut batch, placed.clone());
     }
     let change = at.change(cx, &mut batch, partition, targets);
     if change.is_empty() {
@@ -220,8 +228,9 @@ pub fn on_assign(
         at.put(&mut batch, Record::Partition(partition, change.merged(&state)));
     }
     if !sees_new_directory {
-        at.put(&mut batch, Record::Placed(partition, id));
+        at.put(&mut batch, placed);
     }
+    at.remove_if_offline(cx, &mut batch, partition, id);
     at.commit(cx, batch, None);
 }
 

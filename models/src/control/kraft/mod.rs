@@ -1,11 +1,13 @@
 //! KRaft control plane: decisions of the active controller. It is either a single node that never fails, or part of a [quorum](super::raft_host).
 
 mod controller;
+mod directories;
 mod heartbeat;
 mod operator;
 
 pub(crate) use controller::{Batch, Leaving, on_early_metadata_fetch, register, until_looked_for};
 pub use controller::{ControllerSide, on_alter_partition, on_assign, on_balance, on_register, on_session_end};
+pub(crate) use directories::on_online_directories;
 pub use heartbeat::on_heartbeat;
 pub use operator::on_command;
 

@@ -34,7 +34,9 @@ pub fn on_command(mut at: ControllerSide<'_>, cx: &mut Context<'_>, command: &Co
         // The voter list of a single controller is fixed. A quorum handles these commands before this point.
         Command::AddController(_) | Command::RemoveController(_) => Err(Code::UnsupportedVersion),
         // A broker with a replica handles these commands.
-        Command::DeleteRecords(..) | Command::MoveLog(_) | Command::Tier(..) => Err(Code::InvalidRequest),
+        Command::DeleteRecords(..) | Command::MoveLog(_) | Command::Log(..) | Command::Tier(..) => {
+            Err(Code::InvalidRequest)
+        }
         Command::SendNext
         | Command::Send { .. }
         | Command::Write(_)

@@ -81,6 +81,7 @@ fn asked(side: ControllerSide<'_>, cx: &mut Context<'_>, from: BrokerId, msg: &M
             partition,
             directory,
         } => kraft::on_assign(side, cx, from, *epoch, *partition, *directory),
+        Msg::OnlineDirectories(epoch, online) => kraft::on_online_directories(side, cx, from, *epoch, online),
         Msg::Upgrade(request) => side.on_upgrade_request(cx, from, *request),
         msg => panic!("a broker does not ask a controller: {msg}"),
     }
@@ -97,8 +98,10 @@ fn about(msg: &Msg) -> Option<Partition> {
 
 /// Returns true if the broker finds the result of its request in the metadata log.
 fn answers_itself(msg: &Msg) -> bool {
-    matches!(msg, Msg::Register { .. } | Msg::AssignDirectory { .. })
-        || matches!(msg, Msg::Upgrade(request) if request.lane() == Lane::Control)
+    matches!(
+        msg,
+        Msg::Register { .. } | Msg::AssignDirectory { .. } | Msg::OnlineDirectories(..)
+    ) || matches!(msg, Msg::Upgrade(request) if request.lane() == Lane::Control)
 }
 
 /// Handles a session timeout, the periodic leader balance, or the timer for idle records.

@@ -77,7 +77,9 @@ impl KafkaControllerSide<'_> {
             | Command::Refresh
             | Command::Migration(_)
             | Command::Relay(..) => Err(Code::InvalidRequest),
-            Command::DeleteRecords(..) | Command::MoveLog(_) | Command::Tier(..) => Err(Code::InvalidRequest),
+            Command::DeleteRecords(..) | Command::MoveLog(_) | Command::Log(..) | Command::Tier(..) => {
+                Err(Code::InvalidRequest)
+            }
             Command::Restore(_) => Ok(()),
         }
     }
@@ -107,7 +109,7 @@ impl KafkaControllerSide<'_> {
             | Command::Refresh
             | Command::Migration(_)
             | Command::Relay(..) => {}
-            Command::DeleteRecords(..) | Command::MoveLog(_) | Command::Tier(..) => {}
+            Command::DeleteRecords(..) | Command::MoveLog(_) | Command::Log(..) | Command::Tier(..) => {}
             Command::Restore(states) => self.restore(cx, states),
         }
     }

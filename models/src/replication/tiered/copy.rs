@@ -94,7 +94,11 @@ impl TieredSide<'_> {
         let from = self.log.start().min(segment.extent.base);
         let batches = self.log.read_from(from).iter().take_while(|batch| batch.base < end);
         let files = StoredSegment {
-            batches: batches.cloned().collect(),
+            // Kafka uploads the file without a check, and no reader gets the records of a damaged batch from there either.
+            batches: batches
+                .filter(|batch| self.log.batch_at(batch.base).is_some())
+                .cloned()
+                .collect(),
             epochs: self.log.epochs_between(Offset::ZERO, end),
         };
         self.announce(cx, TierFact::CopyStarted(segment.extent));

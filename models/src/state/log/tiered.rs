@@ -3,22 +3,24 @@
 //! The batches of deleted local segments stay in the journal, because the state of producers is derived from them. Kafka keeps it in
 //! a snapshot. No fetch returns them.
 
-use alloc::boxed::Box;
-
-use super::Log;
-use crate::state::tiered::{Epochs, LocalSegments};
+use super::{LocalSegments, Log};
+use crate::state::tiered::Epochs;
 use crate::terms::{Batch, LeaderEpoch, Offset};
 
 impl Log {
     /// The segments on the disk, if the topic can be tiered.
+    #[inline]
     pub fn local_segments(&self) -> Option<&LocalSegments> {
-        self.segments.as_deref()
+        self.segments.as_deref().filter(|segments| segments.is_tiered)
     }
 
-    /// The segments on the disk. The first call divides the log into segments.
+    /// The segments on the disk. The first call makes the log a tiered one.
     pub(crate) fn local_segments_mut(&mut self) -> &mut LocalSegments {
-        let base = self.batches().first().map_or(self.start, |batch| batch.base);
-        self.segments.get_or_insert_with(|| Box::new(LocalSegments::new(base)))
+        let segments = self.segments_mut();
+        if !segments.is_tiered {
+            (segments.is_tiered, segments.start) = (true, segments.first_base());
+        }
+        segments
     }
 
     /// The first offset on the disk of a tiered log, and 0 for any other log.

@@ -2,9 +2,9 @@
 
 use sim_core::{Action, Hold, Input, Offer, Op};
 
-use super::parts::{Offers, cost, cost_of_start, environment, firing, to_keepers};
+use super::parts::{Offers, cost, environment, firing, to_keepers};
 use super::threads::of_threads;
-use super::{hosting, raft_host, zookeeper};
+use super::{disks, hosting, raft_host, zookeeper};
 use crate::Kafka;
 use crate::config::{Config, TimeModel};
 use crate::message::Command;
@@ -12,6 +12,7 @@ use crate::state::Slot;
 use crate::state::broker::{Life, Stage};
 use crate::state::replica::{Replica, Role};
 use crate::state::slots::lanes_at;
+use crate::terms::disks::{DirectoryChange, DirectoryIndex, DiskEvent};
 use crate::terms::{
     BrokerEpoch, BrokerId, Disk, End, Event, Fault, Faults, Lane, Local, Mark, Node, Partition, Silence, Timer,
 };
@@ -26,6 +27,7 @@ pub(super) fn of_life(config: &Config, id: BrokerId, life: &Life, out: &mut Offe
             firing_of_life(config, id, life, *timer)
         });
     }
+    disks::of_life(config, id, life, out);
     if !life.is_up() {
         return of_a_broker_that_is_down(config, id, life, out);
     }
@@ -42,11 +44,7 @@ pub(super) fn of_life(config: &Config, id: BrokerId, life: &Life, out: &mut Offe
         let offer = end(config, offer, id, End::Kill).step(me, Input::Local(Local::Disk(Disk::Failed)));
         hosting::storage_failed(config, offer, id)
     });
-    // Differs from Kafka: a full disk halts its broker immediately. In Kafka, the next append does. This can hide what
-    // a broker does until then, and a batch that is written in part.
-    fault(Event::FillDisk(id), Fault::FullDisk, &|offer| {
-        end(config, offer, id, End::Kill)
-    });
+    fault(Event::FillDisk(id), Fault::FullDisk, &|offer| fill(config, offer, id));
     if matches!(life.stage, Stage::Registering(_)) && stops_while_loading(config, id, life) {
         fault(Event::Stop(id), Fault::Stop, &|offer| {
             end(config, offer, id, End::Clean)
@@ -82,6 +80,19 @@ fn add_fault(event: Event, fault: Fault, complete: &dyn Fn(Offer<Kafka>) -> Offe
     out.add(Action::Environment(event), Some(fault), complete);
 }
 
+/// Halts a broker, and fills all its log directories.
+fn fill(config: &Config, offer: Offer<Kafka>, id: BrokerId) -> Offer<Kafka> {
+    let filled = (0..config.disks.directories).filter(|_| !config.is_earlier_model);
+    filled.fold(end(config, offer, id, End::Kill), |offer, index| {
+        disks::with_steps(
+            config,
+            offer,
+            id,
+            DiskEvent::Directory(DirectoryIndex(index), DirectoryChange::Fill),
+        )
+    })
+}
+
 /// The timers of a broker's process. An ISR check has one step for the broker and one for each partition.
 fn firing_of_life(config: &Config, id: BrokerId, life: &Life, timer: Timer) -> Offer<Kafka> {
     let me = Node::Broker(id);
@@ -106,7 +117,9 @@ fn firing_of_life(config: &Config, id: BrokerId, life: &Life, timer: Timer) -> O
 fn of_a_broker_that_is_down(config: &Config, id: BrokerId, life: &Life, out: &mut Offers<'_>) {
     let me = Node::Broker(id);
     if life.disk != Disk::Failed {
-        out.add(Action::Environment(Event::Start(id)), cost_of_start(&life.host), |_| {
+        // A search could repeat a start for ever that ends the process again.
+        let spends = life.would_fail_again().then_some(Fault::Kill);
+        out.add(Action::Environment(Event::Start(id)), spends, |_| {
             start(config, id, life)
         });
     }
@@ -160,7 +173,8 @@ fn start(config: &Config, id: BrokerId, life: &Life) -> Offer<Kafka> {
     let offer = outbound.fold(offer, |offer, (from, to, lane)| {
         offer.op(Slot::Queue(from, to, lane), Op::Open)
     });
-    let offer = zookeeper::without_client(config, offer, id).step(me, Input::Local(Local::Start));
+    let offer = disks::with_start_steps(config, zookeeper::without_client(config, offer, id), id, life);
+    let offer = offer.step(me, Input::Local(Local::Start));
     let is_restart = life.epoch != BrokerEpoch::default();
     let offer = match is_restart && !config.has_zookeeper() {
         true => with_restart_steps(config, offer, id),
@@ -337,6 +351,9 @@ pub(super) fn of_replica(
             let order = Offer::new(Action::Command(me, command.clone()));
             order.step(me, Input::Commanded(command.clone())).spending(Fault::Admin)
         }));
+    }
+    if !matches!(replica.role, Role::Offline) && !replica.timers.is_frozen() {
+        disks::of_replica(config, id, partition, out);
     }
     if replica.remote.is_some() || !replica.continuations.is_empty() {
         of_threads(config, me, partition, replica, out);

@@ -1,6 +1,7 @@
 //! The possible actions of each slot, and the operations and steps that an action consists of.
 
 mod broker;
+mod disks;
 mod first_use;
 mod hosting;
 mod links;
@@ -88,7 +89,10 @@ pub fn offered_by(config: &Config, action: &Action<Kafka>) -> Slot {
         },
         Action::Command(
             Node::Broker(id),
-            Command::DeleteRecords(partition, _) | Command::MoveLog(partition) | Command::Tier(partition, _),
+            Command::DeleteRecords(partition, _)
+            | Command::MoveLog(partition)
+            | Command::Log(partition, _)
+            | Command::Tier(partition, _),
         ) => Slot::Replica(*id, *partition),
         Action::Command(Node::Controller | Node::Broker(_) | Node::Voter(_) | Node::Server(_), _) => {
             match config.control {
@@ -102,7 +106,7 @@ pub fn offered_by(config: &Config, action: &Action<Kafka>) -> Slot {
                 Slot::Life(*id)
             }
             Event::Pause(id) | Event::Resume(id) | Event::Stall(id) | Event::Unstall(id) => Slot::Life(*id),
-            Event::FailDisk(id) | Event::FillDisk(id) => Slot::Life(*id),
+            Event::FailDisk(id) | Event::FillDisk(id) | Event::Disk(id, _) => Slot::Life(*id),
             Event::PowerAll => Slot::Faults,
             Event::AddReplica(..) | Event::AddClient(_) | Event::AddBroker(_) => Slot::Ledger,
             Event::Cut(..) | Event::CutOneWay(..) | Event::Heal(..) => Slot::Links,
@@ -138,6 +142,7 @@ fn with_timer(config: &Config, id: BrokerId, timer: Timer) -> Slot {
         | Timer::Propose(partition)
         | Timer::LookAgain(partition)
         | Timer::Exit(partition)
+        | Timer::CopyLog(partition)
         | Timer::Continue(partition, ..)
         | Timer::Tier(partition, _)
         | Timer::ProduceWait(partition, _) => Slot::Replica(id, partition),
@@ -191,6 +196,7 @@ pub fn scripted(config: &Config, action: &Action<Kafka>) -> Option<Offer<Kafka>>
         }
         Action::Environment(Event::Reset(from, to, lane)) => zookeeper::timed_out(config, (*from, *to, *lane)),
         Action::Environment(Event::AddReplica(id, partition)) => first_use::of_replica(config, *id, *partition),
+        Action::Environment(Event::Disk(id, event)) => disks::scripted(config, *id, *event),
         Action::Environment(Event::AddClient(id)) => first_use::of_client(config, *id),
         Action::Environment(Event::AddBroker(id)) => first_use::of_broker(config, *id),
         Action::Environment(_) | Action::Deliver(_) | Action::DeliverOverdue(_) | Action::Fire(..) => None,

@@ -4,11 +4,11 @@ use sim_core::{Action, Arrival, Input, Offer, Op, Queue, SmallVec};
 
 use super::broker::end;
 use super::parts::{Offers, to_keepers};
-use super::{hosting, raft_host, senders, zookeeper};
+use super::{disks, hosting, raft_host, senders, zookeeper};
 use crate::Kafka;
 use crate::config::{Config, TimeModel};
 use crate::message::{Msg, Standing};
-use crate::metadata::{BrokerState, Record};
+use crate::metadata::{BrokerState, DirectoryRecord, Record};
 use crate::state::Slot;
 use crate::terms::{BrokerId, End, Event, Fault, Lane, Local, Mark, Node, Partition};
 
@@ -28,6 +28,12 @@ fn of_busy_queue(config: &Config, (from, to, lane): (Node, Node, Lane), queue: &
             match queue.head() {
                 Some(Ok(msg)) if !queue.is_bounced() => deliver(config, (from, to, lane), msg, offer),
                 Some(_) | None => *offer = failure(config, (from, to, lane), queue),
+            }
+            // A broker repeats the report of a directory whose connection has failed.
+            if let Lane::Alter(partition) = lane
+                && let Some(&(Node::Broker(id), Input::Disconnected(_))) = offer.steps.first()
+            {
+                disks::place(config, offer, id, partition);
             }
             hosting::follow(config, offer);
         });
@@ -171,6 +177,15 @@ fn deliver(config: &Config, (from, to, lane): (Node, Node, Lane), msg: &Msg, off
         offer.change(|offer| zookeeper::answered(config, offer, id, answer));
     } else if let (Node::Broker(id), Msg::UpdateMetadata(request)) = (to, msg) {
         offer.change(|offer| zookeeper::told(config, offer, id, request));
+    } else if let (Node::Broker(id), Msg::LeaderAndIsr(request)) = (to, msg) {
+        disks::place(config, offer, id, request.partition);
+    } else if let (Node::Broker(id), Msg::StopReplica(request)) = (to, msg) {
+        disks::place(config, offer, id, request.partition);
+    } else if let (Node::Broker(id), Msg::NotController(Some(partition)), true) =
+        (to, msg, config.disks.directories > 1)
+    {
+        offer.change(|offer| raft_host::besides(config, offer, to, msg));
+        disks::place(config, offer, id, *partition);
     } else if let Msg::Request(_) = msg {
         offer.change(|offer| senders::with_batches(offer, (from, to), msg, Arrival::InOrder));
     } else if config.has_quorum() {
@@ -210,7 +225,7 @@ fn note_departures(config: &Config, offer: &mut Offer<Kafka>, id: BrokerId, reco
     let leaving = records.iter().filter_map(|record| match record {
         Record::Broker(other, known) if known.state == BrokerState::ShuttingDown && *other != id => Some(*other),
         Record::Broker(..) | Record::Topic(..) | Record::Partition(..) | Record::Placed(..) => None,
-        Record::NoTopic(_) | Record::NoPartition(_) | Record::Upgrade(_) => None,
+        Record::NoTopic(_) | Record::NoPartition(_) | Record::Upgrade(_) | Record::Directory(..) => None,
     });
     for leaving in leaving {
         offer.change(|offer| to_keepers(config, offer, Mark::Applied(id, leaving)));
@@ -227,6 +242,8 @@ fn affected_partitions(config: &Config, id: BrokerId, records: &[Record]) -> Sma
             Record::Broker(..) | Record::Topic(..) | Record::NoTopic(_) | Record::Upgrade(_) => {
                 return config.hosted(id).collect();
             }
+            Record::Directory(_, DirectoryRecord::Online(_)) => return config.hosted(id).collect(),
+            Record::Directory(_, DirectoryRecord::Assigned(partition, _)) => changed.push(*partition),
             Record::Partition(partition, _) | Record::Placed(partition, _) | Record::NoPartition(partition) => {
                 changed.push(*partition);
             }
@@ -262,17 +279,21 @@ fn publish(
                     settings.push(Local::PublishSettings(*topic, *new));
                 }
                 Record::Topic(..) | Record::Broker(..) | Record::Placed(..) => {}
-                Record::NoTopic(_) | Record::NoPartition(_) | Record::Upgrade(_) => {}
+                Record::NoTopic(_) | Record::NoPartition(_) | Record::Upgrade(_) | Record::Directory(..) => {}
             }
         }
     }
     changed.sort_unstable();
-    let steps = partitions.map(|partition| match changed.binary_search(&partition).is_ok() {
-        false if has_snapshot && config.has_single_controller() => Local::PublishSnapshot(partition),
-        false if !has_snapshot => Local::Publish(partition),
-        true | false => Local::PublishChange(partition),
-    });
-    for local in steps.chain(settings) {
+    for partition in partitions {
+        let local = match changed.binary_search(&partition).is_ok() {
+            false if has_snapshot && config.has_single_controller() => Local::PublishSnapshot(partition),
+            false if !has_snapshot => Local::Publish(partition),
+            true | false => Local::PublishChange(partition),
+        };
+        disks::place(config, offer, id, partition);
+        offer.steps.push((Node::Broker(id), Input::Local(local)));
+    }
+    for local in settings {
         offer.steps.push((Node::Broker(id), Input::Local(local)));
     }
 }

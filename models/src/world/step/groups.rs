@@ -4,7 +4,11 @@
 /// Requests of a broker to the controller, except ISR proposals.
 macro_rules! to_controller {
     () => {
-        Msg::Register { .. } | Msg::Heartbeat(..) | Msg::AssignDirectory { .. } | Msg::Upgrade(_)
+        Msg::Register { .. }
+            | Msg::Heartbeat(..)
+            | Msg::AssignDirectory { .. }
+            | Msg::OnlineDirectories(..)
+            | Msg::Upgrade(_)
     };
 }
 

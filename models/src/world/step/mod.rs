@@ -4,6 +4,7 @@
 //! high watermark and sends its next fetch in one step. No crash can separate them, whereas Kafka's threads can be
 //! interrupted anywhere. This can hide any race between threads that has no switch, such as the loss `stalled-produce`.
 
+mod disks;
 mod ensemble;
 mod groups;
 mod hosting;
@@ -21,6 +22,7 @@ use crate::config::Config;
 use crate::control::kraft::{self, ControllerSide};
 use crate::control::zk::{self, ControllerEndSide, KafkaControllerSide};
 use crate::control::zookeeper::{self, ZooKeeperSide};
+use crate::disks::{DiskSide, on_copy, on_log_command};
 use crate::message::upgrade::{UpgradeCommand, UpgradeMsg};
 use crate::message::zookeeper::ZkResponse;
 use crate::message::{Command, Msg};
@@ -85,6 +87,9 @@ pub fn step(config: &Config, node: Node, input: &Input<Kafka>, stage: &mut Stage
         (Node::Broker(me), Input::Commanded(Command::MoveLog(partition))) => {
             stage.run::<PartitionSide>((me, *partition), replication::on_move_log);
         }
+        (Node::Broker(me), Input::Commanded(Command::Log(partition, command))) => {
+            stage.run::<DiskSide>((me, *partition), |at, cx| on_log_command(at, cx, *command));
+        }
         (Node::Broker(me), Input::Commanded(Command::Relay(relay, _, partition, request))) => {
             stage.run::<PartitionSide>((me, *partition), |at, cx| {
                 replication::on_relayed(at, cx, *relay, *request);
@@ -148,6 +153,9 @@ fn asked_at_controller(from: Node, msg: &Msg, stage: &mut Stage<'_>) {
         } => stage.run::<ControllerSide>((), |at, cx| {
             kraft::on_assign(at, cx, id, *epoch, *partition, *directory);
         }),
+        Msg::OnlineDirectories(epoch, online) => {
+            stage.run::<ControllerSide>((), |at, cx| kraft::on_online_directories(at, cx, id, *epoch, online));
+        }
         from_controller!() | Msg::Altered(_) | between_replicas!() | from_client!() | to_client!() => {
             unexpected(from, msg)
         }
@@ -386,6 +394,7 @@ fn fired_at_broker(me: BrokerId, timer: Timer, stage: &mut Stage<'_>) {
         Timer::ProduceWait(partition, client) => {
             stage.run::<PartitionSide>((me, partition), |at, cx| replication::on_produce_wait(at, cx, client));
         }
+        Timer::CopyLog(partition) => stage.run::<DiskSide>((me, partition), on_copy),
         Timer::Leave => stage.run::<ZkBrokerSide>((me,), broker::on_leave_due),
         Timer::Balance | Timer::FirstBalance => {
             stage.run::<KafkaControllerSide>((me,), zk::on_balance);
@@ -461,6 +470,13 @@ fn local(config: &Config, me: BrokerId, local: Local, stage: &mut Stage<'_>) {
         Local::StartMember | Local::EndMember(_) | Local::WipeMember | Local::Refused | Local::Snapshot => {
             raft_host::local(config, config.roster().host(me), local, stage);
         }
+        Local::FileFault(..)
+        | Local::Directory(..)
+        | Local::DirectoryAtReplica(..)
+        | Local::OpenDirectories
+        | Local::LoadLog(_)
+        | Local::LogsLoaded
+        | Local::PlaceLog(_) => disks::local(me, local, stage),
         Local::Servers(_) | Local::Majority | Local::Claimed | Local::FetchMetadata(_) => {
             unexpected(Node::Broker(me), &local);
         }

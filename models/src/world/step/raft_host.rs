@@ -86,7 +86,11 @@ pub(super) fn at_broker(config: &Config, me: BrokerId, from: Node, msg: &Msg, st
         Msg::Raft(raft) => said(config, host, from, raft, stage),
         Msg::Snapshot(cluster) => stage.run::<BrokerSide>((me,), |at, cx| broker::on_snapshot(at, cx, cluster)),
         Msg::Metadata(records) => stage.run::<BrokerSide>((me,), |at, cx| broker::on_metadata(at, cx, records)),
-        Msg::Register { .. } | Msg::Heartbeat(..) | Msg::AlterPartition(_) | Msg::AssignDirectory { .. } => {
+        Msg::Register { .. }
+        | Msg::Heartbeat(..)
+        | Msg::AlterPartition(_)
+        | Msg::AssignDirectory { .. }
+        | Msg::OnlineDirectories(..) => {
             at_member(config, host, stage, |at, cx| raft_host::on_forward(at, cx, me, msg));
         }
         Msg::Upgrade(request) if request.is_request() => {

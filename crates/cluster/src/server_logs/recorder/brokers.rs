@@ -40,7 +40,7 @@ fn halt(cause: Option<&Happening>) -> Option<Halt> {
         | Happening::PowerAll
         | Happening::KillController(_)
         | Happening::PowerController(_) => Some(Halt::Abrupt),
-        Happening::FailDisk(_) | Happening::FillDisk(_) => Some(Halt::FailedDisk),
+        Happening::FailDisk(_) | Happening::FillDisk(_) | Happening::Disk(..) => Some(Halt::FailedDisk),
         Happening::Start(..)
         | Happening::Stop(..)
         | Happening::Wipe(..)

@@ -1,0 +1,20 @@
+//! Builds the disks of the brokers from the settings of the scenario.
+
+use models::config::Disks;
+
+use crate::scenario::schema::Scenario;
+
+/// Returns the number of log directories, and whether the metadata log is in none of them.
+pub(super) fn of(scenario: &Scenario) -> Disks {
+    let setting = |name: &str| scenario.settings.get(name).map(ToString::to_string);
+    let paths = setting("log.dirs").unwrap_or_default();
+    let paths: Vec<&str> = paths
+        .split(',')
+        .map(str::trim)
+        .filter(|path| !path.is_empty())
+        .collect();
+    let mut disks = Disks::default();
+    disks.directories = u8::try_from(paths.len().max(1)).unwrap_or(u8::MAX);
+    disks.has_metadata_directory = setting("metadata.log.dir").is_some_and(|path| !paths.contains(&path.trim()));
+    disks
+}
