@@ -11,7 +11,7 @@ use models::state::log::Log;
 use models::terms::Header;
 use models::terms::ids::{Offset, Partition, RecordId};
 
-use super::shared::{OneReplica, elections_were_clean, is_intact, was_made_again};
+use super::shared::{OneReplica, elections_were_clean, is_damaged, is_intact, was_made_again};
 
 /// The offsets at which a leader's log has lost a committed record with an excuse, or at which an operator has deleted one.
 #[derive(Default)]
@@ -26,7 +26,7 @@ impl ExcusedLosses {
     /// Compares the log of a leader with the committed records.
     pub(super) fn of(leader: &OneReplica<'_>) -> Self {
         let promises = leader.promises();
-        if is_intact(promises) {
+        if is_intact(promises) && leader.ledger.damaged_brokers(leader.partition).next().is_none() {
             return Self::default();
         }
         let mut losses = Self {
@@ -104,7 +104,8 @@ pub(super) fn may_have_lost_records(ledger: &Ledger, partition: Partition) -> bo
     let promises = ledger.promises(partition);
     let is_declared = |offset: &Offset| ledger.loss_is_declared(partition, *offset);
     let has_deleted = was_made_again(promises) || promises.purged > Offset::ZERO;
-    has_deleted || !is_intact(promises) && promises.committed.keys().any(is_declared)
+    let has_failures = !is_intact(promises) || ledger.damaged_brokers(partition).next().is_some();
+    has_deleted || has_failures && promises.committed.keys().any(is_declared)
 }
 
 /// Whether the record at an offset was committed before an election that may have lost it, and not again since then.
@@ -115,8 +116,14 @@ pub(super) fn is_forfeited_by_election(at: &OneReplica<'_>, offset: Offset) -> b
     !elections_were_clean(at.promises()) && committed.is_none_or(|stored| has_excuse(stored.record))
 }
 
-/// Returns the first of these offsets whose record no election has forfeited.
+/// Whether a disk has damaged the committed record at an offset without an error.
+pub(super) fn has_damaged_record(at: &OneReplica<'_>, offset: Offset) -> bool {
+    let committed = at.promises().committed_at(offset);
+    committed.is_some_and(|stored| is_damaged(at.ledger, at.partition, offset, stored.record))
+}
+
+/// Returns the first of these offsets whose record no election has forfeited, and no disk has damaged.
 pub(super) fn first_promised(at: &OneReplica<'_>, offsets: Range<Offset>) -> Option<Offset> {
     let mut offsets = (offsets.start.0..offsets.end.0).map(Offset);
-    offsets.find(|offset| !is_forfeited_by_election(at, *offset))
+    offsets.find(|offset| !is_forfeited_by_election(at, *offset) && !has_damaged_record(at, *offset))
 }

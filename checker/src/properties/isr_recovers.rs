@@ -17,7 +17,8 @@ pub const ABOUT: About = About {
               b ∉ v(leader).replicas ⇝ b ∉ C.isr",
     assumptions: "checked when the cluster is quiescent: the faults have ended, every message has arrived, and every \
                   timer that costs no fault has fired, the lag timers included; no link is cut, no process is paused, no disk is stalled; a \
-                  broker in controlled shutdown counts as down; a broker that halted because of a partition's log \
+                  broker in controlled shutdown counts as down, and so does a replica in an offline log directory; \
+                  writes-resume judges a follower if it or its leader has damaged files; a broker that halted because of a partition's log \
                   counts as up",
     source: "KIP-16 (replica.lag.time.max.ms), KAFKA-7414; Partition.maybeExpandIsr, Partition.maybeShrinkIsr",
     korean: "일하는 리더가 있으면, 살아 있는 복제본은 결국 ISR로 돌아오고 죽은 복제본은 결국 ISR에서 빠진다.",
@@ -46,7 +47,8 @@ fn check_state(world: &World<'_>) -> Result<(), Failure> {
                     "broker {id} has ended its own process and will not come back into the ISR"
                 ));
             }
-            match (quiet.is_up(*id), state.isr.contains(id)) {
+            match (quiet.is_available(*id, partition), state.isr.contains(id)) {
+                (true, false) if quiet.is_behind_damage(*id, leader, partition) => {}
                 (true, true) | (false, false) => {}
                 (true, false) => return wrong(format!("broker {id} is up and has not come back into the ISR")),
                 (false, true) => return wrong(format!("broker {id} is down and has not left the ISR")),

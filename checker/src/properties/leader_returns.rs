@@ -43,5 +43,7 @@ fn eligible(quiet: &Quiet<'_, '_>, partition: Partition, state: &PartitionState)
     };
     // With ZooKeeper, the ISR can contain a broker without a replica.
     let has_replica = |id: &BrokerId| state.replicas.contains(id);
-    may.iter().copied().find(|id| has_replica(id) && quiet.is_up(*id))
+    may.iter()
+        .copied()
+        .find(|id| has_replica(id) && quiet.is_available(*id, partition))
 }

@@ -21,6 +21,7 @@
 //! | `lossy`, `lost_by(r)`, `copies(r)` | the brokers whose disks lost data; those that lost `r`; the copies promised for `r` |
 //! | `crashed` | the brokers with a promised copy that had an unclean shutdown, and are not back in sync |
 //! | `unclean`, `Declared` | the number of unclean elections; the records that were deleted, or whose loss has an excuse |
+//! | `Damaged`, `damaged_by(r)`, `damaged` | the committed records whose only excuse is silent damage; the brokers whose disks have damaged `r`; those with any such fault |
 //! | `minIsr`, `trueHW`, `shown_end` | the effective `min.insync.replicas`; the end of all that was ever committed; the end shown to consumers |
 
 pub mod acks_respect_min_isr;
@@ -30,6 +31,7 @@ pub(crate) mod client_ledger;
 pub mod complete_replica_leads;
 pub mod controller_agreement;
 pub mod controller_fenced;
+pub mod disks;
 pub mod end_offset_monotone;
 pub mod ensemble_agreement;
 pub mod exactly_once;
@@ -80,6 +82,7 @@ pub mod writes_end_with_leadership;
 use models::Kafka;
 use sim_core::{Registered, StepProperty};
 
+use disks::{offsets_rise, readable, spread, start_keeps_batches, writes_resume};
 use migration::{epoch_once, migration_ends, one_ruler, rollback_safe, topics_kept, tree_follows};
 use need::Need::*;
 use table::{checks, clients, ends, states, steps};
@@ -183,6 +186,23 @@ pub const PROPERTIES: &[Entry] = &[
     steps(minimum_kept::ABOUT, minimum_kept::check, &[Upgrade]),
     ends(upgrade_ends::ABOUT, upgrade_ends::check, &[Upgrade]).only_if_named(),
     steps(voter_stays_removed::ABOUT, voter_stays_removed::check, &[AutoJoin]),
+    states::<spread::DamageStaysLocal>(spread::TRUNCATION, &[SilentDamage, Writes, Followers])
+        .losses(Losses::OfElectable),
+    states::<spread::LogStartStaysLocal>(spread::LOG_START, &[SilentDamage, Writes, Followers])
+        .losses(Losses::OfElectable),
+    states::<spread::GapStaysLocal>(spread::GAP, &[SilentDamage, Writes, Followers]).losses(Losses::OfElectable),
+    ends(readable::ABOUT, readable::check, &[SilentDamage, Writes, Followers]),
+    ends(
+        writes_resume::ABOUT,
+        writes_resume::check,
+        &[SilentDamage, Writes, Followers],
+    ),
+    steps(
+        start_keeps_batches::ABOUT,
+        start_keeps_batches::check,
+        &[FullDisk, Writes],
+    ),
+    steps(offsets_rise::ABOUT, offsets_rise::check, &[Writes, Followers]).only_if_named(),
 ];
 
 /// The descriptions of all properties.
@@ -190,7 +210,7 @@ pub const ALL: &[About] = &table::descriptions::<{ PROPERTIES.len() }>(PROPERTIE
 
 /// State properties that are checked by default.
 ///
-/// These three lists leave out tiered storage, upgrades and the migration. A scenario adds their properties from [`PROPERTIES`].
+/// These three lists leave out tiered storage, upgrades, the migration and faults of files. A scenario adds their properties from [`PROPERTIES`].
 pub const REGISTERED: &[Registered<Kafka>] = checks!(ByDefault, states: Registered<Kafka>);
 
 /// Step properties that are checked by default. `end-offset-monotone` is a state property too.

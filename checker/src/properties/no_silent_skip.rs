@@ -4,11 +4,12 @@
 use models::config::Config;
 use models::fact::Fact;
 use models::state::slots::Value;
+use models::terms::Offset;
 use models::terms::ids::Node;
 use sim_core::Failure;
 
 use super::About;
-use super::shared::{ledger, was_made_again};
+use super::shared::{is_damaged, ledger, was_made_again};
 
 /// Claim, formula, assumptions and source.
 pub const ABOUT: About = About {
@@ -30,7 +31,9 @@ pub(super) fn check(_config: &Config, before: &Value, node: Node, fact: &Fact) -
             at,
             known,
             found,
-        } if !was_made_again(ledger(before).promises(*partition)) => {
+        } if !was_made_again(ledger(before).promises(*partition))
+            && !is_damaged(ledger(before), *partition, Offset(at.0.saturating_sub(1)), *known) =>
+        {
             let reason = format!("{node} read {known} before offset {at}, and continues after {found}");
             Err(Failure::new(partition.to_string(), reason))
         }

@@ -45,7 +45,7 @@ pub(super) fn check(world: &World<'_>) -> Result<(), Failure> {
             ));
         }
         if let Some(quiet) = &quiet
-            && state.replicas.iter().all(|id| quiet.is_up(*id))
+            && state.replicas.iter().all(|id| quiet.is_available(*id, partition))
             && quiet.serving_leader(partition, state).is_none()
         {
             let replicas = Listed(&state.replicas);

@@ -8,7 +8,7 @@ use models::terms::ids::{Node, Offset, RecordId};
 use sim_core::Failure;
 
 use super::About;
-use super::shared::ledger;
+use super::shared::{is_damaged, ledger};
 
 /// Claim, formula, assumptions and source.
 pub const ABOUT: About = About {
@@ -44,7 +44,10 @@ pub(super) fn check(config: &Config, before: &Value, _node: Node, fact: &Fact) -
             .is_some_and(|stored| stored.record == *record);
         config.tier_settings(*partition).is_some() && is_committed
     };
-    if let Some((offset, record)) = records.iter().find(|read| read.0 >= *end && !may_be_remote(read)) {
+    // A leader sends a batch with a damaged offset as it is (rule 5 of docs/disks.md).
+    let is_misplaced = |(offset, record): &(Offset, RecordId)| is_damaged(ledger(before), *partition, *offset, *record);
+    let mut above = records.iter().filter(|read| read.0 >= *end);
+    if let Some((offset, record)) = above.find(|read| !may_be_remote(read) && !is_misplaced(read)) {
         let reason = format!("broker {from} sent {record} at offset {offset} to a consumer, but the end {end}");
         return Err(Failure::new(record.to_string(), reason));
     }

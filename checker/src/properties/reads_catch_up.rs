@@ -46,6 +46,13 @@ pub(super) fn check(world: &World<'_>) -> Result<(), Failure> {
         let Value::Log(log) = world.get(Slot::Log(leader, partition)) else {
             continue;
         };
+        // `intact-records-readable` judges the reads of these.
+        if !super::shared::ledger(world.get(Slot::Ledger))
+            .damaged_records(partition)
+            .is_empty()
+        {
+            continue;
+        }
         let end = log.high_watermark();
         if consuming.is_idle() && consuming.position < end && is_at_rest(world) && !comes_to(world, id, end) {
             let name = &world.config().clients[usize::from(id.0)].name;

@@ -7,7 +7,7 @@ use models::terms::ids::{BrokerId, Partition};
 use sim_core::{Failure, Property};
 
 use super::About;
-use super::shared::{OneReplica, replicas};
+use super::shared::{OneReplica, is_damaged, replicas};
 
 /// Claim, formula, assumptions and source.
 pub const ABOUT: About = About {
@@ -42,6 +42,7 @@ impl Property<Kafka> for ReadsStable {
             .read
             .iter()
             .filter(|(offset, _)| !at.loss_is_declared(**offset))
+            .filter(|(offset, record)| !is_damaged(at.ledger, at.partition, **offset, **record))
         {
             if let Some(other) = promises.committed_at(*offset).filter(|stored| stored.record != *record) {
                 let other = other.record;

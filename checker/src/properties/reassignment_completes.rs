@@ -3,6 +3,7 @@
 
 use models::World;
 use models::decisions::reassignment::Assignment;
+use models::terms::BrokerId;
 use models::terms::ids::Listed;
 use sim_core::Failure;
 
@@ -27,7 +28,11 @@ pub(super) fn check(world: &World<'_>) -> Result<(), Failure> {
     for (partition, state) in quiet.partitions() {
         let assignment = Assignment::of(state);
         let target = assignment.target();
-        let can_end = quiet.serving_leader(partition, state).is_some() && target.iter().all(|id| quiet.is_up(*id));
+        let can_catch_up = |id: &BrokerId, leader| {
+            quiet.is_available(*id, partition) && !quiet.is_behind_damage(*id, leader, partition)
+        };
+        let leader = quiet.serving_leader(partition, state);
+        let can_end = leader.is_some_and(|leader| target.iter().all(|id| can_catch_up(id, leader)));
         if assignment.is_moving() && can_end {
             let reason = format!(
                 "{partition} still moves to brokers {}, all of which are up; in sync are {}",

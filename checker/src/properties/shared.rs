@@ -10,10 +10,10 @@ use models::decisions::partition_change::Choice;
 use models::fact::Stored;
 use models::message::raft::VoterKey;
 use models::metadata::{Cluster, PartitionState};
-use models::replication::{Leading, Replica, Role};
+use models::replication::{Leading, Reader, Replica, Role};
 use models::rules::Exercised;
 use models::state::application::Subscriber;
-use models::state::ledger::{Ledger, Promises};
+use models::state::ledger::{Excuse, Ledger, Promises};
 use models::state::log::Log;
 use models::state::slots::{Slot, Value};
 use models::terms::ids::{BrokerId, LeaderEpoch, Offset, Partition, RecordId, TopicId};
@@ -89,6 +89,14 @@ pub fn is_intact(promises: &Promises) -> bool {
     elections_were_clean(promises) && !has_lost && !was_made_again(promises) && promises.purged == Offset::ZERO
 }
 
+/// Whether the only excuse for the loss of a record is silent damage, which the properties in `disks` report.
+pub(super) fn is_damaged(ledger: &Ledger, partition: Partition, offset: Offset, record: RecordId) -> bool {
+    matches!(
+        ledger.excuse(partition, offset, record),
+        Some(Excuse::SilentDamage { .. })
+    )
+}
+
 /// Whether the topic was deleted and created again. Clients may still have positions in the previous topic.
 pub fn was_made_again(promises: &Promises) -> bool {
     promises.topic > TopicId(0)
@@ -102,6 +110,9 @@ pub fn found(log: &Log, offset: Offset) -> String {
             "lacks the leader epoch to find it in the remote store".into()
         }
         Some((record, epoch)) => format!("has {record} of {epoch} there"),
+        None if offset < log.end() && log.batch_covering(offset).is_none() && !log.journal().is_torn() => {
+            "has a gap there".into()
+        }
         None if offset < log.end() => "cannot read what stands there".into(),
         None => format!("ends at offset {}", log.end()),
     }
@@ -306,6 +317,25 @@ impl<'w, 'm> Quiet<'w, 'm> {
     pub fn is_up(&self, id: BrokerId) -> bool {
         !matches!(self.life(id).stage, Stage::Down | Stage::Stopping | Stage::Leaving(_))
             && !self.cluster().is_unregistered(id, self.life(id).epoch)
+    }
+
+    /// Whether this broker [is up](Self::is_up), and does not have its replica of the current topic in an offline log directory.
+    pub fn is_available(&self, id: BrokerId, partition: Partition) -> bool {
+        let is_offline = || {
+            let reader = Reader::of(self.0, id, partition);
+            let topic = self.cluster().topic_id(self.0.config().placed(partition).topic);
+            let has_failed =
+                matches!(self.0.get(Slot::Replica(id, partition)), Value::Replica(own) if own.has_failed_log);
+            has_failed && reader.is_some_and(|reader| reader.log.is_blank() || reader.log.topic() == topic)
+        };
+        self.is_up(id) && !(self.0.has(Slot::Replica(id, partition)) && is_offline())
+    }
+
+    /// Whether silent damage can keep this replica out of the ISR: its own files have had a fault, or those of its leader.
+    /// `writes-resume` judges that.
+    pub(super) fn is_behind_damage(&self, id: BrokerId, leader: BrokerId, partition: Partition) -> bool {
+        let mut damaged = ledger(self.0.get(Slot::Ledger)).damaged_brokers(partition);
+        damaged.any(|broker| broker == id || broker == leader)
     }
 
     /// Whether this broker is shutting down.

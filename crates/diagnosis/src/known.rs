@@ -42,6 +42,8 @@ pub enum KnownKind {
     #[default]
     Defect,
     Accepted,
+    /// A loss or an outage after silent damage, of which Kafka promises nothing.
+    Limit,
 }
 
 /// The conditions by which a shrunk trace is recognised.
@@ -108,6 +110,7 @@ impl KnownKind {
         match self {
             Self::Defect => "known defect",
             Self::Accepted => "accepted risk",
+            Self::Limit => "limit of Kafka",
         }
     }
 }

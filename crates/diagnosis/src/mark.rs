@@ -16,6 +16,7 @@ use models::state::ledger::{Excuse, Ledger};
 use models::state::log::Log;
 use models::state::replica::{Replica, Role};
 use models::state::slots::{Slot, Value};
+use models::terms::disks::{Damage, DirectoryChange, DiskEffect, DiskEvent, FileFault};
 use models::terms::tiered::{TierChange, TierCommand, TierFact};
 use models::terms::{BrokerId, Choice, Code, Event, Fault, Lane, Node, Partition, Timer, UncleanElection};
 use models::{Kafka, World, authority};
@@ -111,6 +112,16 @@ pub enum Mark {
     LateRegistration,
     /// A follower ignores offsets that its fetch session does not send again.
     IgnoredOffsets,
+    /// A disk raises the base offset of a batch.
+    RaisedOffset,
+    /// A start on a full disk empties an intact segment.
+    EmptiedOnFullDisk,
+    /// A start replaces a log by the copy of an unfinished move.
+    CopyAdopted,
+    /// A directory leaves `log.dirs`.
+    DroppedDirectory,
+    /// A power loss leaves the file of a segment behind a gap.
+    GapAfterPowerLoss,
 }
 
 /// Collects the marks of a run, step by step.
@@ -170,6 +181,7 @@ impl Marks {
             (Mark::DroppedProposal, drops_proposal(before, action, after)),
             (Mark::LateRegistration, lowers_broker_epoch(before, after)),
             (Mark::IgnoredOffsets, has_ignored_offsets(after)),
+            (Mark::GapAfterPowerLoss, leaves_gap(scratch, after)),
         ];
         self.found
             .extend(conditions.into_iter().filter(|(_, holds)| *holds).map(|(mark, _)| mark));
@@ -287,6 +299,17 @@ fn lowers_broker_epoch(before: &World<'_>, after: &World<'_>) -> bool {
         && earlier.any(|(id, old)| authority(after).broker(*id).is_some_and(|new| new.epoch < old.epoch))
 }
 
+/// Whether a log has lost records in this step, and still ends behind them.
+fn leaves_gap(scratch: &Scratch<Kafka>, after: &World<'_>) -> bool {
+    scratch.ops.iter().any(|(_, op)| match op {
+        Op::Record(Node::Broker(id), Fact::Lost { partition, records, .. }) => {
+            let ends_behind = |log: &Log| records.first().is_some_and(|first| first.offset < log.end());
+            matches!(after.get(Slot::Log(*id, *partition)), Value::Log(log) if log.active_base() == log.end() && ends_behind(log))
+        }
+        _ => false,
+    })
+}
+
 fn has_ignored_offsets(world: &World<'_>) -> bool {
     world.values().iter().any(|value| match value {
         Value::Replica(Replica {
@@ -345,6 +368,9 @@ fn of_action(world: &World<'_>, action: &Action<Kafka>) -> Vec<Mark> {
             Value::Client(client) if !client.is_idle() => vec![Mark::ReadReplicaExpiredInFlight],
             _ => Vec::new(),
         },
+        Action::Environment(Event::Disk(_, DiskEvent::Directory(_, DirectoryChange::Drop))) => {
+            vec![Mark::DroppedDirectory]
+        }
         Action::Environment(Event::Wipe(_)) => vec![Mark::Wipe, Mark::EmptyReplica],
         _ => Vec::new(),
     }
@@ -356,6 +382,12 @@ fn of_effect(op: &Op<Kafka>) -> Option<Mark> {
             Some(Mark::IneligibleReplica)
         }
         Op::Record(_, Fact::Tier(_, TierFact::CopyStarted(_))) => Some(Mark::RemoteSegment),
+        Op::Record(_, Fact::Disk(_, fact)) => match fact.effect {
+            DiskEffect::Fault(FileFault::Damage(_, Damage::Offset)) => Some(Mark::RaisedOffset),
+            DiskEffect::EmptiedOnFullDisk => Some(Mark::EmptiedOnFullDisk),
+            DiskEffect::CopyAdopted => Some(Mark::CopyAdopted),
+            _ => None,
+        },
         Op::Spend(Fault::Expiry) => Some(Mark::Timeout),
         Op::Record(_, Fact::Decided { choice, .. }) if *choice == Choice::Unclean => Some(Mark::UncleanElection),
         Op::Record(_, Fact::Committed { quorum, .. }) if quorum.len() == 1 => Some(Mark::CommittedAlone),

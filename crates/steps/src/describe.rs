@@ -430,6 +430,13 @@ fn operator(command: &AdminCommand, scenario: &Scenario) -> Option<String> {
         AdminCommand::CreateTopic { topic } => format!("creates topic {}", topic.name),
         AdminCommand::AddPartitions { topic, partitions, .. } => format!("gives topic {topic} {partitions} partitions"),
         AdminCommand::DeleteTopic { topic } => format!("deletes topic {topic}"),
+        AdminCommand::MoveToDirectory {
+            topic,
+            partition,
+            directory,
+        } => {
+            format!("an operator moves a replica of {topic}-{partition} to log directory {directory}")
+        }
         AdminCommand::DeleteRecords {
             topic,
             partition,

@@ -85,7 +85,12 @@ pub const REPLACED_TARGET: Defect = defect(
     &[("reassignment_completion", "all-targets")],
     "docs/findings/replaced-target.md",
 );
-pub const MOVED_DIRECTORY: Defect = defect("moved-directory", Nothing, &[], "docs/findings/moved-directory.md");
+pub const MOVED_DIRECTORY: Defect = defect(
+    "moved-directory",
+    Kraft,
+    &[("abandoned_copy", "adopted-without-log")],
+    "docs/findings/moved-directory.md",
+);
 pub const EMPTIED_ELR: Defect = defect(
     "emptied-elr",
     Elr,
@@ -212,6 +217,10 @@ pub const DEFECTS: &[Defect] = &[
     defect("first-partition", Elr, &[("elr_own_minimum", "on")],
         "docs/findings/first-partition.md"),
     MOVED_DIRECTORY,
+    defect("full-disk", Nothing, &[("recovery_errors", "fail-directory")],
+        "docs/findings/full-disk.md"),
+    defect("dropped-directory", Elr, &[("dropped_directory_unclean", "on")],
+        "docs/disks.md#a-dropped-directory"),
     // The newest release does not have these.
     EMPTIED_ELR,
     KAFKA_19522,

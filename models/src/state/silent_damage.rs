@@ -5,6 +5,7 @@ use alloc::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 
 use crate::fact::Stored;
+use crate::terms::disks::Damage;
 use crate::terms::{BrokerId, LeaderEpoch, Offset, RecordId};
 
 /// The damage so far. A broker that fetches a record again stays listed, because nothing tells Kafka that it has to.
@@ -34,9 +35,13 @@ impl SilentDamage {
         entries.map(|(&(offset, record), &(epoch, _))| Stored { offset, record, epoch })
     }
 
-    /// The brokers that have damaged this record.
+    /// The brokers that have damaged this record. It may stand at the offset that a damaged batch claims.
     pub(super) fn brokers_of(&self, offset: Offset, record: RecordId) -> impl Iterator<Item = BrokerId> + '_ {
-        let found = self.records.get(&(offset, record));
+        let written_at = offset.0.checked_sub(Damage::OFFSET_RAISE).map(Offset);
+        let found = self
+            .records
+            .get(&(offset, record))
+            .or_else(|| self.records.get(&(written_at?, record)));
         found.into_iter().flat_map(|(_, brokers)| brokers.iter().copied())
     }
 }

@@ -26,11 +26,11 @@ pub(in crate::properties) fn check(world: &World<'_>) -> Result<(), Failure> {
         let Some(state) = quiet.cluster().partition(partition) else {
             continue;
         };
-        if let Some(id) = state
-            .replicas
-            .iter()
-            .find(|id| quiet.is_up(**id) && !state.isr.contains(id))
-        {
+        if let Some(id) = state.replicas.iter().find(|id| {
+            quiet.is_available(**id, partition)
+                && !quiet.is_behind_damage(**id, leader.broker, partition)
+                && !state.isr.contains(id)
+        }) {
             let (local_start, leader) = (leader.log.local_start(), leader.broker);
             let reason = format!(
                 "broker {id} is up, but does not catch up with leader {leader} of {partition}, whose local log starts at {local_start}"

@@ -11,6 +11,7 @@ use sim_core::{Failure, Property};
 
 use super::view::{TieredReplica, failure_at, serving_leaders, tiered_replicas};
 use crate::properties::About;
+use crate::properties::excused_losses::has_damaged_record;
 
 /// Claim, formula, assumptions and source.
 pub const ABOUT: About = About {
@@ -59,7 +60,7 @@ fn check_reads(at: &TieredReplica<'_>, from: Offset, to: Offset) -> Result<(), F
     let bounds = parts.flat_map(|(_, part)| [part.base, part.end]);
     let epochs = at.log.epochs().iter().map(|(_, start)| *start);
     let mut offsets: Vec<Offset> = bounds.chain(epochs).chain([from, at.log.local_start()]).collect();
-    offsets.retain(|offset| (from..to).contains(offset));
+    offsets.retain(|offset| (from..to).contains(offset) && !has_damaged_record(&at.replica(), *offset));
     offsets.sort_unstable();
     offsets.dedup();
     offsets.into_iter().try_for_each(|offset| check_read(at, offset))

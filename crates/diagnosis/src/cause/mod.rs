@@ -197,7 +197,7 @@ impl Experiment<'_> {
         let rules = rules::of(self.scenario, self.replayed.config());
         let mut found: Vec<Cause> = rules.iter().filter_map(|rule| self.newer(rule)).collect();
         // Kafka means to run such a risk, so a rule that it does not have is no cause.
-        let is_accepted = known.is_some_and(|known| known.kind == KnownKind::Accepted);
+        let is_accepted = known.is_some_and(|known| known.kind != KnownKind::Defect);
         let fix = known.map(Known::fix).unwrap_or_default();
         if found.is_empty() && !is_accepted {
             found = rules.iter().filter_map(|rule| self.untried(rule)).collect();

@@ -64,6 +64,7 @@ fn known(known: &Known) -> String {
             None,
             &format!("{name}. Kafka accepts this: {title}. See {page}"),
         ),
+        KnownKind::Limit => paragraph("known", None, &format!("{name}, a limit of Kafka: {title}. See {page}")),
     }
 }
 

@@ -1,8 +1,11 @@
 //! Builds the disks of the brokers from the settings of the scenario.
 
-use models::config::Disks;
+use models::config::{Config, Disks};
+use models::message::Command;
+use models::terms::disks::{DirectoryIndex, LogCommand};
 
-use crate::scenario::schema::Scenario;
+use super::topics;
+use crate::scenario::schema::{PartitionIndex, Scenario};
 
 /// Returns the number of log directories, and whether the metadata log is in none of them.
 pub(super) fn of(scenario: &Scenario) -> Disks {
@@ -17,4 +20,11 @@ pub(super) fn of(scenario: &Scenario) -> Disks {
     disks.directories = u8::try_from(paths.len().max(1)).unwrap_or(u8::MAX);
     disks.has_metadata_directory = setting("metadata.log.dir").is_some_and(|path| !paths.contains(&path.trim()));
     disks
+}
+
+/// Returns the command that moves a replica to the directory with this number, from 1.
+pub(super) fn moves(config: &Config, topic: &str, partition: PartitionIndex, directory: u8) -> Vec<Command> {
+    let target = LogCommand::Move(DirectoryIndex(directory.saturating_sub(1)));
+    let partitions = topics::partitions(config, topic, Some(partition)).into_iter();
+    partitions.map(|partition| Command::Log(partition, target)).collect()
 }

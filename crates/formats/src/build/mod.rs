@@ -461,6 +461,11 @@ pub fn commands(config: &Config, command: &AdminCommand) -> Vec<models::message:
             .into_iter()
             .map(|partition| Command::DeleteRecords(partition, below.map(Offset)))
             .collect(),
+        AdminCommand::MoveToDirectory {
+            topic,
+            partition,
+            directory,
+        } => disks::moves(config, topic, *partition, *directory),
         AdminCommand::RestartAs { .. }
         | AdminCommand::UpgradeFeatures { .. }
         | AdminCommand::DowngradeFeatures { .. }

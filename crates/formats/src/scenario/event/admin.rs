@@ -103,6 +103,16 @@ pub enum AdminCommand {
     Unregister { node: NodeId },
     /// Ends a controller, and gives it a new disk that is formatted with `--standalone`.
     FormatStandalone { controller: NodeId },
+    /// Moves one replica of a partition to another log directory of its broker. The search chooses the broker.
+    MoveToDirectory {
+        /// Name of the topic.
+        topic: String,
+        /// The partition. Default: the first partition.
+        #[serde(default, skip_serializing_if = "is_first")]
+        partition: PartitionIndex,
+        /// The place of the directory in `log.dirs`, from 1.
+        directory: u8,
+    },
 }
 
 /// Types of leader elections.

@@ -352,6 +352,9 @@ fn admin(judge: &Judge<'_>, command: &AdminCommand, path: &Path, findings: &mut 
             growth(judge, topic, (*partitions, assignment.as_deref()), path, findings);
         }
         AdminCommand::DeleteTopic { topic } => findings.extend(exists("deletes", topic, None)),
+        AdminCommand::MoveToDirectory { topic, partition, .. } => {
+            findings.extend(exists("moves a replica of", topic, Some(*partition)));
+        }
         AdminCommand::DeleteRecords { topic, partition, .. } => {
             findings.extend(exists("deletes records of", topic, Some(*partition)));
         }
