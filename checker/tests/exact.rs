@@ -47,6 +47,16 @@ fn random_worlds_have_the_states_and_the_verdict_of_a_search_without_reductions(
 }
 
 #[test]
+fn worlds_with_faults_of_files_have_the_states_of_a_search_without_reductions() {
+    for fault in Fault::OF_FILES {
+        let mut case = Case::new("kraft-4.4", 2, 1, &[Fault::Kill, fault]);
+        case.config.disks.directories = if fault == Fault::DirFail { 2 } else { 1 };
+        let compared = case.compare(0, 200_000).unwrap_or_else(|difference| panic!("{fault}: {difference}"));
+        assert!(compared.is_some(), "{fault} has too many states");
+    }
+}
+
+#[test]
 fn three_brokers_with_two_records_have_the_states_that_the_explicit_engine_counts() {
     let case = Case::new("kraft-4.4", 3, 2, &[Fault::Kill]);
     let checks = checks(&["no-committed-loss", "isr-complete", "leader-returns"]);

@@ -1,105 +1,17 @@
 //! State that a broker finds on its disk when it starts. Each rule about it is tested off, with a failure, and on.
 
-use checker::properties::{LIVENESS, REGISTERED, STEP};
 use models::config::{Config, MessageFormat};
 use models::message::{Command, Election};
 use models::rules::{Features, LongerFollower, Switch, Truncation};
-use models::settle::{next_harmless, settled};
-use models::state::log::Log;
-use models::state::slots::{Slot, Value};
 use models::terms::actions::Event;
 use models::terms::faults::Faults;
-use models::terms::ids::{BrokerId, ClientId, Node, Offset, Partition};
-use models::{Kafka, World};
-use sim_core::{Action, Recorded, Scratch};
+use models::terms::ids::{BrokerId, Node, Offset};
+use sim_core::Action;
 
-const P: Partition = Partition(0);
-const CLIENT: Node = Node::Client(ClientId(0));
+use crate::manual_run::{P, Run};
+
 const ONE: BrokerId = BrokerId(1);
 const TWO: BrokerId = BrokerId(2);
-
-/// A manual run, and the step properties that it violated.
-struct Run<'c> {
-    world: World<'c>,
-    scratch: Scratch<Kafka>,
-    broken: Vec<&'static str>,
-}
-
-impl<'c> Run<'c> {
-    fn new(config: &'c Config) -> Self {
-        Self {
-            world: settled(config),
-            scratch: Scratch::watching(STEP.to_vec()),
-            broken: Vec::new(),
-        }
-    }
-
-    /// Performs an action with these answers to its choices.
-    fn performs(&mut self, action: &Action<Kafka>, answers: &[u32]) {
-        let offer = self.world.find(action);
-        let offer = offer.unwrap_or_else(|| panic!("`{action}` is not possible"));
-        let mut answers = Recorded::new(answers);
-        self.world.apply(&offer, &mut answers, &mut self.scratch);
-        self.note();
-    }
-
-    fn happens(&mut self, event: Event) {
-        self.performs(&Action::Environment(event), &[]);
-    }
-
-    fn writes(&mut self) {
-        self.performs(&Action::Command(CLIENT, Command::Refresh), &[]);
-        self.rests();
-        self.performs(&Action::Command(CLIENT, Command::SendNext), &[]);
-        self.rests();
-    }
-
-    /// Performs everything that happens by itself.
-    fn rests(&mut self) {
-        let mut offers = Vec::new();
-        for _ in 0..10_000 {
-            self.world.enabled(&mut offers);
-            let Some(next) = next_harmless(&offers) else { return };
-            self.world.apply_default(next, &mut self.scratch);
-            self.note();
-        }
-        panic!("the cluster does not come to rest");
-    }
-
-    fn note(&mut self) {
-        self.broken.extend(self.scratch.failures.iter().map(|(name, _)| *name));
-    }
-
-    fn log(&self, id: BrokerId) -> &Log {
-        match self.world.get(Slot::Log(id, P)) {
-            Value::Log(log) => log,
-            other => panic!("the slot of a log holds {other:?}"),
-        }
-    }
-
-    fn is_up(&self, id: BrokerId) -> bool {
-        match self.world.get(Slot::Life(id)) {
-            Value::Life(life) => life.is_up(),
-            other => panic!("the slot of a life holds {other:?}"),
-        }
-    }
-
-    /// Checks the state property or the liveness property with this name.
-    fn judged(&self, name: &str) -> Result<(), String> {
-        let state = REGISTERED.iter().find(|property| property.name == name);
-        let Some(property) = state else {
-            let property = LIVENESS.iter().find(|property| property.name == name);
-            let property = property.expect("it is registered");
-            return (property.check)(&self.world).map_err(|failure| failure.reason);
-        };
-        (property.instances)(self.world.config())
-            .iter()
-            .try_for_each(|instance| {
-                let values: Vec<&Value> = instance.slots.iter().map(|slot| self.world.get(*slot)).collect();
-                (instance.check)(self.world.config(), &values).map_err(|failure| failure.reason)
-            })
-    }
-}
 
 fn config(features: Features, brokers: u8) -> Config {
     let mut config = Config::small(features, brokers, 2);

@@ -104,6 +104,9 @@ fn steps_at_once_commute_with_each_fault() {
             Fault::Kill | Fault::Expiry => continue,
             // These need a world of their own.
             Fault::PowerAll | Fault::Admin | Fault::Snapshot | Fault::Store => continue,
+            // A search takes no steps at once with these.
+            Fault::FullDisk | Fault::Damage | Fault::Shorten | Fault::RemoveFile => continue,
+            Fault::SpoilFile | Fault::Restore | Fault::Roll => continue,
             _ => vec![(fault, 1)],
         };
         covers(&world(rules_of_all_classes(), &faults), &format!("{faults:?}"));

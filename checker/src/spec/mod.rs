@@ -5,6 +5,7 @@ pub mod handover;
 mod hosted;
 pub mod idempotence;
 mod members;
+pub mod moves;
 pub mod small;
 pub mod tiered;
 pub mod transactions;

@@ -1,12 +1,14 @@
 //! All small models as one [`System`], so that the search is compiled once, with the optimization level of this crate.
 
+#![allow(deprecated, reason = "the variant `Directories` is released")]
+
 use std::fmt::{self, Display, Formatter};
 use std::ops::ControlFlow;
 
 use sim_search::search::{Progress, Report, Search};
 use sim_search::system::{Findings, Steps, System};
 
-use super::{cleaner, directories, groups, handover, idempotence, recovery, tiered, timestamps, transactions};
+use super::{cleaner, directories, groups, handover, idempotence, moves, recovery, tiered, timestamps, transactions};
 
 const FOREIGN_STATE: &str = "a search passes only states of the system that it searches";
 
@@ -79,6 +81,7 @@ small_systems! {
     Tiered(tiered::Tiered),
     Timestamps(timestamps::Timestamps),
     Transactions(transactions::Transactions),
+    Moves(moves::Moves),
 }
 
 impl SmallSystem {

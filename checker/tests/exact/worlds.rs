@@ -110,16 +110,13 @@ impl Case {
         for _ in 0..random.below(size) {
             extra[[0, 0, 1, 2][random.below(4) as usize]] += 1;
         }
-        let without_store: Vec<Fault> = Fault::ALL
-            .iter()
-            .copied()
-            .filter(|kind| *kind != Fault::Store)
-            .collect();
+        // The later kinds need tiers, or a broker that is down.
+        let without_store = &Fault::ALL[..Fault::Store as usize];
         let mut fault = |_| {
             let kinds = if random.below(2) == 0 {
                 &COMMON[..]
             } else {
-                &without_store
+                without_store
             };
             *random.pick(kinds).expect("there are faults")
         };
@@ -138,8 +135,11 @@ impl Case {
         }
         let mut switches = Features::values();
         // Searches never read these, because only a driver with a clock reaches their rules.
-        let of_clocks = ["activation_skips_fenced", "large_follower_append", "moved_epochs"];
-        switches.retain(|(name, _)| is_readable(case.config.control, name) && !of_clocks.contains(name));
+        let of_clocks = ["activation_skips_fenced", "large_follower_append", "moved_epochs", "first_batch_whole"];
+        // These need several directories, or faults of files.
+        let of_disks = ["recovery_errors", "offline_replicas", "abandoned_copy", "dropped_directory_unclean", "remote_high_watermark"];
+        switches.retain(|(name, _)| is_readable(case.config.control, name));
+        switches.retain(|(name, _)| !of_clocks.contains(name) && !of_disks.contains(name));
         for _ in 0..random.below(4) {
             let (name, values) = random.pick(&switches).expect("there are switches");
             let value = random.pick(values).expect("a switch has values");

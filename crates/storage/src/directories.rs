@@ -1,4 +1,7 @@
-//! A replica that moves to another log directory, while directories fail and the broker crashes.
+//! A replica that moves to another log directory, while directories fail and the broker crashes. `checker::spec::moves`
+//! replaces it, and runs the handlers of the cluster.
+
+#![allow(deprecated, reason = "this module implements the deprecated type")]
 
 use std::fmt::{self, Display, Formatter};
 
@@ -13,17 +16,7 @@ const MOVED: &str = "replica-moved";
 const ADOPTED: &str = "copy-adopted";
 
 /// A partition on two brokers. Broker 1 has two log directories, and broker 2 never fails.
-///
-/// ```
-/// use sim_specs::Guard;
-/// use sim_storage::directories::Directories;
-/// use sim_search::{Search, Verdict};
-///
-/// let today = Directories::new(2);
-/// assert!(matches!(Search::breadth_first().run(&today).verdict, Verdict::Violated { .. }));
-/// let fixed = Directories { whole_copy: Guard::On, ..today };
-/// assert!(matches!(Search::breadth_first().run(&fixed).verdict, Verdict::Holds));
-/// ```
+#[deprecated(note = "`checker::spec::moves::Moves` has the same fields, and runs the handlers of the cluster")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Directories {
     /// Maximum number of records.

@@ -4,10 +4,10 @@ use std::ops::ControlFlow;
 
 use checker::spec::Guard;
 use checker::spec::cleaner::{KEEPS_NEWEST, READS_NEWEST, START_COMMITTED};
-use checker::spec::directories::KEPT;
 use checker::spec::groups::COMMITS_ADVANCE;
 use checker::spec::handover::OWNS_ONCE;
 use checker::spec::idempotence::{IN_ORDER, ONCE};
+use checker::spec::moves::KEPT;
 use checker::spec::recovery::{CHECKED, DURABLE};
 use checker::spec::tiered::READABLE;
 use checker::spec::timestamps::KEEPS_YOUNG;

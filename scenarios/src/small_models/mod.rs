@@ -4,10 +4,10 @@ mod model;
 
 use checker::spec::Guard;
 use checker::spec::cleaner::{Cleaner, Policy};
-use checker::spec::directories::Directories;
 use checker::spec::groups::{Delivery, Failover, Groups};
 use checker::spec::handover::Handover;
 use checker::spec::idempotence::Idempotence;
+use checker::spec::moves::Moves;
 use checker::spec::recovery::Recovery;
 use checker::spec::small::SmallSystem;
 use checker::spec::tiered::Tiered;
@@ -202,7 +202,7 @@ pub(crate) const DIRECTORIES: SmallModel = SmallModel {
     guards: &["failed_log", "adopted_copy"],
     proposed_guards: &["whole_copy"],
     build: |parameters| {
-        SmallSystem::Directories(Directories {
+        SmallSystem::Moves(Moves {
             records: parameters.bound("records"),
             crashes: parameters.bound("crash"),
             failures: parameters.bound("dir_fail"),
