@@ -490,6 +490,8 @@ features! {
     abandoned_copy: AbandonedCopy = Adopted, Kraft, "KAFKA-16082, no release";
     /// A start counts as unclean if a directory has left `log.dirs`.
     dropped_directory_unclean: Switch = Off, Kraft, "no release";
+    /// The controller refuses an ISR with a replica whose log directory is offline.
+    isr_online_directory: Switch = Off, Kraft, "no release";
     /// A leader serves fetches although its high watermark is below its local segments.
     remote_high_watermark: Switch = On, Both, "KAFKA-16452";
     /// With a clock: a fetch returns its first batch whole, even if that is larger than the limit of the fetch.

@@ -8,10 +8,11 @@ use sim_formats::scenario::changes::switch_of;
 use sim_formats::scenario::schema::{Control, Scenario};
 
 /// The cards that name a release with a fix, and that need no row.
-const WITHOUT_ROW: [(&str, &str); 5] = [
+const WITHOUT_ROW: [(&str, &str); 6] = [
     ("kafka-10527", "no release had the bug"),
     ("kafka-10533", "no release had the bug"),
     ("kafka-17305", "no release had the bug"),
+    ("kafka-3919", "the row of kip-101 has the same fix"),
     ("kip-101-power", "the row of kip-101 has the same fix"),
     ("kip-380-bounce", "the row of kip-380 has the same fix"),
 ];

@@ -135,9 +135,21 @@ impl Case {
         }
         let mut switches = Features::values();
         // Searches never read these, because only a driver with a clock reaches their rules.
-        let of_clocks = ["activation_skips_fenced", "large_follower_append", "moved_epochs", "first_batch_whole"];
+        let of_clocks = [
+            "activation_skips_fenced",
+            "large_follower_append",
+            "moved_epochs",
+            "first_batch_whole",
+        ];
         // These need several directories, or faults of files.
-        let of_disks = ["recovery_errors", "offline_replicas", "abandoned_copy", "dropped_directory_unclean", "remote_high_watermark"];
+        let of_disks = [
+            "recovery_errors",
+            "offline_replicas",
+            "abandoned_copy",
+            "dropped_directory_unclean",
+            "isr_online_directory",
+            "remote_high_watermark",
+        ];
         switches.retain(|(name, _)| is_readable(case.config.control, name));
         switches.retain(|(name, _)| !of_clocks.contains(name) && !of_disks.contains(name));
         for _ in 0..random.below(4) {

@@ -118,6 +118,8 @@ pub enum Mark {
     EmptiedOnFullDisk,
     /// A start replaces a log by the copy of an unfinished move.
     CopyAdopted,
+    /// A replica enters the ISR although the controller knows that its directory is offline.
+    OfflineInIsr,
     /// A directory leaves `log.dirs`.
     DroppedDirectory,
     /// A power loss leaves the file of a segment behind a gap.
@@ -182,6 +184,7 @@ impl Marks {
             (Mark::LateRegistration, lowers_broker_epoch(before, after)),
             (Mark::IgnoredOffsets, has_ignored_offsets(after)),
             (Mark::GapAfterPowerLoss, leaves_gap(scratch, after)),
+            (Mark::OfflineInIsr, admits_offline_replica(before, after)),
         ];
         self.found
             .extend(conditions.into_iter().filter(|(_, holds)| *holds).map(|(mark, _)| mark));
@@ -297,6 +300,18 @@ fn lowers_broker_epoch(before: &World<'_>, after: &World<'_>) -> bool {
     let mut earlier = authority(before).brokers().iter();
     !after.config().has_quorum()
         && earlier.any(|(id, old)| authority(after).broker(*id).is_some_and(|new| new.epoch < old.epoch))
+}
+
+fn admits_offline_replica(before: &World<'_>, after: &World<'_>) -> bool {
+    let (old, new) = (authority(before), authority(after));
+    let mut partitions = after.config().all_partitions();
+    partitions.any(|partition| {
+        let (Some(earlier), Some(state)) = (old.partition(partition), new.partition(partition)) else {
+            return false;
+        };
+        let mut admitted = state.isr.iter().filter(|id| !earlier.isr.contains(id));
+        admitted.any(|id| new.is_in_offline_directory(partition, *id))
+    })
 }
 
 /// Whether a log has lost records in this step, and still ends behind them.

@@ -115,8 +115,14 @@ mod tests {
         for name in ["kraft", "zookeeper", "quorum", "combined", "zk-servers", "tiered"] {
             let loaded = load_file(&folder.join(format!("every-fault-{name}.ron")), &names()).unwrap();
             let mut built = build(&loaded.scenario, Some(TimeModel::Free)).unwrap();
-            let of_files = Fault::OF_FILES.into_iter().chain([Fault::Roll]).filter(|_| name == "kraft");
-            for fault in [Fault::PowerAll, Fault::Wipe, Fault::DirFail].into_iter().chain(of_files) {
+            let of_files = Fault::OF_FILES
+                .into_iter()
+                .chain([Fault::Roll])
+                .filter(|_| name == "kraft");
+            for fault in [Fault::PowerAll, Fault::Wipe, Fault::DirFail]
+                .into_iter()
+                .chain(of_files)
+            {
                 built.config.faults.set(fault, Budget::Left(1));
             }
             let (mut world, mut random) = (built.initial(), Random::new(0, Purpose::Schedule));

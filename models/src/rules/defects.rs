@@ -221,6 +221,8 @@ pub const DEFECTS: &[Defect] = &[
         "docs/findings/full-disk.md"),
     defect("dropped-directory", Elr, &[("dropped_directory_unclean", "on")],
         "docs/disks.md#a-dropped-directory"),
+    defect("offline-in-isr", Kraft, &[("isr_online_directory", "on")],
+        "docs/disks.md#an-offline-replica-returns-to-the-isr"),
     // The newest release does not have these.
     EMPTIED_ELR,
     KAFKA_19522,

@@ -632,6 +632,11 @@ impl ControllerSide<'_> {
                 return Err(Code::IneligibleReplica);
             }
         }
+        // Kafka's `ineligibleReplicasForIsr` does not look at directories (the finding `offline-in-isr`).
+        let is_offline = |id: &BrokerId| cluster.is_in_offline_directory(alter.partition, *id);
+        if isr.iter().any(is_offline) && self.rules(cx).isr_online_directory().is_on() {
+            return Err(Code::IneligibleReplica);
+        }
         let targets = PartitionTarget {
             isr: Some(isr),
             recovery: Some(alter.recovery),
