@@ -64,6 +64,15 @@ pub(super) fn content(segment: &Path) -> String {
     }
 }
 
+/// Returns the position of the first byte of a segment that belongs to no valid batch.
+pub(super) fn invalid_from(segment: &Path) -> Option<u64> {
+    let bytes = fs::read(segment).ok()?;
+    let valid_bytes = decode_batches(bytes.as_slice())
+        .last()
+        .map_or(0, |batch| batch.end_position);
+    (valid_bytes < bytes.len() as u64).then_some(valid_bytes)
+}
+
 /// Returns the entries of a checkpoint file, without those of internal topics.
 pub(super) fn checkpoint(path: &Path) -> Option<Vec<String>> {
     let text = fs::read_to_string(path).ok()?;

@@ -93,6 +93,11 @@ impl Cluster {
                 "@ node {broker} {partition} {name}: {}",
                 disk::content(&segment)
             ));
+            if let Some(position) = disk::invalid_from(&segment) {
+                self.transcript.add(format!(
+                    "# {name} has no valid batch at byte {position}, and its rest is not shown"
+                ));
+            }
         }
     }
 

@@ -10,6 +10,7 @@ use models::levels::Mode as NodeMode;
 use sim_formats::recording::{Head, Mode, NodeId};
 use tempfile::TempDir;
 
+use super::faults::{Disks, FIRST_DIRECTORY, directory_names};
 use super::store::{self, Store};
 use super::text::list;
 use crate::Error;
@@ -27,6 +28,8 @@ const COMMON: [(&str, &str); 8] = [
     ("transaction.state.log.min.isr", "1"),
     ("group.initial.rebalance.delay.ms", "0"),
 ];
+/// A head may give the log directories plain names, which lie in the folder of each broker.
+const LOG_DIRS: &str = "log.dirs";
 /// Parts of the names of settings that would lead a node to an address or a folder outside of the cluster.
 const RESERVED: [&str; 12] = [
     "listener",
@@ -59,8 +62,8 @@ pub(super) struct Layout {
     pub tuning: Vec<(&'static str, &'static str)>,
     /// The modes that nodes have got in a migration to KRaft.
     pub modes: BTreeMap<NodeId, NodeMode>,
-    /// The number of log directories of each broker.
-    directories: u8,
+    // Its file systems are unmounted before the folder is deleted.
+    pub disks: Disks,
     root: TempDir,
     /// Each listener has two ports. This process holds the first for its relay, and the server has the next.
     pub ports: BTreeMap<Listener, (u16, TcpListener)>,
@@ -83,13 +86,18 @@ impl Layout {
         let listeners = brokers.chain(controllers).chain(servers);
         let ports: Option<_> = listeners.map(|listener| Some((listener, free.next()?))).collect();
         let root = tempfile::Builder::new().prefix("sim-kafka-").tempdir();
+        let root = root.map_err(Error::at(&std::env::temp_dir()))?;
+        let names = head.setting(LOG_DIRS).and_then(directory_names).unwrap_or_else(|| {
+            let further = (2..=directories).map(|number| format!("{FIRST_DIRECTORY}{number}"));
+            [FIRST_DIRECTORY.to_owned()].into_iter().chain(further).collect()
+        });
         Ok(Self {
             ports: ports.ok_or_else(|| Error::new(format!("127.0.0.1 has too few free ports in {PORTS:?}")))?,
-            root: root.map_err(Error::at(&std::env::temp_dir()))?,
+            disks: Disks::new(root.path(), &head.brokers, &names),
+            root,
             head,
             tuning: Vec::new(),
             modes: BTreeMap::new(),
-            directories,
         })
     }
 
@@ -131,16 +139,7 @@ impl Layout {
 
     /// Returns the log directories of a node: `n1/data`, `n1/data2`. The first has the metadata log.
     pub fn data(&self, node: NodeId) -> Vec<PathBuf> {
-        let count = if self.head.brokers.contains(&node) {
-            self.directories
-        } else {
-            1
-        };
-        let further = (2..=count).map(|number| format!("data{number}"));
-        let names = ["data".to_owned()].into_iter().chain(further);
-        names
-            .map(|name| self.root().join(format!("n{node}")).join(name))
-            .collect()
+        self.disks.directories(node)
     }
 
     /// Writes the configuration of a node, and returns its path in the folder of the cluster.
@@ -148,7 +147,7 @@ impl Layout {
         let copies = self.head.brokers.len().min(3);
         let folders: Vec<String> = self.data(node).iter().map(|path| path.display().to_string()).collect();
         let mut settings = vec![
-            ("log.dirs", folders.join(",").replace('\\', "/")),
+            (LOG_DIRS, folders.join(",").replace('\\', "/")),
             ("offsets.topic.replication.factor", copies.to_string()),
             ("transaction.state.log.replication.factor", copies.to_string()),
         ];
@@ -156,12 +155,8 @@ impl Layout {
         settings.extend(fixed.map(|(key, value)| (*key, (*value).to_owned())));
         settings.extend(self.roles(node));
         settings.extend(self.store().iter().flat_map(|store| store.settings(copies)));
-        settings.extend(
-            self.head
-                .settings
-                .iter()
-                .map(|(key, value)| (key.as_str(), value.clone())),
-        );
+        let given = self.head.settings.iter().filter(|(key, _)| key != LOG_DIRS);
+        settings.extend(given.map(|(key, value)| (key.as_str(), value.clone())));
         let lines = settings.iter().map(|(key, value)| format!("{key}={value}\n"));
         self.write(format!("node-{node}/server.properties"), &lines.collect::<String>())
     }
@@ -253,7 +248,8 @@ pub(crate) fn reserved_setting(head: &Head) -> Option<&str> {
     let is_reserved = |key: &str| {
         RESERVED.iter().any(|reserved| key.contains(reserved)) && !key.ends_with(".ms") && !key.ends_with("second")
     };
-    let mut settings = head.settings.iter();
+    let names_directories = |(key, value): &&(String, String)| key == LOG_DIRS && directory_names(value).is_some();
+    let mut settings = head.settings.iter().filter(|setting| !names_directories(setting));
     let found = settings.find(|(key, value)| is_reserved(key) || format!("{key}{value}").contains(['\n', '\r']));
     found.map(|(key, _)| key.as_str())
 }

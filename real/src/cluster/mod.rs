@@ -8,6 +8,7 @@
 //! | [`relay`], `classify` | carries all connections, and delays messages on command |
 //! | `requests` | single requests to one node |
 //! | `disk`, `metadata`, `files` | the logs of replicas and the metadata log |
+//! | `faults` | the log directories, and the faults of their files |
 //! | `upgrade`, `znodes` | other releases and modes of nodes, and the nodes in ZooKeeper |
 //! | `store` | the remote store of tiered storage |
 //! | `poller`, `transcript`, `text` | observations in the format of recordings |
@@ -17,6 +18,7 @@ mod applications;
 mod classify;
 mod clients;
 mod disk;
+mod faults;
 mod files;
 mod jvm;
 mod layout;
@@ -47,6 +49,7 @@ use self::agent::Agent;
 pub use self::applications::Observable;
 pub use self::classify::Position;
 pub(crate) use self::clients::unsupported as unsupported_client;
+pub use self::faults::DiskFault;
 use self::jvm::Jvm;
 pub use self::jvm::Runtime;
 use self::layout::Layout;
@@ -199,6 +202,18 @@ impl Cluster {
             }
             other => Err(Error::new(format!("`{other}` is not run on a real cluster"))),
         }
+    }
+
+    /// Changes the files of a broker, and adds that to the transcript.
+    ///
+    /// # Errors
+    /// If the fault finds nothing to act on, or needs a stopped broker.
+    pub fn inject(&mut self, fault: &DiskFault) -> Result<(), Error> {
+        let is_running = self.runs(Process::Node(fault.broker()));
+        let began = self.transcript.now();
+        self.layout.disks.apply(fault, is_running)?;
+        self.transcript.add_at(began, format!("== {fault}"));
+        Ok(())
     }
 
     /// Waits until the partitions have not changed for a while.

@@ -18,9 +18,9 @@ const ZOOKEEPER: &str = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
 pub(crate) fn unsupported(command: &ProcessCommand, nodes: &[NodeId]) -> Option<&'static str> {
     match command {
         ProcessCommand::Between(..) => Some("only links between single brokers and controllers can be impaired"),
-        ProcessCommand::Disk(..) | ProcessCommand::Disks(..) => {
-            Some("a disk cannot be made to fail, fill or stall from outside")
-        }
+        ProcessCommand::Disk(..) | ProcessCommand::Disks(..) => Some(
+            "a disk cannot be made to stall from outside, and `.files fail n1/data` or `.files fill n1/data` does the rest",
+        ),
         ProcessCommand::Link(_, from, to) if !nodes.contains(from) || !nodes.contains(to) => {
             Some("only links between brokers and controllers can be impaired")
         }
@@ -311,7 +311,7 @@ impl Cluster {
             Process::ZooKeeper(id) => vec![self.layout.root().join(format!("zk{id}"))],
         });
         let mut present = folders.filter(|folder| folder.is_dir());
-        present.try_for_each(|folder| fs::remove_dir_all(&folder).map_err(Error::at(&folder)))
+        present.try_for_each(|folder| self.layout.disks.remove(&folder))
     }
 
     fn impair(&self, change: LinkChange, from: NodeId, to: NodeId) {

@@ -1,5 +1,6 @@
 //! Runs Kafka's tools in the agent, always against the nodes of this cluster.
 
+use std::path::PathBuf;
 use std::time::Duration;
 
 use serde_json::json;
@@ -135,14 +136,20 @@ impl Cluster {
         Ok(output)
     }
 
-    /// Writes the configuration of a node and returns its path. Formats the log directories of the node if they are empty.
+    /// Writes the configuration of a node and returns its path. Formats those of its log directories that are empty.
     pub(super) fn format(&mut self, node: NodeId) -> Result<String, Error> {
         let file = self.layout.configure(node)?;
-        if !self.layout.has_kraft_role(node) || self.layout.data(node)[0].join("meta.properties").is_file() {
+        let directories = self.layout.data(node);
+        // A failed directory is a file.
+        let is_blank = |data: &PathBuf| !data.is_file() && !data.join("meta.properties").is_file();
+        if !self.layout.has_kraft_role(node) || !directories.iter().any(is_blank) {
             return Ok(file);
         }
         let cluster_id = self.cluster_id()?;
-        let words = Words::new("kafka-storage", ["format", "-t", &cluster_id, "-c", &file]);
+        let mut words = Words::new("kafka-storage", ["format", "-t", &cluster_id, "-c", &file]);
+        if !directories.iter().all(is_blank) {
+            words.args.push("--ignore-formatted".to_owned());
+        }
         let began = self.transcript.now();
         let output = self.main("StorageTool", &words.args, &words)?;
         if output.exit_code != 0 {
@@ -223,8 +230,8 @@ impl Cluster {
     /// Makes the log directories in a JSON file absolute, such as `"n1/data2"`.
     fn with_folders(&self, content: &str) -> String {
         self.head().brokers.iter().fold(content.to_owned(), |text, id| {
-            let absolute = format!("\"{}/n{id}/data", self.layout.root().display());
-            text.replace(&format!("\"n{id}/data"), &absolute)
+            let absolute = format!("\"{}/n{id}/", self.layout.root().display());
+            text.replace(&format!("\"n{id}/"), &absolute)
         })
     }
 }

@@ -409,6 +409,7 @@ impl TestCluster for LiveCluster {
                 self.cluster.cut_power(&[Process::Node(*id)]);
             }
             Act::Lose(id, partition, from) => self.cluster.truncate_log(*id, partition, *from)?,
+            Act::Disk(fault) => self.cluster.inject(fault)?,
             Act::Hold => {
                 self.cluster.relay.hold();
                 self.await_quiescence()?;

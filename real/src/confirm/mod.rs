@@ -3,7 +3,7 @@
 //! | module | job |
 //! |---|---|
 //! | [`plan`] | the acts that force a run, and the conditions between them |
-//! | `of_trace`, `messages`, `levels` | make the plan for a trace |
+//! | `of_trace`, `messages`, `levels`, `disks` | make the plan for a trace |
 //! | `of_classes` | makes the plan for a run of Kafka's classes |
 //! | this module | the driver, which executes any plan on a [`TestCluster`] |
 //! | `live` | a real cluster that runs a plan |
@@ -11,9 +11,10 @@
 //! # Limits of `sim confirm`
 //!
 //! - It runs one KRaft controller and up to 12 brokers. It can force kills, clean stops, pauses, power losses, wiped
-//!   disks, network faults and the partial delivery of metadata.
-//! - It cannot repeat a trace with ZooKeeper, several controllers, consumers, transactions, idempotent retries or
-//!   failing disks. Nor can it repeat one in which a dead broker's session outlasts another's restart.
+//!   disks, damaged or missing files, network faults and the partial delivery of metadata.
+//! - It cannot repeat a trace with ZooKeeper, several controllers, consumers, transactions or idempotent retries. Nor can
+//!   it repeat one in which a dead broker's session outlasts another's restart.
+//! - Only a written plan can have several segments, several log directories, or one that fails or is full.
 //! - It refuses a trace with tiered storage, an interrupted thread, a migration, several releases, or an older
 //!   `metadata.version`. Of an upgrade, it repeats only the changes of feature levels. A written plan can cover some of these.
 //! - Of the steps of Kafka's classes, it cannot force a race at a lock, or a task such as retention.
@@ -23,6 +24,7 @@
 //! - A run on an overloaded machine is repeated up to twice.
 //! - Its recording lacks the delays of messages, so expect differences from `sim conform`.
 
+mod disks;
 mod exchanges;
 mod levels;
 mod live;
@@ -79,7 +81,13 @@ pub fn findings() -> impl Iterator<Item = (&'static str, &'static str)> {
         "stray-log" ".plan.ron",
         "quorum-epoch" ".plan.ron",
         "copy-without-leader" ".plan.ron",
+        "full-disk" ".plan.ron",
     ])
+}
+
+/// Returns the plans that show a limit of Kafka after silent damage of a disk, each with its text.
+pub fn limits() -> impl Iterator<Item = (&'static str, &'static str)> {
+    findings!["lost-first-segment" ".plan.ron", "lost-topic-id" ".plan.ron",].into_iter()
 }
 
 /// The [`findings`] of the release 0.2. Their number is a part of this type, so it gets no further one.

@@ -8,8 +8,10 @@ use models::fact::Fact;
 use models::message::{Command as Given, Election};
 use models::metadata::{Cluster, PartitionState};
 use models::state::broker::{Life, Stage};
+use models::state::log::Log;
 use models::state::slots::{Slot, Value};
 use models::terms::actions::{Event, Timer};
+use models::terms::disks::{DirectoryChange, DiskEvent};
 use models::terms::ids::{BrokerId, Node, Partition, TopicId, TopicIndex};
 use models::{authority_of, authority_slot};
 use sim_core::Action;
@@ -21,14 +23,17 @@ use sim_tools::command::{Command, Words};
 
 use super::exchanges::Exchanges;
 use super::plan::{Act, AdminRequest, Plan, Step, Subject, Symptom, state};
-use super::{Obstacle, levels};
+use super::{Obstacle, disks, levels};
 use crate::cluster::Placement;
 use crate::cluster::relay::{Admission, Reply};
 
 /// The properties whose violation can be observed from outside. The flag says whether they need all brokers up.
-const SYMPTOMS: [(&str, Symptom, bool); 14] = [
+const SYMPTOMS: [(&str, Symptom, bool); 17] = [
     ("no-committed-loss", Symptom::Lost, false),
     ("no-acked-loss", Symptom::Lost, false),
+    ("damage-stays-local", Symptom::Lost, false),
+    ("log-start-stays-local", Symptom::Lost, false),
+    ("gap-stays-local", Symptom::Lost, false),
     ("leader-complete", Symptom::State, false),
     ("isr-complete", Symptom::State, false),
     ("log-agreement", Symptom::State, false),
@@ -55,6 +60,8 @@ pub(super) struct Planner {
     starts: BTreeMap<BrokerId, usize>,
     /// Brokers that have started and are not yet unfenced. They fetch metadata freely.
     starting: BTreeSet<BrokerId>,
+    /// Brokers whose files had a fault.
+    damaged: BTreeSet<BrokerId>,
     has_lag: bool,
     /// The metadata of the controller after each step so far, from step 0 on.
     metadata: Vec<Cluster>,
@@ -150,6 +157,9 @@ pub(super) fn supported(config: &Config, property: &str) -> Result<(Symptom, boo
     if config.control != Control::Kraft {
         return Err("a plan has one KRaft controller, and this trace has ZooKeeper or a quorum".to_owned());
     }
+    if config.disks.directories > 1 || config.disks.has_metadata_directory {
+        return Err("only a written plan can have several directories on a broker".to_owned());
+    }
     if config.coordination.is_some() {
         return Err("a plan has no consumer groups and no transactions".to_owned());
     }
@@ -194,10 +204,15 @@ impl<'t> ModelState<'t, '_> {
         )
     }
 
+    fn stored_log(self, id: BrokerId, partition: Partition) -> Option<&'t Log> {
+        match self.replayed.value(Slot::Log(id, partition), self.number) {
+            Some(Value::Log(log)) => Some(log),
+            _ => None,
+        }
+    }
+
     fn log(self, id: BrokerId, partition: Partition) -> Option<Act> {
-        let Some(Value::Log(log)) = self.replayed.value(Slot::Log(id, partition), self.number) else {
-            return None;
-        };
+        let log = self.stored_log(id, partition).filter(|log| disks::is_readable(log))?;
         let records = log.records(log.start(), log.end());
         let texts = records.map(|(offset, record, epoch)| (offset.0.into(), record.to_string(), epoch.0.into()));
         let subject = Subject::Log(id, self.name(partition), log.start().0.into());
@@ -288,6 +303,7 @@ impl Planner {
             generations: BTreeMap::new(),
             starts: config.broker_ids().map(|id| (id, 1)).collect(),
             starting: BTreeSet::new(),
+            damaged: BTreeSet::new(),
             has_lag: false,
             metadata: Vec::new(),
         }
@@ -362,6 +378,10 @@ impl Planner {
                 // A command that the model refuses changes nothing, and its tool would fail.
                 self.acts.extend(metadata_change(model.replayed, step).map(|_| act));
             }
+            Action::Command(_, Given::Log(partition, command)) => {
+                let partition = model.name(*partition);
+                return Err(format!("`{command} {partition}`: {}", disks::UNFORCED_SEGMENTS));
+            }
             Action::Command(_, order) => self.order(model, step, order)?,
             Action::Environment(event) => self.event(model, step, *event)?,
             Action::Fire(_, timer) => self.timer(model, step, *timer),
@@ -404,7 +424,8 @@ impl Planner {
 
     fn event(&mut self, model: ModelState<'_, '_>, step: &narrate::Step, event: Event) -> Result<(), String> {
         let losses = step.facts().filter_map(|fact| match fact {
-            (Node::Broker(id), Fact::Lost { partition, from, .. }) => {
+            // After a fault of its files, the broker itself must lose the records, or the run would confirm nothing.
+            (Node::Broker(id), Fact::Lost { partition, from, .. }) if !self.damaged.contains(&id) => {
                 Some(Act::Lose(id, model.name(*partition), from.0.into()))
             }
             _ => None,
@@ -435,10 +456,25 @@ impl Planner {
                 let running = model.config().broker_ids().filter(|id| before.life(*id).is_up());
                 self.acts.extend(running.map(Act::Power).chain(losses));
             }
+            Event::Disk(id, event) => self.damage(before, id, event)?,
             // The relay passes only the messages that the trace delivers, so faults of links need no act.
             Event::Cut(..) | Event::CutOneWay(..) | Event::Heal(..) | Event::Reset(..) | Event::Late(..) => {}
             Event::Merge(_) | Event::AddReplica(..) | Event::AddClient(_) => {}
             _ => return Err(format!("no command has the effect of `{event}`")),
+        }
+        Ok(())
+    }
+
+    fn damage(&mut self, before: ModelState<'_, '_>, id: BrokerId, event: DiskEvent) -> Result<(), String> {
+        let replica = match event {
+            DiskEvent::Replica(partition, _) => before
+                .stored_log(id, partition)
+                .map(|log| (before.name(partition), log)),
+            DiskEvent::Directory(..) => None,
+        };
+        self.acts.extend(disks::act(id, event, replica)?);
+        if !matches!(event, DiskEvent::Directory(_, DirectoryChange::Save(_))) {
+            self.damaged.insert(id);
         }
         Ok(())
     }

@@ -8,6 +8,8 @@
 //!
 //! It can also run Java clients with the shell's commands `.transaction`, `.join`, `.poll NAME 0`, `.poll NAME all` and
 //! `kill %NAME`. A topic with `*` is a pattern. `sim confirm late-commit --plan` prints an example.
+//!
+//! It can damage files and log directories with each [`DiskFault`]. `sim confirm lost-topic-id --plan` prints an example.
 
 use std::fmt;
 
@@ -17,8 +19,8 @@ use sim_tools::command::Command;
 use sim_tools::command::process::ProcessCommand;
 
 use crate::Error;
-use crate::cluster::Observable;
 use crate::cluster::relay::{Admission, Reply};
+use crate::cluster::{DiskFault, Observable};
 
 // Names of earlier releases.
 #[doc(hidden)]
@@ -103,6 +105,8 @@ pub enum Act {
     Propose(NodeId, Reply),
     /// Delivers the held response to an ISR proposal.
     Proposed(NodeId),
+    /// Changes the files of a broker: `Disk("rm n1/data/t-0/0.log")`.
+    Disk(DiskFault),
 }
 
 /// A request of an operator.
@@ -282,6 +286,7 @@ impl Act {
                 _,
             ) => vec![*id],
             Self::Fetch { from, to, .. } | Self::Fetched { from, to } => vec![*from, *to],
+            Self::Disk(fault) => vec![fault.broker()],
             Self::Learn(ids) => ids.clone(),
             Self::Run(_) | Self::Await(..) | Self::Order(_) | Self::Hold | Self::Release => Vec::new(),
         }

@@ -2,8 +2,9 @@
 //!
 //! # Limits of `sim record`
 //!
-//! - It refuses background jobs, offsets in transactions, failing disks and faults of links to ZooKeeper, with exit
+//! - It refuses background jobs, offsets in transactions, stalled disks and faults of links to ZooKeeper, with exit
 //!   code 4.
+//! - It damages files and directories only with `.files`. To fill a directory, it needs Linux and the right to mount.
 //! - It imitates a power loss by killing the broker and truncating its logs to their recovery points.
 //! - A console consumer ends after 10 seconds without a record.
 //! - `--again` keeps the original times between commands.
@@ -93,6 +94,12 @@ impl Recorder {
         self.cluster
     }
 
+    fn damage(&mut self, fault: &str) -> Result<ToolOutput, Error> {
+        self.cluster.inject(&fault.parse()?)?;
+        self.running = running_nodes(&mut self.cluster);
+        Ok(ToolOutput::default())
+    }
+
     fn run(&mut self, command: &Command) -> Result<ToolOutput, Error> {
         let output = self.cluster.execute(command)?;
         if let Command::Process(change) = command {
@@ -139,6 +146,7 @@ impl Machine for Recorder {
                 .settle()
                 .map(|()| ToolOutput::default())
                 .map_err(|why| why.message),
+            Some(".files") => self.damage(&words[1..].join(" ")).map_err(|why| why.message),
             _ => Err(format!("`{}` needs the simulator", words.join(" "))),
         }
     }

@@ -1,17 +1,37 @@
 //! Tests the plans for traces, and their text.
 
 use checker::narrate::ReplayedTrace;
+use models::message::Command;
+use models::terms::actions::Event;
+use models::terms::disks::{
+    Damage, DirectoryChange, DirectoryIndex, DiskEvent, FileFault, LogCommand, Position, TextFault,
+};
+use models::terms::ids::{BrokerId, Node, Partition};
 use real::confirm::plan::{Act, Subject, Symptom};
-use real::confirm::{Obstacle, Plan, findings};
+use real::confirm::{Obstacle, Plan, findings, limits};
+use sim_core::{Action, Decision};
 use sim_formats::trace::TraceFile;
 
 fn plan_of(text: &str) -> Result<Plan, Obstacle> {
     if Plan::is_one(text) {
         return Ok(Plan::parse(text).unwrap());
     }
-    let trace = TraceFile::parse("a trace", text).unwrap();
+    plan_with(text, None, &[])
+}
+
+/// Returns the plan for the steps of a trace up to `last`, followed by further actions.
+fn plan_with(text: &str, last: Option<usize>, actions: &[Action<models::Kafka>]) -> Result<Plan, Obstacle> {
+    let mut trace = TraceFile::parse("a trace", text).unwrap();
     let built = trace.built().unwrap();
-    let decisions: Vec<_> = trace.steps.iter().map(|step| step.decision.clone()).collect();
+    let steps = trace.steps.iter().take(last.unwrap_or(usize::MAX));
+    let mut decisions: Vec<_> = steps.map(|step| step.decision.clone()).collect();
+    decisions.extend(actions.iter().map(|action| Decision {
+        action: action.clone(),
+        choices: Vec::new(),
+    }));
+    if let (Some(_), Some(violated)) = (last, &mut trace.header.violated) {
+        violated.step = decisions.len();
+    }
     let initial = built.initial().into_values();
     Plan::of(
         &trace,
@@ -20,7 +40,7 @@ fn plan_of(text: &str) -> Result<Plan, Obstacle> {
 }
 
 pub fn finding(name: &str) -> Plan {
-    plan_of(findings().find(|(known, _)| *known == name).unwrap().1).unwrap()
+    plan_of(findings().chain(limits()).find(|(known, _)| *known == name).unwrap().1).unwrap()
 }
 
 #[test]
@@ -31,7 +51,7 @@ fn a_held_response_and_a_clean_stop_have_these_plans() {
 
 #[test]
 fn each_finding_ends_with_a_symptom_that_users_see() {
-    for (name, _) in findings() {
+    for (name, _) in findings().chain(limits()) {
         let plan = finding(name);
         assert_eq!(plan.name, name);
         let last = plan.steps.last().and_then(|step| step.acts.last());
@@ -105,6 +125,63 @@ fn a_trace_with_steps_that_cannot_be_forced_is_refused() {
     assert!(unforced.len() >= 8, "{}", unforced.len());
     for text in unforced {
         assert!(plan_of(&text).is_err(), "{text}");
+    }
+}
+
+/// After so many steps of this trace, broker 1 has the record m1.
+const STEPS: usize = 3;
+const ONE_RECORD: &str = include_str!("../../findings/missed-deposition.trace.ron");
+const BROKER: BrokerId = BrokerId(1);
+
+/// Returns the plan in which broker 1 gets a record and is killed before these actions.
+fn plan_after_kill(actions: &[Action<models::Kafka>]) -> Result<Plan, Obstacle> {
+    let kill = Action::Environment(Event::Kill(BROKER));
+    plan_with(ONE_RECORD, Some(STEPS), &[&[kill], actions].concat())
+}
+
+fn fault(fault: FileFault) -> Action<models::Kafka> {
+    Action::Environment(Event::Disk(BROKER, DiskEvent::Replica(Partition(0), fault)))
+}
+
+#[test]
+fn a_fault_of_a_trace_changes_the_real_file_and_the_broker_itself_loses_the_records() {
+    for (given, expected) in [
+        (
+            FileFault::Damage(Position::Last, Damage::Body),
+            "damage n1/data/t-0/0.log batch 0 body",
+        ),
+        (FileFault::RemoveIndex(Position::First), "rm n1/data/t-0/0.index"),
+        (
+            FileFault::TopicIdFile(TextFault::Removed),
+            "rm n1/data/t-0/partition.metadata",
+        ),
+    ] {
+        let plan = plan_after_kill(&[fault(given), Action::Environment(Event::Start(BROKER))]).unwrap();
+        let acts: Vec<&Act> = plan.steps.iter().flat_map(|step| &step.acts).collect();
+        assert!(acts.contains(&&Act::Disk(expected.parse().unwrap())), "{plan}");
+        assert!(!acts.iter().any(|act| matches!(act, Act::Lose(..))), "{plan}");
+    }
+}
+
+#[test]
+fn a_roll_and_a_full_disk_in_a_trace_are_refused_by_name() {
+    let roll = Action::Command(Node::Broker(BROKER), Command::Log(Partition(0), LogCommand::Roll(None)));
+    let why = plan_with(ONE_RECORD, Some(STEPS), &[roll]).unwrap_err().why;
+    assert!(why.starts_with("`roll a segment of t-0`"), "{why}");
+    let fill = DiskEvent::Directory(DirectoryIndex(0), DirectoryChange::Fill);
+    let refused = plan_after_kill(&[Action::Environment(Event::Disk(BROKER, fill))]);
+    assert!(refused.unwrap_err().why.ends_with("`fill log directory 1`"));
+}
+
+#[test]
+fn a_fault_of_files_outside_of_the_cluster_is_refused_before_it_starts() {
+    let text = finding("lost-topic-id").to_string();
+    for (path, expected) in [
+        ("n7/data", "step 2 names broker 7, which the plan does not have"),
+        ("n1/..", "is not in the folder of a broker, as n1/data is"),
+    ] {
+        let message = Plan::parse(&text.replace("n1/data", path)).unwrap_err().message;
+        assert!(message.ends_with(expected), "{message}");
     }
 }
 

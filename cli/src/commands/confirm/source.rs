@@ -6,7 +6,7 @@ use checker::explore::{Tried, explore_part};
 use checker::shrink::Shrinker;
 use models::config::TimeModel;
 use models::settle::settled;
-use real::confirm::{Obstacle, Plan, findings};
+use real::confirm::{Obstacle, Plan, findings, limits};
 use sim_formats::build::build;
 use sim_formats::trace::TraceFile;
 use sim_steps::Steps;
@@ -25,7 +25,7 @@ pub fn plan(call: &mut Call<'_>, given: &str, kafka: Option<&str>) -> Result<Res
         return of_classes(call, (&steps, given), kafka);
     }
     let is_file = given == "-" || Path::new(given).is_file();
-    let finding = findings().find(|(name, _)| *name == given && !is_file);
+    let finding = findings().chain(limits()).find(|(name, _)| *name == given && !is_file);
     let text = match finding {
         Some((_, text)) => text.to_owned(),
         None if is_file => input::text(given, Kind::Trace, traces::BYTES_MAX)?,
