@@ -9,7 +9,8 @@ use models::terms::disks::{
 use models::terms::ids::{BrokerId, Node, Partition};
 use real::confirm::plan::{Act, Subject, Symptom};
 use real::confirm::{Obstacle, Plan, findings, limits};
-use sim_core::{Action, Decision};
+use sim_core::Action;
+use sim_core::trace::Decision;
 use sim_formats::trace::TraceFile;
 
 fn plan_of(text: &str) -> Result<Plan, Obstacle> {

@@ -57,8 +57,8 @@ pub(super) fn truncate(segment: &Path, cut: Cut, offset: i64) -> io::Result<()> 
 pub(super) fn shift_index(index: &Path) -> io::Result<()> {
     let bytes = fs::read(index)?;
     // The index of an active segment ends with zeros.
-    let entries = bytes.chunks_exact(ENTRY_BYTES);
-    let entries = entries.take_while(|entry| *entry != [0; ENTRY_BYTES]);
+    let (entries, _) = bytes.as_chunks::<ENTRY_BYTES>();
+    let entries = entries.iter().take_while(|entry| **entry != [0; ENTRY_BYTES]);
     let shifted = entries.flat_map(|entry| {
         let position = u32::from_be_bytes(field(entry, POSITION_AT)).wrapping_add(BLOCK_BYTES as u32);
         [field(entry, 0), position.to_be_bytes()].concat()
