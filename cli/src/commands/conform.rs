@@ -79,7 +79,7 @@ impl report::Report for ConformReport<'_> {
     /// # JSON: sim.conform/1
     ///
     /// The answer of `sim conform` has the totals `cells` and `equal`, which count the compared fields. In a difference, `got` is
-    /// null if the model has no such field.
+    /// null if the model has no such field. `not_compared` counts these fields, and the lines that the comparison cannot see.
     ///
     /// Each of `files` has the fields of [`FileReport`].
     fn json(&self) -> Value {
@@ -157,11 +157,19 @@ fn report(read: &ParsedRecording<'_>, only: &Kinds) -> FileReport {
 /// Prints the first difference of each file with the surrounding lines of the recording.
 fn explain(out: &mut Output, read: &[ParsedRecording<'_>], report: &Report) {
     for (one, file) in read.iter().zip(&report.files) {
+        let unseen = match file.not_compared.len() {
+            0 => String::new(),
+            count => format!("   not compared {count}"),
+        };
         let Some(first) = file.first_line() else {
-            writeln!(out, "{}   all {} cells are equal\n", file.file, file.cells);
+            writeln!(out, "{}   all {} cells are equal{unseen}", file.file, file.cells);
+            for field in &file.not_compared {
+                writeln!(out, "  line {}  not compared: {}", field.line, field.what);
+            }
+            out.line("");
             continue;
         };
-        writeln!(out, "{}   first difference in line {first}", file.file);
+        writeln!(out, "{}   first difference in line {first}{unseen}", file.file);
         out.line("");
         let from = first.saturating_sub(LINES_AROUND).max(1);
         for (line, number) in one.text.lines().zip(1..).skip(from - 1).take(2 * LINES_AROUND + 1) {

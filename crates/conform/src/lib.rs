@@ -9,6 +9,8 @@ mod align;
 mod bad_number;
 mod cells;
 mod changes;
+mod disk_rows;
+mod free_changes;
 mod hints;
 mod history;
 mod joining;
@@ -24,7 +26,7 @@ mod tally;
 
 pub use cells::{Kind, Kinds, Thing};
 pub use hints::{Copying, Hints, ToolOutcome};
-pub use report::{Difference, FileReport, NotUnderstood, Report};
+pub use report::{Difference, FileReport, Loss, NotCompared, NotUnderstood, Report};
 pub use run::{cells, conform, not_modelled};
 pub use sim_formats::preset::{DisabledRule, Preset};
 pub use simulated::{Blueprint, RecordingGuide, SimulatedCluster, StateChange};

@@ -9,6 +9,7 @@ use sim_formats::recording::{
 
 use super::cells::{Kind, Row, Thing};
 use super::changes::Seen;
+use super::disk_rows::disk_rows;
 use super::history::{history, records};
 use super::output_rows::{Output, output_rows};
 use super::request;
@@ -72,6 +73,7 @@ pub(crate) fn block_rows(block: &Block) -> Vec<Row> {
             .into_iter()
             .collect(),
         Content::Unparsed { text, .. } => vec![Row::new(line, Kind::Tool, "unknown line", &[]).with("", text)],
+        Content::DiskLine(content) => disk_rows(line, content),
         Content::Disk(disk) => match disk {
             Disk::Checkpoint { .. } | Disk::Committed(_) => Vec::new(),
             Disk::LeaderEpochs {

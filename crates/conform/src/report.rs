@@ -33,6 +33,30 @@ pub struct NotUnderstood {
     pub later: usize,
 }
 
+/// A line or a field of the recording that was not compared with the model.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct NotCompared {
+    /// Line of the recording.
+    pub line: usize,
+    /// The field, or what the line shows.
+    pub what: String,
+}
+
+/// Acknowledged records that no replica has in the recording.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct Loss {
+    /// Line of the recording.
+    pub line: usize,
+    /// The partition, such as `t-0`.
+    pub partition: String,
+    /// The recorded number of lost records.
+    pub expected: usize,
+    /// The number in the model. `None` if it depends on a line that is not modelled.
+    pub got: Option<usize>,
+}
+
 /// The outcome of one recording.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct FileReport {
@@ -55,6 +79,25 @@ pub struct FileReport {
     /// How many choices were answered from the recording.
     #[serde(skip)]
     pub choices: usize,
+    /// What was not compared, by line. The cells that depend on a line which was not understood are also in `differ`.
+    pub not_compared: Vec<NotCompared>,
+    /// The losses of the recording.
+    pub losses: Vec<Loss>,
+}
+
+/// Returns the end of a line with counts: what was not compared, and how many losses the model has reproduced.
+fn further_counts<'f>(files: impl Iterator<Item = &'f FileReport> + Clone) -> String {
+    let not_compared: usize = files.clone().map(|file| file.not_compared.len()).sum();
+    let losses: Vec<&Loss> = files.flat_map(|file| &file.losses).collect();
+    let reproduced = losses.iter().filter(|loss| loss.got == Some(loss.expected)).count();
+    let mut text = String::new();
+    if not_compared > 0 {
+        text += &format!("   not compared {not_compared}");
+    }
+    if !losses.is_empty() {
+        text += &format!("   losses reproduced {reproduced} of {}", losses.len());
+    }
+    text
 }
 
 impl FileReport {
@@ -84,6 +127,7 @@ struct Json<'a> {
     files: &'a [FileReport],
     cells: usize,
     equal: usize,
+    not_compared: usize,
 }
 
 /// Columns of the human report are at least this wide, so that short lists look alike.
@@ -117,8 +161,11 @@ impl Report {
         let mut out = String::new();
         for f in &self.files {
             let counts = format!(
-                "cells {:>cells$}   equal {:>equal$}   choices {}",
-                f.cells, f.equal, f.choices
+                "cells {:>cells$}   equal {:>equal$}   choices {}{}",
+                f.cells,
+                f.equal,
+                f.choices,
+                further_counts([f].into_iter())
             );
             line(
                 &mut out,
@@ -132,10 +179,11 @@ impl Report {
         line(
             &mut out,
             &format!(
-                "total   files {}   cells {}   equal {}",
+                "total   files {}   cells {}   equal {}{}",
                 self.files.len(),
                 self.cells(),
-                self.equal()
+                self.equal(),
+                further_counts(self.files.iter())
             ),
         );
         if let Some(f) = self.files.iter().find(|f| !f.conforms()) {
@@ -154,6 +202,7 @@ impl Report {
             files: &self.files,
             cells: self.cells(),
             equal: self.equal(),
+            not_compared: self.files.iter().map(|file| file.not_compared.len()).sum(),
         };
         serde_json::to_string(&json).expect("numbers and texts are always JSON") + "\n"
     }
@@ -225,6 +274,8 @@ mod tests {
             differ: Vec::new(),
             not_understood: Vec::new(),
             choices,
+            not_compared: Vec::new(),
+            losses: Vec::new(),
         };
         let mut elr = file("elr-kraft-4.3", 702, 692, 5);
         elr.differ = vec![
@@ -268,7 +319,8 @@ total   files 2   cells 865   equal 855
             r#"{"line":14,"what":"tool kafka-features exit","expected":"0","got":null},"#,
             r#"{"line":128,"what":"change careful-0 epoch","expected":"4","got":"3"},"#,
             r#"{"line":131,"what":"table careful-0 Elr","expected":"1,2","got":"2"}],"#,
-            r#""not_understood":[{"line":14,"why":"kafka-features is not modelled"}]}],"cells":702,"equal":692}"#,
+            r#""not_understood":[{"line":14,"why":"kafka-features is not modelled"}],"not_compared":[],"losses":[]}],"#,
+            r#""cells":702,"equal":692,"not_compared":0}"#,
             "\n"
         );
         assert_eq!(report.json(), expected);

@@ -4,6 +4,7 @@
 //! recording, all later steps are delayed by the same time.
 
 mod clients;
+mod disks;
 mod members;
 mod readings;
 mod tools;
@@ -19,8 +20,9 @@ use sim_formats::recording::{
 use sim_tools::command::process::{ProcessChange, ProcessCommand};
 
 use super::cells::{Kind, Kinds, Thing};
+use super::disk_rows::has_disk_lines;
 use super::recorded::{all_rows, outlast_next_step};
-use super::report::{Difference, FileReport};
+use super::report::{Difference, FileReport, NotCompared};
 use super::simulated::{RecordedCluster, SimulatedCluster, Until};
 use super::tally::{Tally, Touched};
 
@@ -47,6 +49,8 @@ pub fn conform(file: &str, recording: &Recording, only: &Kinds, cluster: &mut Si
         background: Vec::new(),
         lingering: Vec::new(),
         jobs: BTreeMap::new(),
+        is_about_disks: has_disk_lines(recording),
+        disks: disks::DiskMemory::default(),
     };
     // The first call starts the collection.
     run.cluster.applications_mut().callbacks();
@@ -86,10 +90,18 @@ fn report(file: &str, head: &Head, tally: Tally, choices: usize) -> FileReport {
         equal,
         mut differ,
         mut not_understood,
+        skipped: mut not_compared,
+        losses,
         ..
     } = tally;
     differ.sort_by_key(|d: &Difference| d.line);
     not_understood.sort_by_key(|n| n.line);
+    let unknown = differ.iter().filter(|cell| cell.got.is_none());
+    not_compared.extend(unknown.map(|cell| NotCompared {
+        line: cell.line,
+        what: cell.what.clone(),
+    }));
+    not_compared.sort_by_key(|field| field.line);
     let preset = Preset::of(head);
     FileReport {
         file: file.to_owned(),
@@ -100,6 +112,8 @@ fn report(file: &str, head: &Head, tally: Tally, choices: usize) -> FileReport {
         differ,
         not_understood,
         choices,
+        not_compared,
+        losses,
     }
 }
 
@@ -148,6 +162,9 @@ struct Run<'a, 'c, 'b> {
     lingering: Vec<Process>,
     /// Tools in the background with their lines, by the numbers of their jobs. Their output is compared when they end.
     jobs: BTreeMap<u32, (usize, &'a ToolRun)>,
+    /// Whether the recording is about damaged disks. Such a recording is an excerpt, and leaves more free.
+    is_about_disks: bool,
+    disks: disks::DiskMemory,
 }
 
 impl<'a> Run<'a, '_, '_> {
@@ -159,19 +176,36 @@ impl<'a> Run<'a, '_, '_> {
                 self.lingering.retain(|other| other != process);
                 return self.wait_for(block, Awaited::Ended(vec![*process]));
             }
+            Content::Observed(Observed::StillRuns(Process::Node(node))) if self.is_about_disks => {
+                self.settle(block.at);
+                return self.compare_still_running(block.line, *node);
+            }
+            Content::Observed(Observed::StillRuns(process)) => {
+                return self.tally.skip(
+                    block.line,
+                    Kind::Change,
+                    format!("whether process {process} still runs"),
+                );
+            }
+            Content::DiskLine(content) => return self.disk_line(block, content),
             Content::Remark(_) | Content::Observed(_) => return,
             Content::Unparsed { text, why } => return self.unparsed(block, text, why),
             _ => {}
         }
         self.settle(block.at);
         match &block.content {
+            Content::Process(ProcessCommand::Change(change, processes, rest)) if self.is_about_disks => {
+                let processes = self.follow_processes(block.line, *change, processes);
+                self.change(block, &ProcessCommand::Change(*change, processes, rest.clone()));
+            }
             Content::Process(command) => self.change(block, command),
             Content::Relabel { node, from, to } => self.cluster.relabel(*node, from, to),
             Content::Command(command) => self.command(block, command),
             Content::Client(run) => self.client(block, run),
             Content::Disk(disk) => self.reading(group, disk),
-            Content::LogLine { node, .. } => self.truncations(group, *node),
-            Content::End | Content::Remark(_) | Content::Observed(_) | Content::Unparsed { .. } => {}
+            Content::LogLine { node, .. } => self.log_lines(group, *node),
+            Content::End => self.report_unexpected_ends(block.line),
+            Content::Remark(_) | Content::Observed(_) | Content::Unparsed { .. } | Content::DiskLine(_) => {}
         }
     }
 

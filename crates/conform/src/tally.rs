@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::align::{Pair, align};
 use super::cells::{Kind, Kinds, Row, Thing};
 use super::plain::MASK;
-use super::report::{Difference, NotUnderstood};
+use super::report::{Difference, Loss, NotCompared, NotUnderstood};
 
 /// Replaces a missing value in reports.
 pub(crate) const NOTHING: &str = "(nothing)";
@@ -39,6 +39,9 @@ pub(crate) struct Tally {
     pub(crate) equal: usize,
     pub(crate) differ: Vec<Difference>,
     pub(crate) not_understood: Vec<NotUnderstood>,
+    /// The lines and fields that are no cells, because the model has nothing like them.
+    pub(crate) skipped: Vec<NotCompared>,
+    pub(crate) losses: Vec<Loss>,
 }
 
 impl Tally {
@@ -52,6 +55,8 @@ impl Tally {
             equal: 0,
             differ: Vec::new(),
             not_understood: Vec::new(),
+            skipped: Vec::new(),
+            losses: Vec::new(),
         }
     }
 
@@ -131,6 +136,13 @@ impl Tally {
             expected: expected.to_owned(),
             got,
         });
+    }
+
+    /// Notes a line or a field that the comparison cannot see.
+    pub(crate) fn skip(&mut self, line: usize, kind: Kind, what: String) {
+        if self.only.contains(kind) {
+            self.skipped.push(NotCompared { line, what });
+        }
     }
 
     /// Something that the recording has not.

@@ -38,6 +38,7 @@ pub fn obstacle(recording: &Recording, release: (u32, u32)) -> Option<String> {
             Content::Command(run) => cluster::unsupported_tool(&run.words),
             Content::Client(run) => run.action().and_then(cluster::unsupported_client).map(str::to_owned),
             Content::Relabel { .. } => Some("a disk of another cluster is not made".to_owned()),
+            Content::DiskLine(_) => Some("the experiments with damaged disks are not repeated".to_owned()),
             Content::Unparsed { why, .. } => Some(why.clone()),
             _ => None,
         };

@@ -2,9 +2,10 @@
 
 mod comparing;
 mod conforming;
+mod disks;
 mod reading;
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 /// Returns the folder of the recordings.
 fn folder() -> PathBuf {
@@ -19,7 +20,12 @@ fn text(name: &str) -> String {
 
 /// Returns the names of all recordings, sorted.
 fn names() -> Vec<String> {
-    let entries = std::fs::read_dir(folder()).expect("the folder of recordings is part of the repository");
+    names_in(&folder())
+}
+
+/// Returns the names of the recordings in a folder, sorted.
+fn names_in(folder: &Path) -> Vec<String> {
+    let entries = std::fs::read_dir(folder).expect("the folder of recordings is part of the repository");
     let name = |path: PathBuf| path.file_name()?.to_str()?.strip_suffix(".txt").map(str::to_owned);
     let mut names: Vec<String> = entries.filter_map(|e| name(e.ok()?.path())).collect();
     names.sort();

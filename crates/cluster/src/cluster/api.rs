@@ -4,12 +4,13 @@ use std::collections::BTreeSet;
 
 use models::coordinator::group::Config;
 use models::coordinator::{TxnResult, txn};
-use models::message::Acks;
+use models::message::{Acks, Command};
 use models::replication::segments::LogSettings;
 use models::terms::actions::{Event, Moment};
+use models::terms::disks::LogCommand;
 use models::terms::ids::{ClientId, Node, Partition};
 use models::{Kafka, World};
-use sim_core::{Instant, Span, Timed};
+use sim_core::{Action, Instant, Span, Timed};
 use sim_formats::scenario::event::{ConsumerChange, Transacting};
 use sim_formats::scenario::extension::Extension;
 use sim_formats::scenario::schema::NodeId;
@@ -360,6 +361,12 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
     /// Injects a fault, or another event of the environment. Returns false if it is not possible.
     pub fn inject(&mut self, event: Event) -> bool {
         Driver::inject(self, event)
+    }
+
+    /// Gives a broker a command for the log of one replica. Returns false if it is not possible.
+    pub fn command_log(&mut self, broker: NodeId, partition: Partition, command: LogCommand) -> bool {
+        let command = Command::Log(partition, command);
+        Driver::perform(self, &Action::Command(Node::Broker(broker), command))
     }
 
     /// Adds latency to the messages between two nodes. Zero makes the link as fast as before.

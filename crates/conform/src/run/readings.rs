@@ -3,11 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use sim_cluster::NotModelled;
-use sim_formats::recording::{Block, Disk, NodeId, PartitionState, Process, TopicPartition};
+use sim_formats::recording::{Block, Content, Disk, NodeId, PartitionState, Process, TopicPartition};
 
 use super::Run;
-use crate::cells::Row;
+use crate::cells::{Kind, Row};
 use crate::changes;
+use crate::free_changes::remove_free_changes;
 use crate::recorded::{block_rows, change_row, ended_row, is_shown, process_row, seen, shows_settings};
 use crate::state_rows::{
     epoch_rows, file_rows, log_rows, metadata_row, placement_rows, quorum_row, truncation_row, znode_row,
@@ -24,7 +25,11 @@ impl Run<'_, '_, '_> {
         };
         let cluster = &mut self.cluster;
         let got = match disk {
-            Disk::Checkpoint { .. } => return,
+            Disk::Checkpoint { node, .. } => {
+                return self
+                    .tally
+                    .skip(group[0].line, Kind::Log, format!("a checkpoint file of node {node}"));
+            }
             Disk::Committed(_) => {
                 cluster.commit_all();
                 return;
@@ -65,8 +70,21 @@ impl Run<'_, '_, '_> {
         self.compare_reading(group, got);
     }
 
+    /// Compares the lines of a node's log that state something which the model has, and counts the others as not compared.
+    pub(super) fn log_lines(&mut self, group: &[Block], node: NodeId) {
+        for block in group.iter().filter(|block| block_rows(block).is_empty()) {
+            match &block.content {
+                Content::LogLine { text, .. } if self.is_about_disks => self.compare_log_line(block.line, node, text),
+                _ => self
+                    .tally
+                    .skip(block.line, Kind::Log, format!("a line of the log of node {node}")),
+            }
+        }
+        self.truncations(group, node);
+    }
+
     /// Compares the truncations in log lines with the last ones of the model. A recording lacks the first ones.
-    pub(super) fn truncations(&mut self, group: &[Block], node: NodeId) {
+    fn truncations(&mut self, group: &[Block], node: NodeId) {
         let expected = group.iter().flat_map(block_rows).collect::<Vec<Row>>();
         let all = self.cluster.truncations(node);
         let rows = all
@@ -123,9 +141,12 @@ impl Run<'_, '_, '_> {
             let states = states.entry(change.partition.clone()).or_default();
             states.push(change.state.clone());
         }
-        for seen in seen(self.recording, &states) {
-            let model = states.get(seen.partition).map_or(&[][..], Vec::as_slice);
-            changes::compare(&mut self.tally, &seen, model);
+        for mut seen in seen(self.recording, &states) {
+            let mut model = states.get(seen.partition).cloned().unwrap_or_default();
+            if self.is_about_disks {
+                remove_free_changes(&mut self.tally, &mut seen, &mut model);
+            }
+            changes::compare(&mut self.tally, &seen, &model);
         }
     }
 }

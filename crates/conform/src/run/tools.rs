@@ -2,13 +2,21 @@
 
 use sim_cluster::{NotModelled, Reply};
 use sim_formats::preset::edition;
-use sim_formats::recording::{Block, ToolRun};
+use sim_formats::recording::{Block, Input, NodeId, ToolRun};
+use sim_tools::tools::storage::AlreadyFormatted;
 
 use super::{Awaited, Run};
 use crate::bad_number::bad_number;
+use crate::cells::Kind;
 use crate::output_rows::{Output, output_rows};
 use crate::recorded::command_rows;
 use crate::request;
+
+/// Returns true if the recorder has written a tool without its address and its output.
+fn is_abridged(command: &ToolRun) -> bool {
+    let has_address = command.words.has("--bootstrap-server") || command.words.has("--bootstrap-controller");
+    !has_address && command.stdout.is_empty()
+}
 
 impl<'a> Run<'a, '_, '_> {
     pub(super) fn command(&mut self, block: &Block, command: &'a ToolRun) {
@@ -26,7 +34,23 @@ impl<'a> Run<'a, '_, '_> {
             self.compare_command(block.line, command, Some(Reply::Tool(output)));
             return Ok(());
         }
-        let call = request::call(command, &self.recording.head).map_err(NotModelled)?;
+        if let Some(node) = self.formatted_again(command) {
+            let already = match command.words.has("--ignore-formatted") {
+                true => AlreadyFormatted::Ignore,
+                false => AlreadyFormatted::Refuse,
+            };
+            let mut output = self.cluster.format_again(node, already)?;
+            // The recorder keeps only the lines about directories.
+            let is_kept = |text: &String| !text.starts_with("Bootstrap metadata") || command.stdout.contains(text);
+            output.stdout.retain(is_kept);
+            self.compare_command(block.line, command, Some(Reply::Tool(output)));
+            return Ok(());
+        }
+        let call = match self.is_about_disks {
+            true => request::call(&self.completed(command), &self.recording.head),
+            false => request::call(command, &self.recording.head),
+        };
+        let call = call.map_err(NotModelled)?;
         if call.tool.is_admin() {
             let ticket = self.cluster.run_tool(block.line, call)?;
             self.wait_for(block, Awaited::Command { command, ticket });
@@ -38,6 +62,30 @@ impl<'a> Run<'a, '_, '_> {
             None => self.compare_command(block.line, command, output.map(Reply::Tool)),
         }
         Ok(())
+    }
+
+    /// Returns the broker whose directories a command formats in a recording about disks: `-c n1/server.properties`.
+    fn formatted_again(&self, command: &ToolRun) -> Option<NodeId> {
+        let is_format = self.is_about_disks && command.words.program == "kafka-storage";
+        let folder = command.words.flag("-c").filter(|_| is_format)?.strip_prefix('n')?;
+        folder.strip_suffix("/server.properties")?.parse().ok()
+    }
+
+    /// Returns a command of a recording about disks with an address, and with the directories as `log.dirs` names them.
+    fn completed(&self, command: &ToolRun) -> ToolRun {
+        let (mut command, brokers) = (command.clone(), &self.recording.head.brokers);
+        let running = brokers.iter().find(|id| self.cluster.runs(**id));
+        if let Some(id) = running.filter(|_| is_abridged(&command)) {
+            command.words = command.words.with("--bootstrap-server", format!("node-{id}:29092"));
+        }
+        for input in &mut command.words.inputs {
+            if let Input::File { content, .. } = input {
+                for id in brokers {
+                    *content = content.replace(&format!("\"n{id}/"), "\"");
+                }
+            }
+        }
+        command
     }
 
     /// Compares the tools that have ended in the background.
@@ -57,11 +105,16 @@ impl<'a> Run<'a, '_, '_> {
     }
 
     pub(super) fn compare_command(&mut self, line: usize, command: &ToolRun, reply: Option<Reply>) {
-        let output = match reply {
+        let mut output = match reply {
             Some(Reply::Tool(output)) => Output::from(output),
             None => Output::timeout(),
             Some(other) => unreachable!("this is the response to a client: {other:?}"),
         };
+        if self.is_about_disks && is_abridged(command) {
+            output.stdout.clear();
+            self.tally
+                .skip(line, Kind::Tool, format!("the output of {}", command.words.program));
+        }
         let got = output_rows(0, command, &output, &request::named(&command.words));
         self.tally.compare(command_rows(line, command), got);
     }

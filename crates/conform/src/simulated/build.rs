@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use models::config::Config;
 use models::terms::ids::{Partition, TopicIndex};
 use sim_cluster::NotModelled;
-use sim_formats::build::ClusterSetup;
+use sim_formats::build::{ClusterSetup, MIN_ISR};
 use sim_formats::names;
 use sim_formats::recording::{ClientRun, Content, Disk, Head, Recording, TopicPartition};
 use sim_formats::scenario::schema::Scenario;
@@ -14,6 +14,7 @@ use sim_tools::command::tools::Tool;
 use sim_tools::command::tools::values::FolderMove;
 
 use super::configuration::{built, scenario};
+use crate::disk_rows::has_disk_lines;
 use crate::{Hints, request};
 
 /// The cluster of a recording. It has no topics and no clients, and grows like the cluster of a shell.
@@ -22,6 +23,8 @@ pub struct Blueprint {
     pub(super) scenario: Scenario,
     pub(super) built: ClusterSetup,
     pub(super) head: Head,
+    /// `min.insync.replicas` of the controller. Only the recorder of damaged disks gives it the settings of the brokers.
+    pub(super) controller_min_isr: Option<u8>,
     /// The random choices of the recording.
     pub(super) hints: Hints,
     /// The fields that dumps of logs have in this recording.
@@ -56,10 +59,12 @@ impl Blueprint {
         let mut built = built(&scenario, &recording.head)?;
         // Recorded fetches are limited by bytes. Only a batch of a long log has the size of `replica.fetch.max.bytes`.
         built.config.fetch_batches = if long.is_empty() { u8::MAX } else { 1 };
+        let min_isr = recording.head.setting(MIN_ISR).filter(|_| has_disk_lines(recording));
         Ok(Self {
             scenario,
             built,
             head: recording.head.clone(),
+            controller_min_isr: min_isr.and_then(|value| value.parse().ok()),
             hints: Hints::of(recording),
             logs: ShownLogs::of(recording),
             long,

@@ -23,13 +23,17 @@ const OF_RECORDER: [(&str, &str); 3] = [
 ];
 
 /// The beginnings of settings that only limit other settings, or that change no cell.
-const WITHOUT_CELLS: [&str; 6] = [
+const WITHOUT_CELLS: [&str; 9] = [
     "offsets.topic.",
     "transaction.state.log.",
     "group.consumer.min.",
     "group.consumer.max.",
     "producer.id.expiration.check.",
     "file.delete.delay.ms",
+    // The model writes recovery points and log start offsets when they change, and its indexes have no size.
+    "log.flush.offset.checkpoint.",
+    "log.flush.start.offset.checkpoint.",
+    "log.index.size.",
 ];
 
 fn preset(head: &Head) -> Result<Preset, NotModelled> {
@@ -96,6 +100,7 @@ fn settings(head: &Head) -> Result<BTreeMap<String, ConfigValue>, NotModelled> {
         match name.as_str() {
             // The release of the rules has the first two. No cell depends on the size of a fetch.
             INTER_BROKER_PROTOCOL | MESSAGE_FORMAT | "replica.fetch.max.bytes" => {}
+            "metadata.log.dir" => set(name, value),
             _ if support == Some(Support::Modelled) => set(name, value),
             _ if WITHOUT_CELLS.iter().any(|start| name.starts_with(start)) => {}
             _ => {

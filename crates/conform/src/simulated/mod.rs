@@ -3,6 +3,8 @@
 mod build;
 mod configuration;
 mod delays;
+mod file_faults;
+mod files;
 mod metadata_records;
 mod metadata_requests;
 mod observations;
@@ -19,7 +21,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::{Deref, DerefMut};
 
 use models::library::producer::DRAW;
-use models::terms::ids::{BrokerId, ClientId, Node};
+use models::terms::ids::{BrokerId, ClientId, Node, RecordId};
 use models::world::clock;
 use models::{Kafka, World, latency};
 use sim_cluster::{
@@ -94,6 +96,8 @@ pub struct RecordingGuide {
     votes: Votes,
     /// How often each server of the ensemble ended.
     servers_ended: BTreeMap<u32, usize>,
+    /// The number in the value of each record of a recording about disks: 7 for `m007`.
+    numbers: BTreeMap<RecordId, u32>,
 }
 
 impl RecordingGuide {
@@ -199,6 +203,7 @@ impl<'b> Observer<'b> for RecordingGuide {
         if timed.scratch.choices.iter().any(|choice| choice.what == DRAW) && self.recorded_partition.take().is_some() {
             self.delays.hints.count();
         }
+        self.observations.now = Span::from_us(timed.now().as_us());
         let (blueprint, delays) = (&self.blueprint, &mut self.delays);
         for (_, op) in &timed.scratch.ops {
             if let Op::Record(node, fact) = op
@@ -215,6 +220,13 @@ impl<'b> Observer<'b> for RecordingGuide {
             self.observations.updated(blueprint, delays, timed);
             delays.elected(&timed.world);
         }
+    }
+
+    fn on_record(&mut self, record: RecordId, text: &str) {
+        let number = text
+            .strip_prefix('m')
+            .and_then(|rest| rest.split_once(' ')?.0.parse().ok());
+        self.numbers.extend(number.map(|number| (record, number)));
     }
 
     fn on_producer_chosen(&mut self, client: ClientId) {
@@ -256,14 +268,18 @@ impl<'b> ClusterTemplate<'b> for Blueprint {
             foreign_nodes: BTreeSet::new(),
             votes: Votes::default(),
             servers_ended: BTreeMap::new(),
+            numbers: BTreeMap::new(),
         };
         let edition = edition(&blueprint.head);
         // The recorder starts each broker with this setting, unless the head has another value.
         let no_delay = ("group.initial.rebalance.delay.ms".to_owned(), "0".to_owned());
-        let configs = ClusterConfigs::new(
+        let mut configs = ClusterConfigs::new(
             edition,
             [no_delay].iter().chain(&blueprint.head.settings).cloned().collect(),
         );
+        if let Some(min_isr) = blueprint.controller_min_isr {
+            configs = configs.with_controller_min_isr(min_isr);
+        }
         let settings = ClusterSettings::new(configs, edition, folder);
         let timeouts = Timeouts {
             timeout: match blueprint.config().has_quorum() {

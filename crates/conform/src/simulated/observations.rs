@@ -10,7 +10,7 @@ use models::state::slots::{Slot, Value};
 use models::terms::ids::{BrokerId, Node, Partition};
 use models::world::migration::MigrationView;
 use models::{Kafka, World};
-use sim_core::Timed;
+use sim_core::{Span, Timed};
 use sim_formats::build::MIN_ISR;
 use sim_formats::recording::{MetadataRecord, NodeId, Offset, TopicPartition};
 use sim_tools::tools::{ControlPlane, KafkaRelease};
@@ -39,7 +39,10 @@ pub(super) struct Observations {
     pub(super) controller_ends: BTreeMap<NodeId, usize>,
     /// The number of committed entries of a quorum that were noted.
     read: usize,
-    states: BTreeMap<Partition, PartitionState>,
+    /// All states of each partition with their times, the current one last.
+    pub(super) states: BTreeMap<Partition, Vec<(Span, PartitionState)>>,
+    /// The time of the last step.
+    pub(super) now: Span,
     updates: MetadataUpdates,
     /// The brokers in hybrid mode. The model keeps this outside of their registrations.
     hybrid: Vec<BrokerId>,
@@ -63,6 +66,7 @@ impl Observations {
             controller_ends: BTreeMap::new(),
             read: 0,
             states: BTreeMap::new(),
+            now: Span::ZERO,
             updates: MetadataUpdates::default(),
             hybrid: Vec::new(),
         }
@@ -163,17 +167,21 @@ impl Observations {
         }
         let (partition, state) = match record {
             LogRecord::Partition(partition, state) => (*partition, state.clone()),
-            LogRecord::PartitionChange(partition, change) => match self.states.get(partition) {
-                Some(state) => (*partition, change.merged(state)),
-                None => return,
-            },
+            LogRecord::PartitionChange(partition, change) => {
+                match self.states.get(partition).and_then(|all| all.last()) {
+                    Some((_, state)) => (*partition, change.merged(state)),
+                    None => return,
+                }
+            }
             LogRecord::RegisterBroker(..) | LogRecord::BrokerChange(..) => return,
             LogRecord::Topic(_) | LogRecord::RemoveTopic(_) | LogRecord::Config(..) => return,
             LogRecord::ClearElr(_) | LogRecord::Directories(..) => return,
         };
         let (name, shown) = (blueprint.name(partition), shown(&state));
-        let before = self.states.insert(partition, state);
-        if before.as_ref().map(self::shown).as_ref() != Some(&shown) {
+        let history = self.states.entry(partition).or_default();
+        let before = history.last().map(|(_, state)| self::shown(state));
+        history.push((self.now, state));
+        if before.as_ref() != Some(&shown) {
             delays.hints.reached(&name, &shown);
             self.changes.push(StateChange {
                 partition: name,

@@ -1,8 +1,11 @@
 //! Reads the state and the history of the simulated cluster in the form of a recording.
 
+use models::metadata::PartitionState;
 use models::state::log::Log;
+use models::terms::ids::Partition;
 use sim_cluster::NotModelled;
 use sim_cluster::state::replica_log;
+use sim_core::Span;
 use sim_formats::recording::{
     Batch, EpochEntry, Fields, LeaderEpoch, MetadataRecord, NodeId, Offset, Process, TopicPartition,
 };
@@ -13,6 +16,15 @@ impl RecordedCluster<'_, '_> {
     /// Returns all states of partitions that brokers have reported, in order, including the first one of each partition.
     pub(crate) fn changes(&self) -> &[StateChange] {
         &self.guide().observations.changes
+    }
+
+    /// Returns all states of a partition with their times, the current one last.
+    pub(crate) fn history(&self, partition: Partition) -> &[(Span, PartitionState)] {
+        self.guide()
+            .observations
+            .states
+            .get(&partition)
+            .map_or(&[], Vec::as_slice)
     }
 
     /// Returns how often this process has ended.

@@ -7,7 +7,7 @@ use sim_text::encoding;
 use sim_tools::ids::NodeId;
 
 use super::error::{Problem, RecordingError};
-use super::{Block, Content, Recording, client, command, disk, head, observed, verb};
+use super::{Block, Content, Recording, client, command, disk, disk_faults, head, observed, verb};
 
 /// Parses a whole recording.
 pub(super) fn parse(text: &str) -> Result<Recording, Box<RecordingError>> {
@@ -157,6 +157,9 @@ fn no_time(number: usize, line: &str) -> Box<RecordingError> {
 /// Parses the text after the time. The error describes the part that cannot be parsed.
 fn content(text: &str) -> Result<Content, String> {
     let (sign, rest) = text.split_once(' ').unwrap_or((text, ""));
+    if let Some(line) = disk_faults::parse(sign, rest) {
+        return Ok(Content::DiskLine(line));
+    }
     match sign {
         "==" => verb::parse(rest),
         "$" => command::parse(rest).map(Content::Command),

@@ -7,6 +7,7 @@ use sim_tools::ids::NodeId;
 use super::client::ClientRun;
 use super::command::ToolRun;
 use super::disk::Disk;
+use super::disk_faults::DiskLine;
 use super::head::Head;
 use super::observed::Observed;
 
@@ -67,4 +68,6 @@ pub enum Content {
         /// Describes the part that cannot be parsed.
         why: String,
     },
+    /// A line with any sign that only recordings about damaged disks have.
+    DiskLine(DiskLine),
 }

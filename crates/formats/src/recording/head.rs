@@ -111,7 +111,13 @@ impl Head {
         let (host, port) = address.rsplit_once(':')?;
         let node = match host.strip_prefix("node-") {
             Some(id) => id.parse().ok()?,
-            None => *self.brokers.get(port.parse::<usize>().ok()?.checked_sub(FIRST_PORT)?)?,
+            None => {
+                let port: usize = port.parse().ok()?;
+                let in_order = port.checked_sub(FIRST_PORT).and_then(|at| self.brokers.get(at));
+                // Several experiments with disks run on one machine, each with its own hundred of ports.
+                let by_id = self.setting("log.dirs").map(|_| NodeId((port % 100) as u32));
+                in_order.copied().or(by_id)?
+            }
         };
         self.brokers.contains(&node).then_some(node)
     }
@@ -171,20 +177,32 @@ pub(super) fn parse(lines: &[&str]) -> Result<(Head, usize), Box<RecordingError>
     let rest = lines[2..].iter().take_while(|l| l.starts_with("# ")).count();
     for (line, number) in lines[2..2 + rest].iter().zip(3..) {
         let text = line[2..].trim_end();
-        match text.split_once('=') {
-            Some((key, value)) if !text.contains(' ') => {
-                if let Some(expected) = refused(key, value) {
-                    let message = format!("{text} is not possible");
-                    let error = RecordingError::line(Problem::NotARecording, number, line, message);
-                    return Err(error.expected(format!("expected {expected}")));
+        match settings(text) {
+            Some(settings) => {
+                for (key, value) in settings {
+                    if let Some(expected) = refused(key, value) {
+                        let message = format!("{key}={value} is not possible");
+                        let error = RecordingError::line(Problem::NotARecording, number, line, message);
+                        return Err(error.expected(format!("expected {expected}")));
+                    }
+                    head.settings.push((key.to_owned(), value.to_owned()));
                 }
-                head.settings.push((key.to_owned(), value.to_owned()));
             }
-            _ if head.sentence.is_empty() => head.sentence = text.to_owned(),
-            _ => head.sentence = format!("{} {text}", head.sentence),
+            None if head.sentence.is_empty() => head.sentence = text.to_owned(),
+            None => head.sentence = format!("{} {text}", head.sentence),
         }
     }
     Ok((head, 2 + rest))
+}
+
+/// Reads a line with one setting, or with the directories and a remark: `log.dirs=data metadata.log.dir=meta (a disk of its own)`.
+fn settings(text: &str) -> Option<Vec<(&str, &str)>> {
+    if !text.starts_with("log.dirs=") && text.contains(' ') {
+        return None;
+    }
+    let words = text.split(' ').take_while(|word| !word.starts_with('('));
+    let settings: Vec<_> = words.map(|word| word.split_once('=')).collect::<Option<_>>()?;
+    (!settings.is_empty()).then_some(settings)
 }
 
 fn repeated(ids: &[NodeId]) -> Option<NodeId> {

@@ -6,6 +6,7 @@ mod client;
 mod command;
 mod content;
 mod disk;
+mod disk_faults;
 mod error;
 mod head;
 mod observed;
@@ -18,6 +19,10 @@ pub use client::{ClientRun, Part};
 pub use command::ToolRun as Command;
 pub use command::{Exit, ToolRun};
 pub use disk::{Checkpoint, Disk, EpochEntry, Fields, MetadataRecord, RecordKey};
+pub use disk_faults::{
+    DiskLine, FileChange, Folder, FolderKind, NodePath, NumberedRecord, RecordCounts, SegmentListing, records_text,
+    results_text,
+};
 pub use error::{Problem, RecordingError};
 pub use head::{Head, Mode, Version};
 pub use observed::{Observed, PartitionState};
