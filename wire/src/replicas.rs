@@ -4,6 +4,7 @@ use std::borrow::Cow;
 use std::cell::RefMut;
 use std::rc::Rc;
 
+use models::terms::disks::Damage;
 use models::World;
 use models::message::{Acks, Msg, Relayed};
 use models::replication::{read_remote, remote_store};
@@ -90,6 +91,9 @@ pub(crate) fn committed_batches(log: &Log, from: Offset) -> impl Iterator<Item =
 }
 
 /// Returns the batches of a fetch: those of one remote segment, or else the local ones. The replica's handler reports a failed lookup.
+///
+/// Differs from Kafka: a real client gets no bytes of a damaged batch. The response ends before it, and a fetch that begins there
+/// gets `CORRUPT_MESSAGE`. Kafka sends the batch, so librdkafka delivers a damaged body.
 pub(crate) fn fetched_batches<'w>(
     world: &'w World<'_>,
     partition: Partition,
@@ -99,8 +103,7 @@ pub(crate) fn fetched_batches<'w>(
     let is_remote = from < log.local_base();
     let store = remote_store(world, partition).filter(|_| is_remote);
     let remote = store.and_then(|store| read_remote(log, &store.metadata, store, from).ok());
-    remote
-        .into_iter()
-        .flatten()
-        .chain(committed_batches(log, from).take_while(move |_| !is_remote))
+    let is_valid = |batch: &LogBatch| !log.damage_at(batch.base).is_some_and(Damage::is_detected);
+    let local = committed_batches(log, from).take_while(move |batch| !is_remote && is_valid(batch));
+    remote.into_iter().flatten().chain(local)
 }

@@ -44,6 +44,8 @@ pub enum Goal {
     Coordinated(Partition),
     /// The leader of this partition works.
     Led(Partition),
+    /// A broker has loaded its replica of a partition.
+    Loaded(BrokerId, Partition),
     /// These brokers serve, or have stopped.
     Up(Vec<BrokerId>),
     /// These brokers have stopped.

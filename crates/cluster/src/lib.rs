@@ -76,6 +76,7 @@ pub use cluster::{Cluster, ClusterTemplate, Saved};
 pub use coordinators::MemberTimeout;
 pub use exchanges::{Exchange, Moment, RequestKind, Responded};
 pub use execution::NotModelled;
+pub use files::{BatchLayout, FolderKind, LogManager, SegmentLayout};
 pub use intervention::{Intervention, InterventionKind};
 pub use journal::{
     About, After, AfterFault, AfterViolation, Effect, Ended, Entry, Journal, LostMajority, Outage, Watched, sentences,

@@ -1,5 +1,6 @@
 //! The settings of a cluster: those of its topics and brokers, and the defaults of its release.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use models::World;
@@ -28,12 +29,16 @@ use crate::throttles::Sizes;
 #[derive(Clone)]
 pub struct ClusterSettings {
     configs: ClusterConfigs,
+    /// The number of times that `configs` may have changed.
+    changes: u64,
     release: KafkaRelease,
     version: (u32, u32),
     /// Has only the rules, from which it derives the settings of coordinators.
     coordination: Coordination,
     has_external_clients: bool,
     log_directories: fn(BrokerId) -> String,
+    /// The paths that the owner of the cluster has given to the log directories of some brokers.
+    directory_paths: BTreeMap<BrokerId, Vec<String>>,
     /// The nodes of the scenario with their deployment.
     pub(crate) nodes: Arc<Nodes>,
     /// The addresses that the last tool was given. They select the listener whose addresses it prints.
@@ -80,6 +85,8 @@ impl ClusterSettings {
             coordination: coordination(rules_of(release.release().version())),
             has_external_clients: false,
             log_directories,
+            changes: 0,
+            directory_paths: BTreeMap::new(),
             nodes: Arc::default(),
             bootstrap: String::new(),
         }
@@ -122,7 +129,13 @@ impl ClusterSettings {
     }
 
     pub(crate) fn configs_mut(&mut self) -> &mut ClusterConfigs {
+        self.changes += 1;
         &mut self.configs
+    }
+
+    /// Returns a number that changes with each setting.
+    pub(crate) fn changes(&self) -> u64 {
+        self.changes
     }
 
     /// Returns the release whose tools print the output.
@@ -142,6 +155,26 @@ impl ClusterSettings {
             .row(Process::Node(broker))
             .and_then(|row| row.log_dirs.first().cloned());
         declared.unwrap_or_else(|| (self.log_directories)(broker))
+    }
+
+    /// Gives the log directories of a broker these paths, in the order of `log.dirs`.
+    pub fn name_log_directories(&mut self, broker: BrokerId, paths: Vec<String>) {
+        self.directory_paths.insert(broker, paths);
+    }
+
+    /// Returns the paths of the log directories of a broker, by their index.
+    pub(crate) fn directory_paths(&self, broker: BrokerId) -> Vec<String> {
+        let listed = self.configs.of_file("log.dirs").unwrap_or_default().split(',');
+        let listed = listed.map(|path| path.trim().trim_end_matches('/').to_owned());
+        let listed: Vec<String> = listed.filter(|path| !path.is_empty()).collect();
+        // The setting is the same for all brokers, but a deployment has the paths of each.
+        let declared = self.nodes.row(Process::Node(broker)).map(|row| &row.log_dirs);
+        let declared = declared.filter(|paths| paths.len() > 1 && paths.len() == listed.len());
+        match self.directory_paths.get(&broker).or(declared) {
+            Some(paths) => paths.clone(),
+            None if listed.is_empty() => vec![self.log_directory(broker)],
+            None => listed,
+        }
     }
 
     pub(crate) fn release_name(&self) -> String {

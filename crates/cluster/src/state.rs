@@ -7,6 +7,7 @@ use models::control::zookeeper::ZooKeeper;
 use models::message::Msg;
 use models::metadata::Cluster;
 use models::replication::{Leadership, Replica};
+use models::state::directories::LogDirectory;
 use models::state::log::Log;
 use models::state::migration::ControllerKind;
 use models::state::slots::{Links, Slot, Value};
@@ -25,6 +26,12 @@ pub fn life<'w>(world: &'w World<'_>, id: BrokerId) -> &'w Life {
         Value::Life(life) => life,
         other => panic!("the slot of a life holds {other:?}"),
     }
+}
+
+/// Returns true if the present or last process of a broker has given up all its log directories, as it does before it halts.
+pub(crate) fn has_lost_directories(life: &Life) -> bool {
+    let directories = life.directories.as_deref();
+    directories.is_some_and(|own| !own.all.iter().any(LogDirectory::is_online))
 }
 
 /// Returns the metadata that a broker has applied.

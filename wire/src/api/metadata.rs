@@ -72,15 +72,16 @@ impl<'a> MetadataCache<'a> {
     }
 
     /// Returns the partitions of a topic by number.
-    fn states(&self, topic: &str) -> impl Iterator<Item = (i32, &PartitionState)> {
+    fn states(&self, topic: &str) -> impl Iterator<Item = (i32, Partition, &PartitionState)> {
         let partitions = self.simulation.partitions(self.image, topic);
-        partitions.filter_map(|(number, partition)| Some((number, self.image.partition(partition)?)))
+        partitions.filter_map(|(number, partition)| Some((number, partition, self.image.partition(partition)?)))
     }
 
-    /// Returns the leader of a partition, or -1, and its replicas on brokers that are not alive.
-    fn leader_and_offline(&self, state: &PartitionState) -> (i32, Vec<kafka_protocol::messages::BrokerId>) {
+    /// Returns the leader of a partition, or -1, and its replicas on brokers that are not alive or in offline directories.
+    fn leader_and_offline(&self, partition: Partition, state: &PartitionState) -> (i32, Vec<kafka_protocol::messages::BrokerId>) {
         let is_live = |id: &BrokerId| self.image.is_live(*id);
-        let offline = state.replicas.iter().filter(|id| !is_live(id)).copied().map(node);
+        let is_offline = |id: &&BrokerId| !is_live(id) || self.image.is_in_offline_directory(partition, **id);
+        let offline = state.replicas.iter().filter(is_offline).copied().map(node);
         (
             state.leader.filter(is_live).map_or(-1, |id| node(id).0),
             offline.collect(),
@@ -166,8 +167,8 @@ fn requested(
 }
 
 fn topic(cache: &MetadataCache<'_>, name: &str) -> MetadataResponseTopic {
-    let rows = cache.states(name).map(|(number, state)| {
-        let (leader, offline) = cache.leader_and_offline(state);
+    let rows = cache.states(name).map(|(number, partition, state)| {
+        let (leader, offline) = cache.leader_and_offline(partition, state);
         MetadataResponsePartition::default()
             .with_error_code(if leader < 0 {
                 ResponseError::LeaderNotAvailable.code()
@@ -238,10 +239,10 @@ pub(super) fn describe_topics(
 
 fn described(
     cache: &MetadataCache<'_>,
-    number: i32,
+    (number, partition): (i32, Partition),
     state: &PartitionState,
 ) -> DescribeTopicPartitionsResponsePartition {
-    let (leader, offline) = cache.leader_and_offline(state);
+    let (leader, offline) = cache.leader_and_offline(partition, state);
     DescribeTopicPartitionsResponsePartition::default()
         .with_partition_index(number)
         .with_leader_id(leader.into())

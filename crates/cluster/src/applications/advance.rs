@@ -1,5 +1,6 @@
 //! Lets consumers and coordinators do the work that is due, and changes the processes of consumers. No time passes.
 
+use models::library::consumer::Fatal;
 use models::coordinator::group::{Commit, Committed, Request};
 use models::library::consumer::{Consumer, Host, POLL};
 use sim_core::Span;
@@ -197,7 +198,11 @@ impl<'c> ClientRuntime<'_, 'c> {
     /// Closes the consumers that an error has ended.
     fn end_failed_consumers(&mut self) {
         let all = self.applications.consumers.iter();
-        let failures = all.filter_map(|(name, running)| Some((name.clone(), running.consumer.failure?)));
+        let failures = all.filter_map(|(name, Running { consumer, process })| {
+            let failure = consumer.failure?;
+            let detailed = process.corruption.clone().filter(|_| failure == Fatal::Corrupt);
+            Some((name.clone(), detailed.unwrap_or_else(|| failure.to_string())))
+        });
         for (name, error) in failures.collect::<Vec<_>>() {
             if let Some(Running {
                 mut consumer,
@@ -209,7 +214,7 @@ impl<'c> ClientRuntime<'_, 'c> {
                 host.call_back(format!("fails {error}"));
                 consumer.abandon(&mut host);
             }
-            self.applications.failures.insert(name, error.to_string());
+            self.applications.failures.insert(name, error);
         }
     }
 

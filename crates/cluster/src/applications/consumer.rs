@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use models::coordinator::TopicPartition as Requested;
 use models::coordinator::group::{Membership, Request};
 use models::library::consumer::{Consumer, Delivery, Found, Host, Leader, Notice, Purpose, Query, Question};
+use models::message::Code;
 use models::terms::ids::{Offset, RecordId};
 use sim_core::Instant;
 use sim_formats::names;
@@ -17,6 +18,7 @@ use super::registry::{Applications, ConsumerProcess, Received, reached_coordinat
 use crate::context::Context;
 use crate::coordinators;
 use crate::coordinators::{Call, CoordinatorContext, Coordinators, Retries, Sender, TIMEOUT};
+use crate::files::{corruption_error, is_damaged};
 use crate::metadata::{leader_at, partition_count};
 use crate::state::{broker_in_turn, serves};
 
@@ -166,17 +168,23 @@ impl Host for ConsumerHost<'_, '_> {
     }
 
     fn ask_leader(&mut self, name: &Requested, question: Question) -> bool {
-        let isolation = self.process.settings.isolation;
+        let (isolation, library) = (self.process.settings.isolation, self.process.settings.library);
         let Some(partition) = names::partition(self.context.world().config(), &responded(name)) else {
             return false;
         };
         let place = (question.broker, partition);
-        let is_empty = matches!(question.query, Query::Records(_))
-            && serves(self.context.world(), question.broker)
-            && coordinators::serve_read(self.context.core(), self.context.files(), place, question, isolation)
-                == Found::Records(Vec::new());
+        let (core, mut is_empty) = (self.context.core(), false);
+        if let (Query::Records(from), true) = (question.query, serves(core.world(), question.broker)) {
+            match coordinators::serve_read(core, self.context.files(), place, question, (isolation, library)) {
+                Found::Records(records) => is_empty = records.is_empty(),
+                Found::Error(Code::CorruptMessage, _) => {
+                    self.process.corruption = Some(corruption_error(core.world(), place, from, library));
+                }
+                Found::Error(..) | Found::Offset(_) | Found::EpochEnd(_) => {}
+            }
+        }
         if !is_empty {
-            let call = Call::Read(name.clone(), question, isolation);
+            let call = Call::Read(name.clone(), question, (isolation, library));
             self.coordinators
                 .request_once(self.context, Sender::Client(self.process.number), place, call);
         }
@@ -225,11 +233,17 @@ pub(crate) fn received_record(
     offset: Offset,
     record: RecordId,
 ) -> Received {
+    let mut value = context.record_value(record);
+    // The model does not know which byte has changed.
+    if is_damaged(context.world(), &partition, offset) {
+        value.pop();
+        value.push(char::REPLACEMENT_CHARACTER);
+    }
     Received {
         partition,
         offset: offset.0.into(),
         key: context.records().key(record).map(str::to_owned),
-        value: context.record_value(record),
+        value,
     }
 }
 

@@ -30,6 +30,7 @@ pub(crate) fn start_consumer(
     create_offsets_topic(context)?;
     context.client_runtime().use_group(&settings.group);
     let process = ConsumerProcess {
+        corruption: None,
         number: context.client_runtime().new_client(&settings.client, &settings.group),
         home: partition_of_group(context.world(), &settings.group).expect("the topic was created"),
         coordinator: None,

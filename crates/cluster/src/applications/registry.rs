@@ -47,6 +47,8 @@ pub(super) struct ConsumerProcess {
     /// The time at which its application has last called `poll`.
     pub(super) last_poll: Instant,
     pub(super) received: Vec<Received>,
+    /// The error for the last damaged batch that it has asked for.
+    pub(super) corruption: Option<String>,
 }
 
 /// The process of a transactional producer.

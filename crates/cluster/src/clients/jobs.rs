@@ -12,6 +12,7 @@ use std::collections::BTreeMap;
 use models::terms::ids::Offset;
 use sim_core::{Instant, Span};
 use sim_formats::scenario::event::{ConsumerChange, Isolation};
+use sim_tools::groups::Library;
 use sim_tools::tools::kcat::{Printed, Template};
 use sim_tools::tools::records::RecordForm;
 use sim_tools::tools::verifiable::{Events, Record};
@@ -246,9 +247,11 @@ fn advance_job(context: &mut dyn ApplicationContext<'_>, name: &str, job: &mut J
     if job.is_paused {
         return false;
     }
-    let records = match &mut job.source {
-        Source::Group(_) => context.applications_mut().take_received_by(name),
-        Source::Logs(positions, isolation) => read_logs(context, positions, *isolation),
+    let is_kcat = matches!(job.printer, Printer::Kcat(_));
+    let library = if is_kcat { Library::Librdkafka } else { Library::Java };
+    let (records, corruption) = match &mut job.source {
+        Source::Group(_) => (context.applications_mut().take_received_by(name), None),
+        Source::Logs(positions, isolation) => read_logs(context, positions, *isolation, library),
     };
     if !records.is_empty() {
         job.last_record = context.now();
@@ -256,7 +259,11 @@ fn advance_job(context: &mut dyn ApplicationContext<'_>, name: &str, job: &mut J
     print_records(context, name, job, &records);
     let is_member = matches!(job.source, Source::Group(_));
     let failure = context.applications().failure_of(name).filter(|_| is_member);
-    let error = failure.map(|error| format!("ERROR Error processing message, terminating consumer process: {error}"));
+    let corruption = corruption.filter(|_| job.left() > 0);
+    let error = failure.or(corruption.as_deref()).map(|error| match is_kcat && !is_member {
+        true => format!("% ERROR: {error}"),
+        false => format!("ERROR Error processing message, terminating consumer process: {error}"),
+    });
     let is_late = job
         .timeout
         .is_some_and(|timeout| context.now() >= job.last_record + timeout);
@@ -298,25 +305,29 @@ pub(crate) fn print_partition(
     let partition = sim_formats::names::partition(context.world().config(), name);
     let partition = partition.ok_or_else(|| NotModelled(format!("there is no partition {name}")))?;
     context.run(context.now() + LEADER_TIMEOUT, &Goal::Led(partition));
-    let records = read_logs(context, &mut BTreeMap::from([(name.clone(), 0)]), isolation);
+    let (records, corruption) = read_logs(context, &mut BTreeMap::from([(name.clone(), 0)]), isolation, Library::Java);
     let line = |record: Received| format!("{}:{}", record.offset, record.value);
-    Ok(ToolOutput::success(records.into_iter().map(line).collect()))
+    let mut output = ToolOutput::success(records.into_iter().map(line).collect());
+    output.stderr.extend(corruption);
+    Ok(output)
 }
 
-/// Returns the records behind these positions, partition by partition, and moves the positions.
+/// Returns the records behind these positions, partition by partition, and moves the positions. A damaged batch ends the read
+/// with an error.
 fn read_logs(
     context: &dyn ApplicationContext<'_>,
     positions: &mut BTreeMap<TopicPartition, i64>,
     isolation: Isolation,
-) -> Vec<Received> {
+    library: Library,
+) -> (Vec<Received>, Option<String>) {
     let mut records = Vec::new();
     for (partition, next) in positions {
         let Some((leader, place)) = leader_of(context.world(), partition) else {
             continue;
         };
-        let readable = context
+        let (readable, corruption) = context
             .files()
-            .readable(context.world(), leader, place, Offset(*next as u32));
+            .consume(context.world(), (leader, place), Offset(*next as u32), library);
         for record in context
             .files()
             .visible_records(context.core(), (leader, place), &readable, isolation)
@@ -331,8 +342,11 @@ fn read_logs(
                 record.id,
             ));
         }
+        if corruption.is_some() {
+            return (records, corruption);
+        }
     }
-    records
+    (records, None)
 }
 
 fn printed<'r>(context: &dyn ApplicationContext<'_>, record: &'r Received) -> Printed<'r> {

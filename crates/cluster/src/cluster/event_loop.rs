@@ -3,6 +3,8 @@
 use models::Kafka;
 use models::broker::Stage;
 use models::message::{Code, Command};
+use models::replication::Role;
+use models::state::slots::Slot;
 use models::terms::ids::{BrokerId, Node};
 use sim_core::{Action, Instant, Op, Scratch, Span};
 use sim_formats::scenario::extension::Extension;
@@ -19,7 +21,7 @@ use crate::files::log_tasks_last;
 use crate::guide::{Choices, Observer};
 use crate::metadata::{is_purged, working_leader};
 use crate::quiescence::Deadlines;
-use crate::state::{client_state, has_records_to_send, life};
+use crate::state::{client_state, has_records_to_send, life, replica};
 
 /// The longest step of the clock while no work is scheduled.
 const STEP_MAX: Span = Span::from_ms(500);
@@ -162,6 +164,8 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
             }
             Goal::Coordinated(home) => coordinators.current(world, *home).is_some(),
             Goal::Led(partition) => working_leader(world, *partition).is_some(),
+            Goal::Loaded(id, partition) => world.has(Slot::Replica(*id, *partition))
+                && replica(world, *id, *partition).role != Role::Offline,
             Goal::Up(brokers) => brokers
                 .iter()
                 .all(|id| matches!(stage(id), Stage::Serving | Stage::Down)),
@@ -253,13 +257,15 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
             let Some(result) = self.log_manager().run_task(&task) else {
                 continue;
             };
-            if let Some(action) = result.action {
+            for action in result.actions {
                 // The broker responds as it does to `DeleteRecords`. An operator who waits must not take that for its response.
                 let response = self.simulation.operator.response();
                 self.perform(&action);
                 self.simulation.operator.set_response(response);
             }
-            self.note(result.text);
+            if let Some(text) = result.text {
+                self.note(text);
+            }
         }
         self.log_manager().schedule_tasks();
     }

@@ -114,7 +114,7 @@ impl<'c, G: Choices<'c> + Observer<'c>> Simulation<'c, G> {
         if ends_stale_reads(self.core.world(), action) {
             self.quiescence.disturb(&self.core.timed);
         }
-        self.files.manager(&self.core).on_step();
+        let differences = self.files.manager(&self.core).on_step();
         self.operator.on_step(&self.core, action);
         coordinators.on_step(&self.core);
         self.relay.on_step(self.core.world(), action);
@@ -124,6 +124,7 @@ impl<'c, G: Choices<'c> + Observer<'c>> Simulation<'c, G> {
         if let Some(logs) = &mut self.core.logs {
             logs.on_step(&self.core.timed, action, time);
         }
+        differences.into_iter().for_each(|sentence| self.report(sentence));
         self.follow_fetches(action);
         self.schedule_queued_batches();
         // The recorders come last, because they read the other parts.
@@ -136,6 +137,20 @@ impl<'c, G: Choices<'c> + Observer<'c>> Simulation<'c, G> {
             stream.record(&timed.world, &timed.scratch, action, Some(self.clock()), &name);
             self.stream = Some(stream);
         }
+        // A segment rolls before any other action can read it.
+        for command in self.files.take_commands() {
+            if self.has_sizes() && !self.guide.is_over() {
+                self.perform(coordinators, &command);
+            }
+        }
+    }
+
+    /// Shows a sentence below the commands of a shell, or in the journal of a play.
+    fn report(&mut self, sentence: String) {
+        match self.guide.setup() {
+            Some(_) => self.core.notes.note(&sentence),
+            None => self.note(sentence),
+        }
     }
 
     /// Lets the fetchers follow the last action, and reports the throttled copies that it has completed.
@@ -145,11 +160,7 @@ impl<'c, G: Choices<'c> + Observer<'c>> Simulation<'c, G> {
         let mut read = |place, from, limit| files.manager(core).response_bytes(place, from, limit);
         let sizes = core.settings.sizes(&batch_bytes);
         for sentence in self.fetchers.on_step(&core.timed, sizes, &mut read, action) {
-            // A shell shows notes below its commands, and a play shows its journal.
-            match self.guide.setup() {
-                Some(_) => self.core.notes.note(&sentence),
-                None => self.note(sentence),
-            }
+            self.report(sentence);
         }
     }
 

@@ -6,6 +6,7 @@ use models::message::Code;
 use models::terms::ids::{Offset, RecordId};
 use sim_core::Instant;
 use sim_formats::scenario::event::Isolation;
+use sim_tools::groups::Library;
 
 use crate::state::Place;
 
@@ -38,7 +39,7 @@ pub(crate) enum Sender {
 pub(crate) enum Call {
     Group(String, group::Request),
     Transaction(String, txn::Request),
-    Read(TopicPartition, Question, Isolation),
+    Read(TopicPartition, Question, (Isolation, Library)),
     Produce(Produce),
     CommitOffsets(TransactionalCommit),
     Verify(Verification),

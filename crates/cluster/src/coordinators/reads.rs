@@ -3,12 +3,12 @@
 use models::library::consumer::{Found, Query, Question, Record, ResetPolicy};
 use models::message::Code;
 use models::replication::Reader;
-use models::terms::ids::Offset;
 use sim_formats::scenario::event::Isolation;
 use sim_tools::command::tools::admin::Position;
+use sim_tools::groups::Library;
 
 use crate::context::Core;
-use crate::files::Files;
+use crate::files::{Files, fetch_as};
 use crate::state::Place;
 
 /// Returns the response of a replica.
@@ -17,7 +17,7 @@ pub(crate) fn serve_read(
     files: &Files,
     place: Place,
     question: Question,
-    isolation: Isolation,
+    (isolation, library): (Isolation, Library),
 ) -> Found {
     let Some(reader) = Reader::of(core.world(), place.0, place.1) else {
         return Found::Error(Code::NotLeaderOrFollower, None);
@@ -33,7 +33,7 @@ pub(crate) fn serve_read(
             end().map(|end| Found::Offset(recent.map_or(end, |recent| recent.min(end))))
         }
         Query::EpochEnd(asked) => reader.epoch_end(current, asked).map(Found::EpochEnd),
-        Query::Records(from) => match reader.fetch(current, from..Offset(u32::MAX)) {
+        Query::Records(from) => match fetch_as(&reader, current, from, library) {
             Ok(visible) => {
                 let epoch = |offset| visible.last_epoch.and(reader.log.at(offset)).map(|(_, epoch)| epoch);
                 let shown = files

@@ -45,12 +45,12 @@ impl Coordinators {
             Call::Verify(asked) => {
                 self.serve_transaction(context, place, id, asked.write.transaction().0, asked.request)
             }
-            Call::Read(_, question, isolation) => Some(Reply::Read(serve_read(
+            Call::Read(_, question, consumer) => Some(Reply::Read(serve_read(
                 context.core(),
                 context.files(),
                 place,
                 question,
-                isolation,
+                consumer,
             ))),
             Call::Produce(batch) => self.serve_batch(context, place, id, batch),
             Call::CommitOffsets(offsets) => self.serve_offsets(context, place, id, offsets),

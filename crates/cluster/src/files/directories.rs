@@ -1,126 +1,77 @@
-//! Brokers with several log directories (`log.dirs`), and `kafka-log-dirs`.
-//!
-//! Differs from Kafka: a replica moves between log directories instantly, and all directories of a broker fail
-//! together. In Kafka, a move takes time and can be throttled, and one directory can fail alone. This hides
-//! `moved-directory`, and can hide losses after the failure of one directory.
+//! The log directories of brokers (`log.dirs`) with their paths, and `kafka-log-dirs`. The model knows the place of each replica.
 
 use std::collections::BTreeMap;
 
+use models::state::directories::LogDirectory;
+use models::terms::disks::DirectoryIndex;
 use models::terms::ids::{BrokerId, Partition};
-use sim_formats::names::{name, partition};
+use sim_formats::names::name;
 use sim_formats::recording::NodeId;
-use sim_tools::command::tools::values::FolderMove;
 use sim_tools::tools;
 use sim_tools::tools::log_dirs::{Directory, ReplicaSize};
 use sim_tools::tools::{ToolOutput, TopicPartition, log_dirs};
 
+use super::folders::FolderKind;
 use super::segments::LogManager;
 use crate::metadata::replicas_of;
-use crate::state::{controlled, live};
+use crate::state::{controlled, life, live, log, replica_log};
 
 impl LogManager<'_, '_> {
-    /// Returns the log directories of a broker.
-    pub(super) fn directories(&self, id: BrokerId) -> Vec<String> {
-        let several = self.core.settings.configs().of_file("log.dirs").map(|all| {
-            let paths = all.split(',').map(|path| path.trim().trim_end_matches('/'));
-            paths.filter(|path| !path.is_empty()).map(str::to_owned).collect()
-        });
-        several.unwrap_or_else(|| {
-            let further = self.files.further.get(&id).cloned().unwrap_or_default();
-            std::iter::once(self.core.settings.log_directory(id))
-                .chain(further)
-                .collect()
-        })
+    /// Returns the log directories of a broker with their paths, including those that have left `log.dirs`.
+    pub fn directories(&self, id: BrokerId) -> Vec<(DirectoryIndex, String)> {
+        let paths = self.core.settings.directory_paths(id);
+        let indexes = (0..self.core.world().config().disks.directories).map(DirectoryIndex);
+        indexes.zip(paths).collect()
     }
 
-    /// Adds the log directories that the plans of a recording name. Recordings do not list `log.dirs`.
-    pub fn add_folders(&mut self, named: &[FolderMove]) {
-        for (_, id, folder) in named {
-            if !self.directories(*id).contains(folder) {
-                self.files.further.entry(*id).or_default().push(folder.clone());
-            }
+    /// Returns the state of a directory. `None` stands for the only one of a broker, if it never had a fault.
+    pub(super) fn directory_state(&self, id: BrokerId, index: DirectoryIndex) -> Option<&LogDirectory> {
+        life(self.core.world(), id).directories.as_ref()?.get(index)
+    }
+
+    /// Returns the log directory that a path is in. Its last part suffices, as in `kafka-1/d2/t-0`.
+    pub fn directory_at(&self, id: BrokerId, path: &str) -> Option<DirectoryIndex> {
+        let directories = self.directories(id);
+        let typed = format!("/{}/", path.replace(['\\', ':'], "/"));
+        let common_end = |own: &str| {
+            let own = format!("/{}/", own.trim_matches('/'));
+            let mut ends = own.match_indices('/').map(|(at, _)| &own[at..]);
+            ends.find(|end| end.len() > 1 && typed.contains(end)).map(str::len)
+        };
+        let lengths = directories.iter().map(|(index, own)| (common_end(own), *index));
+        let (length, index) = lengths.max()?;
+        let equal_count = directories.iter().filter(|(_, own)| common_end(own) == length).count();
+        (equal_count == 1 && (length.is_some() || directories.len() == 1)).then_some(index)
+    }
+
+    /// Returns the directory of a replica. `None` if the broker has none.
+    pub fn directory_of(&self, id: BrokerId, partition: Partition) -> Option<DirectoryIndex> {
+        let world = self.core.world();
+        let log = replica_log(world, id, partition)?;
+        match life(world, id).directories.as_deref().filter(|own| own.all.len() > 1) {
+            Some(directories) => directories.place_of(partition),
+            None => (!log.is_blank() || replicas_of(world, partition).contains(&id)).then_some(DirectoryIndex(0)),
         }
     }
 
-    /// Returns the partitions of a broker with the places of their directories. A new replica gets the directory with the fewest.
-    ///
-    /// Kafka: `LogManager.nextLogDirs`.
-    pub(crate) fn places(&mut self, id: BrokerId) -> BTreeMap<Partition, usize> {
-        let count = self.directories(id).len();
-        let config = self.core.world().config();
-        let hosted = config
-            .hosted(id)
-            .filter(|place| replicas_of(self.core.world(), *place).contains(&id));
-        let hosted: Vec<Partition> = hosted.collect();
-        self.files
-            .places
-            .retain(|(broker, place), _| *broker != id || hosted.contains(place));
-        for place in &hosted {
-            if self.files.places.contains_key(&(id, *place)) {
-                continue;
-            }
-            let of_broker = self.files.places.iter().filter(|((broker, _), _)| *broker == id);
-            let mut used = vec![0; count];
-            of_broker.for_each(|(_, at)| used[*at] += 1);
-            let least = (0..count).min_by_key(|at| used[*at]).unwrap_or(0);
-            self.files.places.insert((id, *place), least);
-        }
-        let of_broker = self.files.places.iter().filter(|((broker, _), _)| *broker == id);
-        of_broker.map(|((_, place), at)| (*place, *at)).collect()
+    /// Returns the folders of partitions on a broker, with their directories.
+    pub fn folders(&self, id: BrokerId) -> Vec<(Partition, FolderKind, DirectoryIndex)> {
+        let hosted = self.core.world().config().hosted(id);
+        let all = hosted.flat_map(|partition| FolderKind::ALL.map(|kind| (partition, kind)));
+        all.filter_map(|(partition, kind)| Some((partition, kind, self.directory_of_folder(id, partition, kind)?)))
+            .collect()
     }
 
     /// Returns the log directory of each replica, if brokers have several.
-    pub(crate) fn folder_names(&mut self) -> BTreeMap<(tools::BrokerId, TopicPartition), String> {
-        let mut names = BTreeMap::new();
-        let brokers: Vec<BrokerId> = self.core.world().config().broker_ids().collect();
-        for id in brokers {
-            let folders = self.directories(id);
-            if folders.len() < 2 {
-                continue;
-            }
-            for (place, at) in self.places(id) {
-                let partition = name(self.core.world().config(), place);
-                names.insert((id, partition), folders[at].clone());
+    pub(crate) fn folder_names(&self) -> BTreeMap<(tools::BrokerId, TopicPartition), String> {
+        let (config, mut names) = (self.core.world().config(), BTreeMap::new());
+        for id in config.broker_ids().filter(|_| config.disks.directories > 1) {
+            for (index, path) in self.directories(id) {
+                let hosted = config.hosted(id).filter(|one| self.directory_of(id, *one) == Some(index));
+                names.extend(hosted.map(|partition| ((id, name(config, partition)), path.clone())));
             }
         }
         names
-    }
-
-    /// Moves replicas to other log directories, as `kafka-reassign-partitions` does with `log_dirs`. Returns those that
-    /// were in another one.
-    pub(crate) fn move_between_folders(
-        &mut self,
-        output: &mut ToolOutput,
-        moves: &[FolderMove],
-    ) -> Vec<(BrokerId, Partition)> {
-        let mut moved = Vec::new();
-        for (topic_partition, node, folder) in moves {
-            let name = topic_partition.clone();
-            let (id, Some(place)) = (*node, partition(self.core.world().config(), &name)) else {
-                continue;
-            };
-            self.places(id);
-            let folders = self.directories(id);
-            let Some(at) = folders.iter().position(|known| known == folder.trim_end_matches('/')) else {
-                output
-                    .stdout
-                    .extend(log_dirs::not_moved(self.core.settings.release(), &name, id));
-                output.exit_code = 1;
-                return moved;
-            };
-            if self
-                .files
-                .places
-                .insert((id, place), at)
-                .is_some_and(|before| before != at)
-            {
-                moved.push((id, place));
-            }
-            output
-                .stdout
-                .push(log_dirs::moved(self.core.settings.release(), &name, id, &folders[at]));
-        }
-        moved
     }
 
     /// `kafka-log-dirs --describe`. Without brokers or topics, it lists all of them.
@@ -132,20 +83,38 @@ impl LogManager<'_, '_> {
             return log_dirs::unknown_brokers(&unknown, &known);
         }
         let asked = if asked.is_empty() { known } else { asked };
-        let mut brokers = Vec::new();
-        for id in asked {
-            let mut folders: Vec<Directory> = self.directories(id).into_iter().map(Directory::new).collect();
-            for (place, at) in self.places(id) {
-                let partition = name(self.core.world().config(), place);
-                if !topics.is_empty() && !topics.contains(&partition.topic) {
+        let brokers = asked.into_iter().map(|id| (id, self.describe_directories(id, topics)));
+        log_dirs::describe(&brokers.collect::<Vec<_>>())
+    }
+
+    /// Kafka: `ReplicaManager.describeLogDirs`.
+    fn describe_directories(&mut self, id: BrokerId, topics: &[String]) -> Vec<Directory> {
+        let (world, mut described) = (self.core.world(), Vec::new());
+        for (index, path) in self.directories(id) {
+            let state = self.directory_state(id, index);
+            if state.is_some_and(|own| !own.is_configured()) {
+                continue;
+            }
+            let mut directory = Directory::new(path);
+            directory.is_offline = state.is_some_and(|own| own.is_offline);
+            for (place, kind, at) in self.folders(id) {
+                let partition = name(world.config(), place);
+                let is_asked = topics.is_empty() || topics.contains(&partition.topic);
+                if at != index || !is_asked || directory.is_offline || kind == FolderKind::Stray {
                     continue;
                 }
-                let segments = self.segments(id, place).unwrap_or_default();
-                let size = segments.iter().map(models::replication::segments::Segment::size).sum();
-                folders[at].replicas.push(ReplicaSize { partition, size });
+                let Some(folder) = self.folder(id, place, kind) else {
+                    continue;
+                };
+                let lag = log(world, id, place).end().0.saturating_sub(folder.log.end().0);
+                directory.replicas.push(ReplicaSize {
+                    partition,
+                    size: folder.size(),
+                    future_lag: (kind == FolderKind::Future).then_some(lag.into()),
+                });
             }
-            brokers.push((id, folders));
+            described.push(directory);
         }
-        log_dirs::describe(&brokers)
+        described
     }
 }

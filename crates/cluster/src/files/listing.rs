@@ -1,17 +1,20 @@
 //! The files of a broker, for `ls` and `kafka-dump-log`.
 
 use models::replication::segments::{Segment, StoredBatch};
+use models::state::log::TextFile;
+use models::terms::disks::DirectoryIndex;
 use models::terms::ids::{BrokerId, Partition};
 use sim_formats::names::{name, partition};
 use sim_formats::recording::{Batch, BatchKind, LeaderEpoch, LogRecord, Offset, shorten};
-use sim_tools::command::files::{Directory, Ls, SegmentPath};
+use sim_tools::command::files::{Directory, LogFile, Ls, SegmentPath};
 use sim_tools::command::inspect::DataFile;
 use sim_tools::command::tools::nodes::DumpLog;
-use sim_tools::tools::dump_log::{dump, dump_index, without_horizons};
-use sim_tools::tools::files::{File, ListFormat, list};
+use sim_tools::tools::dump_log::{Index, dump, dump_index, without_horizons};
+use sim_tools::tools::files::{File, list};
 use sim_tools::tools::release::Release;
 use sim_tools::tools::{ControlPlane, ToolOutput, TopicId, TopicPartition};
 
+use super::folders::{Folder, FolderKind};
 use super::segments::LogManager;
 use crate::execution::NotModelled;
 use crate::state::replica_log;
@@ -33,8 +36,9 @@ impl LogManager<'_, '_> {
     /// `ls`
     pub(crate) fn ls(&mut self, ls: &Ls) -> Result<ToolOutput, NotModelled> {
         let Directory { broker, partition } = &ls.directory;
-        let listed = self.list_files(*broker, &ls.path, partition.as_ref(), ls.form);
-        listed.ok_or_else(|| NotModelled(format!("broker {broker} has no such directory")))
+        let files = self.list_files(*broker, &ls.path, partition.as_ref());
+        let files = files.ok_or_else(|| NotModelled(format!("broker {broker} has no such directory")))?;
+        Ok(list(files, ls.form, self.core.milliseconds(self.core.now())))
     }
 
     /// `cat` of a text file in a log directory.
@@ -47,17 +51,11 @@ impl LogManager<'_, '_> {
         file: DataFile,
         is_formatted: bool,
     ) -> Result<ToolOutput, NotModelled> {
-        let id = at.broker;
-        let places = self.places(at.broker);
-        let config = self.core.world().config();
+        let (id, config) = (at.broker, self.core.world().config());
         let place = at.partition.as_ref().and_then(|name| partition(config, name));
-        let place = place.filter(|place| places.contains_key(place));
+        let folder = place.and_then(|place| Some((place, self.folder(id, place, FolderKind::Current)?.log)));
         let checkpoint = |rows: Vec<String>| [vec!["0".to_owned(), rows.len().to_string()], rows].concat();
-        let lines = match (
-            file,
-            &at.partition,
-            place.and_then(|place| Some((place, replica_log(self.core.world(), id, place)?))),
-        ) {
+        let lines = match (file, &at.partition, folder) {
             (DataFile::LeaderEpochs, _, Some((_, log))) => checkpoint(
                 log.epochs()
                     .iter()
@@ -76,9 +74,9 @@ impl LogManager<'_, '_> {
                 None,
                 _,
             ) => checkpoint(
-                places
-                    .keys()
-                    .filter_map(|place| self.checkpoint_row(id, *place, file))
+                config
+                    .hosted(id)
+                    .filter_map(|place| self.checkpoint_row(id, place, file))
                     .collect(),
             ),
             (DataFile::MetaProperties, None, _) if is_formatted => {
@@ -134,40 +132,64 @@ impl LogManager<'_, '_> {
 
     /// Returns the names and sizes of the segment files of a replica. `None` if the broker has no such replica.
     pub fn segment_files(&mut self, id: BrokerId, place: Partition) -> Option<Vec<(String, u64)>> {
-        self.segments(id, place)?;
-        let settings = self.core.settings.log_settings_of(self.core.world(), place);
-        let replica = self.files.replicas.get(&(id, place))?;
-        Some(replica.files.files(self.core.milliseconds(self.core.now()), &settings))
+        let folder = self.folder(id, place, FolderKind::Current)?;
+        Some(self.files_in(&folder, place))
     }
 
-    /// `ls` of the log directory of a broker, or of the directory of a partition in it. Returns `None` if it does not exist.
-    fn list_files(
-        &mut self,
-        id: BrokerId,
-        path: &str,
-        of: Option<&TopicPartition>,
-        form: ListFormat,
-    ) -> Option<ToolOutput> {
+    /// Returns the names and sizes of the segment files in a folder.
+    fn files_in(&mut self, folder: &Folder, place: Partition) -> Vec<(String, u64)> {
         let now = self.core.milliseconds(self.core.now());
-        let places = self.places(id);
-        let config = self.core.world().config();
-        // One of several log directories is known by its name.
-        let known = self.directories(id);
-        let is_below = |at: usize| known.len() == 1 || path.contains(known[at].as_str());
+        let mut files = folder.files.files(now, &self.settings_of(place));
+        files.retain_mut(|(name, size)| {
+            let Some(file) = LogFile::named(name) else { return true };
+            let at = folder.layouts.partition_point(|one| i64::from(one.base.0) < file.base);
+            if file.index.is_none() {
+                *size = folder.layouts[at].size;
+            }
+            folder.layouts[at].has_index || file.index != Some(Index::Offsets)
+        });
+        files
+    }
+
+    /// `ls` of a log directory of a broker, or of the folder of a partition in it. Returns `None` if it does not exist.
+    fn list_files(&mut self, id: BrokerId, path: &str, of: Option<&TopicPartition>) -> Option<Vec<File>> {
+        let directory = self.directory_at(id, path);
         let Some(of) = of else {
-            let hosted = places.iter().filter(|(_, at)| is_below(**at));
-            let folders = hosted.map(|(place, _)| File::folder(name(config, *place).to_string()));
-            let files = CHECKPOINTS.iter().map(|name| File::new((*name).to_owned(), 0));
-            return Some(list(folders.chain(files).collect(), form, now));
+            return Some(self.list_directory(id, directory));
         };
-        let place = partition(config, of).filter(|place| places.get(place).is_some_and(|at| is_below(*at)))?;
-        let epochs = replica_log(self.core.world(), id, place)?.epochs().len() as u64;
-        let mut files = self.segment_files(id, place)?;
-        // The version and the number of entries, then an entry for each epoch.
-        files.push(("leader-epoch-checkpoint".to_owned(), 4 + 4 * epochs));
-        files.push(("partition.metadata".to_owned(), METADATA));
-        let files = files.into_iter().map(|(name, size)| File::new(name, size));
-        Some(list(files.collect(), form, now))
+        let (place, kind) = (partition(self.core.world().config(), of)?, FolderKind::of(path));
+        let found = self.directory_of_folder(id, place, kind);
+        let folder = self.folder(id, place, kind).filter(|_| directory.is_none() || directory == found)?;
+        let mut files = self.files_in(&folder, place);
+        if folder.log.epoch_file() != TextFile::Missing {
+            // The version and the number of entries, then an entry for each epoch.
+            let size = 4 + 4 * folder.log.epochs().len() as u64;
+            files.push(("leader-epoch-checkpoint".to_owned(), size));
+        }
+        if folder.log.topic_id_file() != TextFile::Missing {
+            files.push(("partition.metadata".to_owned(), METADATA));
+        }
+        Some(files.into_iter().map(|(name, size)| File::new(name, size)).collect())
+    }
+
+    /// Returns the content of a log directory. A path that names none of several is taken for their parent.
+    fn list_directory(&self, id: BrokerId, directory: Option<DirectoryIndex>) -> Vec<File> {
+        let Some(directory) = directory else {
+            let last_part = |path: String| path.rsplit('/').next().unwrap_or_default().to_owned();
+            let directories = self.directories(id).into_iter();
+            return directories.map(|(_, path)| File::folder(last_part(path))).collect();
+        };
+        let state = self.directory_state(id, directory);
+        // A directory without `meta.properties` has been emptied.
+        if state.is_some_and(|own| own.id.is_none()) {
+            return Vec::new();
+        }
+        let config = self.core.world().config();
+        let hosted = self.folders(id).into_iter().filter(|(.., at)| *at == directory);
+        let folders = hosted.map(|(place, kind, _)| File::folder(format!("{}{}", name(config, place), kind.suffix())));
+        let is_missing = |name: &str| state.is_some_and(|own| own.missing.iter().any(|file| file.name() == name));
+        let files = CHECKPOINTS.iter().filter(|name| !is_missing(name));
+        folders.chain(files.map(|name| File::new((*name).to_owned(), 0))).collect()
     }
 
     /// Returns the dump of a file of a replica, if it exists.
@@ -179,7 +201,8 @@ impl LogManager<'_, '_> {
         let place = partition(self.core.world().config(), of)?;
         let names_file = self.core.settings.release().release() >= Release::V4_3;
         let has_horizons = self.core.settings.version() >= (3, 2);
-        let segments = self.segments(node, place)?;
+        let folder = self.folder(node, place, FolderKind::of(path))?;
+        let segments = folder.files.segments();
         let at = segments.iter().position(|segment| segment.base() == file.base)?;
         Some(match file.index {
             None if !has_horizons => without_horizons(dump(path, &segments[at], with_data)),

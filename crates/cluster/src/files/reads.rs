@@ -2,19 +2,22 @@
 
 use models::World;
 use models::library::consumer::Record;
+use models::message::{Code, Visible};
 use models::replication::Reader;
 use models::state::log::{Batch, Log};
-use models::terms::ids::{BrokerId, Offset, Partition, RecordId};
+use models::terms::disks::Damage;
+use models::terms::ids::{BrokerId, LeaderEpoch, Offset, Partition, RecordId};
 use sim_formats::names::{name, topic};
 use sim_formats::scenario::event::Isolation;
 use sim_tools::command::tools::admin::Position;
+use sim_tools::groups::Library;
 use sim_tools::tools::TopicPartition;
 use sim_tools::tools::dump_log::TIME;
 
 use super::segments::Files;
 use crate::context::Core;
 use crate::metadata::{elected_leader, leader_of};
-use crate::state::{Place, replica_log};
+use crate::state::{Place, log, replica_log};
 
 impl Files {
     /// Returns the committed records of a topic that the leaders still have, partition by partition.
@@ -36,7 +39,7 @@ impl Files {
         records.collect()
     }
 
-    /// Returns the committed records of a partition that its leader still has, from an offset on.
+    /// Returns the committed records of a partition that its leader still has, from an offset on, as far as a Java consumer gets.
     pub(crate) fn readable(
         &self,
         world: &World<'_>,
@@ -44,8 +47,19 @@ impl Files {
         partition: Partition,
         from: Offset,
     ) -> Vec<(Offset, RecordId)> {
-        let Some(reader) = Reader::of(world, leader, partition) else {
-            return Vec::new();
+        self.consume(world, (leader, partition), from, Library::Java).0
+    }
+
+    /// Returns the committed records that a consumer of this library gets from an offset on, and the error that stops it.
+    pub(crate) fn consume(
+        &self,
+        world: &World<'_>,
+        place: Place,
+        from: Offset,
+        library: Library,
+    ) -> (Vec<(Offset, RecordId)>, Option<String>) {
+        let Some(reader) = Reader::of(world, place.0, place.1) else {
+            return (Vec::new(), None);
         };
         let (log, mut next, mut found) = (reader.log, reader.log.start().max(from), Vec::new());
         while next < log.local_base() {
@@ -54,14 +68,29 @@ impl Files {
                 .map(|visible| visible.records)
                 .unwrap_or_default();
             // A consumer does not get past a remote segment that it cannot read.
-            let Some((last, _)) = remote.last() else { return found };
+            let Some((last, _)) = remote.last() else { return (found, None) };
             next = last.plus(1);
             found.extend(remote);
         }
-        let records = log.records(next, log.high_watermark());
-        let left = records.filter(|(offset, ..)| !self.is_removed(leader, partition, *offset));
-        found.extend(left.map(|(offset, record, _)| (offset, record)));
-        found
+        let mut error = None;
+        while log.has_irregular_files() && next < log.high_watermark() {
+            let records = match fetch_as(&reader, None, next, library) {
+                Ok(visible) => visible.records,
+                Err(Code::CorruptMessage) => {
+                    error = Some(corruption_error(world, place, next, library));
+                    Vec::new()
+                }
+                // The replica serves no consumer now, so its files are judged as they are.
+                Err(_) => break,
+            };
+            next = records.last().map_or(log.high_watermark(), |(last, _)| last.plus(1));
+            found.extend(records);
+        }
+        let rest = log.records(next, log.high_watermark());
+        let intact = rest.filter(|(offset, ..)| !log.has_irregular_files() || log.at(*offset).is_some());
+        found.extend(intact.map(|(offset, record, _)| (offset, record)));
+        found.retain(|(offset, _)| !self.is_removed(place.0, place.1, *offset));
+        (found, error)
     }
 
     /// Ends the records of a fetch where the isolation level ends them, and marks those that no application gets.
@@ -91,16 +120,18 @@ impl Files {
                 || is_aborted(offset, id)
                 || self.is_removed(place.0, place.1, offset),
         };
+        // A broker ends a read by the position in its file, so a batch with a damaged offset gets through (rule 5).
+        let log = log(core.world(), place.0, place.1);
+        let is_misnumbered = |offset: Offset| log.has_irregular_files() && offset >= log.end();
         records
             .iter()
-            .take_while(|(offset, _)| *offset < end)
+            .take_while(|(offset, _)| *offset < end || is_misnumbered(*offset))
             .map(record)
             .collect()
     }
 
     pub(super) fn time_of(&self, batch: &Batch) -> i64 {
-        let appended = batch.records.first().and_then(|first| self.times.get(first));
-        TIME.saturating_add(appended.copied().unwrap_or_default())
+        TIME.saturating_add(self.append_time(batch))
     }
 
     /// Returns the timestamp and the leader epoch of a record.
@@ -146,4 +177,48 @@ impl Files {
         };
         Some(offset.max(log.start()))
     }
+}
+
+/// Returns the records that a consumer of this library takes from one fetch. By default, librdkafka checks no checksum, so it
+/// delivers a batch with a damaged body (rule 3).
+///
+/// Differs from Kafka: `check.crcs` is always the default of the library.
+pub(crate) fn fetch_as(
+    reader: &Reader<'_>,
+    current: Option<LeaderEpoch>,
+    from: Offset,
+    library: Library,
+) -> Result<Visible, Code> {
+    let fetched = reader.fetch(current, from..Offset(u32::MAX));
+    let is_unchecked = |batch: &&Batch| library != Library::Java && reader.log.damage_at(batch.base) == Some(Damage::Body);
+    match (fetched, reader.log.read_from(from).first().filter(is_unchecked)) {
+        (Err(Code::CorruptMessage), Some(batch)) => {
+            // A read at the end of the log has the offsets of the response, and no records.
+            let mut visible = reader.fetch(current, reader.log.end()..reader.log.end())?;
+            visible.records.extend(batch.offsets().filter(|(offset, _)| *offset >= from));
+            Ok(visible)
+        }
+        (fetched, _) => fetched,
+    }
+}
+
+/// Returns the error of a consumer whose next batch from this offset is damaged.
+pub(crate) fn corruption_error(world: &World<'_>, (id, partition): Place, from: Offset, library: Library) -> String {
+    let (log, name) = (log(world, id, partition), name(world.config(), partition));
+    let base = log.read_from(from).first().map_or(from, |batch| batch.base);
+    match (library == Library::Java, log.damage_at(base)) {
+        (false, _) => format!("Topic {} [{}] error: Broker: Invalid message", name.topic, name.partition),
+        (true, Some(Damage::Body)) => format!(
+            "org.apache.kafka.common.KafkaException: Record batch for partition {name} at offset {base} is invalid, cause: \
+             Record is corrupt"
+        ),
+        (true, _) => "org.apache.kafka.common.errors.CorruptRecordException: Record size 0 is less than the minimum record \
+                      overhead (14)"
+            .to_owned(),
+    }
+}
+
+/// Returns true if a record is the first one of a batch whose body is damaged on its leader.
+pub(crate) fn is_damaged(world: &World<'_>, name: &TopicPartition, offset: Offset) -> bool {
+    leader_of(world, name).is_some_and(|(id, partition)| log(world, id, partition).damage_at(offset) == Some(Damage::Body))
 }

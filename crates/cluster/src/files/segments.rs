@@ -1,31 +1,29 @@
-//! Divides the log of each replica into segments, when they are needed.
+//! Mirrors the segments of each replica's log with the sizes, times and keys of its batches, when they are needed.
 
 use std::cell::Cell;
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
-use models::replication::segments::{LogFiles, LogScheduler, Needs, Segment};
-use models::state::log::Batch;
-use models::state::slots::Value;
+use models::replication::segments::{ActiveSegment, LogFiles, LogScheduler, LogSettings, Needs, Segment, StoredBatch};
+use models::state::log::{Batch, Log};
+use models::terms::disks::LogCommand;
 use models::terms::ids::{BrokerId, LeaderEpoch, Offset, Partition, RecordId};
 use sim_core::Instant;
 
 use crate::context::Core;
-use crate::metadata::{elected_leader, replicas_of};
-use crate::state::{log, replica_log};
+use crate::metadata::replicas_of;
+use crate::state::{Place, log, replica_log};
 
-/// The number of times of batches that may be kept beyond those of all logs.
-const STALE_TIMES_MAX: usize = 10_000;
-
-/// A batch of the model that the files have.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Written {
-    end: Offset,
+/// Identifies a batch of the model.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Written {
+    pub(super) end: Offset,
     epoch: LeaderEpoch,
     first: Option<RecordId>,
 }
 
 impl Written {
-    fn of(batch: &Batch) -> Self {
+    pub(super) fn of(batch: &Batch) -> Self {
         Self {
             end: batch.end(),
             epoch: batch.epoch,
@@ -34,28 +32,71 @@ impl Written {
     }
 }
 
-/// The files of a replica.
+/// What a compaction has left of some batches. `None` stands for a batch that it has removed.
+pub(super) type Compacted = BTreeMap<Written, Option<StoredBatch>>;
+
+/// The files of a replica. Only their compaction is more than a copy of the log.
 #[derive(Clone, Debug)]
 pub(super) struct Replica {
     pub(super) files: LogFiles,
     written: Vec<Written>,
+    /// The offset below which a compaction has seen the batches, on this replica or on its leader.
+    pub(super) compacted_end: Offset,
+    /// The offset below which retention has deleted segments that the log of a tiered topic still has.
+    pub(super) deleted_below: Offset,
 }
 
 impl Replica {
-    fn has(&self, batch: &Written) -> bool {
-        let at = self.written.partition_point(|written| written.end < batch.end);
-        self.written.get(at) == Some(batch)
+    /// Returns what is left of a batch, if a compaction has seen it.
+    pub(super) fn compacted(&self, batch: &Batch) -> Option<Option<&StoredBatch>> {
+        let base = i64::from(batch.base.0);
+        let is_seen = batch.base < self.compacted_end && base >= self.files.segments()[0].base();
+        (is_seen && self.written.binary_search(&Written::of(batch)).is_ok()).then(|| self.files.batch_at(base))
     }
+
+    /// Takes the batches of the log, and returns the offset up to which it had them before.
+    fn follow(&mut self, batches: &[Batch], start: Offset) -> Offset {
+        let first = batches.first().map_or(Offset(u32::MAX), |batch| batch.base);
+        let deleted = self.written.partition_point(|written| written.end <= first);
+        let is_cut_in_segment = self.written.drain(..deleted).next_back().is_some_and(|last| last.end > start);
+        let is_same = |at: usize| batches.get(at).map(Written::of) == Some(self.written[at]);
+        let count = self.written.len();
+        let same = match count > 0 && is_same(count - 1) {
+            true => count,
+            false => (0..count).take_while(|at| is_same(*at)).count(),
+        };
+        let same_end = batches[..same].last().map_or(start, Batch::end);
+        self.written.truncate(same);
+        self.written.extend(batches[same..].iter().map(Written::of));
+        if is_cut_in_segment { start } else { same_end }
+    }
+}
+
+/// What is known of a log after each step.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Tracked {
+    /// The number of its batches, and the last one.
+    pub(super) tail: (usize, Option<Written>),
+    pub(super) active: Option<ActiveSegment>,
+    /// The base offset of its first segment ever.
+    pub(super) origin: Offset,
+    /// The bases of a tiered log that it gets with the next run of its tasks.
+    pub(super) rolled: Vec<Offset>,
 }
 
 /// The files of all replicas that were needed so far. Times are in milliseconds since the beginning.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Files {
-    pub(super) replicas: BTreeMap<(BrokerId, Partition), Replica>,
+    pub(super) replicas: BTreeMap<Place, Replica>,
+    pub(super) tracked: BTreeMap<Place, Tracked>,
+    /// The compacted batches in the last response to each follower.
+    pub(super) sent: BTreeMap<Place, Compacted>,
+    /// The commands that follow from the last step.
+    pub(super) commands: Vec<(Place, LogCommand)>,
+    /// The settings of partitions, with the number of changes of all settings at the time of reading them.
+    settings: BTreeMap<Partition, (u64, Arc<LogSettings>)>,
     /// The time at which the first record of each batch was appended.
     pub(super) times: BTreeMap<RecordId, i64>,
-    /// The number of batches in each log at the last step, by the place of its slot.
-    counts: Vec<usize>,
     /// The timers of retention and compaction of each process that runs.
     pub(super) timers: BTreeMap<BrokerId, LogScheduler>,
     /// The next run of the tasks of tiered storage.
@@ -64,10 +105,6 @@ pub(crate) struct Files {
     pub(super) next: Cell<Option<(u64, Option<Instant>)>>,
     /// The needs of all topics for these timers.
     pub(super) needs: Needs,
-    /// The directory of each replica, by its place in `log.dirs`.
-    pub(super) places: BTreeMap<(BrokerId, Partition), usize>,
-    /// Log directories that `log.dirs` does not name.
-    pub(super) further: BTreeMap<BrokerId, Vec<String>>,
 }
 
 /// Changes the files of all brokers, and can only read the rest of the cluster. Kafka: `LogManager`.
@@ -86,151 +123,132 @@ impl Files {
         &mut self.timers
     }
 
-    /// Notes the times of the batches that the last action has appended.
-    pub(super) fn note_appends(&mut self, core: &Core<'_>) {
-        let timed = &core.timed;
-        let now = core.milliseconds(timed.now());
-        for place in &timed.scratch.written {
-            let Value::Log(log) = &timed.world.values()[*place] else {
-                continue;
-            };
-            if self.counts.len() <= *place {
-                self.counts.resize(*place + 1, 0);
-            }
-            let count = log.batches().len();
-            let known = std::mem::replace(&mut self.counts[*place], count);
-            for batch in log.batches().get(known..).unwrap_or_default() {
-                if let Some(first) = batch.records.first() {
-                    self.times.entry(*first).or_insert(now);
-                }
-            }
-            if count < known && self.times.len() > self.counts.iter().sum::<usize>() + STALE_TIMES_MAX {
-                self.forget_times(timed.world.values());
-            }
-        }
-    }
-
-    /// Drops the times of the batches that no log has, so that a run of hours has bounded memory.
-    fn forget_times(&mut self, values: &[Value]) {
-        let logs = values
-            .iter()
-            .filter_map(|value| if let Value::Log(log) = value { Some(log) } else { None });
-        let firsts = logs
-            .flat_map(|log| log.batches())
-            .filter_map(|batch| batch.records.first());
-        self.times = firsts
-            .filter_map(|first| Some((*first, *self.times.get(first)?)))
-            .collect();
-    }
-
     /// Returns true if a compaction has removed this record from a replica.
     pub(crate) fn is_removed(&self, id: BrokerId, partition: Partition, offset: Offset) -> bool {
         let replica = self.replicas.get(&(id, partition));
         replica.is_some_and(|replica| replica.files.is_removed(i64::from(offset.0)))
     }
+
+    /// Returns the time at which a batch was first appended.
+    pub(super) fn append_time(&self, batch: &Batch) -> i64 {
+        let appended = batch.records.first().and_then(|first| self.times.get(first));
+        appended.copied().unwrap_or_default()
+    }
 }
 
 impl LogManager<'_, '_> {
-    /// Brings the files of a replica up to date with its log. Updates those of the leader first, because a follower copies them.
-    pub(super) fn update_files(&mut self, id: BrokerId, partition: Partition) {
-        let leader = elected_leader(self.core.world(), partition);
-        let source =
-            leader.filter(|leader| *leader != id && replica_log(self.core.world(), *leader, partition).is_some());
-        if let Some(source) = source {
-            self.update_replica(source, partition, None);
+    /// Returns the settings of a partition. They are kept, because each append needs them.
+    pub(super) fn settings_of(&mut self, partition: Partition) -> Arc<LogSettings> {
+        let changes = self.core.settings.changes();
+        match self.files.settings.get(&partition) {
+            Some((read_at, settings)) if *read_at == changes => settings.clone(),
+            Some(_) | None => {
+                let settings = Arc::new(self.core.settings.log_settings_of(self.core.world(), partition));
+                self.files.settings.insert(partition, (changes, settings.clone()));
+                settings
+            }
         }
-        self.update_replica(id, partition, source);
     }
 
-    fn update_replica(&mut self, id: BrokerId, partition: Partition, source: Option<BrokerId>) {
-        let settings = self.core.settings.log_settings_of(self.core.world(), partition);
-        let log = log(self.core.world(), id, partition);
-        let batches = log.batches();
-        let start = batches.first().map_or(log.end(), |batch| batch.base);
-        let begin = || Replica {
-            files: LogFiles::new(i64::from(start.0), &settings),
+    /// Returns a batch as its producer has written it.
+    pub(super) fn as_written(&self, batch: &Batch) -> StoredBatch {
+        self.core.records.stored(batch, self.files.append_time(batch))
+    }
+
+    /// Returns the base offsets of the segments of a replica.
+    pub(super) fn bases(&self, place: Place, log: &Log) -> Vec<Offset> {
+        let rolled = self.files.tracked.get(&place).into_iter().flat_map(|own| &own.rolled);
+        let mut bases: Vec<Offset> = log.segment_bases().chain(rolled.copied()).collect();
+        let deleted_below = self.files.replicas.get(&place).map(|own| own.deleted_below);
+        let floor = deleted_below.unwrap_or_default().min(log.start());
+        bases.drain(..bases.partition_point(|base| *base <= floor).saturating_sub(1));
+        bases
+    }
+
+    /// Brings the files of a replica up to date with its log.
+    pub(super) fn update_files(&mut self, id: BrokerId, partition: Partition) {
+        self.update_with((id, partition), &Compacted::new());
+    }
+
+    /// Does the same for a follower that has just appended these compacted batches.
+    pub(super) fn update_with(&mut self, place: Place, sent: &Compacted) {
+        let settings = self.settings_of(place.1);
+        let log = log(self.core.world(), place.0, place.1);
+        let bases = self.bases(place, log);
+        let index_of = |offset: Offset| log.batches().partition_point(|batch| batch.base < offset);
+        let origin = self.files.tracked.get(&place).map_or(bases[0], |own| own.origin);
+        let mut replica = self.files.replicas.remove(&place).unwrap_or_else(|| Replica {
+            files: LogFiles::new(origin.0.into(), &settings),
             written: Vec::new(),
+            compacted_end: Offset::ZERO,
+            deleted_below: Offset::ZERO,
+        });
+        let batches = &log.batches()[index_of(bases[0])..];
+        let seen = &batches[..batches.partition_point(|batch| batch.base < replica.compacted_end)];
+        // Only a fault changes the middle of a log. The batches that it has left stay as compacted as they were.
+        let is_changed = seen.last().is_some_and(|last| replica.written.get(seen.len() - 1) != Some(&Written::of(last)));
+        let earlier = is_changed.then(|| replica.clone());
+        let same_end = replica.follow(batches, bases[0]);
+        let had = |batch: &&Batch| earlier.as_ref().is_none_or(|own| own.compacted(batch).is_some());
+        let compacted_end = match &earlier {
+            Some(_) => seen.iter().take_while(had).last(),
+            None => seen.last(),
         };
-        let known = self.files.replicas.remove(&(id, partition));
-        let tiers = log.local_segments().filter(|_| !settings.compacts);
-        // A truncation can move the start of a tiered log back into segments that were deleted.
-        let has_start = |known: &Replica| {
-            tiers.is_none() || known.files.segments()[0].base() <= i64::from(log.local_start().max(log.local_base()).0)
-        };
-        let mut replica = known.filter(has_start).unwrap_or_else(begin);
-        let is_equal = |count: usize| batches.get(count - 1).map(Written::of) == Some(replica.written[count - 1]);
-        let same = (1..=replica.written.len())
-            .rev()
-            .find(|count| is_equal(*count))
-            .unwrap_or(0);
-        match same.checked_sub(1) {
-            _ if same == replica.written.len() && (same > 0 || replica.files.end() == i64::from(start.0)) => {}
-            Some(last) => {
-                replica.files.truncate(i64::from(replica.written[last].end.0));
-                replica.written.truncate(same);
-            }
-            None => replica = begin(),
+        replica.compacted_end = compacted_end.map_or(Offset::ZERO, Batch::end);
+        if earlier.is_some() || same_end < log.end() || batches.is_empty() {
+            let kept_end = replica.compacted_end.max(same_end);
+            replica.files.forget_compaction_from(kept_end.0.into());
         }
-        // The leader of a tiered partition lacks batches that no compaction has removed.
-        let source = source
-            .filter(|_| tiers.is_none())
-            .and_then(|source| self.files.replicas.get(&(source, partition)));
-        for batch in &batches[same..] {
-            if tiers.is_some_and(|segments| segments.has_base(batch.base)) {
-                replica.files.roll_at_end(&settings);
-            }
-            let written = Written::of(batch);
-            replica.written.push(written);
-            let copied = source.filter(|source| source.has(&written));
-            let base = i64::from(batch.base.0);
-            match copied.map(|source| source.files.batch_at(base)) {
-                // Kafka: a follower copies what a compaction has left.
-                Some(None) => replica.files.skip(base, i64::from(batch.end().0)),
-                Some(Some(stored)) => replica.files.append(stored.clone(), &settings),
-                None => {
-                    let time = batch.records.first().and_then(|first| self.files.times.get(first));
-                    let time = time.copied().unwrap_or_default();
-                    replica.files.append(self.core.records.stored(batch, time), &settings);
+        let mut wanted = Vec::new();
+        for (base, next) in bases.iter().zip(bases[1..].iter().chain([&Offset(u32::MAX)])) {
+            let kept_below = present_end(replica.files.segments(), *base).min(same_end.max(*base)).min(*next);
+            let mut added = Vec::new();
+            for batch in &log.batches()[index_of(kept_below)..index_of(*next)] {
+                let received = sent.get(&Written::of(batch)).map(Option::as_ref);
+                match replica.compacted(batch).or(received) {
+                    Some(Some(left)) => added.push(left.clone()),
+                    Some(None) => replica.files.skip(batch.base.0.into(), batch.end().0.into()),
+                    None => added.push(self.as_written(batch)),
                 }
             }
+            wanted.push((base.0.into(), kept_below.0.into(), added));
         }
-        if let Some(segments) = tiers {
-            if segments.has_base(log.end()) {
-                replica.files.roll_at_end(&settings);
-            }
-            replica.files.drop_below(i64::from(segments.first_base().0));
-        }
-        self.files.replicas.insert((id, partition), replica);
+        replica.files.mirror(wanted, origin.0.into(), &settings);
+        let received_end = sent.keys().rfind(|one| replica.written.binary_search(one).is_ok());
+        replica.compacted_end = replica.compacted_end.max(received_end.map_or(Offset::ZERO, |one| one.end));
+        self.files.replicas.insert(place, replica);
     }
 
-    /// Updates all files of a topic, or of all topics, before their settings change.
+    /// Updates all files of a topic, or of all topics, before their settings change. An index keeps its interval.
     pub(crate) fn update_files_of(&mut self, topic: Option<&str>) {
         let config = self.core.world().config();
         let is_meant = |partition: &Partition| topic.is_none_or(|name| config.topic_of(*partition).name == name);
-        let known: Vec<(BrokerId, Partition)> = config
-            .all_partitions()
-            .filter(is_meant)
-            .flat_map(|partition| {
-                replicas_of(self.core.world(), partition)
-                    .into_iter()
-                    .map(move |id| (id, partition))
-            })
-            .collect();
-        for (id, partition) in known {
-            self.update_files(id, partition);
+        for partition in config.all_partitions().filter(is_meant) {
+            for id in replicas_of(self.core.world(), partition) {
+                self.update_files(id, partition);
+            }
+        }
+    }
+
+    /// Returns the size of a batch in the file of a replica. `None` if a compaction has removed it.
+    pub(super) fn stored_bytes(&self, place: Place, batch: &Batch) -> Option<u64> {
+        match self.files.replicas.get(&place).and_then(|own| own.compacted(batch)) {
+            Some(left) => left.map(StoredBatch::bytes),
+            None => Some(self.core.records.stored_bytes(batch)),
         }
     }
 
     /// Returns the bytes of the whole batches in a read from this offset. It ends at the limit or with its segment, but not before one batch.
-    pub(crate) fn response_bytes(&mut self, (id, partition): (BrokerId, Partition), from: Offset, limit: u64) -> u64 {
-        let from = i64::from(from.0);
-        let mut segments = self.segments(id, partition).unwrap_or_default().iter();
-        let has_more = |segment: &&Segment| segment.batches().last().is_some_and(|batch| batch.last >= from);
-        let batches = segments.find(has_more).map(Segment::batches).unwrap_or_default();
-        let mut total = 0;
-        for batch in &batches[batches.partition_point(|batch| batch.last < from)..] {
-            let bytes = batch.bytes();
-            if total > 0 && total + bytes > limit {
+    pub(crate) fn response_bytes(&self, place: Place, from: Offset, limit: u64) -> u64 {
+        let log = log(self.core.world(), place.0, place.1);
+        let sized = |batch: &Batch| Some((batch.base, self.stored_bytes(place, batch)?));
+        let mut batches = log.read_from(from).iter().filter_map(sized);
+        let Some((first, mut total)) = batches.next() else {
+            return 0;
+        };
+        let next_base = self.bases(place, log).into_iter().find(|base| *base > first);
+        for (base, bytes) in batches {
+            if next_base.is_some_and(|next| base >= next) || total + bytes > limit {
                 break;
             }
             total += bytes;
@@ -247,5 +265,13 @@ impl LogManager<'_, '_> {
         self.update_files(id, partition);
         let replica = self.files.replicas.get(&(id, partition))?;
         Some(replica.files.segments())
+    }
+}
+
+/// Returns the offset up to which the segment with this base offset reaches. That is the base offset if there is none.
+fn present_end(segments: &[Segment], base: Offset) -> Offset {
+    match segments.binary_search_by_key(&i64::from(base.0), Segment::base) {
+        Ok(at) => segments.get(at + 1).map_or(Offset(u32::MAX), |next| Offset(next.base() as u32)),
+        Err(_) => base,
     }
 }

@@ -3,7 +3,9 @@
 use models::message::Command;
 use models::replication::remote_store;
 use models::replication::segments::{Bounds, Cleaned, LogScheduler, LogSettings, Needs, Standing, Task};
+use models::state::log::{FileEntry, Log};
 use models::state::slots::Slot;
+use models::terms::disks::LogCommand;
 use models::terms::ids::{BrokerId, Node, Offset, Partition};
 use models::terms::tiered::RemoteStorage;
 use models::{Kafka, World};
@@ -11,11 +13,12 @@ use sim_core::{Action, Instant, Span};
 use sim_formats::names::name;
 use sim_formats::scenario::event::Isolation;
 
+use super::appends::log_command;
 use super::segments::{Files, LogManager};
 use crate::external::is_internal;
 use crate::metadata::{elected_leader, replicas_of};
 use crate::settings::ClusterSettings;
-use crate::state::{Place, has_ended, is_working, replica_log};
+use crate::state::{Place, has_ended, is_working, replica, replica_log};
 
 /// A task whose timer has fired, for one replica.
 #[derive(Clone, Debug)]
@@ -29,10 +32,10 @@ pub(crate) struct LogTask {
 /// The effect of a task on its replica.
 #[derive(Clone, Debug)]
 pub(crate) struct LogTaskResult {
-    /// Moves the start of the model's log behind the deleted segments.
-    pub(crate) action: Option<Action<Kafka>>,
+    /// The commands that give the model's log the new start and the new segments.
+    pub(crate) actions: Vec<Action<Kafka>>,
     /// The line for the journal.
-    pub(crate) text: String,
+    pub(crate) text: Option<String>,
 }
 
 /// Returns for how long after the last write retention and compaction can still change a segment.
@@ -66,10 +69,10 @@ impl Files {
 }
 
 impl LogManager<'_, '_> {
-    /// Follows the last action.
-    pub(crate) fn on_step(&mut self) {
-        self.files.note_appends(self.core);
+    /// Follows the last action. Returns a sentence for each follower whose records now differ from those of its leader.
+    pub(crate) fn on_step(&mut self) -> Vec<String> {
         self.note_processes();
+        self.note_appends()
     }
 
     /// Gives each process that has started its timers, and drops those of a process that has ended.
@@ -184,7 +187,7 @@ impl LogManager<'_, '_> {
             .then(|| self.local_retention(due.broker, due.partition, &due.settings))
     }
 
-    /// Deletes or compacts the segments of a replica. Returns `None` if the task has no effect that the journal shows.
+    /// Deletes or compacts the segments of a replica. Returns `None` if the task leaves the replica out.
     pub(crate) fn run_task(&mut self, due: &LogTask) -> Option<LogTaskResult> {
         let LogTask {
             task,
@@ -192,9 +195,13 @@ impl LogManager<'_, '_> {
             partition,
             ..
         } = *due;
-        self.update_files(broker, partition);
-        let world = self.core.world();
+        let (world, place) = (self.core.world(), (broker, partition));
         let log = replica_log(world, broker, partition)?;
+        // Kafka: `LogCleanerManager.markPartitionUncleanable`. The cleaner validates each batch.
+        if replica(world, broker, partition).has_failed_log || task == Task::Compaction && has_invalid_batch(log) {
+            return None;
+        }
+        self.update_files(broker, partition);
         // The cleaner stops at the last stable offset, because a later record may still be aborted.
         let stable = match task {
             Task::Compaction => self.core.visible_end((broker, partition), Isolation::ReadCommitted),
@@ -209,19 +216,47 @@ impl LogManager<'_, '_> {
             stable: stable.0.into(),
         };
         let now = self.core.milliseconds(self.core.now());
-        let replica = self.files.replicas.get_mut(&(broker, partition))?;
-        let mut action = None;
-        let text = match replica.files.run(task, now, standing, &due.settings)? {
-            Cleaned::StartsAt(start) => {
+        let before = self.bases(place, log);
+        let own = self.files.replicas.get_mut(&place)?;
+        let cleaned = own.files.run(task, now, standing, &due.settings);
+        own.compacted_end = own.compacted_end.max(Offset(own.files.cleaned() as u32));
+        let after: Vec<Offset> = own.files.segments().iter().map(|one| Offset(one.base() as u32)).collect();
+        if after[0] > before[0] {
+            // An open transaction outlasts its deleted batches, so the state must have read them. Kafka has a snapshot for that.
+            drop(self.core.producers(place));
+        }
+        let mut commands = Vec::new();
+        match log.local_segments() {
+            Some(_) => own.deleted_below = after[0],
+            None => commands = segment_commands(&before, &after),
+        }
+        let mut actions: Vec<_> = commands.into_iter().map(|one| log_command(place, one)).collect();
+        let text = match cleaned {
+            Some(Cleaned::StartsAt(start)) => {
+                // The log deletes only segments below its start.
                 let command = Command::DeleteRecords(partition, Some(Offset(start as u32)));
-                action = Some(Action::Command(Node::Broker(broker), command));
-                format!("retention deletes old segments, the log starts at offset {start}")
+                actions.insert(0, Action::Command(Node::Broker(broker), command));
+                Some(format!("retention deletes old segments, the log starts at offset {start}"))
             }
-            Cleaned::Removed(1) if standing.leads => "compaction removes 1 record".to_owned(),
-            Cleaned::Removed(count) if standing.leads => format!("compaction removes {count} records"),
-            Cleaned::Removed(_) => return None,
+            Some(Cleaned::Removed(1)) if standing.leads => Some("compaction removes 1 record".to_owned()),
+            Some(Cleaned::Removed(count)) if standing.leads => Some(format!("compaction removes {count} records")),
+            Some(Cleaned::Removed(_)) | None => None,
         };
-        let text = format!("{}: {text}", name(world.config(), partition));
-        Some(LogTaskResult { action, text })
+        let text = text.map(|text| format!("{}: {text}", name(world.config(), partition)));
+        Some(LogTaskResult { actions, text })
     }
+}
+
+fn has_invalid_batch(log: &Log) -> bool {
+    log.has_irregular_files() && log.files().iter().flat_map(|file| &file.entries).any(FileEntry::is_invalid)
+}
+
+/// Returns the commands that change the base offsets of a log's segments as a task has done.
+fn segment_commands(before: &[Offset], after: &[Offset]) -> Vec<LogCommand> {
+    let rolled = after.last().filter(|base| Some(*base) > before.last());
+    let rolled = rolled.map(|base| LogCommand::Roll(Some(*base)));
+    let joined = before.iter().filter(|base| **base > after[0] && after.binary_search(base).is_err());
+    let deleted = (after[0] > before[0]).then_some(LogCommand::DeleteSegments(after[0]));
+    let joined = joined.map(|base| LogCommand::Join(*base));
+    rolled.into_iter().chain(joined).chain(deleted).collect()
 }

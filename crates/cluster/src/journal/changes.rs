@@ -3,10 +3,12 @@
 use std::collections::BTreeMap;
 
 use models::decisions::partition_change::Choice;
-use models::fact::Fact;
+use models::fact::{DiskFact, Fact};
 use models::message::{Acks, Code};
 use models::metadata::{BrokerState, Cluster, LogRecord, PartitionState};
 use models::state::migration::DriverState;
+use models::terms::Timer;
+use models::terms::disks::DiskEffect;
 use models::terms::ids::{BrokerEpoch, BrokerId, ControllerEpoch, Listed, Node, Partition, RecordId, TopicIndex};
 use models::world::migration::MigrationView;
 use models::{Kafka, World, authority_slot};
@@ -14,7 +16,7 @@ use sim_core::{Action, Op, Scratch};
 use sim_formats::build::ClusterSetup;
 
 use super::entries::{About, Values};
-use crate::state::{controlled, tree};
+use crate::state::{controlled, has_lost_directories, life, tree};
 
 /// Number of records that a sentence lists.
 const NAMES_MAX: usize = 24;
@@ -103,7 +105,7 @@ impl Changes {
     /// Returns true if a fact is about the disk of a topic without lines.
     fn is_hidden(&self, built: &ClusterSetup, fact: &Fact) -> bool {
         match fact {
-            Fact::Lost { partition, .. } => self.hidden.contains(&built.config.placed(*partition).topic),
+            Fact::Lost { partition, .. } | Fact::Disk(partition, _) => self.hidden.contains(&built.config.placed(*partition).topic),
             _ => false,
         }
     }
@@ -126,6 +128,12 @@ impl Changes {
             .filter(|(_, fact)| !self.is_repeated(fact) && !self.is_hidden(built, fact))
             .filter_map(|(node, fact)| Some((about(node, fact), sentence((built, values), node, fact, action)?)))
             .collect();
+        if let Action::Fire(node @ Node::Broker(id), Timer::Halt) = *action
+            && has_lost_directories(life(world, id))
+        {
+            lines.retain(|(_, line)| *line != format!("{node} has stopped"));
+            lines.insert(0, (About::Cluster, format!("{node} halts, because it cannot use a log directory")));
+        }
         let keeper = authority_slot(&built.config);
         if scratch.touched.contains(&world.index(keeper)) {
             let sessions = self.sessions(world).into_iter().chain(self.driver_change(world));
@@ -254,10 +262,33 @@ fn sentence(
             partition: p, below, ..
         } => Some(format!("{}  {who} deletes what is below offset {below}", partition(p))),
         Fact::Tier(p, fact) => Some(format!("{} {who} {fact}", partition(p))),
-        Fact::Disk(p, fact) => Some(format!("{who} has {} {}", fact.effect, partition(p))),
+        Fact::Disk(p, fact) => Some(format!("{}  {}", partition(p), of_disk(values, &who, fact))),
         Fact::Upgrade(fact) => Some(fact.to_string()),
         Fact::Forgotten(..) | Fact::Progress(_) => None,
         Fact::IsrProposed { .. } | Fact::Ordered(_) | Fact::ToldLate | Fact::Deleted(_) => None,
+    }
+}
+
+/// Describes what has happened to the files of a replica, and the records that this concerns.
+fn of_disk(values: &Values, who: &str, fact: &DiskFact) -> String {
+    let what = match fact.effect {
+        DiskEffect::Fault(fault) => format!("has a fault on its disk ({fault})"),
+        DiskEffect::CheckpointLost(file) => format!("loses its entry in {}", file.name()),
+        DiskEffect::CutAtBadBatch => "cuts a segment at a bad batch".to_owned(),
+        DiskEffect::EndMisread => "misreads the end of its log".to_owned(),
+        DiskEffect::SetAside => "renames its folder to -stray, and begins with an empty log".to_owned(),
+        DiskEffect::EmptiedOnFullDisk => "empties an intact segment, because its disk is full".to_owned(),
+        DiskEffect::CopyAdopted => "replaces its log by the copy of an unfinished move".to_owned(),
+        DiskEffect::Recreated => "creates an empty log in another directory".to_owned(),
+        DiskEffect::Offline => "takes its replica offline, because its log directory has failed".to_owned(),
+        DiskEffect::Moved(directory) => format!("has moved its replica to {directory}"),
+        DiskEffect::Overlapped => "appends offsets that it already has".to_owned(),
+        effect => format!("has {effect} this partition"),
+    };
+    let records: Vec<RecordId> = fact.records.iter().map(|stored| stored.record).collect();
+    match records.is_empty() {
+        true => format!("{who} {what}"),
+        false => format!("{who} {what}: this affects {}", names(values, &records)),
     }
 }
 
@@ -325,7 +356,7 @@ pub(super) fn failed_writes<'s>(
 /// Returns true if a producer drops a batch because `acks` is 0.
 fn sent_without_answer(built: &ClusterSetup, node: Node, action: &Action<Kafka>) -> bool {
     use models::message::Command;
-    use models::terms::{BatchTimer, Timer};
+    use models::terms::BatchTimer;
     match (node, action) {
         (_, Action::Fire(_, Timer::Batch(BatchTimer::Delivery | BatchTimer::Blocked, _))) => false,
         (Node::Client(id), _) if built.config.senders.contains_key(&id) => {

@@ -67,7 +67,7 @@ pub(crate) fn print_logs(context: &dyn Context<'_>, query: &LogQuery) -> Result<
         version: core.settings.version(),
         cluster_id: CLUSTER_ID,
         address: &|id| context.choices().address(id),
-        directory: &|id| core.settings.log_directory(id),
+        directories: &|id| core.settings.directory_paths(id),
     };
     let (lines, notes) = crate::server_logs::print(recorder, &deployment, query, core.time_of_day());
     Ok(ToolOutput::success(lines).after(notes.iter().map(|note| format!("sim: {note}"))))

@@ -3,8 +3,9 @@
 use models::World;
 use models::decisions::reassignment::difference;
 use models::message::{Code, Command};
-use models::terms::ids::{Brokers, Node};
-use sim_core::Action;
+use models::terms::disks::LogCommand;
+use models::terms::ids::Brokers;
+use sim_core::Span;
 use sim_formats::names::{name, partition, topic};
 use sim_tools::command::tools::admin::ReassignPartitions;
 use sim_tools::command::tools::values::{FolderMove, Plan};
@@ -14,16 +15,20 @@ use sim_tools::tools::reassign::{
     unknown_broker, unknown_topic, verify,
 };
 use sim_tools::tools::view::Reassignment;
-use sim_tools::tools::{BrokerId, ToolOutput, TopicPartition};
+use sim_tools::tools::{BrokerId, ToolOutput, TopicPartition, log_dirs};
 
 use crate::applications::ApplicationContext;
 use crate::context::Context;
-use crate::driver::Driver;
+use crate::driver::{Driver, Goal};
 use crate::execution::Origin;
+use crate::files::{FolderKind, log_command};
 use crate::growth;
-use crate::state::{controlled, image, is_working, live};
+use crate::state::{controlled, image, life, live, replica, replica_log};
 use crate::view::proposal::{ProposalRequest, answering, proposal_by_racks, usable};
 use crate::view::{brokers, moving, unmoved, unreverted};
+
+/// The default of `--timeout`.
+const MOVE_TIMEOUT: Span = Span::from_s(10);
 
 /// `kafka-reassign-partitions`
 pub(crate) fn run_reassign_partitions(
@@ -47,16 +52,13 @@ pub(crate) fn run_reassign_partitions(
         };
         let mut output = reassign(context, targets, flags.additional, &limits);
         if output.exit_code == 0 {
-            for (id, partition) in context.log_manager().move_between_folders(&mut output, folders) {
-                if is_working(context.world(), id) {
-                    context.perform(&Action::Command(Node::Broker(id), Command::MoveLog(partition)));
-                }
-            }
+            move_between_directories(context, folders, &limits, &mut output);
         }
         output
     } else if flags.verify {
         verify_replicas(context, targets, folders, throttles)
     } else if flags.cancel {
+        cancel_moves(context, folders);
         let partitions: Vec<TopicPartition> = targets.iter().map(|(name, _)| name.clone()).collect();
         cancel_reassignment(context, &partitions, throttles)
     } else {
@@ -106,24 +108,81 @@ fn propose_reassignment(
     })
 }
 
+/// `--execute` with `log_dirs`: sets the throttle of the brokers, and starts their copies (`AlterReplicaLogDirs`).
+fn move_between_directories(
+    context: &mut dyn ApplicationContext<'_>,
+    moves: &[FolderMove],
+    limits: &Limits,
+    output: &mut ToolOutput,
+) {
+    let release = context.settings().release();
+    if let Some(rate) = &limits.between_folders {
+        let brokers = moves.iter().map(|(_, id, _)| *id);
+        context.settings_mut().configs_mut().limit_moves(rate, brokers);
+    }
+    for (name, id, folder) in moves {
+        let Some(partition) = partition(context.world().config(), name) else {
+            continue;
+        };
+        let mut directories = context.log_manager().directories(*id).into_iter();
+        let is_usable = |index| life(context.world(), *id).directories.as_ref().is_none_or(|own| own.is_online(index));
+        let found = directories.find(|(index, path)| path == folder.trim_end_matches('/') && is_usable(*index));
+        let Some((target, path)) = found else {
+            output.stdout.extend(log_dirs::not_moved(release, name, *id));
+            output.exit_code = 1;
+            return;
+        };
+        if context.world().config().disks.directories > 1 {
+            // The tool retries until a new replica exists.
+            context.run(context.now() + MOVE_TIMEOUT, &Goal::Loaded(*id, partition));
+            context.perform(&log_command((*id, partition), LogCommand::Move(target)));
+            context.disturb();
+        }
+        output.stdout.push(log_dirs::moved(release, name, *id, &path));
+    }
+}
+
+/// `--cancel` with `log_dirs`: a move to the present directory deletes the copy.
+fn cancel_moves(context: &mut dyn ApplicationContext<'_>, moves: &[FolderMove]) {
+    for (name, id, _) in moves {
+        let Some(partition) = partition(context.world().config(), name) else {
+            continue;
+        };
+        let manager = context.log_manager();
+        let copy = manager.directory_of_folder(*id, partition, FolderKind::Future);
+        if let Some(present) = copy.and(manager.directory_of(*id, partition)) {
+            context.perform(&log_command((*id, partition), LogCommand::Move(present)));
+        }
+    }
+}
+
 /// `--verify` with `log_dirs`
 fn verify_replicas(
-    context: &mut dyn Context<'_>,
+    context: &mut dyn ApplicationContext<'_>,
     replicas: &[Row],
     folders: &[FolderMove],
     throttles: Throttles,
 ) -> ToolOutput {
+    let (mut lines, mut is_copying) = (Vec::new(), false);
+    for wanted @ (name, id, _) in folders {
+        let partition = partition(context.world().config(), name);
+        let partition = partition.filter(|one| replica_log(context.world(), *id, *one).is_some());
+        let partition = partition.filter(|one| !replica(context.world(), *id, *one).has_failed_log);
+        let manager = context.log_manager();
+        let [found, future] = [FolderKind::Current, FolderKind::Future].map(|kind| {
+            let index = manager.directory_of_folder(*id, partition?, kind)?;
+            manager.directories(*id).into_iter().nth(index.0.into()).map(|(_, path)| path)
+        });
+        is_copying |= future.is_some();
+        lines.push(log_dirs::move_status(wanted, found.as_deref(), future.as_deref()));
+    }
+    let throttles = if is_copying { Throttles::Preserve } else { throttles };
     let mut output = verify_reassignment(context, replicas, throttles);
-    let line =
-        |(partition, id, _): &FolderMove| format!("Reassignment of replica {}-{id} completed successfully.", partition);
-    // The tool then prints no empty line.
-    if let Some(at) = output
-        .stdout
-        .iter()
-        .position(String::is_empty)
-        .filter(|_| !folders.is_empty())
-    {
-        output.stdout.splice(at..=at, folders.iter().map(line));
+    if !lines.is_empty() {
+        // The tool then prints no empty line.
+        let empty = output.stdout.iter().position(String::is_empty);
+        let end = output.stdout.len();
+        output.stdout.splice(empty.map_or(end..end, |at| at..at + 1), lines);
     }
     output
 }

@@ -222,6 +222,14 @@ impl Records {
         BATCH_BYTES + (0..).zip(&batch.records).map(bytes).sum::<u64>()
     }
 
+    /// Returns the size of a batch in a file, where a marker has a fixed one.
+    pub(crate) fn stored_bytes(&self, batch: &Batch) -> u64 {
+        match batch.records.first().is_some_and(|first| self.is_marker(*first)) {
+            true => self.stored(batch, 0).bytes(),
+            false => self.batch_bytes(batch),
+        }
+    }
+
     /// Converts a batch to the form in which files have it. `time` is in milliseconds.
     pub fn stored(&self, batch: &Batch, time: i64) -> StoredBatch {
         let first = batch.offsets().next().map(|(_, record)| record);

@@ -137,7 +137,8 @@ impl ProducerStateManager {
         let readable = log.journal().readable();
         let first = readable.first().map_or(log.end(), |batch| batch.base);
         let is_continued = self.last.is_none_or(|(topic, record, epoch)| {
-            let has_last = || log.at(Offset(self.applied.end.0 - 1)) == Some((record, epoch));
+            let last = log.batch_covering(Offset(self.applied.end.0 - 1));
+            let has_last = || last.is_some_and(|batch| (batch.records.last(), batch.epoch) == (Some(&record), epoch));
             topic == log.topic() && (self.applied.end == first || has_last())
         });
         if !is_continued {

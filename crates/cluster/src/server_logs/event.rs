@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use models::metadata::{BrokerState, PartitionState};
 use models::terms::TopicSettings;
+use models::terms::disks::{DirectoryIndex, DiskEffect};
 use models::terms::ids::{BrokerEpoch, BrokerId, Brokers, LeaderEpoch, Offset, Partition, PartitionEpoch, TopicIndex};
 
 const CHUNK_ENTRIES: usize = 256;
@@ -44,6 +45,8 @@ pub(crate) enum BrokerEvent {
     Stopping,
     Stopped,
     DirectoryFailed,
+    /// The process goes on without this directory.
+    DirectoryOffline(DirectoryIndex),
     /// The process halts because of the log of a partition.
     Halted,
 }
@@ -74,6 +77,8 @@ pub(crate) enum ReplicaEvent {
     /// A clean shutdown closes the log at this end offset.
     Closed(Offset),
     Deleted,
+    /// The broker has changed the files. The offset is that of the first record which they have lost.
+    Disk(DiskEffect, Option<Offset>),
 }
 
 /// A replica becomes leader or follower.

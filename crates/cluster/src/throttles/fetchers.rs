@@ -11,9 +11,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use models::fact::Fact;
 use models::message::{Command, Fetch, FetchResult, Lane, Msg};
 use models::replication::Role;
-use models::state::log::Batch;
+use models::state::log::{Batch, Log};
 use models::state::slots::Slot;
-use models::terms::actions::Event;
+use models::terms::actions::{Event, Timer};
+use models::terms::disks::DiskEffect;
 use models::terms::ids::{BrokerId, Node, Offset, Partition};
 use models::terms::supplied;
 use models::{Kafka, World};
@@ -21,7 +22,7 @@ use sim_core::{Action, Instant, Op, Span, Timed};
 
 use super::limits::{Side, Sizes};
 use super::rate::Rate;
-use super::slots::{log, next_message, role};
+use super::slots::{copy_end, log, next_message, role};
 
 /// The tool moves all partitions with one request, and the model with one command each. Throttled fetches wait so long for the next one.
 const NEXT_COMMAND: Span = Span::from_ms(50);
@@ -91,6 +92,8 @@ pub struct Fetchers {
     /// The last request of each follower to each leader.
     requests: BTreeMap<(BrokerId, BrokerId), Request>,
     rates: BTreeMap<(BrokerId, Side), Rate>,
+    /// The bytes that each broker copies between its directories.
+    move_rates: BTreeMap<BrokerId, Rate>,
     /// The leader's high watermark in the last response to a throttled follower.
     high_watermarks: BTreeMap<Place, Offset>,
     /// The bytes of the responses in flight that count for the quota of their follower.
@@ -115,12 +118,20 @@ impl Fetchers {
 
     /// Returns true if the action belongs to a copy under a throttle.
     pub fn is_throttled_copy(&self, action: &Action<Kafka>) -> bool {
-        matches!(action, Action::Deliver(Slot::Queue(_, Node::Broker(to), Lane::Fetch(partition)))
-            if self.copies.contains_key(&(*to, *partition)))
+        match action {
+            Action::Deliver(Slot::Queue(_, Node::Broker(to), Lane::Fetch(partition))) => {
+                self.copies.contains_key(&(*to, *partition))
+            }
+            Action::Fire(Node::Broker(id), Timer::CopyLog(_)) => self.move_rates.contains_key(id),
+            _ => false,
+        }
     }
 
     /// Decides whether an action that is due happens now, and with which value.
     pub fn admit(&mut self, timed: &Timed<'_, Kafka>, sizes: Sizes<'_>, action: &Action<Kafka>) -> Admission {
+        if let Action::Fire(Node::Broker(id), Timer::CopyLog(partition)) = *action {
+            return self.admit_copy(timed, sizes, (id, partition));
+        }
         let Action::Deliver(lane @ Slot::Queue(Node::Broker(from), Node::Broker(to), Lane::Fetch(partition))) = *action
         else {
             return Admission::With(supplied::FENCED_SESSIONS, 1);
@@ -132,19 +143,44 @@ impl Fetchers {
         };
         match next_message(&timed.world, lane) {
             Some(Msg::Fetch(fetch)) => self.admit_fetch(timed, sizes, route(to, from), fetch, timed.detour(lane)),
-            Some(Msg::Fetched(fetched)) => self.admit_response(timed.now(), sizes, route(from, to), &fetched.result),
+            Some(Msg::Fetched(fetched)) => self.admit_response(timed, sizes, route(from, to), &fetched.result),
             _ => Admission::Now,
         }
     }
 
-    fn admit_response(&mut self, now: Instant, sizes: Sizes<'_>, route: Route, result: &FetchResult) -> Admission {
+    /// Decides about the next read of a move between directories. Kafka: `LocalLeaderEndPoint.buildFetch`.
+    fn admit_copy(&mut self, timed: &Timed<'_, Kafka>, sizes: Sizes<'_>, (id, partition): Place) -> Admission {
+        let (world, now) = (&timed.world, timed.now());
+        let source = log(world, id, partition);
+        let backlog = copy_end(world, id, partition).map(|end| in_one_segment(source, source.read_from(end)));
+        let portion = portion(sizes, backlog.unwrap_or_default(), sizes.partition_fetch_bytes());
+        if let Some(bound) = sizes.move_rate(id).filter(|_| portion.batches > 0) {
+            let windows = sizes.move_quota_windows();
+            let rate = self.move_rates.entry(id).or_insert_with(|| Rate::new(now));
+            if rate.exceeds(windows, bound, now) {
+                let wait = world.config().times.fetch_backoff.max(Span::from_ms(1));
+                self.busy_until = self.busy_until.max(Some(now + wait + checker::settling::window(timed)));
+                return Admission::After(wait);
+            }
+            rate.record(windows, portion.bytes, now);
+        }
+        Admission::With(supplied::FETCH_BATCHES, portion.batches.max(1) as u32)
+    }
+
+    fn admit_response(&mut self, timed: &Timed<'_, Kafka>, sizes: Sizes<'_>, route: Route, result: &FetchResult) -> Admission {
+        let now = timed.now();
+        let cuts_batches = !timed.world.config().rules(route.follower).first_batch_whole().is_on();
         let follower = route.place(Side::Follower);
         if let Some(bytes) = self.unrecorded.remove(&follower) {
             let rate = self.rates.entry((route.follower, Side::Follower));
             let rate = rate.or_insert_with(|| Rate::new(now));
             rate.record(sizes.quota_windows(), bytes, now);
         }
+        let exceeds_fetch = |first: &Batch| (sizes.batch_bytes)(first) > sizes.partition_fetch_bytes();
         match result {
+            FetchResult::Records { batches, .. } if cuts_batches && batches.first().is_some_and(exceeds_fetch) => {
+                Admission::With(supplied::LARGER_THAN_FETCH, 1)
+            }
             FetchResult::Records { .. } if self.oversized.remove(&follower) => {
                 Admission::With(supplied::LARGER_THAN_SEGMENT, 1)
             }
@@ -173,7 +209,9 @@ impl Fetchers {
         }
         let quotas = [Side::Follower, Side::Leader].map(|side| Some((side, throttle(side)?)));
         let is_throttled = quotas.iter().any(Option::is_some);
-        if !is_throttled && (backlog.len() == 1 || !sizes.limits_all) {
+        // A follower rejects a whole response with a damaged batch, so the size of that response matters.
+        let is_damaged = log(world, route.leader, route.partition).has_irregular_files();
+        if !is_throttled && (backlog.len() == 1 || !sizes.limits_all && !is_damaged) {
             return Admission::Now;
         }
         if let Some(wait) = self.wait_for_quotas(timed, sizes, route, fetch.from, quotas) {
@@ -189,11 +227,11 @@ impl Fetchers {
             return Admission::After(one_way * 2);
         }
         // Differs from Kafka: the response to an unthrottled fetch of a follower has at most 8 batches, because a round
-        // trip costs almost no time. The limit is lifted for a follower that lacks more than 16 KiB on a slow link.
-        // Kafka limits only the bytes.
+        // trip costs almost no time. The limit is lifted for a follower that lacks more than 16 KiB on a slow link,
+        // and for a leader with damaged files. Kafka limits only the bytes.
         let usual = backlog.len().min(config.fetch_batches.into());
         let is_slow = link_delay > Span::ZERO && portion(sizes, backlog, SMALL_BACKLOG).batches < backlog.len();
-        let offered = if is_throttled || is_slow {
+        let offered = if is_throttled || is_slow || is_damaged {
             backlog
         } else {
             &backlog[..usual]
@@ -330,11 +368,9 @@ impl Fetchers {
     ) -> Vec<String> {
         match action {
             Action::Command(_, Command::Reassign(..)) => self.gathers_until = timed.now() + NEXT_COMMAND,
-            Action::Command(Node::Broker(id), Command::MoveLog(partition)) => {
-                self.moved.insert((*id, *partition));
-            }
             Action::Environment(Event::Start(id)) => {
                 self.rates.retain(|(broker, _), _| broker != id);
+                self.move_rates.remove(id);
                 self.high_watermarks.retain(|(broker, _), _| broker != id);
                 self.copies.retain(|(broker, _), _| broker != id);
             }
@@ -342,6 +378,11 @@ impl Fetchers {
         }
         let mut sentences = Vec::new();
         for (slot, op) in &timed.scratch.ops {
+            if let Op::Record(Node::Broker(id), Fact::Disk(partition, fact)) = op
+                && matches!(fact.effect, DiskEffect::Moved(_))
+            {
+                self.moved.insert((*id, *partition));
+            }
             if let Op::Record(Node::Broker(id), Fact::Dropped(partition)) = op {
                 let place = (*id, *partition);
                 self.copies.remove(&place);
@@ -398,8 +439,17 @@ fn backlog<'w>(world: &'w World<'_>, route: Route, fetch: &Fetch) -> &'w [Batch]
     let is_replica = matches!(role, Role::Leader(leading) if leading.peer(route.follower).is_some());
     let is_current = fetch.epoch.is_none_or(|epoch| epoch == own_epoch);
     match is_replica && is_current && fetch.from >= log.start() {
-        true => log.read_from(fetch.from),
+        true => in_one_segment(log, log.read_from(fetch.from)),
         false => &[],
+    }
+}
+
+/// Returns the first of these batches of a log, up to the end of their segment. A tiered log is read across its segments.
+fn in_one_segment<'b>(log: &Log, batches: &'b [Batch]) -> &'b [Batch] {
+    let first = batches.first().filter(|_| log.local_segments().is_none());
+    match first.and_then(|first| log.segment_bases().find(|base| *base > first.base)) {
+        Some(end) => &batches[..batches.partition_point(|batch| batch.base < end)],
+        None => batches,
     }
 }
 

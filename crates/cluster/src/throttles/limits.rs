@@ -45,9 +45,17 @@ impl Sizes<'_> {
     }
 
     pub(super) fn quota_windows(&self) -> Windows {
-        let seconds = self.static_number("replication.quota.window.size.seconds", 1);
+        self.windows("replication.quota.window.num", "replication.quota.window.size.seconds")
+    }
+
+    pub(super) fn move_quota_windows(&self) -> Windows {
+        self.windows("alter.log.dirs.replication.quota.window.num", "alter.log.dirs.replication.quota.window.size.seconds")
+    }
+
+    fn windows(&self, count_setting: &str, length_setting: &str) -> Windows {
+        let seconds = self.static_number(length_setting, 1);
         Windows {
-            count: self.static_number("replication.quota.window.num", 11).max(1),
+            count: self.static_number(count_setting, 11).max(1),
             length: Span::from_s(seconds.max(1)),
             keeps_overlap: self.version >= (3, 8),
         }
@@ -62,6 +70,15 @@ impl Sizes<'_> {
             Side::Leader => "leader.replication.throttled.rate",
             Side::Follower => "follower.replication.throttled.rate",
         };
+        self.rate(name, broker)
+    }
+
+    /// Returns the quota of a broker for the moves between its log directories.
+    pub(super) fn move_rate(&self, broker: BrokerId) -> Option<u64> {
+        self.rate("replica.alter.log.dirs.io.max.bytes.per.second", broker)
+    }
+
+    fn rate(&self, name: &str, broker: BrokerId) -> Option<u64> {
         let value = |entity| self.configs.of(&entity)?.get(name);
         let default = || value(Entity::BrokerDefault).filter(|_| self.version >= (3, 7));
         let dynamic = value(Entity::Broker(broker)).or_else(default).map(String::as_str);

@@ -5,7 +5,7 @@ use models::message::Msg;
 use models::replication::Role;
 use models::state::log::Log;
 use models::state::slots::{Slot, Value};
-use models::terms::ids::{BrokerId, LeaderEpoch, Partition};
+use models::terms::ids::{BrokerId, LeaderEpoch, Offset, Partition};
 
 pub(super) fn log<'w>(world: &'w World<'_>, id: BrokerId, partition: Partition) -> &'w Log {
     match world.get(Slot::Log(id, partition)) {
@@ -27,5 +27,13 @@ pub(super) fn next_message<'w>(world: &'w World<'_>, lane: Slot) -> Option<&'w M
     match world.get(lane) {
         Value::Queue(queue) => queue.head().and_then(Result::ok),
         other => panic!("the slot of a queue holds {other:?}"),
+    }
+}
+
+/// Returns the end offset of the copy of a replica that moves to another directory.
+pub(super) fn copy_end(world: &World<'_>, id: BrokerId, partition: Partition) -> Option<Offset> {
+    match world.get(Slot::Life(id)) {
+        Value::Life(life) => Some(life.directories.as_ref()?.moves.get(&partition)?.copy.end()),
+        other => panic!("the slot of a life holds {other:?}"),
     }
 }

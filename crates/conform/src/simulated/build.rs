@@ -8,10 +8,10 @@ use sim_cluster::NotModelled;
 use sim_formats::build::ClusterSetup;
 use sim_formats::names;
 use sim_formats::recording::{ClientRun, Content, Disk, Head, Recording, TopicPartition};
+use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::schema::Scenario;
 use sim_tools::command::client::ClientCommand;
 use sim_tools::command::tools::Tool;
-use sim_tools::command::tools::values::FolderMove;
 
 use super::configuration::{built, scenario};
 use crate::{Hints, request};
@@ -28,8 +28,6 @@ pub struct Blueprint {
     pub(super) logs: ShownLogs,
     /// Partitions with so many records that replication takes noticeable time.
     long: BTreeSet<TopicPartition>,
-    /// Moves between the log directories of a broker. The head of a recording does not list `log.dirs`.
-    pub(super) folders: Vec<FolderMove>,
 }
 
 impl Blueprint {
@@ -38,7 +36,7 @@ impl Blueprint {
     /// # Errors
     /// If the cluster is not modelled.
     pub fn of(recording: &Recording) -> Result<Self, NotModelled> {
-        let scenario = scenario(recording)?;
+        let mut scenario = scenario(recording)?;
         let (mut long, mut folders) = (BTreeSet::new(), Vec::new());
         for block in &recording.blocks {
             match &block.content {
@@ -53,6 +51,14 @@ impl Blueprint {
                 _ => {}
             }
         }
+        // The head of some recordings does not list `log.dirs`, so only their plans name the further directories.
+        let further = folders.iter().filter_map(|(.., path)| path.rsplit('/').next());
+        let further: BTreeSet<&str> = further.filter(|name| *name != "data").collect();
+        if !further.is_empty() {
+            let names: Vec<&str> = std::iter::once("data").chain(further).collect();
+            let setting = scenario.settings.entry("log.dirs".to_owned());
+            setting.or_insert_with(|| ConfigValue::of_text(&names.join(",")));
+        }
         let mut built = built(&scenario, &recording.head)?;
         // Recorded fetches are limited by bytes. Only a batch of a long log has the size of `replica.fetch.max.bytes`.
         built.config.fetch_batches = if long.is_empty() { u8::MAX } else { 1 };
@@ -63,7 +69,6 @@ impl Blueprint {
             hints: Hints::of(recording),
             logs: ShownLogs::of(recording),
             long,
-            folders,
         })
     }
 

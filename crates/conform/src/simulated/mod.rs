@@ -264,7 +264,12 @@ impl<'b> ClusterTemplate<'b> for Blueprint {
             edition,
             [no_delay].iter().chain(&blueprint.head.settings).cloned().collect(),
         );
-        let settings = ClusterSettings::new(configs, edition, folder);
+        let mut settings = ClusterSettings::new(configs, edition, folder);
+        if let Some(names) = blueprint.scenario.settings.get("log.dirs").map(ToString::to_string) {
+            for id in &blueprint.head.brokers {
+                settings.name_log_directories(*id, names.split(',').map(|name| format!("n{id}/{name}")).collect());
+            }
+        }
         let timeouts = Timeouts {
             timeout: match blueprint.config().has_quorum() {
                 true => COMMIT_TIMEOUT,
@@ -275,7 +280,6 @@ impl<'b> ClusterTemplate<'b> for Blueprint {
         };
         let timed = Timed::new(World::new(blueprint.config()), 0, latency);
         let mut cluster = Cluster::assemble(timed, guide, settings, timeouts);
-        cluster.log_manager().add_folders(&blueprint.folders);
         for node in blueprint.head.brokers.iter().chain(&blueprint.head.controllers) {
             cluster.processes_mut().mark_blank(*node);
         }

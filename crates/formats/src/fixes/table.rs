@@ -88,15 +88,9 @@ pub const FIXES: &[Fix] = &[
     of_bug("kafka-19489", "KAFKA-19489", Kraft, ("standalone_check", "on"), "3.9", &["4.2.0"]),
     of_bug("emptied-elr", "apache/kafka#20716", Kraft, ("elr_kept_by_report", "on"), "4.0", &["4.3.0"]),
 
-    // The model has no switch for this one.
     Fix {
-        bug: None,
-        ticket: "KIP-74",
-        planes: Both,
-        switch: None,
-        since: "0.8",
-        fixed_in: &["0.10.1"],
         note: Some("a fetch returns a batch that is larger than its limit"),
+        ..change("KIP-74", Both, ("first_batch_whole", "on"), "0.8", &["0.10.1"])
     },
     // The comments in `models::rules` name these releases.
     change("KIP-447", Both, ("txn_offset_fencing", "on"), "0.11", &["2.5"]),

@@ -113,7 +113,8 @@ pub const TABLE: &[Row] = &[
     row(Broker, Warned, "a flush by time", &[
         "log.flush.scheduler.interval.ms!=max|9223372036854775807",
     ]),
-    row(Broker, Warned, "the time of a move between log directories", &[
+    row(Broker, Modelled, "the throttle of moves between log directories", &[
+        "alter.log.dirs.replication.quota.window.num", "alter.log.dirs.replication.quota.window.size.seconds",
         "replica.alter.log.dirs.io.max.bytes.per.second",
     ]),
     row(Broker, Modelled, "controllers that join the quorum by themselves", &[
@@ -208,9 +209,6 @@ pub const TABLE: &[Row] = &[
     ]),
     row(Flag, Warned, "timestamps of records", &[
         "kafka-verifiable-producer --message-create-time=",
-    ]),
-    row(Flag, Warned, "the time of a move between log directories", &[
-        "kafka-reassign-partitions --replica-alter-log-dirs-throttle=",
     ]),
     row(Flag, Refused, "name the topic with --topic", &[
         "kafka-topics --topic-id=",

@@ -11,6 +11,8 @@ use super::{BrokerId, ToolOutput, TopicPartition};
 pub struct ReplicaSize {
     pub partition: TopicPartition,
     pub size: u64,
+    /// The number of offsets that the copy of a move lacks. `None` for the current log.
+    pub future_lag: Option<u64>,
 }
 
 /// A log directory with its replicas.
@@ -18,6 +20,7 @@ pub struct ReplicaSize {
 pub struct Directory {
     pub path: String,
     pub replicas: Vec<ReplicaSize>,
+    pub is_offline: bool,
 }
 
 impl Directory {
@@ -26,6 +29,7 @@ impl Directory {
         Self {
             path,
             replicas: Vec::new(),
+            is_offline: false,
         }
     }
 }
@@ -34,11 +38,13 @@ impl Directory {
 pub fn describe(brokers: &[(BrokerId, Vec<Directory>)]) -> ToolOutput {
     let replica = |one: &ReplicaSize| {
         let partition = one.partition.to_string();
-        json!({"partition": partition, "size": one.size, "offsetLag": 0, "isFuture": false})
+        let (lag, is_future) = (one.future_lag.unwrap_or(0), one.future_lag.is_some());
+        json!({"partition": partition, "size": one.size, "offsetLag": lag, "isFuture": is_future})
     };
     let directory = |one: &Directory| {
         let replicas: Vec<_> = one.replicas.iter().map(replica).collect();
-        json!({"partitions": replicas, "error": null, "logDir": one.path})
+        let error = one.is_offline.then_some("org.apache.kafka.common.errors.KafkaStorageException");
+        json!({"partitions": replicas, "error": error, "logDir": one.path})
     };
     let broker = |(id, directories): &(BrokerId, Vec<Directory>)| {
         let directories: Vec<_> = directories.iter().map(directory).collect();
@@ -86,6 +92,27 @@ pub fn not_moved(edition: KafkaRelease, partition: &TopicPartition, broker: Brok
     ]
 }
 
+/// Returns the line of `--verify` about a move. `found` is the present directory of the replica, unless it is offline, and
+/// `future` is the target of its copy. From Kafka's source, `ReassignPartitionsCommand.replicaMoveStatesToString`.
+pub fn move_status((partition, broker, wanted): &(TopicPartition, BrokerId, String), found: Option<&str>, future: Option<&str>) -> String {
+    let wanted = wanted.trim_end_matches('/');
+    match (found, future) {
+        (None, _) => format!("Partition {partition} cannot be found in any live log directory on broker {broker}."),
+        (Some(_), Some(future)) if future == wanted => {
+            format!("Reassignment of replica {partition}-{broker} is still in progress.")
+        }
+        (Some(_), Some(future)) => {
+            format!("Partition {partition} on broker {broker} is being moved to log dir {future} instead of {wanted}.")
+        }
+        (Some(found), None) if found == wanted => {
+            format!("Reassignment of replica {partition}-{broker} completed successfully.")
+        }
+        (Some(found), None) => {
+            format!("Partition {partition} on broker {broker} is not being moved from log dir {found} to {wanted}.")
+        }
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -96,6 +123,7 @@ mod tests {
         directory.replicas.push(ReplicaSize {
             partition: TopicPartition::new("t", 1),
             size: 105,
+            future_lag: None,
         });
         let output = describe(&[(BrokerId(1), vec![directory])]);
         let line = r#"{"brokers":[{"broker":1,"logDirs":[{"partitions":[{"partition":"t-1","size":105,"offsetLag":0,"isFuture":false}],"error":null,"logDir":"/b"}]}],"version":1}"#;

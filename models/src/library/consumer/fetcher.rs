@@ -11,7 +11,7 @@ use super::state::{Consumer, Cursor, Fatal, Found, Host, Notice, Offsets, Query,
 use crate::coordinator::TopicPartition;
 use crate::library::subscription::{FetchErrorAction, Validation, remedy, validate};
 use crate::state::application::Position;
-use crate::terms::{LeaderEpoch, Offset};
+use crate::terms::{Code, LeaderEpoch, Offset};
 
 impl Consumer {
     /// Returns the partitions for which its application waits, because they have no leader or a request in flight.
@@ -53,6 +53,8 @@ impl Consumer {
                     let last = self.take_records(host, &partition, records);
                     processed.extend(last.map(|last| (partition, i64::from(last.0) + 1)));
                 }
+                // Kafka: `CompletedFetch.maybeEnsureValid`. Each poll throws until the application seeks past the batch.
+                Found::Error(Code::CorruptMessage, _) => self.failure = Some(Fatal::Corrupt),
                 Found::Error(error, successor) => match remedy(error) {
                     FetchErrorAction::Reset => self.reset(partition, Fatal::OutOfRange),
                     FetchErrorAction::FindLeader => {

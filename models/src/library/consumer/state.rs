@@ -146,6 +146,8 @@ pub enum Fatal {
     OutOfRange,
     /// The log was truncated below a position, with `auto.offset.reset=none`.
     Truncated,
+    /// The next batch of a partition is damaged.
+    Corrupt,
 }
 
 /// An event that the application or its log would show.
@@ -320,6 +322,7 @@ impl core::fmt::Display for Fatal {
             Self::NoOffset => f.write_str("NoOffsetForPartitionException"),
             Self::OutOfRange => f.write_str("OffsetOutOfRangeException"),
             Self::Truncated => f.write_str("LogTruncationException"),
+            Self::Corrupt => f.write_str("CorruptRecordException"),
         }
     }
 }

@@ -9,7 +9,8 @@
 //! | `compaction` | keeps the newest record of each key |
 //! | `scheduler` | the timers that start both, and their handler |
 //!
-//! The files are no part of a slot, because searches have no keys, sizes or times of records. Times of records are in milliseconds.
+//! The files are no part of a slot, because searches have no keys, sizes or times of records. In a timed run, the log of the
+//! model has the bounds of the segments, and the files [mirror](LogFiles::mirror) them. Times of records are in milliseconds.
 
 mod batch;
 mod compaction;
@@ -26,7 +27,7 @@ use alloc::vec::Vec;
 pub use batch::{BATCH_BYTES, MARKER, StoredBatch, StoredRecord, record_bytes};
 pub use retention::{Bounds, NewStart};
 pub use scheduler::{Cleaned, Intervals, LogScheduler, Needs, Standing, Task};
-pub use segment::Segment;
+pub use segment::{ActiveSegment, Segment};
 pub use settings::{LogSettings, WHOLE};
 
 use segment::Indexes;
@@ -102,15 +103,46 @@ impl LogFiles {
     ///
     /// Kafka: `LogSegment.shouldRoll`.
     pub fn append(&mut self, batch: StoredBatch, settings: &LogSettings) {
-        let active = self.active();
-        let is_full = active.size + batch.bytes() > settings.segment_bytes;
-        let first = active.batches.first().map(|first| first.time);
-        let is_old = first.is_some_and(|first| batch.time - first > settings.segment_ms);
-        if active.size > 0 && (is_full || is_old || active.has_full_index(settings)) {
+        if self.active().should_roll(batch.time, batch.bytes(), settings) {
             self.roll(batch.base, settings, Indexes::Open);
         }
         self.removed.extend(batch.removed());
         self.active().append(batch);
+    }
+
+    /// Takes the segments of a log. Each has its base offset, the offset below which it keeps its present batches, and the
+    /// batches that follow those. The log began at `origin`, so each later segment was rolled.
+    ///
+    /// # Panics
+    /// If there is no segment.
+    pub fn mirror(&mut self, wanted: Vec<(i64, i64, Vec<StoredBatch>)>, origin: i64, settings: &LogSettings) {
+        let mut present = core::mem::take(&mut self.segments).into_iter().peekable();
+        for (base, kept_below, added) in wanted {
+            if let Some(closed) = self.segments.last_mut() {
+                closed.close();
+            }
+            while present.next_if(|segment| segment.base < base).is_some() {}
+            let known = present.next_if(|segment| segment.base == base);
+            let mut segment = known.unwrap_or_else(|| match base > origin {
+                true => Segment::next(base, settings, Indexes::TimeOnly),
+                false => Segment::first(base, settings),
+            });
+            if segment.batches.last().is_some_and(|batch| batch.last >= kept_below) {
+                segment.truncate(kept_below);
+            }
+            for batch in added {
+                self.removed.extend(batch.removed());
+                segment.append(batch);
+            }
+            self.segments.push(segment);
+        }
+        assert!(!self.segments.is_empty(), "a log has an active segment");
+    }
+
+    /// Forgets what compactions have done from an offset on, because the log has lost those batches.
+    pub fn forget_compaction_from(&mut self, offset: i64) {
+        self.removed.split_off(&offset);
+        self.cleaned = self.cleaned.min(offset);
     }
 
     /// Notes that a compaction of the leader has removed the records between two offsets, so that a follower never gets them.
@@ -129,8 +161,7 @@ impl LogFiles {
             self.segments.pop();
         }
         self.active().truncate(to);
-        self.removed.retain(|offset| *offset < to);
-        self.cleaned = self.cleaned.min(to);
+        self.forget_compaction_from(to);
     }
 
     /// Removes everything, and continues at this offset.

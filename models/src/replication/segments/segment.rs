@@ -33,6 +33,8 @@ pub struct Segment {
     pub(super) offsets: Vec<(i64, u64)>,
     /// Times with the offset of their record.
     pub(super) times: Vec<(i64, i64)>,
+    /// The time of the first batch.
+    oldest_time: Option<i64>,
     /// The newest time, with the offset of its record.
     newest: Option<(i64, i64)>,
     /// `index.interval.bytes` when the segment was created.
@@ -53,6 +55,7 @@ impl Segment {
             size: 0,
             offsets: Vec::new(),
             times: Vec::new(),
+            oldest_time: None,
             newest: None,
             interval: settings.index_interval,
             unindexed: 0,
@@ -99,23 +102,35 @@ impl Segment {
         self.newest.map(|(time, _)| time)
     }
 
-    /// Adds a batch, and an entry to the indexes if enough bytes were written since the last one.
+    /// Adds a batch.
+    pub(super) fn append(&mut self, batch: StoredBatch) {
+        self.count(batch.last, batch.time, batch.bytes());
+        self.batches.push(batch);
+    }
+
+    /// Counts the bytes of a batch, and adds an entry to the indexes if enough bytes were written since the last one.
     ///
     /// Kafka: `LogSegment.append`.
-    pub(super) fn append(&mut self, batch: StoredBatch) {
-        if self.newest.is_none_or(|(time, _)| batch.time > time) {
-            self.newest = Some((batch.time, batch.last));
+    fn count(&mut self, last: i64, time: i64, bytes: u64) {
+        self.oldest_time.get_or_insert(time);
+        if self.newest.is_none_or(|(newest, _)| time > newest) {
+            self.newest = Some((time, last));
         }
         if self.unindexed > self.interval {
-            self.offsets.push((batch.last, self.size));
+            self.offsets.push((last, self.size));
             self.add_time();
             self.unindexed = 0;
         }
-        let bytes = batch.bytes();
         self.unindexed += bytes;
         self.size += bytes;
         self.indexes = Indexes::Open;
-        self.batches.push(batch);
+    }
+
+    /// Returns true if a batch of this time and size needs a new segment. Kafka: `LogSegment.shouldRoll`.
+    pub(super) fn should_roll(&self, time: i64, bytes: u64, settings: &LogSettings) -> bool {
+        let is_full = self.size + bytes > settings.segment_bytes;
+        let is_old = self.oldest_time.is_some_and(|oldest| time - oldest > settings.segment_ms);
+        self.size > 0 && (is_full || is_old || self.has_full_index(settings))
     }
 
     fn add_time(&mut self) {
@@ -124,7 +139,7 @@ impl Segment {
     }
 
     /// Returns true if an index has no room for another entry. The last entry of the time index is for the end of the segment.
-    pub(super) fn has_full_index(&self, settings: &LogSettings) -> bool {
+    fn has_full_index(&self, settings: &LogSettings) -> bool {
         let (offsets, times) = (settings.index_bytes / OFFSET_ENTRY, settings.index_bytes / TIME_ENTRY);
         self.offsets.len() as u64 >= offsets || self.times.len() as u64 + 1 >= times
     }
@@ -144,7 +159,7 @@ impl Segment {
 
     /// Replaces the batches, and builds the indexes again.
     pub(super) fn rebuild(&mut self, batches: Vec<StoredBatch>) {
-        (self.size, self.unindexed, self.newest) = (0, 0, None);
+        (self.size, self.unindexed, self.oldest_time, self.newest) = (0, 0, None, None);
         (self.offsets, self.times) = (Vec::new(), Vec::new());
         self.batches = Vec::new();
         batches.into_iter().for_each(|batch| self.append(batch));
@@ -170,5 +185,31 @@ impl Segment {
         files
             .map(|(end, size, _)| (format!("{:020}.{end}", self.base), size))
             .collect()
+    }
+}
+
+/// Measures the segment that takes appends, and keeps none of its batches.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ActiveSegment(Segment);
+
+impl ActiveSegment {
+    /// Returns an empty segment.
+    pub fn new(base: i64, settings: &LogSettings) -> Self {
+        Self(Segment::first(base, settings))
+    }
+
+    /// Returns the base offset.
+    pub fn base(&self) -> i64 {
+        self.0.base
+    }
+
+    /// Returns true if a batch of this time and size needs a new segment.
+    pub fn should_roll(&self, time: i64, bytes: u64, settings: &LogSettings) -> bool {
+        self.0.should_roll(time, bytes, settings)
+    }
+
+    /// Counts a batch with this last offset.
+    pub fn count(&mut self, last: i64, time: i64, bytes: u64) {
+        self.0.count(last, time, bytes);
     }
 }

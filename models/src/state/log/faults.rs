@@ -134,6 +134,16 @@ impl Log {
         self.segments.as_ref().map_or(&[], |own| &own.deferred)
     }
 
+    /// Returns the log as another program finds it on the disk, which is with the deferred faults.
+    #[must_use]
+    pub fn on_disk(&self) -> Self {
+        let mut log = self.clone();
+        for fault in log.take_deferred_faults() {
+            log.apply_fault(fault);
+        }
+        log
+    }
+
     pub(crate) fn take_deferred_faults(&mut self) -> Vec<FileFault> {
         let faults = self.segments.as_mut().map(|own| core::mem::take(&mut own.deferred));
         self.drop_needless_segments();

@@ -7,11 +7,13 @@ use models::state::log::Log;
 use models::state::replica::{Leading, Replica, Role as ModelRole};
 use models::state::slots::{Slot, Value};
 use models::terms::actions::Event as Happening;
+use models::terms::disks::DirectoryIndex;
 use models::terms::ids::{BrokerId, Brokers, Offset, Partition};
 use models::{World, authority};
 
 use super::state::{Recorder, Role};
 use crate::server_logs::event::{BrokerEvent, Event, ReplicaEvent, RoleChange, Shrink};
+use crate::state::has_lost_directories;
 
 type Place = (BrokerId, Partition);
 
@@ -19,7 +21,7 @@ type Place = (BrokerId, Partition);
 pub(super) fn is_logged(fact: &Fact) -> bool {
     matches!(
         fact,
-        Fact::Truncated { .. } | Fact::IsrProposed { .. } | Fact::Dropped(_) | Fact::Purged { .. }
+        Fact::Truncated { .. } | Fact::IsrProposed { .. } | Fact::Dropped(_) | Fact::Purged { .. } | Fact::Disk(..)
     )
 }
 
@@ -134,10 +136,18 @@ impl Recorder {
         for event in events.into_iter().take(to).skip(first) {
             self.log(id, Event::Broker(event));
         }
+        let directories = life.directories.iter().flat_map(|own| own.iter());
+        let offline = directories.filter(|(_, own)| own.is_configured() && own.is_offline);
+        let goes_on = life.is_up() && !has_lost_directories(life);
+        let offline: Vec<DirectoryIndex> = offline.map(|(index, _)| index).filter(|_| goes_on).collect();
+        let known = std::mem::replace(&mut self.broker(id).offline, offline.clone());
+        for index in offline.into_iter().filter(|index| from == 0 || !known.contains(index)) {
+            self.log(id, Event::Broker(BrokerEvent::DirectoryOffline(index)));
+        }
     }
 
     fn on_end(&mut self, world: &World<'_>, id: BrokerId, before: Stage, life: &Life, cause: Option<&Happening>) {
-        let has_failed_disk = halt(cause) == Some(Halt::FailedDisk);
+        let has_failed_disk = halt(cause) == Some(Halt::FailedDisk) || has_lost_directories(life) && !is_abrupt(cause);
         let is_clean = !(is_abrupt(cause) || has_failed_disk || life.gave_up);
         let broker = self.broker(id);
         (broker.was_clean, broker.image) = (is_clean, Cluster::default());
@@ -255,6 +265,7 @@ impl Recorder {
             Fact::IsrProposed { isr, .. } => shrink(world, (id, partition), isr),
             Fact::Dropped(_) => replicas.remove(&partition).map(|_| ReplicaEvent::Deleted),
             Fact::Purged { below, .. } => Some(ReplicaEvent::Purged(*below)),
+            Fact::Disk(_, fact) => Some(ReplicaEvent::Disk(fact.effect, fact.records.first().map(|one| one.offset))),
             _ => None,
         };
         if let Some(event) = event {

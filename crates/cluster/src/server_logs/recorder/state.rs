@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use models::broker::Stage;
 use models::coordinator::group::Phase;
 use models::metadata::Cluster;
+use models::terms::disks::DirectoryIndex;
 use models::terms::ids::{BrokerId, Brokers, LeaderEpoch, Partition};
 
 use crate::server_logs::event::{Entries, Entry, Event};
@@ -32,6 +33,8 @@ pub(super) struct Broker {
     /// Whether its last process has ended with a clean shutdown.
     pub(super) was_clean: bool,
     pub(super) image: Cluster,
+    /// The log directories whose failure its process has logged.
+    pub(super) offline: Vec<DirectoryIndex>,
     /// The logs on its disk, with their roles in the running process.
     pub(super) replicas: BTreeMap<Partition, Option<Role>>,
 }

@@ -40,6 +40,11 @@ impl Writer<'_> {
                     "Shutdown broker because all log dirs in {directory} have failed"
                 );
             }
+            BrokerEvent::DirectoryOffline(index) => {
+                let paths = (self.cluster.directories)(self.node);
+                let path = paths.get(usize::from(index.0)).unwrap_or(&directory);
+                log!(self, WARN, "kafka.server.ReplicaManager", "Stopping serving replicas in dir {path} because the log directory has failed.");
+            }
             BrokerEvent::Halted => {
                 log!(self, ERROR, "kafka.Kafka$", "Exiting Kafka due to fatal exception");
             }
@@ -111,7 +116,7 @@ impl Writer<'_> {
                 log!(self, INFO, BROKER_SERVER, "[BrokerServer id={id}] shut down completed");
                 self.transition("SHUTTING_DOWN", "SHUTDOWN");
             }
-            BrokerEvent::DirectoryFailed | BrokerEvent::Halted => {}
+            BrokerEvent::DirectoryFailed | BrokerEvent::DirectoryOffline(_) | BrokerEvent::Halted => {}
         }
     }
 
@@ -148,7 +153,7 @@ impl Writer<'_> {
                 );
             }
             BrokerEvent::Stopped => log!(self, INFO, KAFKA_SERVER, "[KafkaServer id={id}] shut down completed"),
-            BrokerEvent::DirectoryFailed | BrokerEvent::Halted => {}
+            BrokerEvent::DirectoryFailed | BrokerEvent::DirectoryOffline(_) | BrokerEvent::Halted => {}
         }
     }
 }

@@ -1,6 +1,7 @@
 //! The lines about the role, the ISR and the log of a replica.
 
 use models::metadata::{PartitionState, Recovery};
+use models::terms::disks::DiskEffect;
 use models::terms::ids::{BrokerId, Offset, Partition};
 
 use super::writer::{STATE_CHANGES, Writer, array, leader_id, log, registration, tight};
@@ -67,6 +68,7 @@ impl Writer<'_> {
                     "[ProducerStateManager partition={name}] Wrote producer snapshot at offset {end}"
                 );
             }
+            ReplicaEvent::Disk(effect, first_lost) => self.disk(&name, *effect, *first_lost),
             ReplicaEvent::Deleted => {
                 let renamed = format!("{folder}.{:032x}-delete", self.topic_id(partition).0);
                 log!(
@@ -76,6 +78,25 @@ impl Writer<'_> {
                     "Log for partition {name} is renamed to {renamed} and is scheduled for deletion"
                 );
             }
+        }
+    }
+
+    /// Adds the line about a change of files. A broker logs nothing about the faults that it does not notice.
+    fn disk(&mut self, name: &str, effect: DiskEffect, first_lost: Option<Offset>) {
+        let (manager, directory) = (self.log_manager(), self.directory());
+        let loader = self.since((4, 0), "org.apache.kafka.storage.internals.log.LogLoader", "kafka.log.LogLoader");
+        match (effect, first_lost) {
+            (DiskEffect::CutAtBadBatch | DiskEffect::EmptiedOnFullDisk, _) => {
+                let end = first_lost.map(|offset| format!(", truncating to offset {offset}")).unwrap_or_default();
+                log!(self, WARN, loader, "[LogLoader partition={name}, dir={directory}] Corruption found in a segment{end}");
+            }
+            (DiskEffect::SetAside, _) => {
+                log!(self, WARN, manager, "Log in {directory}/{name} marked stray and renamed");
+            }
+            (DiskEffect::Moved(_), _) => {
+                log!(self, INFO, manager, "The current replica is successfully replaced with the future replica for {name}");
+            }
+            _ => {}
         }
     }
 

@@ -18,8 +18,8 @@ pub struct Deployment<'d> {
     pub cluster_id: &'d str,
     /// Returns the host and the port of a broker.
     pub address: &'d dyn Fn(BrokerId) -> String,
-    /// Returns the log directory of a broker.
-    pub directory: &'d dyn Fn(BrokerId) -> String,
+    /// Returns the log directories of a broker.
+    pub directories: &'d dyn Fn(BrokerId) -> Vec<String>,
 }
 
 pub(super) const STATE_CHANGES: &str = "state.change.logger";
@@ -68,8 +68,9 @@ impl Writer<'_> {
         self.since((4, 3), new, "kafka.log.LogManager")
     }
 
+    /// Differs from Kafka: the server logs name the first log directory of a broker for each of its replicas.
     pub(super) fn directory(&self) -> String {
-        (self.cluster.directory)(self.node)
+        (self.cluster.directories)(self.node).swap_remove(0)
     }
 
     pub(super) fn host_and_port(&self, broker: BrokerId) -> (String, String) {

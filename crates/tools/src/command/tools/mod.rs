@@ -175,13 +175,6 @@ impl ToolCall {
                     });
                 }
             }
-            Tool::ReassignPartitions(flags) if flags.replica_alter_log_dirs_throttle.is_some() => {
-                gaps.extend(gap(
-                    Owner::Flag,
-                    "kafka-reassign-partitions --replica-alter-log-dirs-throttle",
-                    "",
-                ));
-            }
             _ => {}
         }
         gaps

@@ -308,6 +308,14 @@ impl ClusterConfigs {
         }
     }
 
+    /// Throttles the moves between the log directories of these brokers to a rate in bytes per second.
+    pub fn limit_moves(&mut self, rate: &str, brokers: impl Iterator<Item = BrokerId>) {
+        for id in brokers {
+            let name = "replica.alter.log.dirs.io.max.bytes.per.second";
+            self.brokers.entry(id).or_default().insert(name.to_owned(), rate.to_owned());
+        }
+    }
+
     /// Removes the throttles of reassignments from all brokers and from these topics.
     pub fn unlimit<'t>(&mut self, topics: impl Iterator<Item = &'t str>) {
         for settings in self.brokers.values_mut() {
