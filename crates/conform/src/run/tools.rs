@@ -2,7 +2,7 @@
 
 use sim_cluster::{NotModelled, Reply};
 use sim_formats::preset::edition;
-use sim_formats::recording::{Block, Input, NodeId, ToolRun};
+use sim_formats::recording::{Block, NodeId, ToolRun};
 use sim_tools::tools::storage::AlreadyFormatted;
 
 use super::{Awaited, Run};
@@ -71,19 +71,12 @@ impl<'a> Run<'a, '_, '_> {
         folder.strip_suffix("/server.properties")?.parse().ok()
     }
 
-    /// Returns a command of a recording about disks with an address, and with the directories as `log.dirs` names them.
+    /// Returns a command of a recording about disks with an address, if the recorder has left that out.
     fn completed(&self, command: &ToolRun) -> ToolRun {
         let (mut command, brokers) = (command.clone(), &self.recording.head.brokers);
         let running = brokers.iter().find(|id| self.cluster.runs(**id));
         if let Some(id) = running.filter(|_| is_abridged(&command)) {
             command.words = command.words.with("--bootstrap-server", format!("node-{id}:29092"));
-        }
-        for input in &mut command.words.inputs {
-            if let Input::File { content, .. } = input {
-                for id in brokers {
-                    *content = content.replace(&format!("\"n{id}/"), "\"");
-                }
-            }
         }
         command
     }
