@@ -14,7 +14,7 @@ use sim_core::{Action, Op};
 
 use super::segments::{Compacted, Files, LogManager, Replica, Written};
 use crate::metadata::elected_leader;
-use crate::state::{Place, log};
+use crate::state::{Place, life, log};
 
 /// The number of times of batches that may be kept beyond those of all logs.
 const STALE_TIMES_MAX: usize = 10_000;
@@ -91,6 +91,17 @@ impl LogManager<'_, '_> {
     }
 
     fn follow_log(&mut self, place: Place, log: &Log) -> Option<String> {
+        // Damage can raise the log start offset of a leader, and its followers adopt that (rule 6).
+        let world = self.core.world();
+        if log.segment_bases().nth(1).is_some_and(|base| base <= log.start())
+            && log.local_segments().is_none()
+            && world
+                .config()
+                .broker_ids()
+                .any(|id| life(world, id).directories.is_some())
+        {
+            self.expect_retention();
+        }
         let batches = log.batches();
         let tracked = self.files.tracked.entry(place).or_default();
         let tail = (batches.len(), batches.last().map(Written::of));

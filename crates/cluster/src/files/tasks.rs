@@ -111,7 +111,7 @@ impl LogManager<'_, '_> {
         self.arm_timers(needs);
     }
 
-    /// Deletes the segments below the start of a log at the next check, because an operator has deleted records.
+    /// Deletes the segments below the start of a log at the next check, because that start has moved.
     pub(crate) fn expect_retention(&mut self) {
         self.arm_timers(Needs {
             retention: Some(self.core.now()),
