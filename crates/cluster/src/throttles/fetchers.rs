@@ -47,6 +47,16 @@ pub enum Admission {
     After(Span),
 }
 
+impl Admission {
+    /// Returns the time for which the action waits.
+    pub fn delay(self) -> Option<Span> {
+        match self {
+            Self::After(span) => Some(span),
+            Self::Now | Self::With(..) => None,
+        }
+    }
+}
+
 /// The way of one partition from its leader to a follower.
 #[derive(Clone, Copy)]
 struct Route {

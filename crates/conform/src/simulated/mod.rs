@@ -21,11 +21,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::{Deref, DerefMut};
 
 use models::library::producer::DRAW;
+use models::terms::actions::Timer;
 use models::terms::ids::{BrokerId, ClientId, Node, RecordId};
 use models::world::clock;
 use models::{Kafka, World, latency};
 use sim_cluster::{
-    Choices, Cluster, ClusterSettings, ClusterTemplate, Goal, NotModelled, Observer, SettingsWait, Ticket, Timeouts,
+    Admit, Choices, Cluster, ClusterSettings, ClusterTemplate, Goal, NotModelled, Observer, SettingsWait, Ticket,
+    Timeouts,
 };
 use sim_core::{Action, Instant, Offer, Op, Span, Timed};
 use sim_formats::build::ClusterSetup;
@@ -127,6 +129,22 @@ impl<'b> Choices<'b> for RecordingGuide {
         let (delays, blueprint) = (&mut self.delays, &self.blueprint);
         let mut delay =
             |timed: &Timed<'b, Kafka>, action: &Action<Kafka>| delays.delay(&Moment { timed, blueprint }, action);
+        clock::advance(timed, limit, &mut answers, &mut delay)
+    }
+
+    /// A recording has the times of fetches, but not those of a move between directories, which follows its throttle.
+    fn advance_admitted(
+        &mut self,
+        timed: &mut Timed<'b, Kafka>,
+        limit: Instant,
+        admit: &mut Admit<'_, 'b>,
+    ) -> Option<Action<Kafka>> {
+        let mut answers = self.answers(timed);
+        let (delays, blueprint) = (&mut self.delays, &self.blueprint);
+        let mut delay = |timed: &Timed<'b, Kafka>, action: &Action<Kafka>| match action {
+            Action::Fire(_, Timer::CopyLog(_)) => admit(timed, action).delay(),
+            _ => delays.delay(&Moment { timed, blueprint }, action),
+        };
         clock::advance(timed, limit, &mut answers, &mut delay)
     }
 
