@@ -1,5 +1,7 @@
 //! The lines of recordings about damaged disks, as rows. The model's results are first converted to such lines.
 
+use std::collections::BTreeSet;
+
 use sim_formats::recording::{
     Content, DiskLine, Folder, NodeId, NumberedRecord, RecordCounts, Recording, TopicPartition, records_text,
     results_text,
@@ -78,6 +80,11 @@ pub(crate) fn disk_rows(line: usize, content: &DiskLine) -> Vec<Row> {
         } => directory_row(line, *node, directory).with("marker", if *exists { "exists" } else { "absent" }),
         DiskLine::FreeSpace { node, directory, bytes } => {
             directory_row(line, *node, directory).with("space", if *bytes == 0 { "full" } else { "not full" })
+        }
+        DiskLine::RecoveryPoints(node, offsets) => {
+            let distinct: BTreeSet<&u32> = offsets.iter().collect();
+            let texts: Vec<String> = distinct.iter().map(ToString::to_string).collect();
+            directory_row(line, *node, "recovery points").with("", texts.join(","))
         }
         DiskLine::State {
             partition,

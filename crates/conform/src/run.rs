@@ -196,7 +196,10 @@ impl<'a> Run<'a, '_, '_> {
         match &block.content {
             Content::Process(ProcessCommand::Change(change, processes, rest)) if self.is_about_disks => {
                 let processes = self.follow_processes(block.line, *change, processes);
-                self.change(block, &ProcessCommand::Change(*change, processes, rest.clone()));
+                self.change(block, &ProcessCommand::Change(*change, processes.clone(), rest.clone()));
+                if *change == ProcessChange::Start {
+                    self.note_loaded_logs(&processes);
+                }
             }
             Content::Process(command) => self.change(block, command),
             Content::Relabel { node, from, to } => self.cluster.relabel(*node, from, to),

@@ -164,6 +164,21 @@ impl Run<'_, '_, '_> {
         remaining
     }
 
+    /// Notes where the logs of brokers end that have just started, and have fetched nothing yet.
+    pub(in crate::run) fn note_loaded_logs(&mut self, started: &[Process]) {
+        let world = self.cluster.world();
+        for node in world
+            .config()
+            .broker_ids()
+            .filter(|id| started.contains(&Process::Node(*id)))
+        {
+            for partition in world.config().hosted(node) {
+                let end = replica_log(world, node, partition).map(|log| ((node, partition), log.end()));
+                self.disks.loaded_ends.extend(end);
+            }
+        }
+    }
+
     /// Counts a difference for each broker that has ended by itself only in the model.
     pub(in crate::run) fn report_unexpected_ends(&mut self, line: usize) {
         let running = self.disks.running.clone();

@@ -51,6 +51,12 @@ impl Run<'_, '_, '_> {
             let mut truncations = self.cluster.truncations(node).into_iter();
             let has = truncations.any(|(of, to)| of == name && to.0 == i64::from(offset));
             (format!("has truncated to {offset}"), has)
+        } else if let Some(offset) = number(", truncating to offset ").filter(|_| text.contains("Corruption found")) {
+            let end = self.disks.loaded_ends.get(&(node, partition));
+            (
+                format!("was recovered up to {offset}"),
+                end.is_some_and(|end| end.0 == offset),
+            )
         } else if let Some(offset) = number("Incremented log start offset to ") {
             (format!("starts at {offset}"), log.start().0 == offset)
         } else if let Some(offset) = number(" offset ").filter(|_| text.contains("Found invalid messages during fetch"))
@@ -74,7 +80,7 @@ impl Run<'_, '_, '_> {
 
     /// Returns what a line states about a log directory, and whether that holds in the model.
     fn directory_statement(&self, line: usize, node: NodeId, text: &str) -> Option<(Row, String, bool)> {
-        let phrases = [" logs from ", "Stopping serving replicas in dir "];
+        let phrases = [" logs from ", "Stopping serving replicas in dir ", "all log dirs in "];
         let name = file_name(phrases.iter().find_map(|phrase| word_after(text, phrase))?);
         let index = self.cluster.directory_index(node, name).ok()?;
         let had_marker = self.disks.markers.get(&(node, index));
@@ -82,7 +88,7 @@ impl Run<'_, '_, '_> {
             ("had its marker", had_marker == Some(&true))
         } else if text.contains("since no clean shutdown file was found") {
             ("had no marker", had_marker == Some(&false))
-        } else if text.contains("because the log directory has failed") {
+        } else if text.contains("because the log directory has failed") || text.contains(" have failed") {
             (
                 "is offline",
                 self.cluster.directory(node, index).is_some_and(|own| own.is_offline),

@@ -28,6 +28,8 @@ pub(super) struct DiskMemory {
     running: BTreeSet<NodeId>,
     /// Whether each directory had its marker at the last start of its broker.
     markers: BTreeMap<(NodeId, DirectoryIndex), bool>,
+    /// The end offset of each log after the last start of its broker.
+    loaded_ends: BTreeMap<(NodeId, Partition), Offset>,
     /// The replicas whose directory the recording has shown. That of any other depends on the topics that it leaves out.
     placed: BTreeSet<(NodeId, Partition)>,
     /// The sizes of the directories that have a file system of their own.

@@ -66,6 +66,11 @@ impl Run<'_, '_, '_> {
                 let directory = cluster.directory(*node, cluster.directory_index(*node, directory)?);
                 *bytes = u64::from(!directory.is_some_and(|own| own.is_full));
             }
+            DiskLine::RecoveryPoints(node, offsets) => {
+                let partitions = cluster.world().config().all_partitions();
+                let logs = partitions.filter_map(|partition| cluster.openable_log(*node, partition));
+                *offsets = logs.map(|log| log.recovery_base().0).collect();
+            }
             _ => return Err(NotModelled("this line is not compared".to_owned())),
         }
         Ok(content)

@@ -63,6 +63,8 @@ pub enum DiskLine {
         directory: String,
         bytes: u64,
     },
+    /// `@ node 1 recovery points: 20`: the different offsets in its `recovery-point-offset-checkpoint`, in order.
+    RecoveryPoints(NodeId, Vec<u32>),
     /// `@ t-0 leader 1 isr [1] elr [2] last-known []`
     State {
         partition: TopicPartition,

@@ -98,6 +98,11 @@ fn on_nodes(nodes: Vec<NodeId>, words: &[&str]) -> Option<DiskLine> {
             directory: (*directory).to_owned(),
             bytes: bytes.parse().ok()?,
         },
+        (&[node], ["recovery", "points:", offsets @ ..], _) => {
+            let words = offsets.iter().flat_map(|word| word.split(','));
+            let offsets = words.filter(|word| !word.is_empty()).map(|word| word.parse().ok());
+            DiskLine::RecoveryPoints(node, offsets.collect::<Option<_>>()?)
+        }
         ([_, ..], [partition, rest @ ..], _) => DiskLine::Folders {
             partition: partition.parse().ok()?,
             folders: folders::folders(&rest.join(" "))?,
