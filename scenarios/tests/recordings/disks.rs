@@ -121,6 +121,14 @@ fn only_what_is_read_through_a_wrong_index_is_not_modelled() {
 }
 
 #[test]
+fn a_line_about_a_replica_that_does_not_exist_is_not_understood() {
+    for experiment in ["directory-dropped", "last-leader"] {
+        let report = report(experiment, &disk_text(experiment).replace("1:2:3", "2:3"));
+        assert!(!report.not_understood.is_empty(), "{experiment}");
+    }
+}
+
+#[test]
 fn every_line_is_parsed_and_no_change_of_a_line_makes_the_parser_panic() {
     const PIECES: [&str; 16] = [
         " ",

@@ -32,6 +32,7 @@ impl RecordedCluster<'_, '_> {
         let events = match (below, below.first().and_then(|name| name.parse().ok())) {
             ([_, file @ ..], Some(name)) => {
                 let partition = self.partition(&name)?;
+                replica_log(self.world(), node, partition).ok_or_else(|| NotModelled(format!("there is no {path}")))?;
                 let faults = self.replica_faults(node, partition, file, change).ok_or_else(unknown)?;
                 let event = |fault| DiskEvent::Replica(partition, fault);
                 faults.into_iter().map(event).collect()
@@ -133,7 +134,8 @@ impl RecordedCluster<'_, '_> {
     pub(crate) fn establish_place(&mut self, node: NodeId, partition: Partition, index: DirectoryIndex) -> bool {
         let is_there = |cluster: &Self| cluster.place(node, partition) == Some(index);
         let limit = self.time() + MOVE_PATIENCE;
-        if !is_there(self) && self.command_log(node, partition, LogCommand::Move(index)) {
+        let is_hosted = replica_log(self.world(), node, partition).is_some();
+        if is_hosted && !is_there(self) && self.command_log(node, partition, LogCommand::Move(index)) {
             while !is_there(self) && self.time() < limit {
                 let next_check = self.time() + MOVE_CHECK;
                 self.advance_to(next_check);
