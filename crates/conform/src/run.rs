@@ -4,6 +4,7 @@
 //! recording, all later steps are delayed by the same time.
 
 mod clients;
+mod disk_memory;
 mod disks;
 mod members;
 mod readings;
@@ -50,7 +51,7 @@ pub fn conform(file: &str, recording: &Recording, only: &Kinds, cluster: &mut Si
         lingering: Vec::new(),
         jobs: BTreeMap::new(),
         is_about_disks: has_disk_lines(recording),
-        disks: disks::DiskMemory::default(),
+        disks: disk_memory::DiskMemory::default(),
     };
     // The first call starts the collection.
     run.cluster.applications_mut().callbacks();
@@ -164,7 +165,7 @@ struct Run<'a, 'c, 'b> {
     jobs: BTreeMap<u32, (usize, &'a ToolRun)>,
     /// Whether the recording is about damaged disks. Such a recording is an excerpt, and leaves more free.
     is_about_disks: bool,
-    disks: disks::DiskMemory,
+    disks: disk_memory::DiskMemory,
 }
 
 impl<'a> Run<'a, '_, '_> {

@@ -164,7 +164,6 @@ fn directory_change(index: DirectoryIndex, below: &[&str], change: FileChange) -
         ([], FileChange::Repair) => DirectoryChange::Repair,
         ([], FileChange::Fill) => DirectoryChange::Fill,
         (["filler"], FileChange::Remove) => DirectoryChange::Free,
-        // Kafka takes a marker that it cannot parse for one without a broker epoch, which the model does not have.
         ([".kafka_cleanshutdown"], FileChange::Remove) => DirectoryChange::RemoveMarker,
         (_, FileChange::Remove) => DirectoryChange::RemoveCheckpoint(checkpoint?),
         (_, FileChange::Zero) => DirectoryChange::SpoilCheckpoint(checkpoint?),

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use models::message::Code;
 use models::replication::Reader;
 use models::state::directories::{Condition, LogDirectories, LogDirectory};
 use models::state::log::{FileEntry, Log, SegmentFile};
@@ -177,7 +178,7 @@ impl RecordedCluster<'_, '_> {
                 .iter()
                 .map(|record| self.numbered(*record, false))
                 .collect()),
-            Err(models::message::Code::OffsetOutOfRange) => Err("OffsetOutOfRangeException"),
+            Err(Code::OffsetOutOfRange) => Err("OffsetOutOfRangeException"),
             Err(_) if meets_header => Err("CorruptRecordException"),
             Err(_) => Err("KafkaException"),
         }
@@ -185,8 +186,9 @@ impl RecordedCluster<'_, '_> {
 
     /// Fetches once as librdkafka does by default, which checks no checksum (rule 3).
     fn fetch_unchecked(&self, log: &Log, position: Offset) -> Result<Vec<NumberedRecord>, &'static str> {
-        let uncommitted = |batch: &models::terms::Batch| batch.base >= log.high_watermark();
-        let committed = log.read_from(position).partition_point(|batch| !uncommitted(batch));
+        let committed = log
+            .read_from(position)
+            .partition_point(|batch| batch.base < log.high_watermark());
         let slice = log.read_slice(position, committed).map_err(|_| "CORRUPT_MESSAGE")?;
         let (mut records, mut next) = (Vec::new(), position);
         for (at, batch) in slice.batches.iter().enumerate() {

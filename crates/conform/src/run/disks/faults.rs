@@ -5,11 +5,11 @@ use sim_cluster::state::replica_log;
 use sim_cluster::{NotModelled, ProcessChange};
 use sim_formats::recording::{Content, DiskLine, FileChange, NodeId, NodePath, Process, TopicPartition};
 
-use super::WrongIndex;
 use super::clients::RECORD_BYTES;
 use crate::cells::{Kind, Thing};
 use crate::disk_rows::{ENDED_BY_ITSELF, life_row};
 use crate::run::Run;
+use crate::run::disk_memory::WrongIndex;
 use crate::tally::Touched;
 
 /// The reason for everything that depends on an index with wrong entries.
@@ -69,11 +69,11 @@ impl Run<'_, '_, '_> {
             let others = brokers.iter().filter(|id| **id != wrong.node);
             others.filter_map(log_of).any(|log| log.end() < wrong.end)
         };
-        let (needed, others) = std::mem::take(&mut self.disks.wrong_indexes)
+        let (needed, others): (Vec<_>, _) = std::mem::take(&mut self.disks.wrong_indexes)
             .into_iter()
             .partition(is_needed);
         self.disks.wrong_indexes = others;
-        for WrongIndex { name, .. } in Vec::into_iter(needed) {
+        for WrongIndex { name, .. } in needed {
             let touched = Touched::Things(vec![Thing::Topic(name.topic)]);
             self.tally.refuse(line, WRONG_INDEX, Vec::new(), &touched);
         }

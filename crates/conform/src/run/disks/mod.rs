@@ -5,45 +5,13 @@ mod faults;
 mod log_lines;
 mod readings;
 
-use std::collections::{BTreeMap, BTreeSet};
-
-use models::terms::disks::DirectoryIndex;
-use models::terms::ids::{Offset, Partition};
-use sim_cluster::{NotModelled, Ticket};
-use sim_formats::recording::{Block, DiskLine, NodeId, TopicPartition};
+use sim_cluster::NotModelled;
+use sim_formats::recording::{Block, DiskLine};
 
 use super::Run;
 use crate::cells::Thing;
 use crate::disk_rows::disk_rows;
 use crate::tally::Touched;
-
-/// What a run remembers for the later lines about disks.
-#[derive(Default)]
-pub(super) struct DiskMemory {
-    /// The records that were sent without a wait, by their numbers.
-    sent: BTreeMap<(TopicPartition, u32), Ticket>,
-    /// The numbers of the records that the model has acknowledged.
-    acknowledged: BTreeMap<TopicPartition, BTreeSet<u32>>,
-    /// The brokers that run in the recording.
-    running: BTreeSet<NodeId>,
-    /// Whether each directory had its marker at the last start of its broker.
-    markers: BTreeMap<(NodeId, DirectoryIndex), bool>,
-    /// The end offset of each log after the last start of its broker.
-    loaded_ends: BTreeMap<(NodeId, Partition), Offset>,
-    /// The replicas whose directory the recording has shown. That of any other depends on the topics that it leaves out.
-    placed: BTreeSet<(NodeId, Partition)>,
-    /// The sizes of the directories that have a file system of their own.
-    sizes: BTreeMap<(NodeId, DirectoryIndex), u64>,
-    wrong_indexes: Vec<WrongIndex>,
-}
-
-/// An index with wrong entries, which the model does not have.
-struct WrongIndex {
-    node: NodeId,
-    name: TopicPartition,
-    /// The base offset of the next segment.
-    end: Offset,
-}
 
 impl Run<'_, '_, '_> {
     /// Performs a line at its time, and compares its cells.
