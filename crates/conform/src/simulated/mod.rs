@@ -3,6 +3,8 @@
 mod build;
 mod configuration;
 mod delays;
+mod file_faults;
+mod files;
 mod metadata_records;
 mod metadata_requests;
 mod observations;
@@ -19,11 +21,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::{Deref, DerefMut};
 
 use models::library::producer::DRAW;
-use models::terms::ids::{BrokerId, ClientId, Node};
+use models::terms::actions::Timer;
+use models::terms::ids::{BrokerId, ClientId, Node, RecordId};
 use models::world::clock;
 use models::{Kafka, World, latency};
 use sim_cluster::{
-    Choices, Cluster, ClusterSettings, ClusterTemplate, Goal, NotModelled, Observer, SettingsWait, Ticket, Timeouts,
+    Admit, Choices, Cluster, ClusterSettings, ClusterTemplate, Goal, NotModelled, Observer, SettingsWait, Ticket,
+    Timeouts,
 };
 use sim_core::{Action, Instant, Offer, Op, Span, Timed};
 use sim_formats::build::ClusterSetup;
@@ -94,6 +98,8 @@ pub struct RecordingGuide {
     votes: Votes,
     /// How often each server of the ensemble ended.
     servers_ended: BTreeMap<u32, usize>,
+    /// The number in the value of each record of a recording about disks: 7 for `m007`.
+    numbers: BTreeMap<RecordId, u32>,
 }
 
 impl RecordingGuide {
@@ -123,6 +129,22 @@ impl<'b> Choices<'b> for RecordingGuide {
         let (delays, blueprint) = (&mut self.delays, &self.blueprint);
         let mut delay =
             |timed: &Timed<'b, Kafka>, action: &Action<Kafka>| delays.delay(&Moment { timed, blueprint }, action);
+        clock::advance(timed, limit, &mut answers, &mut delay)
+    }
+
+    /// A recording has the times of fetches, but not those of a move between directories, which follows its throttle.
+    fn advance_admitted(
+        &mut self,
+        timed: &mut Timed<'b, Kafka>,
+        limit: Instant,
+        admit: &mut Admit<'_, 'b>,
+    ) -> Option<Action<Kafka>> {
+        let mut answers = self.answers(timed);
+        let (delays, blueprint) = (&mut self.delays, &self.blueprint);
+        let mut delay = |timed: &Timed<'b, Kafka>, action: &Action<Kafka>| match action {
+            Action::Fire(_, Timer::CopyLog(_)) => admit(timed, action).delay(),
+            _ => delays.delay(&Moment { timed, blueprint }, action),
+        };
         clock::advance(timed, limit, &mut answers, &mut delay)
     }
 
@@ -199,6 +221,7 @@ impl<'b> Observer<'b> for RecordingGuide {
         if timed.scratch.choices.iter().any(|choice| choice.what == DRAW) && self.recorded_partition.take().is_some() {
             self.delays.hints.count();
         }
+        self.observations.now = Span::from_us(timed.now().as_us());
         let (blueprint, delays) = (&self.blueprint, &mut self.delays);
         for (_, op) in &timed.scratch.ops {
             if let Op::Record(node, fact) = op
@@ -215,6 +238,13 @@ impl<'b> Observer<'b> for RecordingGuide {
             self.observations.updated(blueprint, delays, timed);
             delays.elected(&timed.world);
         }
+    }
+
+    fn on_record(&mut self, record: RecordId, text: &str) {
+        let number = text
+            .strip_prefix('m')
+            .and_then(|rest| rest.split_once(' ')?.0.parse().ok());
+        self.numbers.extend(number.map(|number| (record, number)));
     }
 
     fn on_producer_chosen(&mut self, client: ClientId) {
@@ -256,15 +286,24 @@ impl<'b> ClusterTemplate<'b> for Blueprint {
             foreign_nodes: BTreeSet::new(),
             votes: Votes::default(),
             servers_ended: BTreeMap::new(),
+            numbers: BTreeMap::new(),
         };
         let edition = edition(&blueprint.head);
         // The recorder starts each broker with this setting, unless the head has another value.
         let no_delay = ("group.initial.rebalance.delay.ms".to_owned(), "0".to_owned());
-        let configs = ClusterConfigs::new(
+        let mut configs = ClusterConfigs::new(
             edition,
             [no_delay].iter().chain(&blueprint.head.settings).cloned().collect(),
         );
-        let settings = ClusterSettings::new(configs, edition, folder);
+        if let Some(min_isr) = blueprint.controller_min_isr {
+            configs = configs.with_controller_min_isr(min_isr);
+        }
+        let mut settings = ClusterSettings::new(configs, edition, folder);
+        if let Some(names) = blueprint.scenario.settings.get("log.dirs").map(ToString::to_string) {
+            for id in &blueprint.head.brokers {
+                settings.name_log_directories(*id, names.split(',').map(|name| format!("n{id}/{name}")).collect());
+            }
+        }
         let timeouts = Timeouts {
             timeout: match blueprint.config().has_quorum() {
                 true => COMMIT_TIMEOUT,
@@ -275,7 +314,6 @@ impl<'b> ClusterTemplate<'b> for Blueprint {
         };
         let timed = Timed::new(World::new(blueprint.config()), 0, latency);
         let mut cluster = Cluster::assemble(timed, guide, settings, timeouts);
-        cluster.log_manager().add_folders(&blueprint.folders);
         for node in blueprint.head.brokers.iter().chain(&blueprint.head.controllers) {
             cluster.processes_mut().mark_blank(*node);
         }
