@@ -229,7 +229,7 @@ pub(super) fn describe_topics(
                 .with_is_internal(is_internal(name));
             response.topics.push(topic.with_partitions(rows));
         }
-        if let Some((number, _)) = next {
+        if let Some((number, ..)) = next {
             response.next_cursor = Some(
                 Cursor::default()
                     .with_topic_name(text(name).into())
