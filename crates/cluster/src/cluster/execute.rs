@@ -3,7 +3,7 @@
 use sim_core::Span;
 use sim_tools::command::Command;
 use sim_tools::command::client::ClientCommand;
-use sim_tools::command::inspect::Target;
+use sim_tools::command::inspect::{Inspect, Target};
 use sim_tools::command::tools::kcat::Mode;
 use sim_tools::command::tools::{Tool, ToolCall};
 use sim_tools::coverage::{Owner, gap};
@@ -82,7 +82,7 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
             Command::Tool(call) => return self.apply_tool(call, origin),
             Command::Process(command) => processes::change_processes(self, command)?,
             Command::Ls(ls) => self.log_manager().ls(ls)?,
-            Command::Inspect(inspect) => self.inspect(&inspect.target)?,
+            Command::Inspect(inspect) => self.inspect(inspect)?,
             Command::Wait(span) => clients::sleep(self, *span),
             Command::Client(ClientCommand::Produce(produce)) => clients::produce_batches(self, produce)?,
             Command::Client(ClientCommand::Consume(partition, isolation)) => {
@@ -215,17 +215,17 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
     }
 
     /// Executes a command that only shows something.
-    fn inspect(&mut self, target: &Target) -> Result<ToolOutput, NotModelled> {
+    fn inspect(&mut self, Inspect { words, target }: &Inspect) -> Result<ToolOutput, NotModelled> {
         let Simulation {
             core, files, processes, ..
         } = &mut self.simulation;
         match target {
             Target::Containers(flags) => operator::list_containers(core, flags).map_err(NotModelled),
-            Target::File(directory, file) => {
-                files
-                    .manager(core)
-                    .data_file(directory, *file, !processes.is_blank(directory.broker))
-            }
+            Target::File(directory, file) => files.manager(core).data_file(
+                (directory, &words.args.concat()),
+                *file,
+                !processes.is_blank(directory.broker),
+            ),
             Target::Children(path) => operator::read_znode(core, path, |tree, path| {
                 operator::znode_children(core.world(), tree, path)
             }),

@@ -10,6 +10,7 @@ use crate::state::{life, log};
 
 /// One of the folders that a partition can have on a broker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum FolderKind {
     /// The folder of the replica.
     Current,

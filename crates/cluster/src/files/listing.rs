@@ -2,14 +2,14 @@
 
 use models::replication::segments::{Segment, StoredBatch};
 use models::state::log::TextFile;
-use models::terms::disks::DirectoryIndex;
+use models::terms::disks::{CheckpointFile, DirectoryIndex};
 use models::terms::ids::{BrokerId, Partition};
 use sim_formats::names::{name, partition};
 use sim_formats::recording::{Batch, BatchKind, LeaderEpoch, LogRecord, Offset, shorten};
 use sim_tools::command::files::{Directory, LogFile, Ls, SegmentPath};
 use sim_tools::command::inspect::DataFile;
 use sim_tools::command::tools::nodes::DumpLog;
-use sim_tools::tools::dump_log::{Index, dump, dump_index, without_horizons};
+use sim_tools::tools::dump_log::{Index, dump_damaged, dump_index, without_horizons};
 use sim_tools::tools::files::{File, list};
 use sim_tools::tools::release::Release;
 use sim_tools::tools::{ControlPlane, ToolOutput, TopicId, TopicPartition};
@@ -17,7 +17,7 @@ use sim_tools::tools::{ControlPlane, ToolOutput, TopicId, TopicPartition};
 use super::folders::{Folder, FolderKind};
 use super::segments::LogManager;
 use crate::execution::NotModelled;
-use crate::state::replica_log;
+use crate::state::{life, replica_log};
 use crate::view::CLUSTER_ID;
 
 /// The files of a log directory that belong to no partition.
@@ -31,6 +31,22 @@ const CHECKPOINTS: [&str; 5] = [
 
 /// The size of `partition.metadata`: a version and a topic id.
 const METADATA: u64 = 43;
+
+/// The number of a topic id that no topic has.
+const FOREIGN_TOPIC: u32 = 1 << 20;
+
+/// The content of a text file.
+enum Content {
+    Lines(Vec<String>),
+    Malformed,
+}
+
+impl Content {
+    /// Returns a checkpoint file: its version, the number of its rows, and the rows.
+    fn checkpoint(rows: Vec<String>) -> Self {
+        Self::Lines([vec!["0".to_owned(), rows.len().to_string()], rows].concat())
+    }
+}
 
 impl LogManager<'_, '_> {
     /// `ls`
@@ -47,52 +63,112 @@ impl LogManager<'_, '_> {
     /// Kafka's comment lines.
     pub(crate) fn data_file(
         &mut self,
-        at: &Directory,
+        (at, path): (&Directory, &str),
         file: DataFile,
         is_formatted: bool,
     ) -> Result<ToolOutput, NotModelled> {
-        let (id, config) = (at.broker, self.core.world().config());
-        let place = at.partition.as_ref().and_then(|name| partition(config, name));
-        let folder = place.and_then(|place| Some((place, self.folder(id, place, FolderKind::Current)?.log)));
-        let checkpoint = |rows: Vec<String>| [vec!["0".to_owned(), rows.len().to_string()], rows].concat();
-        let lines = match (file, &at.partition, folder) {
-            (DataFile::LeaderEpochs, _, Some((_, log))) => checkpoint(
-                log.epochs()
-                    .iter()
-                    .map(|(epoch, start)| format!("{} {}", epoch.0, start.0))
-                    .collect(),
-            ),
-            (DataFile::PartitionMetadata, _, Some((place, _))) => {
-                let topic = TopicId::from_index(u32::from(config.placed(place).topic.0));
-                vec!["version: 0".to_owned(), format!("topic_id: {topic}")]
+        let content = match &at.partition {
+            Some(name) => self.replica_file(at.broker, name, path, file),
+            None => self.directory_file(at.broker, path, file, is_formatted),
+        };
+        let id = at.broker;
+        match content {
+            Some(Content::Lines(lines)) => Ok(ToolOutput::success(lines)),
+            Some(Content::Malformed) => Err(NotModelled(format!(
+                "this file of broker {id} is malformed, and its bytes are not modelled"
+            ))),
+            None => Err(NotModelled(format!("broker {id} has no such file"))),
+        }
+    }
+
+    /// Returns a text file in the folder of a partition, if it exists.
+    fn replica_file(&mut self, id: BrokerId, of: &TopicPartition, path: &str, file: DataFile) -> Option<Content> {
+        let config = self.core.world().config();
+        let place = partition(config, of)?;
+        let log = self.folder_at(id, place, path)?.log;
+        let state = match file {
+            DataFile::LeaderEpochs => log.epoch_file(),
+            DataFile::PartitionMetadata => log.topic_id_file(),
+            _ => return None,
+        };
+        Some(match state {
+            TextFile::Missing => return None,
+            TextFile::Malformed => Content::Malformed,
+            _ if file == DataFile::LeaderEpochs => {
+                let epochs = log.epochs().iter();
+                Content::checkpoint(
+                    epochs
+                        .map(|(epoch, start)| format!("{} {}", epoch.0, start.0))
+                        .collect(),
+                )
             }
-            (
-                DataFile::HighWatermarks
-                | DataFile::RecoveryPoints
-                | DataFile::LogStartOffsets
-                | DataFile::CleanerOffsets,
-                None,
-                _,
-            ) => checkpoint(
-                config
-                    .hosted(id)
-                    .filter_map(|place| self.checkpoint_row(id, place, file))
-                    .collect(),
-            ),
-            (DataFile::MetaProperties, None, _) if is_formatted => {
+            _ => {
+                let own = u32::from(config.placed(place).topic.0);
+                let topic = TopicId::from_index(if state == TextFile::Foreign { FOREIGN_TOPIC } else { own });
+                Content::Lines(vec!["version: 0".to_owned(), format!("topic_id: {topic}")])
+            }
+        })
+    }
+
+    /// Returns a text file of a log directory, if it exists. A path that names none of several gets the rows of all.
+    fn directory_file(&mut self, id: BrokerId, path: &str, file: DataFile, is_formatted: bool) -> Option<Content> {
+        let directory = self.directory_at(id, path);
+        let state = self.directory_state(id, directory.unwrap_or_default());
+        let is_named = |checkpoint: &CheckpointFile| path.ends_with(checkpoint.name());
+        if state.is_some_and(|own| own.id.is_none() || own.missing.iter().any(is_named)) {
+            return None;
+        }
+        if state.is_some_and(|own| own.malformed.iter().any(is_named)) {
+            return Some(Content::Malformed);
+        }
+        Some(match file {
+            DataFile::LeaderEpochs | DataFile::PartitionMetadata => return None,
+            DataFile::CleanShutdown => Content::Lines(vec![self.marker(id, directory.unwrap_or_default())?]),
+            DataFile::MetaProperties if !is_formatted => return None,
+            DataFile::MetaProperties => {
                 let (version, key) = match self.core.settings.release().control_plane() {
                     ControlPlane::Kraft => (1, "node.id"),
                     ControlPlane::ZooKeeper => (0, "broker.id"),
                 };
-                vec![
+                Content::Lines(vec![
                     format!("{key}={id}"),
                     format!("version={version}"),
                     format!("cluster.id={CLUSTER_ID}"),
-                ]
+                ])
             }
-            _ => return Err(NotModelled(format!("broker {id} has no such file"))),
-        };
-        Ok(ToolOutput::success(lines))
+            DataFile::HighWatermarks
+            | DataFile::RecoveryPoints
+            | DataFile::LogStartOffsets
+            | DataFile::CleanerOffsets => {
+                let mut folders = self.folders(id);
+                folders.retain(|(_, kind, at)| *kind == FolderKind::Current && directory.is_none_or(|own| own == *at));
+                let rows = folders
+                    .into_iter()
+                    .filter_map(|(place, ..)| self.checkpoint_row(id, place, file));
+                Content::checkpoint(rows.collect())
+            }
+        })
+    }
+
+    /// Returns the content of `.kafka_cleanshutdown`, if a directory has that file. It has the broker epoch since 3.7 (KIP-966).
+    fn marker(&self, id: BrokerId, directory: DirectoryIndex) -> Option<String> {
+        let life = life(self.core.world(), id);
+        let epoch = match self.directory_state(id, directory) {
+            Some(own) => own.marker,
+            None => life.clean_marker.filter(|_| !life.is_up()),
+        }?;
+        Some(match self.core.settings.version() >= (3, 7) {
+            true => format!(r#"{{"version":0,"brokerEpoch":{}}}"#, epoch.0),
+            false => String::new(),
+        })
+    }
+
+    /// Returns the folder of a partition that a path names, unless the path leads to another log directory.
+    fn folder_at(&mut self, id: BrokerId, place: Partition, path: &str) -> Option<Folder> {
+        let kind = FolderKind::of(path);
+        let found = self.directory_of_folder(id, place, kind)?;
+        let is_elsewhere = self.directory_at(id, path).is_some_and(|named| named != found);
+        self.folder(id, place, kind).filter(|_| !is_elsewhere)
     }
 
     /// Returns the row of a replica in a checkpoint file, if it has one.
@@ -126,6 +202,9 @@ impl LogManager<'_, '_> {
             let missing = || NotModelled(format!("broker {} has no file {}", segment.broker, segment.path));
             let dumped = self.dump_file(segment, flags.print_data_log).ok_or_else(missing)?;
             output.stdout.extend(dumped.stdout);
+            if dumped.exit_code != 0 {
+                return Ok(ToolOutput::failure(output.stdout, dumped.stderr));
+            }
         }
         Ok(output)
     }
@@ -153,15 +232,11 @@ impl LogManager<'_, '_> {
 
     /// `ls` of a log directory of a broker, or of the folder of a partition in it. Returns `None` if it does not exist.
     fn list_files(&mut self, id: BrokerId, path: &str, of: Option<&TopicPartition>) -> Option<Vec<File>> {
-        let directory = self.directory_at(id, path);
         let Some(of) = of else {
-            return Some(self.list_directory(id, directory));
+            return Some(self.list_directory(id, self.directory_at(id, path)));
         };
-        let (place, kind) = (partition(self.core.world().config(), of)?, FolderKind::of(path));
-        let found = self.directory_of_folder(id, place, kind);
-        let folder = self
-            .folder(id, place, kind)
-            .filter(|_| directory.is_none() || directory == found)?;
+        let place = partition(self.core.world().config(), of)?;
+        let folder = self.folder_at(id, place, path)?;
         let mut files = self.files_in(&folder, place);
         if folder.log.epoch_file() != TextFile::Missing {
             // The version and the number of entries, then an entry for each epoch.
@@ -191,9 +266,10 @@ impl LogManager<'_, '_> {
         let folders = hosted.map(|(place, kind, _)| File::folder(format!("{}{}", name(config, place), kind.suffix())));
         let is_missing = |name: &str| state.is_some_and(|own| own.missing.iter().any(|file| file.name() == name));
         let files = CHECKPOINTS.iter().filter(|name| !is_missing(name));
-        folders
-            .chain(files.map(|name| File::new((*name).to_owned(), 0)))
-            .collect()
+        let files = files.map(|name| File::new((*name).to_owned(), 0));
+        let marker = self.marker(id, directory);
+        let marker = marker.map(|text| File::new(".kafka_cleanshutdown".to_owned(), text.len() as u64));
+        folders.chain(files).chain(marker).collect()
     }
 
     /// Returns the dump of a file of a replica, if it exists.
@@ -205,12 +281,15 @@ impl LogManager<'_, '_> {
         let place = partition(self.core.world().config(), of)?;
         let names_file = self.core.settings.release().release() >= Release::V4_3;
         let has_horizons = self.core.settings.version() >= (3, 2);
-        let folder = self.folder(node, place, FolderKind::of(path))?;
+        let folder = self.folder_at(node, place, path)?;
         let segments = folder.files.segments();
         let at = segments.iter().position(|segment| segment.base() == file.base)?;
+        let layout = &folder.layouts[at];
+        let dumped = || dump_damaged(path, &segments[at], with_data, &|place| layout.batches[place].damage);
         Some(match file.index {
-            None if !has_horizons => without_horizons(dump(path, &segments[at], with_data)),
-            None => dump(path, &segments[at], with_data),
+            None if !has_horizons => without_horizons(dumped()),
+            None => dumped(),
+            Some(Index::Offsets) if !layout.has_index => return None,
             Some(index) => dump_index((path, names_file), &segments[at], index, at + 1 == segments.len()),
         })
     }

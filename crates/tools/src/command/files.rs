@@ -36,6 +36,12 @@ impl Directory {
         let is_partition =
             |name: &TopicPartition| !PROCESSES.contains(&name.topic.as_str()) || nodes.broker(parent).is_some();
         let is_log_dir = nodes.depth_in_log_dir(path) == Some(0) || nodes.called(path).is_some();
+        // The copy of a move and a stray folder have an id behind the name of their partition.
+        let is_renamed = last.ends_with("-future") || last.ends_with("-stray");
+        let last = last
+            .rsplit_once('.')
+            .filter(|_| is_renamed)
+            .map_or(last, |(name, _)| name);
         let partition = last.parse().ok().filter(|name| !is_log_dir && is_partition(name));
         let named = nodes.broker(if partition.is_some() { parent } else { path });
         let broker = owner(path)
@@ -127,6 +133,7 @@ pub(super) fn ls(words: &Words, context: &Context<'_>) -> Result<Ls, String> {
         form: ListFormat {
             long: has('l') || words.program == "ll",
             human: has('h'),
+            all: has('a') || has('A'),
         },
     })
 }
@@ -139,6 +146,7 @@ impl fmt::Display for Ls {
             (false, true) => "-h ",
             (false, false) => "",
         };
-        write!(f, "ls {flags}{}", quoted(&self.path))
+        let all = if self.form.all { "-a " } else { "" };
+        write!(f, "ls {all}{flags}{}", quoted(&self.path))
     }
 }

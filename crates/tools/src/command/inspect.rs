@@ -80,6 +80,7 @@ pub enum DataFile {
     RecoveryPoints,
     LogStartOffsets,
     CleanerOffsets,
+    CleanShutdown,
 }
 
 impl DataFile {
@@ -92,6 +93,7 @@ impl DataFile {
             "recovery-point-offset-checkpoint" => Self::RecoveryPoints,
             "log-start-offset-checkpoint" => Self::LogStartOffsets,
             "cleaner-offset-checkpoint" => Self::CleanerOffsets,
+            ".kafka_cleanshutdown" => Self::CleanShutdown,
             "meta.properties" => Self::MetaProperties,
             _ => return None,
         })

@@ -1,6 +1,7 @@
 //! The output of `kafka-dump-log`, as recorded in `transactions-combined-4.3` and `segments-combined-3.9`.
 
 use models::replication::segments::{MARKER, Segment, StoredBatch, StoredRecord};
+use models::terms::disks::Damage;
 
 use super::ToolOutput;
 
@@ -28,7 +29,7 @@ pub fn without_horizons(mut dump: ToolOutput) -> ToolOutput {
     dump
 }
 
-fn batch_line(batch: &StoredBatch, position: u64) -> String {
+fn batch_line(batch: &StoredBatch, position: u64, is_valid: bool) -> String {
     let count = if batch.ends.is_some() { 1 } else { batch.records.len() };
     let (id, epoch) = producer(batch).map_or((-1, -1), |(id, epoch, _)| (i64::from(id), i64::from(epoch)));
     let first = first_sequence(batch);
@@ -40,7 +41,7 @@ fn batch_line(batch: &StoredBatch, position: u64) -> String {
     format!(
         "baseOffset: {} lastOffset: {} count: {count} baseSequence: {first} lastSequence: {last} producerId: {id} \
          producerEpoch: {epoch} partitionLeaderEpoch: {} isTransactional: {} isControl: {} deleteHorizonMs: {horizon} \
-         position: {position} CreateTime: {} size: {} magic: 2 compresscodec: none crc: 0 isvalid: true",
+         position: {position} CreateTime: {} size: {} magic: 2 compresscodec: none crc: 0 isvalid: {is_valid}",
         batch.base,
         batch.last,
         batch.epoch,
@@ -82,16 +83,50 @@ fn record_lines(batch: &StoredBatch) -> Vec<String> {
 
 /// Returns the dump of the log file of a segment. `with_data` is `--print-data-log`.
 pub fn dump(file: &str, segment: &Segment, with_data: bool) -> ToolOutput {
+    dump_damaged(file, segment, with_data, &|_| None)
+}
+
+/// Does the same for a file with damage. `damage_of` gets the place of a batch in the file. From Kafka's source,
+/// `DumpLogSegments.dumpLog`.
+pub fn dump_damaged(
+    file: &str,
+    segment: &Segment,
+    with_data: bool,
+    damage_of: &dyn Fn(usize) -> Option<Damage>,
+) -> ToolOutput {
     let mut lines = vec![
         format!("Dumping {file}"),
         format!("Log starting offset: {}", segment.base()),
     ];
     let mut position = 0;
-    for batch in segment.batches() {
-        lines.push(batch_line(batch, position));
+    for (at, batch) in segment.batches().iter().enumerate() {
+        let mut batch = batch.clone();
+        match damage_of(at) {
+            Some(Damage::Header) => {
+                let error = format!(
+                    "Exception in thread \"main\" org.apache.kafka.common.errors.CorruptRecordException: Found record size 0 \
+                     smaller than minimum record overhead (14) in file {file}."
+                );
+                return ToolOutput::failure(lines, vec![error]);
+            }
+            Some(Damage::Torn) => {
+                let name = file.rsplit(['/', '\\']).next().unwrap_or(file);
+                let bytes = segment.size() - position - batch.bytes().div_ceil(2);
+                lines.push(format!("Found {bytes} invalid bytes at the end of {name}"));
+                break;
+            }
+            Some(Damage::Offset) => {
+                let raise = i64::from(Damage::OFFSET_RAISE);
+                (batch.base, batch.last) = (batch.base + raise, batch.last + raise);
+                batch.records.iter_mut().for_each(|record| record.offset += raise);
+            }
+            Some(Damage::Epoch) => batch.epoch += i32::from(Damage::EPOCH_RAISE),
+            Some(Damage::Body) | None => {}
+        }
+        lines.push(batch_line(&batch, position, damage_of(at) != Some(Damage::Body)));
         position += batch.bytes();
         if with_data {
-            lines.extend(record_lines(batch));
+            lines.extend(record_lines(&batch));
         }
     }
     ToolOutput::success(lines)

@@ -40,10 +40,13 @@ pub struct ListFormat {
     pub long: bool,
     /// `-h`
     pub human: bool,
+    /// `-a` or `-A`
+    pub all: bool,
 }
 
 /// Returns the output of `ls` at a time in milliseconds since the beginning.
 pub fn list(mut files: Vec<File>, form: ListFormat, now: i64) -> ToolOutput {
+    files.retain(|file| form.all || !file.name.starts_with('.'));
     files.sort_by(|one, other| one.name.cmp(&other.name));
     if !form.long {
         return ToolOutput::success(files.into_iter().map(|file| file.name).collect());
