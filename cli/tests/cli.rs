@@ -38,6 +38,7 @@ mod lag;
 mod layout;
 mod limits;
 mod live;
+mod log_files;
 mod look;
 mod losses;
 mod merge;
