@@ -88,6 +88,12 @@ pub fn apply_overrides(
         .rev()
         .find_map(|word| word.strip_prefix("preset="));
     let named = set_preset.or(settings.named_preset());
+    if named.is_some_and(|name| is_before_whole_batches(name, &scenario)) {
+        scenario
+            .switches
+            .entry(WHOLE_BATCHES.to_owned())
+            .or_insert("off".into());
+    }
     out.later_rules = named.and_then(|name| LaterRules::of(name, &scenario));
     if scenario == before {
         return Ok(scenario);
@@ -303,4 +309,14 @@ pub fn placement_warning(file: &str, scenario: &Scenario) -> Option<Diagnostic> 
 /// Returns the built-in scenario with this name, unless a file has the name.
 pub fn built_in(given: &str) -> Option<&'static Builtin> {
     builtin::find(given).filter(|_| !Path::new(given).is_file())
+}
+
+/// The switch of KIP-74.
+const WHOLE_BATCHES: &str = "first_batch_whole";
+
+/// Returns true for a release that lacks KIP-74, although its preset has it. Other later fixes are only named, but this one
+/// decides whether a setting of the user stops replication.
+fn is_before_whole_batches(release: &str, scenario: &Scenario) -> bool {
+    let later = LaterRules::of(release, scenario);
+    later.is_some_and(|rules| rules.fixes.iter().any(|fix| fix.switch == Some(WHOLE_BATCHES)))
 }

@@ -109,6 +109,6 @@ fn only_a_stopped_broker_has_the_marker_of_a_clean_shutdown() {
 
 #[test]
 fn each_replica_rolls_its_segments() {
-    let output = run(&(three_segments() + "ls kafka-2/t-0\n"), "");
+    let output = run(&(three_segments() + "ls kafka-2/t-0\n"), "--preset kraft-3.9");
     assert_in_order(&output, &["00.log", "03.log", "06.log"]);
 }

@@ -63,7 +63,7 @@ fn the_first_line_names_the_later_fixes_of_a_patch_release() {
     let folder = folder();
     let text = output(
         &folder,
-        "run oversized.sh --preset 0.10.0 --set replica.fetch.max.bytes=10000",
+        "run oversized.sh --preset 0.10.0 --set replica.fetch.max.bytes=10000 --set first_batch_whole=on",
     );
     assert_eq!(
         text.lines().next().unwrap(),
