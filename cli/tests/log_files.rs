@@ -43,7 +43,10 @@ fn a_follower_that_misses_a_tombstone_serves_the_deleted_key() {
 fn commands_that_only_look_change_nothing() {
     let looks = "ls -l kafka-1/t-0 > /dev/null\nls -l kafka-2/t-0 > /dev/null\n";
     let without_looks = |output: String| {
-        let lines = output.lines().filter(|line| !line.contains("ls -l"));
+        // The shell waits for a settled cluster before any command, and remarks on that.
+        let lines = output
+            .lines()
+            .filter(|line| !line.contains("ls -l") && !line.starts_with('#'));
         lines.map(str::to_owned).collect::<Vec<_>>()
     };
     let script = format!("{TOMBSTONE}ls -l kafka-1/t-0\nls -l kafka-2/t-0\n");
