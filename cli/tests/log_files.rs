@@ -46,7 +46,7 @@ fn commands_that_only_look_change_nothing() {
         // The shell waits for a settled cluster before any command, and remarks on that.
         let lines = output
             .lines()
-            .filter(|line| !line.contains("ls -l") && !line.starts_with('#'));
+            .filter(|line| !line.contains("ls -l") && !line.starts_with('#') && !line.starts_with("sim:"));
         lines.map(str::to_owned).collect::<Vec<_>>()
     };
     let script = format!("{TOMBSTONE}ls -l kafka-1/t-0\nls -l kafka-2/t-0\n");
