@@ -11,6 +11,7 @@ mod compare;
 mod contrast;
 mod crate_layers;
 mod damaged_files;
+mod damaged_logs;
 mod deployment;
 mod documented_commands;
 mod documented_pictures;

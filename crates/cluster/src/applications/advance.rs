@@ -213,6 +213,7 @@ impl<'c> ClientRuntime<'_, 'c> {
                 host.log(&format!("ends with {error}"));
                 host.call_back(format!("fails {error}"));
                 consumer.abandon(&mut host);
+                self.applications.last_received.insert(name.clone(), process.received);
             }
             self.applications.failures.insert(name, error);
         }

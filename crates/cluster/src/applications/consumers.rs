@@ -42,6 +42,7 @@ pub(crate) fn start_consumer(
     };
     let consumer = Consumer::new(effective, context.now());
     context.applications_mut().failures.remove(name);
+    context.applications_mut().last_received.remove(name);
     context
         .applications_mut()
         .consumers

@@ -80,6 +80,8 @@ pub struct Applications {
     pub(super) producers: BTreeMap<String, (Transactional, ProducerProcess)>,
     /// The errors that have ended consumers, by name.
     pub(super) failures: BTreeMap<String, String>,
+    /// The records that a failed consumer has read, and that its tool has not printed yet.
+    pub(super) last_received: BTreeMap<String, Vec<Received>>,
     /// The calls of rebalance listeners that were not taken yet, with the clients. `None` if they are not collected.
     pub(super) callbacks: Option<Vec<(String, String)>>,
     /// The purpose of each request of a consumer to its coordinator that has no result.
@@ -140,6 +142,9 @@ impl Applications {
 
     /// Returns the records that one consumer has read since the last call.
     pub fn take_received_by(&mut self, name: &str) -> Vec<Received> {
+        if let Some(records) = self.last_received.remove(name) {
+            return records;
+        }
         let consumer = self.consumers.get_mut(name);
         consumer
             .map(|one| std::mem::take(&mut one.process.received))
