@@ -11,7 +11,7 @@ use sim_formats::build::Refusal;
 use sim_formats::scenario::schema::{NodeId, Scenario};
 use sim_tools::command::Command;
 use sim_tools::command::client::{ACTIONS, ClientCommand};
-use sim_tools::command::process::{FAULTS, ProcessCommand, STORE, UPGRADE};
+use sim_tools::command::process::{FAULTS, FILES, ProcessCommand, STORE, UPGRADE};
 use sim_tools::command::tools::Tool;
 use sim_tools::tools::ToolOutput;
 use sim_tools::tools::logs::logs;
@@ -47,6 +47,7 @@ const OWN: [(&str, &str); 10] = [
 pub fn examples() -> impl Iterator<Item = (&'static str, &'static str)> {
     OWN.into_iter()
         .chain(FAULTS)
+        .chain(FILES)
         .chain([UPGRADE])
         .chain(STORE)
         .chain(ACTIONS)
@@ -62,7 +63,7 @@ fn help() -> Vec<String> {
     let others = "All other lines are commands of Kafka's tools, of docker, or of a shell.";
     [
         table(&OWN),
-        table(&[&FAULTS[..], &[UPGRADE], &STORE, &ACTIONS].concat()),
+        table(&[&FAULTS[..], &FILES, &[UPGRADE], &STORE, &ACTIONS].concat()),
         vec![others.to_owned()],
     ]
     .concat()

@@ -33,6 +33,7 @@ pub(crate) fn unsupported(command: &ProcessCommand, nodes: &[NodeId]) -> Option<
         | ProcessCommand::RestartAs(..)
         | ProcessCommand::Znode(_)
         | ProcessCommand::HealAll => None,
+        ProcessCommand::Files(_) => Some("the files of a broker cannot be changed by this command"),
         ProcessCommand::Snapshot(_) => Some("a snapshot of the metadata log cannot be forced"),
     }
 }
@@ -169,6 +170,7 @@ impl Cluster {
             }
             ProcessCommand::Disk(..)
             | ProcessCommand::Disks(..)
+            | ProcessCommand::Files(_)
             | ProcessCommand::Between(..)
             | ProcessCommand::Snapshot(_) => {}
         }

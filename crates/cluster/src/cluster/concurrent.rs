@@ -9,6 +9,7 @@ use sim_formats::internal_topics::GROUP_OFFSETS;
 use sim_formats::scenario::event::{Event, StopKind};
 use sim_tools::command::Command;
 use sim_tools::command::client::ClientCommand;
+use sim_tools::command::disks::DiskCommand;
 
 use super::Cluster;
 use crate::agenda::Task;
@@ -57,6 +58,9 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
                     }
                 }
                 self.schedule_end(&event);
+                if let Some(command) = event.disk_command() {
+                    self.change_files_announced(&command);
+                }
             }
         }
         self.disturb();
@@ -73,6 +77,19 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
         {
             let end = Task::Perform(Action::Environment(Happening::Unstall(id)));
             self.simulation.schedule(span(*lasts), end);
+        }
+    }
+
+    fn change_files_announced(&mut self, command: &DiskCommand) {
+        let now = self.simulation.core.now();
+        match processes::disk_steps(self.world(), command) {
+            Ok(steps) => {
+                for step in steps {
+                    self.simulation.guide.on_fault(now, step.sentence);
+                    self.perform(&step.action);
+                }
+            }
+            Err(why) => self.note(format!("{command}: not possible here: {}", why.0)),
         }
     }
 
@@ -101,6 +118,6 @@ fn is_early(world: &World<'_>, event: &Event) -> bool {
             _ => false,
         },
         Event::Consume { .. } => !has_topic(world, GROUP_OFFSETS),
-        _ => false,
+        _ => (event.disk_command()).is_some_and(|command| processes::ending_owner(world, &command).is_some()),
     }
 }

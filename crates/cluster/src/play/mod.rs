@@ -2,6 +2,7 @@
 
 mod applications;
 mod client_log;
+mod disk_offers;
 mod groups;
 mod lines;
 mod offers;

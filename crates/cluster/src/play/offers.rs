@@ -1,10 +1,14 @@
 //! The faults that a script offers to a fault plan, each as the events that begin and end it.
 
 use checker::sample::strategy::Planned;
+use models::terms::disks::DirectoryChange;
 use models::terms::faults::Fault;
-use sim_formats::scenario::event::{ConsumerChange, Disk, Event, StopKind};
+use sim_formats::scenario::event::{ConsumerChange, Disk, Event, LogDirChange, StopKind};
 use sim_formats::scenario::schema::{Client, Control, NodeId, Scenario};
 use sim_text::input::time_span::TimeSpan;
+use sim_tools::command::disks::DiskCommand;
+
+use super::disk_offers;
 
 /// The event that begins a fault, and those that end it. None has a time yet.
 pub(super) type Offered = Vec<Event>;
@@ -49,12 +53,31 @@ pub(super) fn undoes(fault: &Event, later: &Event) -> bool {
             Event::Start { broker: other, .. },
         )
         | (Event::Pause { broker, .. }, Event::Resume { broker: other, .. }) => broker == other,
+        (
+            Event::FullDisk { broker, .. },
+            Event::ChangeDirectory {
+                broker: other, change, ..
+            },
+        ) => broker == other && *change == LogDirChange::Free,
+        (Event::ChangeDirectory { .. }, Event::ChangeDirectory { .. }) => undoes_change(fault, later),
         (Event::Cut { between, .. }, Event::Heal { between: healed, .. }) => *healed == Some(*between),
         (Event::CutOneWay { from, to, .. }, Event::Heal { between, .. }) => *between == Some((*from, *to)),
         (
             Event::ChangeConsumer { consumer, .. },
             Event::ChangeConsumer { consumer: other, .. } | Event::Consume { consumer: other, .. },
         ) => consumer == other,
+        _ => false,
+    }
+}
+
+/// Returns true if the later change of a log directory ends the first one.
+fn undoes_change(fault: &Event, later: &Event) -> bool {
+    use DirectoryChange::{Fail, Fill, Free, Repair, Restore, Save};
+    match (fault.disk_command(), later.disk_command()) {
+        (Some(DiskCommand::Directory(broker, index, first)), Some(DiskCommand::Directory(other, same, second))) => {
+            (broker, index) == (other, same)
+                && matches!((first, second), (Fail, Repair) | (Fill, Free) | (Save(_), Restore(_)))
+        }
         _ => false,
     }
 }
@@ -74,7 +97,7 @@ fn of_kind(scenario: &Scenario, kind: Fault) -> Option<Vec<Offered>> {
     let running = nodes
         .clone()
         .filter(|node| !scenario.script.iter().any(|event| stops(event, *node)));
-    let halt = |event, broker| vec![event, start(broker, Disk::Kept)];
+    let of_disks = |broker| disk_offers::of_broker(scenario, kind, broker);
     Some(match kind {
         Fault::Kill => nodes.map(restart(StopKind::Kill, Disk::Kept)).collect(),
         Fault::Power => nodes.map(restart(StopKind::PowerLoss, Disk::Kept)).collect(),
@@ -112,14 +135,12 @@ fn of_kind(scenario: &Scenario, kind: Fault) -> Option<Vec<Offered>> {
             };
             brokers.map(stall).collect()
         }
-        Fault::DirFail => running
-            .map(|broker| halt(Event::DirFail { broker, at }, broker))
-            .collect(),
-        Fault::FullDisk => running
-            .map(|broker| halt(Event::FullDisk { broker, at }, broker))
-            .collect(),
-        Fault::Damage | Fault::Shorten | Fault::RemoveFile | Fault::SpoilFile | Fault::Restore => return None,
-        Fault::Late | Fault::Expiry | Fault::Snapshot | Fault::Store | Fault::Admin | Fault::Roll => return None,
+        Fault::Damage | Fault::Roll => brokers.flat_map(of_disks).collect(),
+        Fault::DirFail | Fault::FullDisk | Fault::Restore | Fault::Shorten | Fault::RemoveFile | Fault::SpoilFile => {
+            let running = running.filter(|node| scenario.brokers.contains(node));
+            running.flat_map(of_disks).collect()
+        }
+        Fault::Late | Fault::Expiry | Fault::Snapshot | Fault::Store | Fault::Admin => return None,
     })
 }
 
@@ -223,10 +244,11 @@ mod tests {
     }
 
     #[test]
-    fn the_second_event_of_a_fault_undoes_the_first() {
+    fn a_later_event_of_a_fault_undoes_the_first() {
         // A power loss of all hosts has no single event that ends it.
         for (kind, events) in examples().into_iter().filter(|(kind, _)| *kind != Fault::PowerAll) {
-            assert!(events[1..].iter().all(|end| undoes(&events[0], end)), "{kind}");
+            let is_undone = events[1..].iter().any(|end| undoes(&events[0], end));
+            assert!(is_undone || events.len() == 1, "{kind}");
         }
     }
 

@@ -13,6 +13,7 @@ use sim_formats::scenario::event::{Disk, Event, StopKind};
 use sim_formats::scenario::schema::{NodeId, Start};
 use sim_text::input::time_span::TimeSpan;
 use sim_tools::command::Command as AnyCommand;
+use sim_tools::command::disks::DiskCommand;
 use sim_tools::command::process::{LinkChange, ProcessChange, ProcessCommand};
 
 use super::Player;
@@ -110,6 +111,7 @@ impl<'c, 'w> Player<'c, 'w> {
                 let sentence = format!("reset the connections {}", ends(from, to));
                 self.announce(sentence, apply);
             }
+            ProcessCommand::Files(command) => self.change_files(command),
             _ => {
                 if *fault == ProcessCommand::PowerAll {
                     self.foreign.clear();
@@ -117,6 +119,27 @@ impl<'c, 'w> Player<'c, 'w> {
                 processes::events_of(self.cluster.world(), fault)
                     .into_iter()
                     .for_each(|event| self.happens(event));
+            }
+        }
+    }
+
+    /// Changes files or log directories. A broker that shuts down ends first, because the script has stopped it.
+    fn change_files(&mut self, command: &DiskCommand) {
+        if let Some(id) = processes::ending_owner(self.cluster.world(), command) {
+            self.await_event(Happening::Start(id));
+        }
+        match processes::disk_steps(self.cluster.world(), command) {
+            Ok(steps) => {
+                for step in steps {
+                    self.announce(step.sentence, |cluster| cluster.perform(&step.action));
+                    if step.is_deferred {
+                        self.add_line(processes::DEFERRED.to_owned());
+                    }
+                }
+            }
+            Err(why) => {
+                self.announce(command.to_string(), |_| false);
+                self.add_line(format!("error: {}", why.0));
             }
         }
     }

@@ -1,14 +1,17 @@
 //! Executes the commands that start and stop processes, fail disks, and cut or slow links.
 
 use models::World;
+use models::terms::disks::DirectoryChange;
 use models::terms::ids::Node;
 use models::terms::tiered::{StoreHealth, TierCommand};
 use sim_core::Span;
 use sim_formats::scenario::schema::NodeId;
 use sim_formats::scenario::settings::CONTROLLED_SHUTDOWN;
-use sim_tools::command::process::{LinkChange, Process as Named, ProcessChange, ProcessCommand};
+use sim_tools::command::disks::DiskCommand;
+use sim_tools::command::process::{DiskChange, LinkChange, Process as Named, ProcessChange, ProcessCommand};
 use sim_tools::tools::ToolOutput;
 
+use super::disks::{disk_steps, perform_steps};
 use super::events::{events_of, find_process, is_running, link_end, links_between};
 use super::faults::Processes;
 use super::{migration, pings};
@@ -92,6 +95,10 @@ fn perform(context: &mut dyn ProcessContext<'_>, command: &ProcessCommand) -> Re
                 context.inject(event);
             }
         }
+        ProcessCommand::Files(command) => change_files(context, command)?,
+        ProcessCommand::Disk(DiskChange::Full, id) if !is_running(context.world(), *id) => {
+            change_files(context, &DiskCommand::Directory(*id, None, DirectoryChange::Fill))?;
+        }
         ProcessCommand::Store(health) => change_store(context, *health)?,
         ProcessCommand::Disks(..) => {
             let events = events_of(context.world(), command).into_iter();
@@ -118,6 +125,16 @@ fn perform(context: &mut dyn ProcessContext<'_>, command: &ProcessCommand) -> Re
     }
     context.disturb();
     Ok(ToolOutput::default())
+}
+
+/// Executes a `.disk` command for files or log directories.
+fn change_files(context: &mut dyn ProcessContext<'_>, command: &DiskCommand) -> Result<(), NotModelled> {
+    let steps = disk_steps(context.world(), command)?;
+    perform_steps(context, &steps)?;
+    if let DiskCommand::Directory(id, _, DirectoryChange::Restore(_) | DirectoryChange::Replace) = command {
+        context.processes_mut().format(*id);
+    }
+    Ok(())
 }
 
 /// Changes processes one after the other. As with Docker, a process may have the wanted state already.

@@ -157,7 +157,8 @@ fn link_events(world: &World<'_>, change: LinkChange, (from, to): (Node, Node)) 
     }
 }
 
-/// Returns the events of the model that a command causes now. A slow link has none, and a restart only its stops.
+/// Returns the events of the model that a command causes now. A slow link and a change of files have none, and a restart
+/// only its stops.
 pub fn events_of(world: &World<'_>, command: &ProcessCommand) -> Vec<Event> {
     let config = world.config();
     let of_all = |change, processes: &[Named]| {
@@ -170,7 +171,7 @@ pub fn events_of(world: &World<'_>, command: &ProcessCommand) -> Vec<Event> {
     match command {
         ProcessCommand::Change(change, processes, _) => of_all(*change, processes),
         ProcessCommand::Restart(processes, _) => of_all(ProcessChange::Stop, processes),
-        ProcessCommand::RestartAs(..) | ProcessCommand::Znode(_) => Vec::new(),
+        ProcessCommand::RestartAs(..) | ProcessCommand::Znode(_) | ProcessCommand::Files(_) => Vec::new(),
         ProcessCommand::PowerAll => vec![Event::PowerAll],
         ProcessCommand::Disk(_, id) if !config.broker_ids().any(|broker| broker == *id) => Vec::new(),
         ProcessCommand::Disk(DiskChange::Fail, id) => vec![Event::FailDisk(*id)],

@@ -14,6 +14,8 @@ use models::consensus::{raft, zab};
 use models::rules::{Features, PRESETS, coordination};
 use models::terms::Fault;
 use sim_core::{Registered, StepProperty};
+use sim_tools::command::process::{DiskChange, ProcessCommand};
+use sim_tools::command::{Command, Nodes};
 
 use crate::build::coordination::is_hosted;
 use crate::build::ensemble::has_servers;
@@ -227,13 +229,34 @@ pub fn meets_need(scenario: &Scenario, pace: TimeModel, need: Need) -> bool {
         Need::Migration => scenario.migration.is_some(),
         Need::Upgrade => super::upgrade::is_used(scenario),
         Need::AutoJoin => scenario.has_auto_join(),
-        // The shell can type any fault, so each run with a clock has these properties.
         Need::SilentDamage => {
-            pace == TimeModel::Clock || Fault::SILENT.iter().any(|fault| scenario.faults.number(*fault) > 0)
+            Fault::SILENT.iter().any(|fault| scenario.faults.number(*fault) > 0) || has_fault(scenario, is_silent)
         }
-        Need::FullDisk => pace == TimeModel::Clock || scenario.faults.full_disk > 0,
+        Need::FullDisk => scenario.faults.full_disk > 0 || has_fault(scenario, fills_disk),
         Need::Numbering => has_numbering(scenario),
     }
+}
+
+/// Returns true if an event of a scenario stands for such a command, or runs one.
+fn has_fault(scenario: &Scenario, is_one: fn(&ProcessCommand) -> bool) -> bool {
+    scenario.events().any(|event| match event {
+        Event::Run { command, .. } => {
+            matches!(Command::in_script(command, &Nodes::of(scenario)), Ok(Command::Process(fault)) if is_one(&fault))
+        }
+        _ => event.faults().iter().any(is_one),
+    })
+}
+
+fn is_silent(command: &ProcessCommand) -> bool {
+    matches!(command, ProcessCommand::Files(command) if command.can_damage_silently())
+}
+
+fn fills_disk(command: &ProcessCommand) -> bool {
+    matches!(command, ProcessCommand::Files(command) if command.can_fill())
+        || matches!(
+            command,
+            ProcessCommand::Disk(DiskChange::Full, _) | ProcessCommand::Disks(DiskChange::Full, _)
+        )
 }
 
 /// Returns true if a producer without transactions numbers its batches.

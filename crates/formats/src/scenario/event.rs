@@ -3,6 +3,7 @@
 mod admin;
 mod clients;
 mod commands;
+mod disks;
 
 use serde::{Deserialize, Serialize};
 use sim_text::input::time_span::TimeSpan;
@@ -15,6 +16,7 @@ use crate::scenario::schema::{Acks, NodeId, PartitionIndex, Reset, Topic};
 
 pub use admin::AdminCommand;
 pub use admin::{ElectionKind, Moves};
+pub use disks::{BatchPart, LogDirChange, LogPosition, RemovedFile, SpoiledFile};
 pub use sim_tools::command::steps::{ConsumerChange, Isolation, Transacting};
 
 /// Events happen in the order of the file. Every event except `Wait` and `Label` also takes `at: "20s"`, the earliest virtual time at
@@ -428,7 +430,7 @@ pub enum Event {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         at: Option<TimeSpan>,
     },
-    /// The disk of a broker is full. Example: `FullDisk(broker: 1)`.
+    /// The disk of a broker is full, until `ChangeDirectory` frees it. Example: `FullDisk(broker: 1)`.
     FullDisk {
         broker: NodeId,
         /// Earliest virtual time.
@@ -444,6 +446,112 @@ pub enum Event {
         /// How long the disk stays slow. Default: until the broker restarts.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         lasts: Option<TimeSpan>,
+        /// Earliest virtual time.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        at: Option<TimeSpan>,
+    },
+    /// Damages a batch on the disk of a broker. Example: `Damage(broker: 1, topic: "t", batch: Offset(22))`.
+    Damage {
+        broker: NodeId,
+        /// Name of the topic.
+        topic: String,
+        /// The partition. Default: the first partition.
+        #[serde(default, skip_serializing_if = "is_first")]
+        partition: PartitionIndex,
+        batch: LogPosition,
+        #[serde(default, skip_serializing_if = "is_default")]
+        part: BatchPart,
+        /// Earliest virtual time.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        at: Option<TimeSpan>,
+    },
+    /// A segment loses a batch and all later ones. A running broker notices it only after its end. Example:
+    /// `Shorten(broker: 1, topic: "t", batch: Last)`.
+    Shorten {
+        broker: NodeId,
+        /// Name of the topic.
+        topic: String,
+        /// The partition. Default: the first partition.
+        #[serde(default, skip_serializing_if = "is_first")]
+        partition: PartitionIndex,
+        /// The first batch that is lost.
+        batch: LogPosition,
+        /// Whether the file keeps the beginning of that batch.
+        #[serde(default, skip_serializing_if = "is_default")]
+        inside: bool,
+        /// Whether the index has an entry for a lost batch. It has one for each 4 KiB.
+        #[serde(default, skip_serializing_if = "is_default")]
+        indexed: bool,
+        /// Earliest virtual time.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        at: Option<TimeSpan>,
+    },
+    /// Removes a file of a replica, or of its log directory. A running broker notices it only after its end. Example:
+    /// `RemoveFile(broker: 1, topic: "t", file: Segment, segment: First)`.
+    RemoveFile {
+        broker: NodeId,
+        /// Name of the topic.
+        topic: String,
+        /// The partition. Default: the first partition.
+        #[serde(default, skip_serializing_if = "is_first")]
+        partition: PartitionIndex,
+        file: RemovedFile,
+        /// The segment, for `Segment` and `Index`. Default: `First`.
+        #[serde(default, skip_serializing_if = "is_default")]
+        segment: LogPosition,
+        /// Earliest virtual time.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        at: Option<TimeSpan>,
+    },
+    /// Changes a text file of a replica, or of its log directory. Example: `SpoilFile(broker: 1, topic: "t", file: LeaderEpochs)`.
+    SpoilFile {
+        broker: NodeId,
+        /// Name of the topic.
+        topic: String,
+        /// The partition. Default: the first partition.
+        #[serde(default, skip_serializing_if = "is_first")]
+        partition: PartitionIndex,
+        file: SpoiledFile,
+        /// The wrong number for this replica. Default: the file cannot be parsed.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        number: Option<LogPosition>,
+        /// Earliest virtual time.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        at: Option<TimeSpan>,
+    },
+    /// A replica begins a new segment. Example: `Roll(broker: 1, topic: "t")`.
+    Roll {
+        broker: NodeId,
+        /// Name of the topic.
+        topic: String,
+        /// The partition. Default: the first partition.
+        #[serde(default, skip_serializing_if = "is_first")]
+        partition: PartitionIndex,
+        /// Earliest virtual time.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        at: Option<TimeSpan>,
+    },
+    /// Moves a replica to another log directory of its broker. Example: `MoveReplica(broker: 1, topic: "t", directory: 2)`.
+    MoveReplica {
+        broker: NodeId,
+        /// Name of the topic.
+        topic: String,
+        /// The partition. Default: the first partition.
+        #[serde(default, skip_serializing_if = "is_first")]
+        partition: PartitionIndex,
+        /// The target, by its number in the setting `log.dirs`, from 1.
+        directory: u8,
+        /// Earliest virtual time.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        at: Option<TimeSpan>,
+    },
+    /// Changes a log directory. Example: `ChangeDirectory(broker: 1, directory: 2, change: Fail)`.
+    ChangeDirectory {
+        broker: NodeId,
+        /// Its number in the setting `log.dirs`, from 1. Default: all directories of the broker.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        directory: Option<u8>,
+        change: LogDirChange,
         /// Earliest virtual time.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         at: Option<TimeSpan>,
@@ -533,6 +641,13 @@ macro_rules! time_of {
                     | Event::DirFail { at, .. }
                     | Event::FullDisk { at, .. }
                     | Event::SlowDisk { at, .. }
+                    | Event::Damage { at, .. }
+                    | Event::Shorten { at, .. }
+                    | Event::RemoveFile { at, .. }
+                    | Event::SpoilFile { at, .. }
+                    | Event::Roll { at, .. }
+                    | Event::MoveReplica { at, .. }
+                    | Event::ChangeDirectory { at, .. }
                     => Some(at),
                     Event::Wait(_) | Event::Label(_) => None,
                 }

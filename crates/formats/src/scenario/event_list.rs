@@ -84,6 +84,41 @@ pub const EVENTS: &[(&str, &str, &str)] = &[
     ),
     ("DirFail", "DirFail(broker: 1)", "The log directory fails"),
     ("FullDisk", "FullDisk(broker: 1)", "The disk is full"),
+    (
+        "ChangeDirectory",
+        "ChangeDirectory(broker: 1, change: Free)",
+        "Fail, Repair, Fill, Free, Replace, Drop, Copy or Restore; `directory: 2` names one of several",
+    ),
+    (
+        "Damage",
+        r#"Damage(broker: 1, topic: "t", batch: Offset(22), part: Body)"#,
+        "A batch changes on the disk: its Body, Header, Offset or Epoch",
+    ),
+    (
+        "Shorten",
+        r#"Shorten(broker: 1, topic: "t", batch: Last, inside: true)"#,
+        "A segment ends before or inside a batch",
+    ),
+    (
+        "RemoveFile",
+        r#"RemoveFile(broker: 1, topic: "t", file: Segment, segment: First)"#,
+        "A segment, an index, a small file or the Folder of a replica is gone",
+    ),
+    (
+        "SpoilFile",
+        r#"SpoilFile(broker: 1, topic: "t", file: LeaderEpochs)"#,
+        "A small file is malformed, or has a wrong `number`",
+    ),
+    (
+        "Roll",
+        r#"Roll(broker: 1, topic: "t")"#,
+        "A replica begins a new segment",
+    ),
+    (
+        "MoveReplica",
+        r#"MoveReplica(broker: 1, topic: "t", directory: 2)"#,
+        "A replica moves to another log directory of its broker",
+    ),
     ("StopZooKeeper", "StopZooKeeper()", "One server of the ensemble ends"),
     ("StartZooKeeper", "StartZooKeeper()", "It starts again"),
     (

@@ -23,10 +23,22 @@ impl HasNodes for Scenario {
             .with_racks(nodes.chain(servers))
             .with_deployment(&self.deployment)
             .with_permanent(permanent.copied())
+            .with_log_dirs(self.log_dirs())
     }
 }
 
 impl Scenario {
+    /// Returns the paths in the setting `log.dirs`. Without it, each broker has one directory.
+    pub fn log_dirs(&self) -> Vec<String> {
+        let paths = self
+            .settings
+            .get("log.dirs")
+            .map(ToString::to_string)
+            .unwrap_or_default();
+        let paths = paths.split(',').map(str::trim).filter(|path| !path.is_empty());
+        paths.map(str::to_owned).collect()
+    }
+
     /// Returns the racks that the placement of replicas follows. Returns none if all brokers have the same rack.
     pub fn placement_racks(&self) -> BTreeMap<NodeId, String> {
         let different: BTreeSet<_> = self.brokers.iter().map(|id| self.racks.get(id)).collect();

@@ -161,6 +161,8 @@ messages! {
     TRANSACTION_EMPTY "transaction-empty" "a transactional producer needs at least one transaction, with at least one record";
     GROUP_ID_EMPTY "group-id-empty" "the id of a group or of a transaction is empty";
     FAULT_WITHOUT_TIME "fault-without-time" "`{kind}` needs virtual time, and this scenario has no script";
+    DIRECTORY_UNKNOWN "directory-unknown" "{event} names log directory {number}, but each broker has {count}";
+    HELP_DIRECTORIES "help-directories" "directories count from 1, and the setting `\"log.dirs\": \"/d1,/d2\"` gives each broker two";
     MEANWHILE_ALONE "meanwhile-alone" "`meanwhile` needs a script, and this scenario has none";
     MEANWHILE_EVENT "meanwhile-event" "{event} cannot happen while the script goes on";
     HELP_MEANWHILE "help-meanwhile" "`meanwhile` has faults of processes, links, disks and consumers; write others into `script`";

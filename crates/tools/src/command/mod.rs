@@ -4,6 +4,7 @@
 //! |---|---|
 //! | [`tools`] | Kafka's tools: one struct with the flags of each |
 //! | [`process`] | processes, disks and links |
+//! | [`disks`] | the files of a replica, and single log directories |
 //! | [`client`] | single actions of producers and consumers |
 //! | `steps` | the actions of clients that scenario files store, too |
 //! | [`files`] | the files of a broker |
@@ -21,6 +22,7 @@
 mod addresses;
 pub mod client;
 mod context;
+pub mod disks;
 pub mod files;
 mod guess;
 mod hints;

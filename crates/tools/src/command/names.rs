@@ -18,6 +18,8 @@
 use std::collections::BTreeMap;
 use std::ops::Deref;
 
+use models::terms::disks::DirectoryIndex;
+
 use super::guess::{self, Role};
 use super::paths::{self, Match};
 use crate::deployment::{Instance, Process, Storage};
@@ -39,6 +41,8 @@ pub struct Nodes {
     deployment: Vec<Instance>,
     /// The only controller, if it never fails.
     permanent: Option<NodeId>,
+    /// The paths in the setting `log.dirs`, which all brokers share.
+    shared_log_dirs: Vec<String>,
 }
 
 /// The program in a container.
@@ -106,6 +110,13 @@ impl Nodes {
     #[must_use]
     pub fn with_permanent(self, permanent: Option<NodeId>) -> Self {
         Self { permanent, ..self }
+    }
+
+    /// Adds the paths in the setting `log.dirs`.
+    #[must_use]
+    pub fn with_log_dirs(mut self, paths: Vec<String>) -> Self {
+        self.shared_log_dirs = paths;
+        self
     }
 
     /// Adds the racks of processes, so that a command can name a rack.
@@ -254,6 +265,38 @@ impl Nodes {
             .row(Process::Node(id))
             .and_then(|row| row.log_dirs.first().cloned());
         own.unwrap_or_else(|| format!("/var/lib/kafka-{id}"))
+    }
+
+    /// Returns the log directories that the deployment or the settings give a node.
+    pub fn log_dirs(&self, id: NodeId) -> &[String] {
+        let own = self.row(Process::Node(id)).map(|row| &row.log_dirs);
+        let own = own.filter(|own| own.len() >= self.shared_log_dirs.len());
+        own.unwrap_or(&self.shared_log_dirs)
+    }
+
+    /// Returns the log directory with a number from 1, a path, or a last name.
+    pub(super) fn directory(&self, id: NodeId, word: &str) -> Result<DirectoryIndex, String> {
+        let known = self.log_dirs(id);
+        let matches = known.iter().map(|path| paths::file(word, path));
+        let named = (0..=u8::MAX).zip(matches).filter(|(_, found)| found.is_some());
+        let named: Vec<(u8, Option<Match>)> = named.collect();
+        let best = named.iter().map(|(_, found)| *found).max();
+        let best: Vec<u8> = named
+            .iter()
+            .filter(|(_, own)| Some(*own) == best)
+            .map(|(at, _)| *at)
+            .collect();
+        let numbered = word.parse::<u8>().ok().and_then(|number| number.checked_sub(1));
+        match (numbered, &best[..]) {
+            (Some(index), _) | (None, &[index]) => Ok(DirectoryIndex(index)),
+            _ if known.len() < 2 => Err(format!(
+                "broker {id} has one log directory, so leave out `{word}`: `--set log.dirs=/d1,/d2` gives it two"
+            )),
+            _ => Err(format!(
+                "`{word}` is not one log directory of broker {id}: it has {}",
+                known.join(", ")
+            )),
+        }
     }
 
     /// Returns the node with a name, a properties file or a log directory.

@@ -13,6 +13,7 @@ use sim_core::Span;
 pub use crate::deployment::Process;
 use sim_text::input::time_span::TimeSpan;
 
+use super::disks::{self, DiskCommand};
 use super::znodes::ZnodeChange;
 use super::{Context, Nodes, Words};
 use crate::ids::NodeId;
@@ -92,6 +93,8 @@ pub enum ProcessCommand {
     RestartAs(Vec<NodeId>, Program),
     /// `zookeeper-shell localhost:2181 delete /controller`
     Znode(ZnodeChange),
+    /// `.disk damage kafka1 t-0 22`: changes the files of a replica, or single log directories.
+    Files(DiskCommand),
 }
 
 /// The verbs of Docker.
@@ -116,7 +119,7 @@ pub const FAULTS: [(&str, &str); 7] = [
         ".power kafka1",
         "a host or a rack loses power; `.power all` for all hosts",
     ),
-    (".disk full kafka1", "also fail, stall, resume and wipe"),
+    (".disk full kafka1", "also free, fail, stall, resume and wipe"),
     (
         ".cut kafka1 kafka2",
         "drop packets; one name: all its links; or `one-way`",
@@ -125,6 +128,18 @@ pub const FAULTS: [(&str, &str); 7] = [
     (".reset kafka1 kafka2", "break the connections"),
     (".slow kafka1 kafka2 200ms", "add latency; 0 removes it"),
     (".snapshot kafka1", "write a snapshot of the metadata log"),
+];
+
+/// The faults of single files and log directories, in the form of [`FAULTS`].
+pub const FILES: [(&str, &str); 2] = [
+    (
+        ".disk damage kafka1 t-0 22",
+        "also shorten, remove, spoil, roll and move",
+    ),
+    (
+        ".disk fail kafka1 d2",
+        "also repair, fill, free, replace, drop, copy and restore",
+    ),
 ];
 
 /// The fault of the remote store, in the form of [`FAULTS`].
@@ -212,12 +227,12 @@ fn fault(words: &Words, nodes: &Nodes) -> Result<Option<ProcessCommand>, String>
         (".power", ["all"]) => ProcessCommand::PowerAll,
         (".power", [_, ..]) => all(ProcessChange::PowerLoss, &args)?,
         (".disk", ["wipe", _, ..]) => all(ProcessChange::Wipe, &args[1..])?,
-        (".disk", [word, name]) => match DISKS.iter().find(|(known, _)| known == word) {
-            Some((_, change)) => match &nodes.group(name)?[..] {
+        (".disk", [word, rest @ ..]) => match (DISKS.iter().find(|(known, _)| known == word), rest) {
+            (Some((_, change)), [name]) => match &nodes.group(name)?[..] {
                 [Process::Node(id)] => ProcessCommand::Disk(*change, *id),
                 several => ProcessCommand::Disks(*change, several.to_vec()),
             },
-            None => return Ok(None),
+            _ => return Ok(disks::parse(&args, nodes)?.map(ProcessCommand::Files)),
         },
         (".cut", [from, to]) => link(LinkChange::Cut, from, to)?,
         (".cut", [from, to, "one-way"]) => link(LinkChange::CutOneWay, from, to)?,
@@ -440,6 +455,7 @@ impl fmt::Display for ProcessCommand {
                 format!(".upgrade {} {program}", names.join(" "))
             }
             Self::Znode(change) => change.to_string(),
+            Self::Files(command) => command.to_string(),
             Self::HealAll => ".heal".to_owned(),
             Self::Snapshot(id) => format!(".snapshot kafka{id}"),
             Self::Between(change, from, to) => {

@@ -7,6 +7,7 @@ use models::terms::ids::TopicIndex;
 use serde_json::json;
 use sim_core::Span;
 use sim_tools::command::client::{ClientCommand, Produce};
+use sim_tools::command::disks::{DiskCommand, ReplicaChange};
 use sim_tools::command::lines::{self, TopicDescription};
 use sim_tools::command::process::{DiskChange, LinkChange, Process, ProcessChange, ProcessCommand};
 use sim_tools::command::{Command, Words};
@@ -14,6 +15,7 @@ use sim_tools::tools::TopicPartition;
 use sim_tools::tools::output::comma_list;
 use sim_tools::tools::partitioner::partition_of_key;
 
+use super::disks::directory_index;
 use super::{Disk, ElectionKind, Event, StopKind};
 use crate::scenario::config_value::ConfigValue;
 use crate::scenario::schema::{NodeId, PartitionIndex, Topic};
@@ -51,8 +53,33 @@ impl Event {
             Self::StopZooKeeper { .. } => server(ProcessChange::Kill),
             Self::StartZooKeeper { .. } => server(ProcessChange::Start),
             Self::Snapshot { node, .. } => ProcessCommand::Snapshot(*node),
-            _ => return Vec::new(),
+            _ => return self.disk_command().map(ProcessCommand::Files).into_iter().collect(),
         }]
+    }
+
+    /// Returns the command of an event that changes files or log directories.
+    pub fn disk_command(&self) -> Option<DiskCommand> {
+        macro_rules! of_replica {
+            ($($kind:ident { $($field:ident),* } => $change:expr,)*) => {
+                match self {
+                    $(Self::$kind { broker, topic, partition, $($field,)* .. } => {
+                        Some(DiskCommand::Replica(*broker, TopicPartition::new(topic, *partition), $change))
+                    })*
+                    Self::ChangeDirectory { broker, directory, change, .. } => {
+                        Some(DiskCommand::Directory(*broker, directory.map(directory_index), change.of_model()))
+                    }
+                    _ => None,
+                }
+            };
+        }
+        of_replica! {
+            Damage { batch, part } => part.change(*batch),
+            Shorten { batch, inside, indexed } => batch.shortening(*inside, *indexed),
+            RemoveFile { file, segment } => file.change(*segment),
+            SpoilFile { file, number } => file.change(*number),
+            Roll {} => ReplicaChange::Roll,
+            MoveReplica { directory } => ReplicaChange::Move(directory_index(*directory)),
+        }
     }
 
     /// Returns the command of an operator or a client that the event stands for, with its sentence in the journal.

@@ -6,6 +6,7 @@ use sim_text::input::diagnostic::Severity;
 use sim_text::input::messages as say;
 use sim_text::input::path::Path;
 use sim_text::input::time_span::TimeSpan;
+use sim_tools::command::disks::DiskCommand;
 
 use super::finding::finding;
 use super::{Finding, Judge, clients, consumers, error, settings, topics, warning};
@@ -47,6 +48,9 @@ pub(super) fn references(judge: &Judge<'_>, event: &Event, path: &Path, findings
         Event::DirFail { broker: id, .. } => findings.extend(broker("fails the log directory of", *id)),
         Event::FullDisk { broker: id, .. } => findings.extend(broker("fills the disk of", *id)),
         Event::SlowDisk { broker: id, .. } => findings.extend(broker("slows the disk of", *id)),
+        Event::Damage { .. } | Event::Shorten { .. } | Event::Roll { .. } => disks(judge, event, path, findings),
+        Event::RemoveFile { .. } | Event::SpoilFile { .. } => disks(judge, event, path, findings),
+        Event::MoveReplica { .. } | Event::ChangeDirectory { .. } => disks(judge, event, path, findings),
         Event::Cut { .. } | Event::CutOneWay { .. } | Event::Heal { .. } => links(judge, event, path, findings),
         Event::Reset { .. } | Event::SlowLink { .. } => links(judge, event, path, findings),
         Event::Elect { .. }
@@ -87,6 +91,32 @@ pub(super) fn references(judge: &Judge<'_>, event: &Event, path: &Path, findings
         | Event::Label(_)
         | Event::ListReassignments { .. }
         | Event::PowerAll { .. } => {}
+    }
+}
+
+/// Checks the broker, the partition and the log directory of an event that changes files.
+fn disks(judge: &Judge<'_>, event: &Event, path: &Path, findings: &mut Vec<Finding>) {
+    let what = format!("{path} changes the files of");
+    match event.disk_command() {
+        Some(DiskCommand::Replica(id, name, _)) => {
+            findings.extend(judge.broker(&what, id, path.child("broker")));
+            findings.extend(topics::reference(judge, &what, &name.topic, Some(name.partition), path));
+        }
+        Some(DiskCommand::Directory(id, ..)) => findings.extend(judge.broker(&what, id, path.child("broker"))),
+        _ => {}
+    }
+    let (Event::MoveReplica { directory, .. }
+    | Event::ChangeDirectory {
+        directory: Some(directory),
+        ..
+    }) = event
+    else {
+        return;
+    };
+    let count = judge.scenario.log_dirs().len().max(1);
+    if !(1..=count).contains(&usize::from(*directory)) && judge.gaps.is_complete("settings") {
+        let message = say::DIRECTORY_UNKNOWN.with(&[("event", path), ("number", directory), ("count", &count)]);
+        findings.push(error(path.child("directory"), message).help(&say::HELP_DIRECTORIES));
     }
 }
 
@@ -429,6 +459,8 @@ struct ProcessStates {
     lives: BTreeMap<NodeId, Life>,
     /// Whether the cluster stores its metadata in ZooKeeper.
     zookeeper: bool,
+    /// The brokers whose files or log directories have had an event.
+    damaged: BTreeSet<NodeId>,
 }
 
 impl ProcessStates {
@@ -440,11 +472,15 @@ impl ProcessStates {
         ProcessStates {
             lives: judge.processes().map(|node| (node, life)).collect(),
             zookeeper: matches!(judge.scenario.control, Control::ZooKeeper { .. }),
+            damaged: BTreeSet::new(),
         }
     }
 
     /// Applies an event. Returns a warning if the event has no effect.
     fn follow(&mut self, event: &Event, path: &Path) -> Option<Finding> {
+        if let Some(DiskCommand::Replica(broker, ..) | DiskCommand::Directory(broker, ..)) = event.disk_command() {
+            self.damaged.insert(broker);
+        }
         let (broker, verb, idle, after): (_, _, &[Life], _) = match event {
             Event::Stop {
                 broker,
@@ -458,13 +494,21 @@ impl ProcessStates {
             Event::Start { broker, disk, .. } => {
                 // With ZooKeeper, a broker exits if its disk belongs to another cluster.
                 let ends = *disk == Disk::OtherCluster && self.zookeeper;
-                let after = if ends { Life::Stopped } else { Life::Running };
+                let after = match (ends, self.damaged.contains(broker)) {
+                    (true, _) => Life::Stopped,
+                    // A start after a fault of the disk can fail.
+                    (false, true) => Life::Unknown,
+                    (false, false) => Life::Running,
+                };
                 (*broker, "starts", &[Life::Running, Life::Paused], after)
             }
             Event::Pause { broker, .. } => (*broker, "pauses", &[Life::Paused, Life::Stopped], Life::Paused),
             Event::Resume { broker, .. } => (*broker, "resumes", &[Life::Running, Life::Stopped], Life::Running),
             // A broker without a usable disk exits sooner or later.
             Event::DirFail { broker, .. } | Event::FullDisk { broker, .. } => (*broker, "", &[], Life::Unknown),
+            Event::ChangeDirectory { broker, .. } if !self.is(*broker, Life::Stopped) => {
+                (*broker, "", &[], Life::Unknown)
+            }
             Event::PowerAll { .. } => {
                 self.lives.values_mut().for_each(|life| *life = Life::Stopped);
                 return None;
