@@ -70,6 +70,7 @@ mod tidy;
 mod tiered;
 mod trials;
 mod typed_commands;
+mod typed_disks;
 mod upgrades;
 mod verdicts;
 mod verify;

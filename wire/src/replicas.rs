@@ -4,11 +4,11 @@ use std::borrow::Cow;
 use std::cell::RefMut;
 use std::rc::Rc;
 
-use models::terms::disks::Damage;
 use models::World;
 use models::message::{Acks, Msg, Relayed};
 use models::replication::{read_remote, remote_store};
 use models::state::log::{Batch as LogBatch, Log};
+use models::terms::disks::Damage;
 use models::terms::ids::{Offset, Partition, RecordId};
 use sim_cluster::external::{BatchTransaction, ExternalRequest, ProducerStateManager};
 

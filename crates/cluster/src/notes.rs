@@ -27,6 +27,13 @@ impl Notes {
         }
     }
 
+    /// Notes a sentence, unless this command has it already.
+    pub(crate) fn note_unless_pending(&mut self, text: &str) {
+        if !self.notes.iter().any(|note| note.ends_with(text)) {
+            self.note(text);
+        }
+    }
+
     /// Notes something that is not modelled and can change an answer, unless an earlier command had it.
     pub(crate) fn note_gap(&mut self, gap: Gap) {
         let sentence = format!(

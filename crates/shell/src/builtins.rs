@@ -63,7 +63,7 @@ impl Script<'_> {
         result
     }
 
-    fn bare_program(&mut self, mut words: Vec<String>, comment: &str) -> Flow<()> {
+    fn bare_program(&mut self, words: Vec<String>, comment: &str) -> Flow<()> {
         if let Some((word, meant)) = typographic_dash(&words) {
             return Err(refused(format!(
                 "`{word}` begins with a dash of a word processor: write `{meant}`"
@@ -90,6 +90,10 @@ impl Script<'_> {
         {
             return Ok(());
         }
+        if let Some(commands) = self.node_changes(&name, args, comment)? {
+            self.shell.status = 0;
+            return (commands.into_iter()).try_for_each(|words| self.cluster_program(words, comment));
+        }
         let read = match name == "cat" || filters::is_tool(&name) {
             true => self.read_node_files(&name, args, comment)?,
             false => Vec::new(),
@@ -101,6 +105,12 @@ impl Script<'_> {
         if is_local? {
             return Ok(());
         }
+        self.cluster_program(words, comment)
+    }
+
+    /// Runs a program that is none of the shell itself.
+    pub(super) fn cluster_program(&mut self, mut words: Vec<String>, comment: &str) -> Flow<()> {
+        let name = name(&words[0]).to_owned();
         self.budget.spend(CLUSTER_STEPS * STEP).map_err(refused)?;
         if let Some(output) = self.machine.prepare(&mut words).map_err(refused)? {
             self.show(output);
@@ -152,7 +162,7 @@ impl Script<'_> {
         self.show_with_jobs(output.map_err(refused)?, has_end)
     }
 
-    /// Parses a program for the cluster. Only a producer reads the standard input.
+    /// Parses a program for the cluster. Only a producer and `dd` read the standard input.
     pub(super) fn parse(&mut self, mut words: Words, comment: &str) -> Result<Command, String> {
         if words.program == "kafka-console-producer" && !words.has("--help") {
             let input = self.read_all();
@@ -165,6 +175,9 @@ impl Script<'_> {
             words
                 .inputs
                 .extend(input.lines().map(|line| Input::Line(line.to_owned())));
+        }
+        if words.program == "dd" {
+            words.inputs.extend(self.read_all().map(Input::Line));
         }
         words.is_background = self.is_background;
         let shell: &Shell = self.shell;

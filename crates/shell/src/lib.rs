@@ -16,6 +16,7 @@
 //! | `containers`, `volumes` | run the commands of Docker and Compose on a deployment |
 //! | `hosts` | lists and signals the processes of brokers |
 //! | `node_files` | the current folder, and the paths of the files of nodes |
+//! | `node_changes` | passes the programs that change the files of a broker to the cluster, or refuses them |
 //! | `programs` | the names of programs that notes contain |
 //! | `routes`, `jobs` | the destinations of output, and the way of that of consumers in the background |
 //! | [`waits`], `wait_reasons` | the wait between two commands, and its reason |
@@ -37,6 +38,7 @@ mod expand;
 mod filters;
 mod hosts;
 mod jobs;
+mod node_changes;
 mod node_files;
 pub mod notes;
 pub mod panics;

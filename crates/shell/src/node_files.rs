@@ -109,12 +109,17 @@ impl Script<'_> {
     }
 
     /// Returns the path that a word means in the current folder.
-    fn resolve(&self, path: &str) -> String {
+    pub(super) fn resolve(&self, path: &str) -> String {
         match self.folder() {
             HOME if !path.contains("..") && path != "." => path.to_owned(),
             _ if is_absolute(path) => path.to_owned(),
             folder => joined(folder, path),
         }
+    }
+
+    /// Returns the path from the root that a word means.
+    pub(super) fn absolute(&self, path: &str) -> String {
+        joined(self.folder(), path)
     }
 
     fn output_for(&mut self, words: Words, comment: &str) -> Result<ToolOutput, String> {
@@ -254,7 +259,7 @@ impl Script<'_> {
         let [.., from, to] = args else { return Ok(()) };
         if self.is_of_broker(from) {
             return Err(refused(format!(
-                "mv {from} is not modelled: `rm -rf` empties the log directory of a broker"
+                "mv {from} is not modelled: `mv kafka-1 snap` takes the log directory of a broker away"
             )));
         }
         self.copy(args);

@@ -4,7 +4,7 @@
 //!
 //! | Purpose | Commands |
 //! |---|---|
-//! | a broker's files, such as `kafka-1/orders-0` | `ls`, `cat`, `rm -rf` of a log directory |
+//! | a broker's files, such as `kafka-1/orders-0` | `ls`, `cat`, `df`, `rm`, `truncate`, `dd` and `fallocate`; `chmod`, `cp -a` and `mv` of a log directory |
 //! | ZooKeeper | `zookeeper-shell` and `zkCli`, to list brokers and topics, and to read the controller and the state of a partition; `kafka-preferred-replica-election` |
 //! | processes | `kafka-server-start`, `kafka-server-stop`, `kill`, `pkill`, `ps`, `jps`, `pgrep`, `netstat`, `ss`, `lsof`, `systemctl`, `service`, `journalctl` |
 //! | containers | `docker` with `ps`, `logs`, `inspect -f`, `start`, `stop`, `restart`, `kill`, `pause`, `unpause`, `rm`, `cp`, `port`, `volume`, `system prune`, `network connect` and `disconnect`; `docker compose`, also with `up`, `down` and `scale`; `kubectl` and `oc` with `get pods`, `logs`, `delete pod`, `scale` and `rollout restart` |

@@ -470,6 +470,7 @@ impl<'s> Script<'s> {
 
     fn target(&mut self, word: &Word, is_appended: bool) -> Flow<Target> {
         let name = self.text(&word.value, UnsetExpansion::Name)?;
+        self.check_redirection(&name)?;
         Ok(match name.as_str() {
             "/dev/null" | "nul" | "NUL" => Target::Nothing,
             "/dev/stdout" => Target::Stream(Stream::Output),

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use brush_parser::ast::FunctionBody;
 use sim_formats::scenario::schema::Scenario;
+use sim_tools::command::data_paths::DataPath;
 use sim_tools::command::process::ProcessCommand;
 use sim_tools::command::{Command, Nodes};
 use sim_tools::ids::NodeId;
@@ -141,6 +142,10 @@ pub struct Shell {
     pub(super) own_containers: Store<NAMES_BYTES_MAX>,
     /// The paths in those containers, each with the file or the folder of the host that it means.
     pub(super) mounts: Store<NAMES_BYTES_MAX>,
+    /// The copies of log directories by their paths, each with its source and its number in the cluster.
+    pub(super) copies: BTreeMap<String, (DataPath, u8)>,
+    /// Whether the brokers have data before the first command.
+    pub(super) starts_with_topics: bool,
     pub(super) routes: Routes,
     pub(super) output_bytes: usize,
 }
@@ -164,6 +169,8 @@ impl Shell {
             inside: Vec::new(),
             own_containers: Store::default(),
             mounts: Store::default(),
+            copies: BTreeMap::new(),
+            starts_with_topics: !scenario.topics.is_empty(),
             routes: Routes::default(),
             output_bytes: 0,
         }

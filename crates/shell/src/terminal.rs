@@ -7,7 +7,7 @@ use sim_cluster::play::event_lines;
 use sim_cluster::view::Seen;
 use sim_cluster::{After, Cluster, ProcessState};
 use sim_core::{Instant, Span};
-use sim_formats::build::Refusal;
+use sim_formats::build::{Refusal, build_for_shell};
 use sim_formats::scenario::schema::{NodeId, Scenario};
 use sim_tools::command::Command;
 use sim_tools::command::client::{ACTIONS, ClientCommand};
@@ -126,7 +126,8 @@ impl Terminal {
     /// If the scenario cannot be simulated.
     pub fn open(scenario: Scenario, seed: u64, pause: Pause) -> Result<Self, Refusal> {
         let events = scenario.script.len();
-        let terminal = Self::of(Cluster::owning(scenario, seed)?.after_script(events), pause);
+        let cluster = Cluster::owning_built(build_for_shell(&scenario)?, scenario, seed);
+        let terminal = Self::of(cluster.after_script(events), pause);
         Ok(Self { seed, ..terminal })
     }
 

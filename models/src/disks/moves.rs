@@ -17,8 +17,8 @@ use crate::rules::AbandonedCopy;
 use crate::state::directories::Move;
 use crate::state::log::Log;
 use crate::state::replica::Role;
-use crate::terms::{Timer, supplied};
 use crate::terms::disks::{DirectoryIndex, DiskEffect, LogCommand};
+use crate::terms::{Timer, supplied};
 
 /// Copies the next batches. When the copy has caught up, the broker first reports the target, and replaces the log once the
 /// controller has accepted that. Kafka: `ReplicaAlterLogDirsThread.maybePromoteFutureReplica`.
@@ -31,7 +31,9 @@ pub(crate) fn on_copy(mut at: DiskSide<'_>, cx: &mut Context<'_>) {
     let (is_accepted, needs_report) = (at.is_assigned_to(target), cx.config().reports_directories(at.me));
     let most = match cx.config().pace {
         // The model has no bytes, so a timed run supplies the number of batches that fit into one read.
-        TimeModel::Clock => cx.supplied(supplied::FETCH_BATCHES).map_or(usize::MAX, |fitting| fitting as usize),
+        TimeModel::Clock => cx
+            .supplied(supplied::FETCH_BATCHES)
+            .map_or(usize::MAX, |fitting| fitting as usize),
         TimeModel::Free => usize::from(cx.config().fetch_batches),
     };
     let directories = at.life.directories.as_deref_mut();

@@ -140,6 +140,7 @@ fn each_kind_of_fault_happens_and_can_be_played() {
         "ChangeConsumer Kill",
         "ChangeConsumer Pause",
         "ChangeConsumer Resume",
+        "ChangeDirectory",
         "Consume",
         "Cut",
         "CutOneWay",

@@ -78,7 +78,11 @@ impl<'a> MetadataCache<'a> {
     }
 
     /// Returns the leader of a partition, or -1, and its replicas on brokers that are not alive or in offline directories.
-    fn leader_and_offline(&self, partition: Partition, state: &PartitionState) -> (i32, Vec<kafka_protocol::messages::BrokerId>) {
+    fn leader_and_offline(
+        &self,
+        partition: Partition,
+        state: &PartitionState,
+    ) -> (i32, Vec<kafka_protocol::messages::BrokerId>) {
         let is_live = |id: &BrokerId| self.image.is_live(*id);
         let is_offline = |id: &&BrokerId| !is_live(id) || self.image.is_in_offline_directory(partition, **id);
         let offline = state.replicas.iter().filter(is_offline).copied().map(node);

@@ -37,7 +37,7 @@ const WAIT_MAX: Span = Span::from_s(120);
 const HELP: &str = "\
 docker kill|stop|start|restart|pause|unpause kafka1
 .power kafka1|all                    lose power, and with it what is not flushed
-.disk full|fail|stall|wipe kafka1
+.disk full|free|fail|stall|wipe kafka1
 .cut kafka1 kafka2                   also .heal, .reset, and .slow kafka1 kafka2 200ms
 .cut client kafka1                   the same between all clients and a broker
 .cut client.id=billing               cut one client off from all brokers; also .heal

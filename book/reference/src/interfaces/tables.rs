@@ -4,9 +4,10 @@ use crate::markdown;
 use crate::sources::Sources;
 
 /// The constants from which the shell prints `.help`, each with its module.
-const HELP: [(&str, &str); 5] = [
+const HELP: [(&str, &str); 6] = [
     ("crates/shell/src/terminal.rs", "OWN"),
     ("crates/tools/src/command/process.rs", "FAULTS"),
+    ("crates/tools/src/command/process.rs", "FILES"),
     ("crates/tools/src/command/process.rs", "UPGRADE"),
     ("crates/tools/src/command/process.rs", "STORE"),
     ("crates/tools/src/command/client.rs", "ACTIONS"),

@@ -9,6 +9,7 @@ const HEADINGS: &[(&str, &str)] = &[
     ("Source", "Input of a transaction"),
     ("Event", "Events"),
     ("Transacting", "Steps of a transaction"),
+    ("LogPosition", "Position in a log"),
     ("Faults", "Faults"),
     ("AdminCommand", "Operator commands"),
     ("Bounds", "Bounds"),

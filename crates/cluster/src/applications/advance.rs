@@ -1,7 +1,7 @@
 //! Lets consumers and coordinators do the work that is due, and changes the processes of consumers. No time passes.
 
-use models::library::consumer::Fatal;
 use models::coordinator::group::{Commit, Committed, Request};
+use models::library::consumer::Fatal;
 use models::library::consumer::{Consumer, Host, POLL};
 use sim_core::Span;
 use sim_formats::names::requested;

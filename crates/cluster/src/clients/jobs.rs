@@ -260,10 +260,12 @@ fn advance_job(context: &mut dyn ApplicationContext<'_>, name: &str, job: &mut J
     let is_member = matches!(job.source, Source::Group(_));
     let failure = context.applications().failure_of(name).filter(|_| is_member);
     let corruption = corruption.filter(|_| job.left() > 0);
-    let error = failure.or(corruption.as_deref()).map(|error| match is_kcat && !is_member {
-        true => format!("% ERROR: {error}"),
-        false => format!("ERROR Error processing message, terminating consumer process: {error}"),
-    });
+    let error = failure
+        .or(corruption.as_deref())
+        .map(|error| match is_kcat && !is_member {
+            true => format!("% ERROR: {error}"),
+            false => format!("ERROR Error processing message, terminating consumer process: {error}"),
+        });
     let is_late = job
         .timeout
         .is_some_and(|timeout| context.now() >= job.last_record + timeout);
@@ -305,7 +307,12 @@ pub(crate) fn print_partition(
     let partition = sim_formats::names::partition(context.world().config(), name);
     let partition = partition.ok_or_else(|| NotModelled(format!("there is no partition {name}")))?;
     context.run(context.now() + LEADER_TIMEOUT, &Goal::Led(partition));
-    let (records, corruption) = read_logs(context, &mut BTreeMap::from([(name.clone(), 0)]), isolation, Library::Java);
+    let (records, corruption) = read_logs(
+        context,
+        &mut BTreeMap::from([(name.clone(), 0)]),
+        isolation,
+        Library::Java,
+    );
     let line = |record: Received| format!("{}:{}", record.offset, record.value);
     let mut output = ToolOutput::success(records.into_iter().map(line).collect());
     output.stderr.extend(corruption);
@@ -325,9 +332,10 @@ fn read_logs(
         let Some((leader, place)) = leader_of(context.world(), partition) else {
             continue;
         };
-        let (readable, corruption) = context
-            .files()
-            .consume(context.world(), (leader, place), Offset(*next as u32), library);
+        let (readable, corruption) =
+            context
+                .files()
+                .consume(context.world(), (leader, place), Offset(*next as u32), library);
         for record in context
             .files()
             .visible_records(context.core(), (leader, place), &readable, isolation)

@@ -54,6 +54,10 @@ impl<'c, G: Choices<'c> + Observer<'c>> ProcessContext<'c> for Cluster<'c, G> {
         &mut self.simulation.processes
     }
 
+    fn log_files(&mut self) -> LogManager<'_, 'c> {
+        Cluster::log_manager(self)
+    }
+
     fn schedule_ping_check(&mut self, delay: Span) {
         self.simulation.schedule(delay, crate::agenda::Task::CheckPings);
     }

@@ -164,8 +164,9 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
             }
             Goal::Coordinated(home) => coordinators.current(world, *home).is_some(),
             Goal::Led(partition) => working_leader(world, *partition).is_some(),
-            Goal::Loaded(id, partition) => world.has(Slot::Replica(*id, *partition))
-                && replica(world, *id, *partition).role != Role::Offline,
+            Goal::Loaded(id, partition) => {
+                world.has(Slot::Replica(*id, *partition)) && replica(world, *id, *partition).role != Role::Offline
+            }
             Goal::Up(brokers) => brokers
                 .iter()
                 .all(|id| matches!(stage(id), Stage::Serving | Stage::Down)),

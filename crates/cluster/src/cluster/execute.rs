@@ -231,6 +231,7 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
             }),
             Target::Data(path) => operator::read_znode(core, path, |tree, path| operator::znode_data(core, tree, path)),
             Target::Logs(query) => operator::print_logs(self, query),
+            Target::Space(paths, is_human) => processes::disk_space(self, paths, *is_human),
             Target::Version => Ok(ToolOutput::success(vec![core.settings.release_name()])),
         }
     }

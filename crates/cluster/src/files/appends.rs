@@ -53,7 +53,8 @@ impl LogManager<'_, '_> {
     pub(super) fn note_appends(&mut self) -> Vec<String> {
         let (timed, mut sentences) = (&self.core.timed, Vec::new());
         for at in &timed.scratch.written {
-            if let (Slot::Log(id, partition), Value::Log(log)) = (timed.world.slots()[*at], &timed.world.values()[*at]) {
+            if let (Slot::Log(id, partition), Value::Log(log)) = (timed.world.slots()[*at], &timed.world.values()[*at])
+            {
                 sentences.extend(self.follow_log((id, partition), log));
             }
         }
@@ -97,11 +98,11 @@ impl LogManager<'_, '_> {
         if count == 0 || batches.is_empty() {
             tracked.origin = log.segment_bases().next().unwrap_or_default();
         }
-        let is_continued = batches.get(..count).is_some_and(|known| known.last().map(Written::of) == last);
+        let is_continued = batches
+            .get(..count)
+            .is_some_and(|known| known.last().map(Written::of) == last);
         let active_base = log.active_base();
-        tracked
-            .rolled
-            .retain(|base| *base > active_base && *base < log.end());
+        tracked.rolled.retain(|base| *base > active_base && *base < log.end());
         if (count, last) == tail {
             return None;
         }
@@ -137,7 +138,10 @@ impl LogManager<'_, '_> {
         let settings = self.settings_of(place.1);
         let tracked = self.files.tracked.entry(place).or_default();
         let base = tracked.rolled.last().copied().unwrap_or(log.active_base());
-        let known = tracked.active.take().filter(|active| active.base() == i64::from(base.0));
+        let known = tracked
+            .active
+            .take()
+            .filter(|active| active.base() == i64::from(base.0));
         let unmeasured = if known.is_some() { first_new } else { base };
         let mut active = known.unwrap_or_else(|| ActiveSegment::new(base.0.into(), &settings));
         let mut rolled = Vec::new();

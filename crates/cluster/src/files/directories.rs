@@ -67,7 +67,9 @@ impl LogManager<'_, '_> {
         let (config, mut names) = (self.core.world().config(), BTreeMap::new());
         for id in config.broker_ids().filter(|_| config.disks.directories > 1) {
             for (index, path) in self.directories(id) {
-                let hosted = config.hosted(id).filter(|one| self.directory_of(id, *one) == Some(index));
+                let hosted = config
+                    .hosted(id)
+                    .filter(|one| self.directory_of(id, *one) == Some(index));
                 names.extend(hosted.map(|partition| ((id, name(config, partition)), path.clone())));
             }
         }

@@ -34,7 +34,10 @@ impl FolderKind {
     /// Returns the kind of the folder in a path.
     pub fn of(path: &str) -> Self {
         let has = |kind: &Self| path.split(['/', '\\']).any(|part| part.ends_with(kind.suffix()));
-        [Self::Future, Self::Stray].into_iter().find(has).unwrap_or(Self::Current)
+        [Self::Future, Self::Stray]
+            .into_iter()
+            .find(has)
+            .unwrap_or(Self::Current)
     }
 }
 
@@ -125,7 +128,9 @@ impl LogManager<'_, '_> {
         let directories = life(world, id).directories.as_deref();
         match kind {
             FolderKind::Current => self.directory_of(id, partition).filter(|_| {
-                !log(world, id, partition).deferred_faults().contains(&FileFault::RemoveFolder)
+                !log(world, id, partition)
+                    .deferred_faults()
+                    .contains(&FileFault::RemoveFolder)
             }),
             FolderKind::Future => Some(directories?.moves.get(&partition)?.target),
             FolderKind::Stray => Some(directories?.strays.get(&partition)?.0),

@@ -159,7 +159,9 @@ impl LogManager<'_, '_> {
         };
         let (place, kind) = (partition(self.core.world().config(), of)?, FolderKind::of(path));
         let found = self.directory_of_folder(id, place, kind);
-        let folder = self.folder(id, place, kind).filter(|_| directory.is_none() || directory == found)?;
+        let folder = self
+            .folder(id, place, kind)
+            .filter(|_| directory.is_none() || directory == found)?;
         let mut files = self.files_in(&folder, place);
         if folder.log.epoch_file() != TextFile::Missing {
             // The version and the number of entries, then an entry for each epoch.
@@ -189,7 +191,9 @@ impl LogManager<'_, '_> {
         let folders = hosted.map(|(place, kind, _)| File::folder(format!("{}{}", name(config, place), kind.suffix())));
         let is_missing = |name: &str| state.is_some_and(|own| own.missing.iter().any(|file| file.name() == name));
         let files = CHECKPOINTS.iter().filter(|name| !is_missing(name));
-        folders.chain(files.map(|name| File::new((*name).to_owned(), 0))).collect()
+        folders
+            .chain(files.map(|name| File::new((*name).to_owned(), 0)))
+            .collect()
     }
 
     /// Returns the dump of a file of a replica, if it exists.

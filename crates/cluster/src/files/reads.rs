@@ -68,7 +68,9 @@ impl Files {
                 .map(|visible| visible.records)
                 .unwrap_or_default();
             // A consumer does not get past a remote segment that it cannot read.
-            let Some((last, _)) = remote.last() else { return (found, None) };
+            let Some((last, _)) = remote.last() else {
+                return (found, None);
+            };
             next = last.plus(1);
             found.extend(remote);
         }
@@ -190,12 +192,15 @@ pub(crate) fn fetch_as(
     library: Library,
 ) -> Result<Visible, Code> {
     let fetched = reader.fetch(current, from..Offset(u32::MAX));
-    let is_unchecked = |batch: &&Batch| library != Library::Java && reader.log.damage_at(batch.base) == Some(Damage::Body);
+    let is_unchecked =
+        |batch: &&Batch| library != Library::Java && reader.log.damage_at(batch.base) == Some(Damage::Body);
     match (fetched, reader.log.read_from(from).first().filter(is_unchecked)) {
         (Err(Code::CorruptMessage), Some(batch)) => {
             // A read at the end of the log has the offsets of the response, and no records.
             let mut visible = reader.fetch(current, reader.log.end()..reader.log.end())?;
-            visible.records.extend(batch.offsets().filter(|(offset, _)| *offset >= from));
+            visible
+                .records
+                .extend(batch.offsets().filter(|(offset, _)| *offset >= from));
             Ok(visible)
         }
         (fetched, _) => fetched,
@@ -207,18 +212,24 @@ pub(crate) fn corruption_error(world: &World<'_>, (id, partition): Place, from: 
     let (log, name) = (log(world, id, partition), name(world.config(), partition));
     let base = log.read_from(from).first().map_or(from, |batch| batch.base);
     match (library == Library::Java, log.damage_at(base)) {
-        (false, _) => format!("Topic {} [{}] error: Broker: Invalid message", name.topic, name.partition),
+        (false, _) => format!(
+            "Topic {} [{}] error: Broker: Invalid message",
+            name.topic, name.partition
+        ),
         (true, Some(Damage::Body)) => format!(
             "org.apache.kafka.common.KafkaException: Record batch for partition {name} at offset {base} is invalid, cause: \
              Record is corrupt"
         ),
-        (true, _) => "org.apache.kafka.common.errors.CorruptRecordException: Record size 0 is less than the minimum record \
+        (true, _) => {
+            "org.apache.kafka.common.errors.CorruptRecordException: Record size 0 is less than the minimum record \
                       overhead (14)"
-            .to_owned(),
+                .to_owned()
+        }
     }
 }
 
 /// Returns true if a record is the first one of a batch whose body is damaged on its leader.
 pub(crate) fn is_damaged(world: &World<'_>, name: &TopicPartition, offset: Offset) -> bool {
-    leader_of(world, name).is_some_and(|(id, partition)| log(world, id, partition).damage_at(offset) == Some(Damage::Body))
+    leader_of(world, name)
+        .is_some_and(|(id, partition)| log(world, id, partition).damage_at(offset) == Some(Damage::Body))
 }

@@ -58,7 +58,11 @@ impl Replica {
     fn follow(&mut self, batches: &[Batch], start: Offset) -> Offset {
         let first = batches.first().map_or(Offset(u32::MAX), |batch| batch.base);
         let deleted = self.written.partition_point(|written| written.end <= first);
-        let is_cut_in_segment = self.written.drain(..deleted).next_back().is_some_and(|last| last.end > start);
+        let is_cut_in_segment = self
+            .written
+            .drain(..deleted)
+            .next_back()
+            .is_some_and(|last| last.end > start);
         let is_same = |at: usize| batches.get(at).map(Written::of) == Some(self.written[at]);
         let count = self.written.len();
         let same = match count > 0 && is_same(count - 1) {
@@ -186,7 +190,9 @@ impl LogManager<'_, '_> {
         let batches = &log.batches()[index_of(bases[0])..];
         let seen = &batches[..batches.partition_point(|batch| batch.base < replica.compacted_end)];
         // Only a fault changes the middle of a log. The batches that it has left stay as compacted as they were.
-        let is_changed = seen.last().is_some_and(|last| replica.written.get(seen.len() - 1) != Some(&Written::of(last)));
+        let is_changed = seen
+            .last()
+            .is_some_and(|last| replica.written.get(seen.len() - 1) != Some(&Written::of(last)));
         let earlier = is_changed.then(|| replica.clone());
         let same_end = replica.follow(batches, bases[0]);
         let had = |batch: &&Batch| earlier.as_ref().is_none_or(|own| own.compacted(batch).is_some());
@@ -201,7 +207,9 @@ impl LogManager<'_, '_> {
         }
         let mut wanted = Vec::new();
         for (base, next) in bases.iter().zip(bases[1..].iter().chain([&Offset(u32::MAX)])) {
-            let kept_below = present_end(replica.files.segments(), *base).min(same_end.max(*base)).min(*next);
+            let kept_below = present_end(replica.files.segments(), *base)
+                .min(same_end.max(*base))
+                .min(*next);
             let mut added = Vec::new();
             for batch in &log.batches()[index_of(kept_below)..index_of(*next)] {
                 let received = sent.get(&Written::of(batch)).map(Option::as_ref);
@@ -215,7 +223,9 @@ impl LogManager<'_, '_> {
         }
         replica.files.mirror(wanted, origin.0.into(), &settings);
         let received_end = sent.keys().rfind(|one| replica.written.binary_search(one).is_ok());
-        replica.compacted_end = replica.compacted_end.max(received_end.map_or(Offset::ZERO, |one| one.end));
+        replica.compacted_end = replica
+            .compacted_end
+            .max(received_end.map_or(Offset::ZERO, |one| one.end));
         self.files.replicas.insert(place, replica);
     }
 
@@ -271,7 +281,9 @@ impl LogManager<'_, '_> {
 /// Returns the offset up to which the segment with this base offset reaches. That is the base offset if there is none.
 fn present_end(segments: &[Segment], base: Offset) -> Offset {
     match segments.binary_search_by_key(&i64::from(base.0), Segment::base) {
-        Ok(at) => segments.get(at + 1).map_or(Offset(u32::MAX), |next| Offset(next.base() as u32)),
+        Ok(at) => segments
+            .get(at + 1)
+            .map_or(Offset(u32::MAX), |next| Offset(next.base() as u32)),
         Err(_) => base,
     }
 }

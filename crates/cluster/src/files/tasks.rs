@@ -220,7 +220,12 @@ impl LogManager<'_, '_> {
         let own = self.files.replicas.get_mut(&place)?;
         let cleaned = own.files.run(task, now, standing, &due.settings);
         own.compacted_end = own.compacted_end.max(Offset(own.files.cleaned() as u32));
-        let after: Vec<Offset> = own.files.segments().iter().map(|one| Offset(one.base() as u32)).collect();
+        let after: Vec<Offset> = own
+            .files
+            .segments()
+            .iter()
+            .map(|one| Offset(one.base() as u32))
+            .collect();
         if after[0] > before[0] {
             // An open transaction outlasts its deleted batches, so the state must have read them. Kafka has a snapshot for that.
             drop(self.core.producers(place));
@@ -236,7 +241,9 @@ impl LogManager<'_, '_> {
                 // The log deletes only segments below its start.
                 let command = Command::DeleteRecords(partition, Some(Offset(start as u32)));
                 actions.insert(0, Action::Command(Node::Broker(broker), command));
-                Some(format!("retention deletes old segments, the log starts at offset {start}"))
+                Some(format!(
+                    "retention deletes old segments, the log starts at offset {start}"
+                ))
             }
             Some(Cleaned::Removed(1)) if standing.leads => Some("compaction removes 1 record".to_owned()),
             Some(Cleaned::Removed(count)) if standing.leads => Some(format!("compaction removes {count} records")),
@@ -248,14 +255,21 @@ impl LogManager<'_, '_> {
 }
 
 fn has_invalid_batch(log: &Log) -> bool {
-    log.has_irregular_files() && log.files().iter().flat_map(|file| &file.entries).any(FileEntry::is_invalid)
+    log.has_irregular_files()
+        && log
+            .files()
+            .iter()
+            .flat_map(|file| &file.entries)
+            .any(FileEntry::is_invalid)
 }
 
 /// Returns the commands that change the base offsets of a log's segments as a task has done.
 fn segment_commands(before: &[Offset], after: &[Offset]) -> Vec<LogCommand> {
     let rolled = after.last().filter(|base| Some(*base) > before.last());
     let rolled = rolled.map(|base| LogCommand::Roll(Some(*base)));
-    let joined = before.iter().filter(|base| **base > after[0] && after.binary_search(base).is_err());
+    let joined = before
+        .iter()
+        .filter(|base| **base > after[0] && after.binary_search(base).is_err());
     let deleted = (after[0] > before[0]).then_some(LogCommand::DeleteSegments(after[0]));
     let joined = joined.map(|base| LogCommand::Join(*base));
     rolled.into_iter().chain(joined).chain(deleted).collect()

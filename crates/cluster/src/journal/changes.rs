@@ -105,7 +105,9 @@ impl Changes {
     /// Returns true if a fact is about the disk of a topic without lines.
     fn is_hidden(&self, built: &ClusterSetup, fact: &Fact) -> bool {
         match fact {
-            Fact::Lost { partition, .. } | Fact::Disk(partition, _) => self.hidden.contains(&built.config.placed(*partition).topic),
+            Fact::Lost { partition, .. } | Fact::Disk(partition, _) => {
+                self.hidden.contains(&built.config.placed(*partition).topic)
+            }
             _ => false,
         }
     }
@@ -132,7 +134,13 @@ impl Changes {
             && has_lost_directories(life(world, id))
         {
             lines.retain(|(_, line)| *line != format!("{node} has stopped"));
-            lines.insert(0, (About::Cluster, format!("{node} halts, because it cannot use a log directory")));
+            lines.insert(
+                0,
+                (
+                    About::Cluster,
+                    format!("{node} halts, because it cannot use a log directory"),
+                ),
+            );
         }
         let keeper = authority_slot(&built.config);
         if scratch.touched.contains(&world.index(keeper)) {

@@ -125,7 +125,12 @@ fn move_between_directories(
             continue;
         };
         let mut directories = context.log_manager().directories(*id).into_iter();
-        let is_usable = |index| life(context.world(), *id).directories.as_ref().is_none_or(|own| own.is_online(index));
+        let is_usable = |index| {
+            life(context.world(), *id)
+                .directories
+                .as_ref()
+                .is_none_or(|own| own.is_online(index))
+        };
         let found = directories.find(|(index, path)| path == folder.trim_end_matches('/') && is_usable(*index));
         let Some((target, path)) = found else {
             output.stdout.extend(log_dirs::not_moved(release, name, *id));
@@ -171,7 +176,11 @@ fn verify_replicas(
         let manager = context.log_manager();
         let [found, future] = [FolderKind::Current, FolderKind::Future].map(|kind| {
             let index = manager.directory_of_folder(*id, partition?, kind)?;
-            manager.directories(*id).into_iter().nth(index.0.into()).map(|(_, path)| path)
+            manager
+                .directories(*id)
+                .into_iter()
+                .nth(index.0.into())
+                .map(|(_, path)| path)
         });
         is_copying |= future.is_some();
         lines.push(log_dirs::move_status(wanted, found.as_deref(), future.as_deref()));

@@ -4,6 +4,8 @@ use models::config::Roster;
 use models::levels::{Feature, metadata_version};
 use models::message::upgrade::UpgradeCommand;
 use models::message::{Code, Command};
+use models::terms::actions::Event;
+use models::terms::disks::{DirectoryChange, DirectoryIndex, DiskEvent};
 use models::terms::ids::{ControllerId, Node};
 use sim_core::Action;
 use sim_formats::scenario::schema::{NodeId, Start};
@@ -13,7 +15,7 @@ use sim_tools::tools::{ToolOutput, storage};
 
 use super::session::OperatorContext;
 use crate::execution::NotModelled;
-use crate::processes::is_running;
+use crate::processes::{directories_of, directory, is_running};
 use crate::state::controlled;
 use crate::view::CLUSTER_ID;
 
@@ -55,6 +57,64 @@ pub(crate) fn run_storage(
     {
         return Ok(ToolOutput::failure(Vec::new(), vec![refusal.to_owned()]));
     }
+    let already = match flags.ignore_formatted {
+        true => AlreadyFormatted::Ignore,
+        false => AlreadyFormatted::Refuse,
+    };
+    let directories = format_emptied(context, flags.node, already).unwrap_or_else(|| vec![format_only(context, flags)]);
+    let is_newer = super::upgrade::is_newer_than_tools(context);
+    let default = is_newer.then(|| config.releases.release.metadata_version());
+    Ok(storage::format_at(
+        context.settings().release(),
+        version.or(default),
+        &directories,
+        already,
+    ))
+}
+
+/// Formats the log directories of a broker that were emptied one by one, unless the tool refuses because of the others. Returns
+/// the state that the tool finds, or `None` if there is no such directory.
+fn format_emptied(
+    context: &mut dyn OperatorContext<'_>,
+    id: NodeId,
+    already: AlreadyFormatted,
+) -> Option<Vec<LogDirectory>> {
+    let (indexes, paths) = (
+        directories_of(context.world(), id, None).ok()?,
+        context.settings().directory_paths(id),
+    );
+    let is_empty = |index: &DirectoryIndex| directory(context.world(), id, *index).is_some_and(|own| own.id.is_none());
+    let empty: Vec<DirectoryIndex> = indexes.iter().copied().filter(is_empty).collect();
+    let with_metadata = indexes
+        .first()
+        .filter(|_| !context.world().config().disks.has_metadata_directory);
+    let found = indexes
+        .iter()
+        .zip(indexes.iter().filter_map(|index| paths.get(usize::from(index.0))));
+    let found = found.map(|(index, path)| LogDirectory {
+        path: path.clone(),
+        kind: if with_metadata == Some(index) {
+            DirectoryKind::Metadata
+        } else {
+            DirectoryKind::Data
+        },
+        state: if empty.contains(index) {
+            DirectoryState::Empty
+        } else {
+            DirectoryState::Formatted
+        },
+    });
+    let found = found.collect();
+    if already == AlreadyFormatted::Ignore || empty == indexes {
+        for index in &empty {
+            context.inject(Event::Disk(id, DiskEvent::Directory(*index, DirectoryChange::Format)));
+        }
+    }
+    (!empty.is_empty()).then_some(found)
+}
+
+/// Formats the disk of a node if it was wiped. Returns the state that the tool finds.
+fn format_only(context: &mut dyn OperatorContext<'_>, flags: &Format) -> LogDirectory {
     let mut directory = LogDirectory::empty(context.settings().log_directory(flags.node));
     if flags.standalone || flags.initial_controllers.is_some() {
         directory.kind = DirectoryKind::DynamicVoter;
@@ -65,18 +125,7 @@ pub(crate) fn run_storage(
             .on_disk_formatted(flags.node, flags.cluster_id.as_deref().unwrap_or(CLUSTER_ID)),
         false => directory.state = DirectoryState::Formatted,
     }
-    let already = match flags.ignore_formatted {
-        true => AlreadyFormatted::Ignore,
-        false => AlreadyFormatted::Refuse,
-    };
-    let is_newer = super::upgrade::is_newer_than_tools(context);
-    let default = is_newer.then(|| config.releases.release.metadata_version());
-    Ok(storage::format_at(
-        context.settings().release(),
-        version.or(default),
-        &[directory],
-        already,
-    ))
+    directory
 }
 
 /// Returns true if a node is one of several controllers. Kafka: `StorageTool.runFormatCommand`.

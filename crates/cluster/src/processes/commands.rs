@@ -2,7 +2,6 @@
 
 use models::World;
 use models::terms::disks::DirectoryChange;
-use models::terms::ids::Node;
 use models::terms::tiered::{StoreHealth, TierCommand};
 use sim_core::Span;
 use sim_formats::scenario::schema::NodeId;
@@ -11,10 +10,10 @@ use sim_tools::command::disks::DiskCommand;
 use sim_tools::command::process::{DiskChange, LinkChange, Process as Named, ProcessChange, ProcessCommand};
 use sim_tools::tools::ToolOutput;
 
-use super::disks::{disk_steps, perform_steps};
+use super::context::ProcessContext;
+use super::disks::{disk_steps, perform_steps, start_failure};
 use super::events::{events_of, find_process, is_running, link_end, links_between};
-use super::faults::Processes;
-use super::{migration, pings};
+use super::{migration, pings, programs};
 use crate::driver::Driver;
 use crate::execution::NotModelled;
 use crate::files::{shared_command, tiered_partitions};
@@ -25,17 +24,6 @@ const STOP_MAX: Span = Span::from_s(600);
 
 /// The interval at which it looks.
 const STOP_CHECK: Span = Span::from_ms(100);
-
-/// The access that these commands need.
-pub(crate) trait ProcessContext<'c>: Driver<'c> {
-    fn processes_mut(&mut self) -> &mut Processes;
-
-    /// Adds latency to the messages between two nodes. Zero makes the link as fast as before.
-    fn slow_link(&mut self, one: Node, other: Node, by: Span);
-
-    /// Breaks the connections of ZooKeeper that are cut after this delay.
-    fn schedule_ping_check(&mut self, delay: Span);
-}
 
 /// Executes a command for processes, disks or links.
 pub(crate) fn change_processes(
@@ -94,6 +82,11 @@ fn perform(context: &mut dyn ProcessContext<'_>, command: &ProcessCommand) -> Re
             for event in events_of(context.world(), command) {
                 context.inject(event);
             }
+        }
+        ProcessCommand::Files(DiskCommand::Program(command)) => {
+            let output = programs::run_program(context, command);
+            context.disturb();
+            return output;
         }
         ProcessCommand::Files(command) => change_files(context, command)?,
         ProcessCommand::Disk(DiskChange::Full, id) if !is_running(context.world(), *id) => {
@@ -168,6 +161,9 @@ fn change_each(
             && let Some(gap) = context.settings().gap_of_default(CONTROLLED_SHUTDOWN)
         {
             context.notes_mut().note_gap(gap);
+        }
+        if let (true, ProcessChange::Start, Named::Node(id)) = (is_done, change, process) {
+            start_failure(context.world(), *id).inspect(|why| context.notes_mut().note(why));
         }
         let runs = match process {
             Named::Node(id) => is_running(context.world(), *id),

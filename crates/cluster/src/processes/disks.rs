@@ -13,7 +13,8 @@ use models::{Kafka, World};
 use sim_core::Action;
 use sim_core::words::counted_as;
 use sim_formats::names;
-use sim_tools::command::disks::{DiskCommand, EPOCH_FILE, MARKER_FILE, ReplicaChange, TOPIC_ID_FILE, number_of};
+use sim_tools::command::data_paths::{EPOCH_FILE, MARKER_FILE, TOPIC_ID_FILE, number_of};
+use sim_tools::command::disks::{DiskCommand, ReplicaChange};
 use sim_tools::tools::TopicPartition;
 
 use super::events::{Process, is_ending};
@@ -34,7 +35,7 @@ pub(crate) struct DiskStep {
     pub(crate) is_deferred: bool,
 }
 
-fn refuse<T>(why: String) -> Result<T, NotModelled> {
+pub(super) fn refuse<T>(why: String) -> Result<T, NotModelled> {
     Err(NotModelled(why))
 }
 
@@ -73,7 +74,7 @@ pub(super) fn perform_steps(context: &mut dyn Driver<'_>, steps: &[DiskStep]) ->
     Ok(())
 }
 
-pub(super) fn check_broker(world: &World<'_>, id: BrokerId) -> Result<(), NotModelled> {
+fn check_broker(world: &World<'_>, id: BrokerId) -> Result<(), NotModelled> {
     match world.config().broker_ids().any(|own| own == id) {
         true => Ok(()),
         false => refuse(format!(
@@ -108,19 +109,31 @@ pub(crate) fn directory<'w>(world: &'w World<'_>, id: BrokerId, index: Directory
     life(world, id).directories.as_ref()?.get(index)
 }
 
+/// Says why a broker that has just started ends again, if its log directories are the reason.
+pub(super) fn start_failure(world: &World<'_>, id: BrokerId) -> Option<String> {
+    check_broker(world, id).ok()?;
+    let all = life(world, id).directories.as_deref();
+    let all = all.filter(|all| !all.all.iter().any(LogDirectory::is_online))?;
+    let reason = |(index, own): (DirectoryIndex, &LogDirectory)| match own {
+        _ if !own.is_configured() => None,
+        _ if own.condition == Condition::Failed => Some(format!("{index} has failed")),
+        _ if own.id.is_none() => Some(format!("{index} needs `kafka-storage format --ignore-formatted`")),
+        _ => own.is_full.then(|| format!("{index} is full")),
+    };
+    let reason = all.iter().find_map(reason);
+    let reason = reason.unwrap_or_else(|| "it cannot load its files".to_owned());
+    Some(format!("node {id} ends during its start, because {reason}"))
+}
+
 /// Returns the log of a replica and its directory, if the broker has a folder for it.
-pub(super) fn folder<'w>(
-    world: &'w World<'_>,
-    id: BrokerId,
-    partition: Partition,
-) -> Option<(&'w Log, DirectoryIndex)> {
+fn folder<'w>(world: &'w World<'_>, id: BrokerId, partition: Partition) -> Option<(&'w Log, DirectoryIndex)> {
     let log = replica_log(world, id, partition)?;
     let is_hosted = !log.is_blank() || replicas_of(world, partition).contains(&id);
     let index = match &life(world, id).directories {
         Some(directories) => directories.place_of(partition)?,
         None => DirectoryIndex(0),
     };
-    is_hosted.then_some((log, index))
+    (is_hosted && !log.deferred_faults().contains(&FileFault::RemoveFolder)).then_some((log, index))
 }
 
 /// Returns true if a log directory has its clean shutdown marker.
@@ -150,7 +163,7 @@ fn of_own_copy(
 }
 
 /// Returns the action that changes one log directory.
-pub(super) fn directory_step(
+fn directory_step(
     world: &World<'_>,
     id: BrokerId,
     index: DirectoryIndex,
@@ -203,7 +216,7 @@ fn rewritten(id: BrokerId, file: CheckpointFile) -> NotModelled {
 }
 
 /// Returns the action that changes the files of one replica.
-pub(super) fn replica_step(
+fn replica_step(
     world: &World<'_>,
     id: BrokerId,
     name: &TopicPartition,
@@ -228,7 +241,8 @@ pub(super) fn replica_step(
     let ReplicaChange::Fault(fault) = change else {
         return refuse(format!("this change of {name} is not modelled"));
     };
-    let fault = located(log, fault).map_err(|what| NotModelled(format!("{name} at broker {id} has no {what}")))?;
+    let fault =
+        located(&log.on_disk(), fault).map_err(|what| NotModelled(format!("{name} at broker {id} has no {what}")))?;
     let is_open = life(world, id).is_up() && !replica(world, id, partition).has_failed_log;
     if let (FileFault::WrongCheckpoint(file, _), true) = (fault, is_open) {
         return Err(rewritten(id, file));

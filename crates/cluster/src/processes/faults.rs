@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use models::Kafka;
 use models::state::slots::{Slot, lanes_between};
 use models::terms::actions::Event;
+use models::terms::disks::DirectoryIndex;
 use models::terms::ids::Node;
 use sim_core::{Instant, Span, Timed};
 use sim_formats::scenario::schema::NodeId;
@@ -22,6 +23,8 @@ pub struct Processes {
     pub(super) stopped_servers: BTreeSet<u32>,
     /// Whether a site was cut off. From then on, the pings of ZooKeeper time out on cut links.
     pub(super) has_cut_site: bool,
+    /// The name of the last file that has filled each log directory.
+    pub(super) fillers: BTreeMap<(NodeId, DirectoryIndex), String>,
 }
 
 impl Processes {

@@ -167,7 +167,13 @@ impl Fetchers {
         Admission::With(supplied::FETCH_BATCHES, portion.batches.max(1) as u32)
     }
 
-    fn admit_response(&mut self, timed: &Timed<'_, Kafka>, sizes: Sizes<'_>, route: Route, result: &FetchResult) -> Admission {
+    fn admit_response(
+        &mut self,
+        timed: &Timed<'_, Kafka>,
+        sizes: Sizes<'_>,
+        route: Route,
+        result: &FetchResult,
+    ) -> Admission {
         let now = timed.now();
         let cuts_batches = !timed.world.config().rules(route.follower).first_batch_whole().is_on();
         let follower = route.place(Side::Follower);

@@ -49,7 +49,10 @@ impl Sizes<'_> {
     }
 
     pub(super) fn move_quota_windows(&self) -> Windows {
-        self.windows("alter.log.dirs.replication.quota.window.num", "alter.log.dirs.replication.quota.window.size.seconds")
+        self.windows(
+            "alter.log.dirs.replication.quota.window.num",
+            "alter.log.dirs.replication.quota.window.size.seconds",
+        )
     }
 
     fn windows(&self, count_setting: &str, length_setting: &str) -> Windows {

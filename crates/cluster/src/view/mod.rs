@@ -440,7 +440,24 @@ impl<'v, 'm> View<'v, 'm> {
 
     fn replica_log(&self, id: BrokerId, partition: Partition) -> ReplicaLog {
         let log = log(self.world, id, partition);
-        let records = log.records(log.start().max(log.local_base()), log.end());
+        let start = log.start().max(log.local_base());
+        let mut records: Vec<_> = log.records(start, log.end()).collect();
+        // A file can have batches that its broker does not count, such as those whose offsets it has appended again.
+        if log.has_irregular_files() {
+            let files = log.files();
+            let batches = files
+                .iter()
+                .flat_map(|file| &file.entries)
+                .filter(|entry| !entry.ends_a_walk() || entry.is_counted);
+            let stored = batches.flat_map(|entry| {
+                let numbered = (0..).zip(entry.batch.records.iter());
+                numbered.map(|(at, record)| (entry.batch.base.plus(at), *record, entry.batch.epoch))
+            });
+            let stored: Vec<_> = stored.filter(|(offset, ..)| *offset >= start).collect();
+            if !stored.is_sorted_by(|one, next| one.0 < next.0) {
+                records = stored;
+            }
+        }
         ReplicaLog {
             broker: id,
             role: match &replica(self.world, id, partition).role {
@@ -449,6 +466,7 @@ impl<'v, 'm> View<'v, 'm> {
                 Role::Follower(_) => ToolRole::Follower,
             },
             records: records
+                .into_iter()
                 .map(|(offset, record, epoch)| LogRecord {
                     offset: Offset(i64::from(offset.0)),
                     value: self.record(record),

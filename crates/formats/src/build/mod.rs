@@ -131,6 +131,20 @@ pub fn build_session(scenario: &Scenario) -> Result<ClusterSetup, Refusal> {
     build(scenario, Some(TimeModel::Clock))
 }
 
+/// Like [`build_session`], with the properties of damaged and full disks, because a shell can type such a fault at any time.
+///
+/// # Errors
+/// If the scenario cannot be simulated.
+pub fn build_for_shell(scenario: &Scenario) -> Result<ClusterSetup, Refusal> {
+    let mut with_faults = scenario.clone();
+    (with_faults.faults.damage, with_faults.faults.full_disk) = (1, 1);
+    Ok(ClusterSetup {
+        properties: properties(&with_faults),
+        step_properties: step_properties(&with_faults),
+        ..build_session(scenario)?
+    })
+}
+
 /// Returns true if some partition of a scenario may get other replicas because of the racks.
 pub fn racks_decide_placement(scenario: &Scenario) -> bool {
     if scenario.placement_racks().is_empty() {

@@ -1,5 +1,7 @@
 //! The words of `.disk` for the files of a replica and for single log directories.
 //!
+//! # Faults of files and directories
+//!
 //! A batch or a segment is named by an offset in it, or by `first`, `middle` or `last`. A log directory is named by its path, by
 //! its last name, or by its number in `log.dirs` from 1. A command without a directory, or with `all`, changes all of them.
 //!
@@ -26,14 +28,9 @@ use models::terms::disks::{
 use models::terms::ids::Offset;
 
 use super::Nodes;
+use super::data_paths::{EPOCH_FILE, MARKER_FILE, TOPIC_ID_FILE, number_of};
+use super::file_programs::{FileCommand, Operation};
 use crate::ids::{NodeId, TopicPartition};
-
-/// The name of the file with the leader epochs of a replica.
-pub const EPOCH_FILE: &str = "leader-epoch-checkpoint";
-/// The name of the file with the topic id of a replica.
-pub const TOPIC_ID_FILE: &str = "partition.metadata";
-/// The name of the file that a clean shutdown leaves in each log directory.
-pub const MARKER_FILE: &str = ".kafka_cleanshutdown";
 
 /// A change of the files of a broker.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -43,6 +40,8 @@ pub enum DiskCommand {
     Replica(NodeId, TopicPartition, ReplicaChange),
     /// `.disk fail kafka1 d2`. `None` is all log directories.
     Directory(NodeId, Option<DirectoryIndex>, DirectoryChange),
+    /// `rm kafka-1/t-0/partition.metadata`
+    Program(FileCommand),
 }
 
 /// A change that names a replica.
@@ -95,12 +94,17 @@ const DAMAGES: [Damage; 5] = [
 impl DiskCommand {
     /// Returns true if it can change a file without an error that a broker notices.
     pub fn can_damage_silently(&self) -> bool {
-        matches!(self, Self::Replica(_, _, change) if change.of_log().is_none())
+        match self {
+            Self::Replica(_, _, change) => change.of_log().is_none(),
+            Self::Directory(..) => false,
+            Self::Program(command) => command.paths.iter().any(|path| path.is_of_kafka()),
+        }
     }
 
     /// Returns true if it can take all free space of a log directory.
     pub fn can_fill(&self) -> bool {
         matches!(self, Self::Directory(_, _, DirectoryChange::Fill))
+            || matches!(self, Self::Program(command) if command.operation == Operation::Fill)
     }
 }
 
@@ -164,11 +168,6 @@ impl ReplicaChange {
             Self::Move(target) => ("move", format!(" {}", number_of(target))),
         }
     }
-}
-
-/// Returns the number by which commands and scenarios name a log directory.
-pub fn number_of(index: DirectoryIndex) -> u16 {
-    u16::from(index.0) + 1
 }
 
 fn position(word: &str) -> Option<Position> {
@@ -256,6 +255,7 @@ impl fmt::Display for DiskCommand {
                 let (word, details) = change.words();
                 write!(f, ".disk {word} kafka{broker} {partition}{details}")
             }
+            Self::Program(command) => command.fmt(f),
             Self::Directory(broker, directory, change) => {
                 let (word, copy) = match *change {
                     DirectoryChange::Save(copy) => ("copy", copy.0),

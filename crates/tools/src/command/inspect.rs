@@ -1,5 +1,6 @@
 //! Commands that show the machines of a cluster and change nothing: containers, small files of brokers, and ZooKeeper's nodes.
 
+use super::data_paths::DataPath;
 use super::files::Directory;
 use super::logs::{LogName, LogQuery};
 use super::{Context, Nodes, Words};
@@ -30,6 +31,8 @@ pub enum Target {
     Version,
     /// `docker logs`, and `cat` of a file such as `server.log`.
     Logs(LogQuery),
+    /// `df` of these log directories, or of all. The flag is `-h`.
+    Space(Vec<DataPath>, bool),
 }
 
 /// The flags of `docker ps` and `docker inspect`.
@@ -117,6 +120,7 @@ pub(super) fn parse(words: &Words, context: &Context<'_>) -> Option<Result<Inspe
             }
             _ => containers(program, &args, context)?,
         },
+        ("df", _) => return Some(space(&args, context)),
         ("cat", [path]) => return file(path, context),
         ("zookeeper-shell" | "zkCli", _) => znode(&words.program, &args, context),
         (verb @ ("ls" | "get"), [path]) if ROOTS.iter().any(|root| path.starts_with(root)) => {
@@ -127,6 +131,30 @@ pub(super) fn parse(words: &Words, context: &Context<'_>) -> Option<Result<Inspe
     };
     let words = words.clone();
     Some(target.map(|target| Inspect { words, target }))
+}
+
+/// `df -h kafka-1`. Without a path, it shows the disks of the broker on which it runs, or else of all.
+fn space(args: &[&str], context: &Context<'_>) -> Result<Inspect, String> {
+    let (flags, typed): (Vec<&str>, Vec<&str>) = args.iter().partition(|word| word.starts_with('-'));
+    if let Some(other) = flags.iter().find(|flag| !["-h", "-k"].contains(flag)) {
+        return Err(format!("df {other} is not modelled: it has -h and -k here"));
+    }
+    let local = context
+        .container
+        .filter(|_| typed.is_empty())
+        .map(|id| format!("{id}:/"));
+    let path = |typed: &str| {
+        let path = DataPath::parse(typed, context);
+        let path =
+            path.ok_or_else(|| format!("df {typed} is not modelled: only log directories are, such as kafka-1"))?;
+        path.owner().map(|_| path)
+    };
+    let paths = typed.into_iter().chain(local.as_deref()).map(path);
+    let paths: Vec<DataPath> = paths.collect::<Result<_, _>>()?;
+    let mut words = Words::new("df", flags.iter().copied());
+    words.args.extend(paths.iter().map(ToString::to_string));
+    let target = Target::Space(paths, flags.contains(&"-h"));
+    Ok(Inspect { words, target })
 }
 
 /// `cat kafka-1/meta.properties`. Its words name the node, because their text has neither the container nor the comment.

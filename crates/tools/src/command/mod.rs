@@ -5,6 +5,7 @@
 //! | [`tools`] | Kafka's tools: one struct with the flags of each |
 //! | [`process`] | processes, disks and links |
 //! | [`disks`] | the files of a replica, and single log directories |
+//! | [`file_programs`], [`data_paths`] | `rm`, `dd` and other programs that change the files of a broker, and their paths |
 //! | [`client`] | single actions of producers and consumers |
 //! | `steps` | the actions of clients that scenario files store, too |
 //! | [`files`] | the files of a broker |
@@ -22,7 +23,9 @@
 mod addresses;
 pub mod client;
 mod context;
+pub mod data_paths;
 pub mod disks;
+pub mod file_programs;
 pub mod files;
 mod guess;
 mod hints;

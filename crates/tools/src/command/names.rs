@@ -267,6 +267,11 @@ impl Nodes {
         own.unwrap_or_else(|| format!("/var/lib/kafka-{id}"))
     }
 
+    /// Returns the paths in the setting `log.dirs`.
+    pub(super) fn shared_log_dirs(&self) -> &[String] {
+        &self.shared_log_dirs
+    }
+
     /// Returns the log directories that the deployment or the settings give a node.
     pub fn log_dirs(&self, id: NodeId) -> &[String] {
         let own = self.row(Process::Node(id)).map(|row| &row.log_dirs);

@@ -14,6 +14,7 @@ pub use crate::deployment::Process;
 use sim_text::input::time_span::TimeSpan;
 
 use super::disks::{self, DiskCommand};
+use super::file_programs::{self, FileCommand, Operation};
 use super::znodes::ZnodeChange;
 use super::{Context, Nodes, Words};
 use crate::ids::NodeId;
@@ -157,6 +158,9 @@ impl ProcessCommand {
 
 /// Parses a program that changes processes, disks or links. Returns `None` for other programs.
 pub(super) fn parse(words: &Words, context: &Context<'_>) -> Option<Result<ProcessCommand, String>> {
+    if let Some(command) = file_programs::parse(words, context) {
+        return Some(command.map(of_files));
+    }
     let of_meant = |change| target_node(words, context).map(|node| ProcessCommand::change(change, node));
     let of_zookeeper = |change| {
         let server = context.nodes.server(&words.program)?;
@@ -174,7 +178,6 @@ pub(super) fn parse(words: &Words, context: &Context<'_>) -> Option<Result<Proce
             _ => Err("zkServer has start and stop here: `zkCli get /controller` shows whether it responds".to_owned()),
         },
         ".upgrade" => restart_as(&words.args, context.nodes),
-        "rm" => wipe(words, context.nodes),
         "kafka-server-start" => of_meant(ProcessChange::Start),
         "kafka-server-stop" => of_meant(ProcessChange::Stop),
         "zookeeper-server-start" => of_zookeeper(ProcessChange::Start),
@@ -394,15 +397,17 @@ fn container_command(words: &Words, nodes: &Nodes) -> Result<ProcessCommand, Str
     }
 }
 
-/// `rm -rf` of the log directory of a broker.
-fn wipe(words: &Words, nodes: &Nodes) -> Result<ProcessCommand, String> {
-    let (flags, paths): (Vec<&String>, Vec<&String>) = words.args.iter().partition(|word| word.starts_with('-'));
-    let is_whole = |path: &str| nodes.depth_in_log_dir(path).unwrap_or(0) == 0 && nodes.called(path).is_none();
-    let owner = |path: &&String| nodes.broker(path).filter(|_| is_whole(path)).map(Process::Node);
-    let brokers: Option<Vec<Process>> = paths.iter().map(owner).collect();
-    match brokers.filter(|all| !all.is_empty() && flags.iter().any(|flag| flag.contains(['r', 'R']))) {
-        Some(brokers) => Ok(ProcessCommand::Change(ProcessChange::Wipe, brokers, Vec::new())),
-        None => Err("rm is modelled only for the log directories of brokers, such as `rm -rf kafka-2/data`".to_owned()),
+/// Returns the command of a program that changes files. `rm -rf` of all log directories of brokers is a wipe.
+fn of_files(command: FileCommand) -> ProcessCommand {
+    let is_recursive = matches!(command.operation, Operation::Remove { is_recursive: true, .. });
+    let paths = command.paths.iter();
+    let wiped = paths.map(|path| {
+        path.broker
+            .filter(|_| is_recursive && path.is_whole() && path.directory.is_none())
+    });
+    match wiped.map(|broker| broker.map(Process::Node)).collect() {
+        Some(brokers) => ProcessCommand::Change(ProcessChange::Wipe, brokers, Vec::new()),
+        None => ProcessCommand::Files(DiskCommand::Program(command)),
     }
 }
 

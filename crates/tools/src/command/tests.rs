@@ -6,7 +6,7 @@ use super::tools::Tool;
 use super::*;
 
 /// One line of each kind, as `Display` writes it.
-const LINES: [&str; 37] = [
+const LINES: [&str; 54] = [
     "docker stop kafka1 broker-2",
     "docker compose start kafka3",
     "docker compose unpause zookeeper zookeeper2",
@@ -15,6 +15,23 @@ const LINES: [&str; 37] = [
     ".power all",
     ".disk wipe kafka1",
     ".disk full kafka2",
+    ".disk damage kafka1 t-0 22 header",
+    ".disk shorten kafka1 t-0 last inside indexed",
+    ".disk remove kafka1 t-0",
+    ".disk remove kafka1 t-0 segment first",
+    ".disk remove kafka1 t-0 .kafka_cleanshutdown",
+    ".disk spoil kafka1 t-0 log-start-offset-checkpoint 7",
+    ".disk move kafka1 t-0 2",
+    ".disk fail kafka1 all",
+    ".disk free kafka1",
+    ".disk restore kafka1 2 3",
+    "rm -r -f 1:2/t-0 2:/t-0",
+    "truncate -s -10 1:/t-0/00000000000000000000.log",
+    "dd if=/dev/zero bs=1 seek=70 count=1 conv=notrunc of=1:/t-0/00000000000000000000.log",
+    "chmod 000 1:2/",
+    "fallocate -l 10G 1:/filler",
+    "cp -a copy:1 1:/",
+    "df -h 1:/",
     ".cut kafka1 kafka101",
     ".cut kafka2 kafka1 one-way",
     ".heal",

@@ -43,7 +43,9 @@ pub fn describe(brokers: &[(BrokerId, Vec<Directory>)]) -> ToolOutput {
     };
     let directory = |one: &Directory| {
         let replicas: Vec<_> = one.replicas.iter().map(replica).collect();
-        let error = one.is_offline.then_some("org.apache.kafka.common.errors.KafkaStorageException");
+        let error = one
+            .is_offline
+            .then_some("org.apache.kafka.common.errors.KafkaStorageException");
         json!({"partitions": replicas, "error": error, "logDir": one.path})
     };
     let broker = |(id, directories): &(BrokerId, Vec<Directory>)| {
@@ -94,7 +96,11 @@ pub fn not_moved(edition: KafkaRelease, partition: &TopicPartition, broker: Brok
 
 /// Returns the line of `--verify` about a move. `found` is the present directory of the replica, unless it is offline, and
 /// `future` is the target of its copy. From Kafka's source, `ReassignPartitionsCommand.replicaMoveStatesToString`.
-pub fn move_status((partition, broker, wanted): &(TopicPartition, BrokerId, String), found: Option<&str>, future: Option<&str>) -> String {
+pub fn move_status(
+    (partition, broker, wanted): &(TopicPartition, BrokerId, String),
+    found: Option<&str>,
+    future: Option<&str>,
+) -> String {
     let wanted = wanted.trim_end_matches('/');
     match (found, future) {
         (None, _) => format!("Partition {partition} cannot be found in any live log directory on broker {broker}."),

@@ -152,6 +152,9 @@ fn records_column(records: &[LogRecord]) -> String {
 
 /// Describes how a replica differs from the leader.
 fn note(partition: &PartitionLogs, replica: &ReplicaLog) -> Option<String> {
+    if let Some([last, next]) = replica.records.windows(2).find(|pair| pair[1].offset <= pair[0].offset) {
+        return Some(format!("its offsets go back from {} to {}", last.offset, next.offset));
+    }
     if Some(replica.broker) == partition.leader {
         return None;
     }

@@ -129,7 +129,9 @@ impl Segment {
     /// Returns true if a batch of this time and size needs a new segment. Kafka: `LogSegment.shouldRoll`.
     pub(super) fn should_roll(&self, time: i64, bytes: u64, settings: &LogSettings) -> bool {
         let is_full = self.size + bytes > settings.segment_bytes;
-        let is_old = self.oldest_time.is_some_and(|oldest| time - oldest > settings.segment_ms);
+        let is_old = self
+            .oldest_time
+            .is_some_and(|oldest| time - oldest > settings.segment_ms);
         self.size > 0 && (is_full || is_old || self.has_full_index(settings))
     }
 

@@ -265,7 +265,10 @@ impl Recorder {
             Fact::IsrProposed { isr, .. } => shrink(world, (id, partition), isr),
             Fact::Dropped(_) => replicas.remove(&partition).map(|_| ReplicaEvent::Deleted),
             Fact::Purged { below, .. } => Some(ReplicaEvent::Purged(*below)),
-            Fact::Disk(_, fact) => Some(ReplicaEvent::Disk(fact.effect, fact.records.first().map(|one| one.offset))),
+            Fact::Disk(_, fact) => Some(ReplicaEvent::Disk(
+                fact.effect,
+                fact.records.first().map(|one| one.offset),
+            )),
             _ => None,
         };
         if let Some(event) = event {

@@ -43,7 +43,12 @@ impl Writer<'_> {
             BrokerEvent::DirectoryOffline(index) => {
                 let paths = (self.cluster.directories)(self.node);
                 let path = paths.get(usize::from(index.0)).unwrap_or(&directory);
-                log!(self, WARN, "kafka.server.ReplicaManager", "Stopping serving replicas in dir {path} because the log directory has failed.");
+                log!(
+                    self,
+                    WARN,
+                    "kafka.server.ReplicaManager",
+                    "Stopping serving replicas in dir {path} because the log directory has failed."
+                );
             }
             BrokerEvent::Halted => {
                 log!(self, ERROR, "kafka.Kafka$", "Exiting Kafka due to fatal exception");

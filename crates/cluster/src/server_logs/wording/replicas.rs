@@ -84,17 +84,38 @@ impl Writer<'_> {
     /// Adds the line about a change of files. A broker logs nothing about the faults that it does not notice.
     fn disk(&mut self, name: &str, effect: DiskEffect, first_lost: Option<Offset>) {
         let (manager, directory) = (self.log_manager(), self.directory());
-        let loader = self.since((4, 0), "org.apache.kafka.storage.internals.log.LogLoader", "kafka.log.LogLoader");
+        let loader = self.since(
+            (4, 0),
+            "org.apache.kafka.storage.internals.log.LogLoader",
+            "kafka.log.LogLoader",
+        );
         match (effect, first_lost) {
             (DiskEffect::CutAtBadBatch | DiskEffect::EmptiedOnFullDisk, _) => {
-                let end = first_lost.map(|offset| format!(", truncating to offset {offset}")).unwrap_or_default();
-                log!(self, WARN, loader, "[LogLoader partition={name}, dir={directory}] Corruption found in a segment{end}");
+                let end = first_lost
+                    .map(|offset| format!(", truncating to offset {offset}"))
+                    .unwrap_or_default();
+                log!(
+                    self,
+                    WARN,
+                    loader,
+                    "[LogLoader partition={name}, dir={directory}] Corruption found in a segment{end}"
+                );
             }
             (DiskEffect::SetAside, _) => {
-                log!(self, WARN, manager, "Log in {directory}/{name} marked stray and renamed");
+                log!(
+                    self,
+                    WARN,
+                    manager,
+                    "Log in {directory}/{name} marked stray and renamed"
+                );
             }
             (DiskEffect::Moved(_), _) => {
-                log!(self, INFO, manager, "The current replica is successfully replaced with the future replica for {name}");
+                log!(
+                    self,
+                    INFO,
+                    manager,
+                    "The current replica is successfully replaced with the future replica for {name}"
+                );
             }
             _ => {}
         }

@@ -312,7 +312,10 @@ impl ClusterConfigs {
     pub fn limit_moves(&mut self, rate: &str, brokers: impl Iterator<Item = BrokerId>) {
         for id in brokers {
             let name = "replica.alter.log.dirs.io.max.bytes.per.second";
-            self.brokers.entry(id).or_default().insert(name.to_owned(), rate.to_owned());
+            self.brokers
+                .entry(id)
+                .or_default()
+                .insert(name.to_owned(), rate.to_owned());
         }
     }
 
