@@ -15,7 +15,7 @@ use kafka_protocol::messages::{
 };
 use kafka_protocol::protocol::StrBytes;
 use models::metadata::{Cluster as Metadata, PartitionState};
-use models::terms::ids::BrokerId;
+use models::terms::ids::{BrokerId, Partition};
 use sim_cluster::external::is_internal;
 use sim_formats::scenario::validate::is_topic_name;
 use uuid::Uuid;
@@ -212,11 +212,11 @@ pub(super) fn describe_topics(
     for name in names.iter().filter(|name| name.as_str() >= from.0) {
         let mut states = cache
             .states(name)
-            .filter(|(number, _)| (name.as_str(), *number) >= from);
+            .filter(|(number, ..)| (name.as_str(), *number) >= from);
         let rows: Vec<_> = states
             .by_ref()
             .take(left)
-            .map(|(number, state)| described(&cache, number, state))
+            .map(|(number, partition, state)| described(&cache, (number, partition), state))
             .collect();
         let id = cache.topic_id(name);
         let next = states.next();
@@ -229,7 +229,7 @@ pub(super) fn describe_topics(
                 .with_is_internal(is_internal(name));
             response.topics.push(topic.with_partitions(rows));
         }
-        if let Some((number, _)) = next {
+        if let Some((number, ..)) = next {
             response.next_cursor = Some(
                 Cursor::default()
                     .with_topic_name(text(name).into())

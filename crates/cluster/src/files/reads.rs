@@ -80,7 +80,7 @@ impl Files {
                 Ok(visible) => visible.records,
                 Err(Code::CorruptMessage) => {
                     error = Some(corruption_error(world, place, next, library));
-                    Vec::new()
+                    Default::default()
                 }
                 // The replica serves no consumer now, so its files are judged as they are.
                 Err(_) => break,
