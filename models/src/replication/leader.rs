@@ -561,6 +561,10 @@ impl PartitionSide<'_> {
         if rules.hw_min_isr().is_on() && leading.isr.len() < min_isr {
             return;
         }
+        // The leader compares the new high watermark with the old one, which it cannot find in a local segment (KAFKA-16452).
+        if self.log.has_lost_high_watermark() && !rules.remote_high_watermark().is_on() {
+            return;
+        }
         let maximal_isr = maximal_isr(rules, leading);
         let mut new_high_watermark = self.log.end().min(offline_end.unwrap_or(Offset(u32::MAX)));
         for (_, peer) in leading.peers.iter().filter(|(id, _)| maximal_isr.contains(id)) {
