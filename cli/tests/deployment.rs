@@ -265,17 +265,17 @@ kafka-topics --bootstrap-server localhost:7002 --create --topic pots --replica-a
 ls /srv/west-1
 pkill -f west-1.properties
 kafka-topics --bootstrap-server localhost:7001 --describe
-rm -rf /srv/west-1/pots-0
+rm -rf /srv/west-1/pots-1
 kafka-server-start.sh config/west-1.properties
 jps -m
 ";
     let parts = [
         "pots-0",
         "Replicas: 1,2 Isr: 1 ",
-        "rm is modelled only",
+        "broker 2 has no pots-1",
         "4002 kafka.Kafka lab/config/west-1.properties",
     ];
-    check(&run(&folder, "--from lab", commands), 1, &parts);
+    check(&run(&folder, "--from lab", commands), 0, &parts);
 }
 
 #[test]
@@ -546,10 +546,10 @@ fn a_prune_removes_the_containers_that_have_exited() {
 }
 
 #[test]
-fn rm_and_mv_change_written_files_and_never_pretend_to_move_a_log() {
+fn rm_and_mv_change_written_files_and_log_directories() {
     let commands = "echo cup > a; echo jug > b; rm a kafka.tgz; mv b c; ls; cat c\nmv /var/lib/kafka-3 old\n";
-    let parts = ["cat c c jug $", "mv /var/lib/kafka-3 is not modelled"];
-    check(&run(&folder(), "", commands), 1, &parts);
+    let parts = ["cat c c jug $", "node 3 halts, because its log directory is gone"];
+    check(&run(&folder(), "", commands), 0, &parts);
 }
 
 #[test]

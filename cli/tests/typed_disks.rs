@@ -52,7 +52,12 @@ fn check(ran: &Ran, code: i32, parts: &[&str]) {
 fn a_broker_that_lacks_a_folder_after_a_clean_stop_makes_all_replicas_lose_everything() {
     let commands = "docker stop kafka3\ndocker stop kafka2\ndocker stop kafka1\nrm -rf kafka-1/t-0\n\
         docker start kafka1\ndocker start kafka2 kafka3\n.settle\n.logs";
-    let parts = ["3 acknowledged records are gone", "1 L  empty", "2 F  empty", "3 F  empty"];
+    let parts = [
+        "3 acknowledged records are gone",
+        "1 L  empty",
+        "2 F  empty",
+        "3 F  empty",
+    ];
     check(&run(commands, ""), 0, &parts);
 }
 
@@ -61,7 +66,11 @@ fn a_broker_that_lacks_a_folder_after_a_clean_stop_makes_all_replicas_lose_every
 fn a_removed_directory_takes_only_its_own_replicas_offline() {
     let notes = include_str!("disks/one-directory.sh");
     let ran = run_file("notes.sh", &format!("{notes}{STATES}\n"), TWO_DIRECTORIES);
-    check(&ran, 0, &["Topic: a", "Leader: 1", "Topic: b", "Leader: 2", "kafka1=running"]);
+    check(
+        &ran,
+        0,
+        &["Topic: a", "Leader: 1", "Topic: b", "Leader: 2", "kafka1=running"],
+    );
 }
 
 #[test]
@@ -84,8 +93,9 @@ fn an_emptied_directory_must_be_formatted_before_its_broker_starts() {
 /// The case of redpanda-data/kafka-fsync.
 #[test]
 fn the_next_record_gets_the_offset_of_a_truncated_batch() {
-    let ran = run_file("notes.sh", include_str!("disks/lost-tail.sh"), "--preset zk-3.9");
-    check(&ran, 0, &["value9", "again", "offset 9"]);
+    let notes = format!("{}.consume topic1-0\n", include_str!("disks/lost-tail.sh"));
+    let ran = run_file("notes.sh", &notes, "--preset zk-3.9");
+    check(&ran, 0, &["is gone: value9", "$ .consume", "8:value8\n9:again"]);
 }
 
 /// KAFKA-16452.
@@ -101,7 +111,7 @@ fn a_tiered_leader_without_its_checkpoints_rejects_its_follower_up_to_3_7() {
 #[test]
 fn a_follower_of_0_10_appends_offsets_that_it_has() {
     let ran = run_file("overlap.ron", include_str!("disks/overlap.ron"), "--seed 1 --show logs");
-    check(&ran, 1, &["its offsets go back from 3 to 2"]);
+    check(&ran, 0, &["its offsets go back from 3 to 2"]);
 }
 
 #[test]
@@ -123,14 +133,22 @@ fn dd_and_truncate_hit_the_batch_with_their_byte() {
 fn a_restored_copy_has_only_the_records_of_its_time() {
     let commands = "cp -a kafka-1 /backup/kafka-1\n.produce t-0 d\ndocker stop kafka1\ncp -a /backup/kafka-1 .\n\
         rm -rf kafka-1\nmv /backup/kafka-1 kafka-1\n.logs\ndocker start kafka1\n.settle\n.logs";
-    let parts = ["`rm -rf` it first", "1 -  |a e0|b e0|c e0|  ", "1 F  |a e0|b e0|c e0|d e0|"];
+    let parts = [
+        "`rm -rf` it first",
+        "1 -  |a e0|b e0|c e0|  ",
+        "1 F  |a e0|b e0|c e0|d e0|",
+    ];
     check(&run(commands, ""), 1, &parts);
 }
 
 #[test]
 fn a_disk_stays_full_or_closed_until_that_is_undone() {
     for (fault, sign, repair) in [
-        ("fallocate -l 10G kafka-1/filler; df -h kafka-1", "is full", "rm kafka-1/filler"),
+        (
+            "fallocate -l 10G kafka-1/filler; df -h kafka-1",
+            "is full",
+            "rm kafka-1/filler",
+        ),
         (".disk full kafka1", "is full", ".disk free kafka1"),
         ("chmod 000 kafka-1", "has failed", "chmod -R 755 kafka-1"),
     ] {
@@ -157,7 +175,10 @@ fn a_command_without_anything_to_act_on_says_so() {
         ("rm -rf kafka-*/t-0", "names no single broker"),
         ("rm kafka-1/t-0/*.timeindex", "holds no record"),
         ("truncate -s 1M FILE", "has only 207 bytes"),
-        ("dd if=/dev/zero of=FILE bs=4096 seek=3 count=1 conv=notrunc", "changes no batch"),
+        (
+            "dd if=/dev/zero of=FILE bs=4096 seek=3 count=1 conv=notrunc",
+            "changes no batch",
+        ),
         ("fallocate -l 1M kafka-1/filler", "partly full"),
     ];
     let ran = run(&refusals.map(|(command, _)| command).join("\n"), "");
@@ -198,13 +219,18 @@ fn no_other_program_pretends_to_change_a_broker() {
         "mkfs.ext4 /dev/kafka1-1",
         "chattr +i FILE",
         "sync",
+        "echo log.dirs=/d1,/d2 >> server-1.properties; kafka-server-start server-1.properties",
     ];
     let ran = run(&commands.join("\n"), "");
     for command in commands.map(|command| command.replace("FILE", SEGMENT)) {
         let answer = ran.stdout.split_once(&format!("$ {command}\n"));
         let answer = answer.map_or("", |(_, rest)| rest.split("\n$ ").next().unwrap());
         let is_explained = |line: &str| line.starts_with("sim: ") || line.starts_with("# ") && !line.contains("waited");
-        assert!(!answer.starts_with("$ ") && answer.lines().any(is_explained), "{command}:\n{}", ran.stdout);
+        assert!(
+            !answer.starts_with("$ ") && answer.lines().any(is_explained),
+            "{command}:\n{}",
+            ran.stdout
+        );
     }
 }
 
@@ -235,6 +261,14 @@ fn a_script_moves_a_replica_and_names_only_directories_that_exist() {
     let events = r#"MoveReplica(broker: 1, topic: "t", directory: 2), Settle(),
         ChangeDirectory(broker: 1, directory: 2, change: Fail), Settle()"#;
     let several = scenario(events, r#"settings: {"log.dirs": "/d1,/d2"},"#);
-    check(&run_file("a.ron", &several, ""), 0, &["fail log directory 2", "leader 1 -> 2"]);
-    check(&run_file("a.ron", &scenario(events, ""), ""), 2, &["names log directory 2"]);
+    check(
+        &run_file("a.ron", &several, ""),
+        0,
+        &["fail log directory 2", "leader 1 -> 2"],
+    );
+    check(
+        &run_file("a.ron", &scenario(events, ""), ""),
+        2,
+        &["names log directory 2"],
+    );
 }

@@ -150,6 +150,7 @@ impl Script<'_> {
             let line = "# --override has no effect here: `--set` changes the settings of brokers\n";
             self.print(Stream::Terminal, line);
         }
+        self.check_log_dirs(&words);
         let command = self.parse(words, comment).map_err(refused)?;
         self.catch_up(Some(&command))?;
         let output = self.execute_on_deployment(&command, manager);

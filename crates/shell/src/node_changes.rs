@@ -1,8 +1,8 @@
 //! Passes the programs that change the files of a broker to the cluster, or refuses them, so that none succeeds without effect.
 
-use sim_tools::command::Context;
 use sim_tools::command::data_paths::{DataPath, is_data_file, number_of};
 use sim_tools::command::file_programs::{Operation, access, mode_and_files};
+use sim_tools::command::{Context, Words};
 
 use super::script::{Flow, Script, Stream, refused};
 
@@ -54,7 +54,10 @@ impl Script<'_> {
                 let skipped = usize::from(is_edit || name == "chown");
                 let mut paths = operands(args).split_off(skipped.min(operands(args).len()));
                 if is_copy || name == "scp" {
-                    paths.drain(..paths.len().saturating_sub(1));
+                    let from = paths.len().checked_sub(2).map(|at| paths[at]);
+                    return self
+                        .check_target(name, from.as_slice(), paths.pop(), comment)
+                        .map(|()| None);
                 }
                 self.check_unchanged(name, &paths, comment).map(|()| None)
             }
@@ -118,6 +121,19 @@ impl Script<'_> {
         }
     }
 
+    /// Refuses a copy over the data of a broker. Another file, such as `plan.json`, may lie beside that data.
+    fn check_target(&mut self, name: &str, sources: &[&str], to: Option<&str>, comment: &str) -> Flow<()> {
+        let is_other_file = |from: &&str| {
+            let end = last_name(from).rsplit_once('.').map_or("", |(_, end)| end);
+            end.starts_with(char::is_alphabetic) && !is_data_file(last_name(from)) && !["bak", "old"].contains(&end)
+        };
+        let is_hit = |to: &&str| {
+            !sources.iter().all(is_other_file) || self.data_path(to, comment).is_some_and(|path| path.is_of_kafka())
+        };
+        let hit = to.filter(is_hit);
+        self.check_unchanged(name, hit.as_slice(), comment)
+    }
+
     /// Refuses the redirection of output into a file of a broker.
     pub(super) fn check_redirection(&self, file: &str) -> Flow<()> {
         self.check_not_in_copy(">", &[file])?;
@@ -125,6 +141,25 @@ impl Script<'_> {
         match self.data_path(file, "").is_some_and(is_data) {
             true => Err(refused(format!("> cannot change {file} here: {INSTEAD}"))),
             false => Ok(()),
+        }
+    }
+
+    /// Remarks that a broker does not follow another number of log directories in a file that the session has written.
+    pub(super) fn check_log_dirs(&mut self, words: &Words) {
+        let has_other_count = |path: &String| {
+            let listed = self
+                .shell
+                .files
+                .get(path)?
+                .lines()
+                .rev()
+                .find_map(|line| line.strip_prefix("log.dirs="))?;
+            let known = self.shell.nodes.log_dirs(self.shell.nodes.broker(path)?);
+            Some(listed.split(',').count() != known.len().max(1))
+        };
+        if words.program == "kafka-server-start" && words.args.iter().any(|path| has_other_count(path) == Some(true)) {
+            let remark = "# log.dirs in this file has no effect: `.disk drop kafka1 d2` drops a directory, and `--set` adds some\n";
+            self.print(Stream::Terminal, remark);
         }
     }
 
@@ -221,10 +256,7 @@ impl Script<'_> {
             }
         }
         self.check_not_in_copy(name, &paths)?;
-        let brings_data = takes_folders || sources.iter().any(|from| is_data_file(last_name(from)));
-        if brings_data || self.data_path(to, comment).is_some_and(|path| path.is_of_kafka()) {
-            self.check_unchanged(name, &[to], comment)?;
-        }
+        self.check_target(name, sources, Some(to), comment)?;
         let is_data = |from: &&&str| self.data_path(from, comment).is_some_and(|path| path.is_of_kafka());
         let moved: Vec<String> = sources.iter().filter(is_data).map(|from| self.resolve(from)).collect();
         if name == "cp" && !moved.is_empty() {

@@ -83,14 +83,9 @@ fn perform(context: &mut dyn ProcessContext<'_>, command: &ProcessCommand) -> Re
                 context.inject(event);
             }
         }
-        ProcessCommand::Files(DiskCommand::Program(command)) => {
-            let output = programs::run_program(context, command);
-            context.disturb();
-            return output;
-        }
-        ProcessCommand::Files(command) => change_files(context, command)?,
+        ProcessCommand::Files(command) => return change_files(context, command),
         ProcessCommand::Disk(DiskChange::Full, id) if !is_running(context.world(), *id) => {
-            change_files(context, &DiskCommand::Directory(*id, None, DirectoryChange::Fill))?;
+            return change_files(context, &DiskCommand::Directory(*id, None, DirectoryChange::Fill));
         }
         ProcessCommand::Store(health) => change_store(context, *health)?,
         ProcessCommand::Disks(..) => {
@@ -120,14 +115,20 @@ fn perform(context: &mut dyn ProcessContext<'_>, command: &ProcessCommand) -> Re
     Ok(ToolOutput::default())
 }
 
-/// Executes a `.disk` command for files or log directories.
-fn change_files(context: &mut dyn ProcessContext<'_>, command: &DiskCommand) -> Result<(), NotModelled> {
-    let steps = disk_steps(context.world(), command)?;
-    perform_steps(context, &steps)?;
+/// Executes a command for files or log directories.
+fn change_files(context: &mut dyn ProcessContext<'_>, command: &DiskCommand) -> Result<ToolOutput, NotModelled> {
+    let output = if let DiskCommand::Program(program) = command {
+        programs::run_program(context, program)?
+    } else {
+        let steps = disk_steps(context.world(), command)?;
+        perform_steps(context, &steps)?;
+        ToolOutput::default()
+    };
     if let DiskCommand::Directory(id, _, DirectoryChange::Restore(_) | DirectoryChange::Replace) = command {
         context.processes_mut().format(*id);
     }
-    Ok(())
+    context.disturb();
+    Ok(output)
 }
 
 /// Changes processes one after the other. As with Docker, a process may have the wanted state already.

@@ -83,7 +83,7 @@ pub const EVENTS: &[(&str, &str, &str)] = &[
         "The disk stalls for this time, or until the broker starts again",
     ),
     ("DirFail", "DirFail(broker: 1)", "The log directory fails"),
-    ("FullDisk", "FullDisk(broker: 1)", "The disk is full"),
+    ("FullDisk", "FullDisk(broker: 1)", "The disk is full, until it is freed"),
     (
         "ChangeDirectory",
         "ChangeDirectory(broker: 1, change: Free)",
