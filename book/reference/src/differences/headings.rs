@@ -17,6 +17,7 @@ pub const HEADINGS: &[(&str, &[&str])] = &[
             "models/src/terms/",
             "models/src/config",
             "crates/cluster/src/files/",
+            "crates/cluster/src/processes/programs.rs",
         ],
     ),
     ("Bytes and throttles", &["crates/cluster/src/throttles/"]),
