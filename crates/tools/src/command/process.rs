@@ -13,6 +13,8 @@ use sim_core::Span;
 pub use crate::deployment::Process;
 use sim_text::input::time_span::TimeSpan;
 
+use super::disks::{self, DiskCommand};
+use super::file_programs::{self, FileCommand, Operation};
 use super::znodes::ZnodeChange;
 use super::{Context, Nodes, Words};
 use crate::ids::NodeId;
@@ -92,6 +94,8 @@ pub enum ProcessCommand {
     RestartAs(Vec<NodeId>, Program),
     /// `zookeeper-shell localhost:2181 delete /controller`
     Znode(ZnodeChange),
+    /// `.disk damage kafka1 t-0 22`: changes the files of a replica, or single log directories.
+    Files(DiskCommand),
 }
 
 /// The verbs of Docker.
@@ -116,7 +120,7 @@ pub const FAULTS: [(&str, &str); 7] = [
         ".power kafka1",
         "a host or a rack loses power; `.power all` for all hosts",
     ),
-    (".disk full kafka1", "also fail, stall, resume and wipe"),
+    (".disk full kafka1", "also free, fail, stall, resume and wipe"),
     (
         ".cut kafka1 kafka2",
         "drop packets; one name: all its links; or `one-way`",
@@ -125,6 +129,18 @@ pub const FAULTS: [(&str, &str); 7] = [
     (".reset kafka1 kafka2", "break the connections"),
     (".slow kafka1 kafka2 200ms", "add latency; 0 removes it"),
     (".snapshot kafka1", "write a snapshot of the metadata log"),
+];
+
+/// The faults of single files and log directories, in the form of [`FAULTS`].
+pub const FILES: [(&str, &str); 2] = [
+    (
+        ".disk damage kafka1 t-0 22",
+        "also shorten, remove, spoil, roll and move",
+    ),
+    (
+        ".disk fail kafka1 d2",
+        "also repair, fill, free, replace, drop, copy and restore",
+    ),
 ];
 
 /// The fault of the remote store, in the form of [`FAULTS`].
@@ -142,6 +158,9 @@ impl ProcessCommand {
 
 /// Parses a program that changes processes, disks or links. Returns `None` for other programs.
 pub(super) fn parse(words: &Words, context: &Context<'_>) -> Option<Result<ProcessCommand, String>> {
+    if let Some(command) = file_programs::parse(words, context) {
+        return Some(command.map(of_files));
+    }
     let of_meant = |change| target_node(words, context).map(|node| ProcessCommand::change(change, node));
     let of_zookeeper = |change| {
         let server = context.nodes.server(&words.program)?;
@@ -159,7 +178,6 @@ pub(super) fn parse(words: &Words, context: &Context<'_>) -> Option<Result<Proce
             _ => Err("zkServer has start and stop here: `zkCli get /controller` shows whether it responds".to_owned()),
         },
         ".upgrade" => restart_as(&words.args, context.nodes),
-        "rm" => wipe(words, context.nodes),
         "kafka-server-start" => of_meant(ProcessChange::Start),
         "kafka-server-stop" => of_meant(ProcessChange::Stop),
         "zookeeper-server-start" => of_zookeeper(ProcessChange::Start),
@@ -212,12 +230,12 @@ fn fault(words: &Words, nodes: &Nodes) -> Result<Option<ProcessCommand>, String>
         (".power", ["all"]) => ProcessCommand::PowerAll,
         (".power", [_, ..]) => all(ProcessChange::PowerLoss, &args)?,
         (".disk", ["wipe", _, ..]) => all(ProcessChange::Wipe, &args[1..])?,
-        (".disk", [word, name]) => match DISKS.iter().find(|(known, _)| known == word) {
-            Some((_, change)) => match &nodes.group(name)?[..] {
+        (".disk", [word, rest @ ..]) => match (DISKS.iter().find(|(known, _)| known == word), rest) {
+            (Some((_, change)), [name]) => match &nodes.group(name)?[..] {
                 [Process::Node(id)] => ProcessCommand::Disk(*change, *id),
                 several => ProcessCommand::Disks(*change, several.to_vec()),
             },
-            None => return Ok(None),
+            _ => return Ok(disks::parse(&args, nodes)?.map(ProcessCommand::Files)),
         },
         (".cut", [from, to]) => link(LinkChange::Cut, from, to)?,
         (".cut", [from, to, "one-way"]) => link(LinkChange::CutOneWay, from, to)?,
@@ -379,15 +397,17 @@ fn container_command(words: &Words, nodes: &Nodes) -> Result<ProcessCommand, Str
     }
 }
 
-/// `rm -rf` of the log directory of a broker.
-fn wipe(words: &Words, nodes: &Nodes) -> Result<ProcessCommand, String> {
-    let (flags, paths): (Vec<&String>, Vec<&String>) = words.args.iter().partition(|word| word.starts_with('-'));
-    let is_whole = |path: &str| nodes.depth_in_log_dir(path).unwrap_or(0) == 0 && nodes.called(path).is_none();
-    let owner = |path: &&String| nodes.broker(path).filter(|_| is_whole(path)).map(Process::Node);
-    let brokers: Option<Vec<Process>> = paths.iter().map(owner).collect();
-    match brokers.filter(|all| !all.is_empty() && flags.iter().any(|flag| flag.contains(['r', 'R']))) {
-        Some(brokers) => Ok(ProcessCommand::Change(ProcessChange::Wipe, brokers, Vec::new())),
-        None => Err("rm is modelled only for the log directories of brokers, such as `rm -rf kafka-2/data`".to_owned()),
+/// Returns the command of a program that changes files. `rm -rf` of all log directories of brokers is a wipe.
+fn of_files(command: FileCommand) -> ProcessCommand {
+    let is_recursive = matches!(command.operation, Operation::Remove { is_recursive: true, .. });
+    let paths = command.paths.iter();
+    let wiped = paths.map(|path| {
+        path.broker
+            .filter(|_| is_recursive && path.is_whole() && path.directory.is_none())
+    });
+    match wiped.map(|broker| broker.map(Process::Node)).collect() {
+        Some(brokers) => ProcessCommand::Change(ProcessChange::Wipe, brokers, Vec::new()),
+        None => ProcessCommand::Files(DiskCommand::Program(command)),
     }
 }
 
@@ -440,6 +460,7 @@ impl fmt::Display for ProcessCommand {
                 format!(".upgrade {} {program}", names.join(" "))
             }
             Self::Znode(change) => change.to_string(),
+            Self::Files(command) => command.to_string(),
             Self::HealAll => ".heal".to_owned(),
             Self::Snapshot(id) => format!(".snapshot kafka{id}"),
             Self::Between(change, from, to) => {
