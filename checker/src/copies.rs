@@ -6,6 +6,7 @@ use models::broker::Stage;
 use models::message::Lane;
 use models::state::slots::{Slot, Value};
 use models::terms::actions::{Event, Timer};
+use models::terms::disks::{DirectoryChange, DiskEffect, DiskEvent};
 use models::terms::ids::{BrokerId, Node, Offset, Partition, RecordId};
 use models::{Kafka, World};
 use sim_core::Action;
@@ -32,6 +33,20 @@ pub enum CopyLossCause {
     Wipe,
     /// Any other cause.
     Otherwise,
+    /// A fault of the replica's files, or the broker's reaction to one.
+    Files(DiskEffect),
+    /// The log directory was emptied, replaced, dropped or restored.
+    Directory(DirectoryChange),
+    /// The follower truncated below its high watermark, to match a leader whose files were harmed.
+    BelowHighWatermark {
+        /// Truncation offset.
+        to: Offset,
+        leader: BrokerId,
+    },
+    /// The follower adopted a log start offset that damage has raised.
+    LogStart { start: Offset },
+    /// The follower accepted a gap in place of the record, so it never had a copy.
+    Skipped,
 }
 
 impl CopyLossCause {
@@ -40,6 +55,7 @@ impl CopyLossCause {
         match (action, truncated_to) {
             (Action::Environment(Event::Power(_) | Event::PowerAll), _) => Self::Power,
             (Action::Environment(Event::Wipe(_)), _) => Self::Wipe,
+            (Action::Environment(Event::Disk(_, DiskEvent::Directory(_, change))), _) => Self::Directory(*change),
             // Only a response of the leader says where to truncate. With ZooKeeper, `LeaderAndIsr` comes from a broker, too.
             (Action::Deliver(Slot::Queue(Node::Broker(leader), _, Lane::Fetch(_))), Some(to)) => {
                 Self::Divergence { to, leader: *leader }
@@ -50,6 +66,36 @@ impl CopyLossCause {
             (_, Some(to)) => Self::OwnHighWatermark { to, leader },
             (_, None) => Self::Otherwise,
         }
+    }
+
+    /// Returns the cause of a higher log start offset, if the action is one in which a follower handles a response.
+    pub(crate) fn of_log_start(action: &Action<Kafka>, start: Offset) -> Option<Self> {
+        let is_response = matches!(
+            action,
+            Action::Deliver(Slot::Queue(_, _, Lane::Fetch(_))) | Action::Fire(_, Timer::Continue(..))
+        );
+        is_response.then_some(Self::LogStart { start })
+    }
+
+    /// Returns the cause for a record that was below the high watermark of a replica in a harmed partition.
+    pub(crate) fn below_high_watermark(self) -> Self {
+        match self {
+            Self::Divergence { to, leader } => Self::BelowHighWatermark { to, leader },
+            other => other,
+        }
+    }
+
+    /// Whether the broker has truncated its log.
+    pub fn is_truncation(&self) -> bool {
+        matches!(
+            self,
+            Self::OwnHighWatermark { .. } | Self::Divergence { .. } | Self::BelowHighWatermark { .. }
+        )
+    }
+
+    /// Whether the broker's own disk has lost the copy.
+    pub fn is_of_disk(&self) -> bool {
+        matches!(self, Self::Power | Self::Wipe | Self::Files(_) | Self::Directory(_))
     }
 }
 
@@ -106,7 +152,8 @@ impl Copies {
 
     /// Returns the brokers whose disks have lost a record.
     pub(crate) fn lost_by_disks(&self, record: (Partition, RecordId)) -> impl Iterator<Item = BrokerId> {
-        let is_of_disk = |copy: &&LostCopy| matches!(copy.removal, Some(CopyLossCause::Power | CopyLossCause::Wipe));
+        use CopyLossCause::{Directory, Power, Wipe};
+        let is_of_disk = |copy: &&LostCopy| matches!(copy.removal, Some(Power | Wipe | Directory(_)));
         let copies = self.by_record.get(&record).into_iter().flatten();
         copies.filter(is_of_disk).map(|copy| copy.broker)
     }

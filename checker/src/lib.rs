@@ -19,6 +19,7 @@
 //! | [`history`] | anomalies in what clients saw |
 //! | [`causality`] | causes of each step, and of the loss of a record |
 //! | [`losses`], `copies` | all acknowledged records that are gone, with the reason and the fate of each copy |
+//! | [`damage`], `spread` | what faults of files have done to a log, and how that reaches the other replicas |
 //!
 //! The exhaustive search is the crate `sim-search`. This crate re-exports it: [`system`], [`search`], [`engine`] and [`interned`].
 
@@ -26,6 +27,7 @@ pub mod causality;
 pub mod clients;
 pub mod cluster;
 mod copies;
+pub mod damage;
 pub mod exact;
 pub mod history;
 pub mod losses;
@@ -38,6 +40,7 @@ pub mod sample;
 pub mod settling;
 pub mod shrink;
 pub mod spec;
+mod spread;
 pub mod steps;
 pub mod watch;
 pub mod witness;

@@ -15,13 +15,16 @@ use models::state::ledger::{Excuse, Ledger, Promises};
 use models::state::log::Log;
 use models::state::slots::{Slot, Value};
 use models::terms::actions::Event;
+use models::terms::disks::{Damage, DirectoryChange, DiskEvent};
 use models::terms::ids::{BrokerId, Brokers, LeaderEpoch, Node, Offset, Partition, RecordId};
 use models::{Kafka, World, authority};
 use sim_core::{Action, Op, Scratch};
 
 use crate::copies::Copies;
 pub use crate::copies::{CopyLossCause, Exclusion, LostCopy};
+use crate::damage::{Harm, destroys_records, is_cut_off, is_in_gap};
 use crate::properties::shared::ledger;
+use crate::spread::{Spread, log};
 
 /// The way in which a disk lost records.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -30,6 +33,10 @@ pub enum DiskLoss {
     Power,
     /// The disk was replaced by an empty one.
     Wipe,
+    /// An earlier copy replaced the log directory.
+    Restore,
+    /// The log directory left `log.dirs`.
+    Drop,
 }
 
 /// The reason why a record is gone.
@@ -51,6 +58,8 @@ pub enum Reason {
     Protocol,
     /// The leader of a tiered partition has passed the record with its log start, or cannot read it from the remote store.
     RemoteLog,
+    /// Silent damage or a defect has harmed the files of a replica. The list is empty if that was before the first noted action.
+    Files(Vec<Harm>),
 }
 
 /// The state of a missing record.
@@ -64,6 +73,8 @@ pub enum Fate {
     },
     /// The partition has no leader. These replicas have the record.
     Unreadable(Brokers),
+    /// The leader has a damaged batch or a gap in its place. These followers have the record, but no consumer gets it from them.
+    Hidden { holders: Brokers, harms: Vec<Harm> },
 }
 
 /// An acknowledged record that consumers cannot read.
@@ -77,7 +88,7 @@ pub struct Missing {
     pub fate: Fate,
 }
 
-/// Records that a step has removed from the end of a log.
+/// Records that a step has removed from a log.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Removal<'f> {
     pub broker: BrokerId,
@@ -95,6 +106,14 @@ impl<'f> Removal<'f> {
                 partition, to, records, ..
             } => (*partition, records, Some(*to)),
             Fact::Lost { partition, records, .. } => (*partition, records, None),
+            Fact::Disk(partition, fact) => {
+                return (destroys_records(fact.effect) && !fact.records.is_empty()).then(|| Self {
+                    broker,
+                    partition: *partition,
+                    records: &fact.records,
+                    cause: CopyLossCause::Files(fact.effect),
+                });
+            }
             _ => return None,
         };
         let leader = authority(world).partition(partition).and_then(|state| state.leader);
@@ -126,6 +145,7 @@ pub struct Acknowledged {
     /// The last loss of each replica.
     disks: Disks,
     copies: Copies,
+    spread: Spread,
 }
 
 /// The last loss of each replica: its way, and whether no other replica was in sync.
@@ -146,6 +166,7 @@ impl Acknowledged {
         }
         Self {
             records,
+            spread: Spread::of(world, ledger),
             ..Self::default()
         }
     }
@@ -167,12 +188,45 @@ impl Acknowledged {
                 self.fact(world, *node, fact, action);
             }
         }
+        self.spread.note_action(world, action);
+        for adoption in &self.spread.adoptions {
+            for stored in &adoption.records {
+                let record = (adoption.partition, stored.record);
+                self.copies
+                    .note_removal(record, adoption.broker, adoption.cause.clone());
+            }
+        }
+    }
+
+    /// Returns the records that followers have deleted in the last action, because damage had raised their leader's log start
+    /// offset. No fact announces them.
+    pub fn adoptions(&self) -> impl Iterator<Item = Removal<'_>> {
+        self.spread.adoptions.iter().map(|adoption| Removal {
+            broker: adoption.broker,
+            partition: adoption.partition,
+            records: &adoption.records,
+            cause: adoption.cause.clone(),
+        })
     }
 
     /// Returns the fate of each copy of a missing record, by broker.
     pub fn copies(&self, world: &World<'_>, missing: &Missing) -> Vec<LostCopy> {
         let holders = holders(world, missing.partition, missing.offset, missing.record);
-        self.copies.of(world, (missing.partition, missing.record), &holders)
+        let mut copies = self.copies.of(world, (missing.partition, missing.record), &holders);
+        let harms = self.spread.harms(missing.partition, missing.record);
+        for broker in world.config().placed(missing.partition).hosts.iter().copied() {
+            let has_gap = log(world, broker, missing.partition).is_some_and(|log| is_in_gap(log, missing.offset));
+            let is_harmed = harms.iter().any(|harm| harm.brokers.contains(&broker));
+            if !harms.is_empty() && has_gap && !is_harmed && copies.iter().all(|copy| copy.broker != broker) {
+                copies.push(LostCopy {
+                    broker,
+                    exclusion: None,
+                    removal: Some(CopyLossCause::Skipped),
+                });
+            }
+        }
+        copies.sort_by_key(|copy| copy.broker);
+        copies
     }
 
     /// Notes the replicas that may be elected, and the copies of acknowledged records that a broker has removed.
@@ -188,9 +242,17 @@ impl Acknowledged {
         };
         let acked = self.records.get(&removal.partition);
         for stored in removal.records {
-            if acked.is_some_and(|acked| acked.contains_key(&stored.record)) {
+            // A follower that truncates a batch with a damaged offset has never had the record at its true one.
+            let is_copy = |acked: &Acked| stored.offset.0 != acked.offset.0 + Damage::OFFSET_RAISE;
+            if acked.and_then(|acked| acked.get(&stored.record)).is_some_and(is_copy) {
                 let record = (removal.partition, stored.record);
-                self.copies.note_removal(record, removal.broker, removal.cause.clone());
+                let is_harmed = !self.spread.harms(removal.partition, stored.record).is_empty();
+                let replica = (removal.broker, removal.partition);
+                let cause = match is_harmed && self.spread.was_committed_at(replica, stored.offset) {
+                    true => removal.cause.clone().below_high_watermark(),
+                    false => removal.cause.clone(),
+                };
+                self.copies.note_removal(record, removal.broker, cause);
             }
         }
     }
@@ -233,13 +295,13 @@ impl Acknowledged {
             }
             (Node::Broker(leader), Fact::Led { partition, .. }) => self.led(world, leader, *partition),
             (Node::Broker(broker), Fact::Lost { partition, .. }) => {
-                let how = match action {
-                    Action::Environment(Event::Wipe(_)) => DiskLoss::Wipe,
-                    _ => DiskLoss::Power,
-                };
+                let how = disk_loss(action);
                 let state = authority(world).partition(*partition);
                 let was_alone = state.is_some_and(|state| state.isr[..] == [broker]);
                 self.disks.insert((broker, *partition), (how, was_alone));
+            }
+            (Node::Broker(broker), Fact::Disk(partition, fact)) => {
+                self.spread.note_fact(world, (broker, *partition), fact);
             }
             (_, Fact::Deleted(partition)) => {
                 self.records.remove(partition);
@@ -276,7 +338,8 @@ impl Acknowledged {
             } else if acked.lost.is_none() {
                 let at = (partition, acked.offset, *record);
                 let of_replicas = || reason(ledger, (disks, &self.copies), at, acked.acks, (Some(leader), choice));
-                acked.lost = Some(remote_loss(log, acked).unwrap_or_else(of_replicas));
+                let known = file_loss(ledger, &self.spread, at, acked.acks).or_else(|| remote_loss(log, acked));
+                acked.lost = Some(known.unwrap_or_else(of_replicas));
                 let holders = holders(world, partition, acked.offset, *record);
                 self.copies.note_holders(world, (partition, *record), &holders);
             }
@@ -327,8 +390,9 @@ impl Acknowledged {
                         let choice = ledger.promises(*partition).unclean;
                         let found = || reason(ledger, (&self.disks, &self.copies), at, acked.acks, (leader, choice));
                         let remote = || logs.iter().find_map(|(_, log, _)| remote_loss(log, acked));
-                        let (reason, promised) = acked.lost.clone().or_else(remote).unwrap_or_else(found);
-                        Fate::Gone { reason, promised }
+                        let of_files = || file_loss(ledger, &self.spread, at, acked.acks);
+                        let known = acked.lost.clone().or_else(of_files).or_else(remote);
+                        fate(world, at, leader, known.unwrap_or_else(found))
                     }
                 };
                 missing.push(Missing {
@@ -341,6 +405,52 @@ impl Acknowledged {
         }
         missing.sort_unstable_by_key(|one| (one.partition, one.offset, one.record));
         missing
+    }
+}
+
+/// Returns the state of a record that the leader lacks, or that all replicas of a partition without a leader lack.
+fn fate(
+    world: &World<'_>,
+    (partition, offset, record): (Partition, Offset, RecordId),
+    leader: Option<BrokerId>,
+    (reason, promised): (Reason, bool),
+) -> Fate {
+    // The followers keep their copies if the leader's log spans the offset, and has no other record there.
+    let is_spanned = |log: &Log| (log.start()..log.end()).contains(&offset) && log.at(offset).is_none();
+    if let Reason::Files(harms) = &reason
+        && leader.and_then(|id| log(world, id, partition)).is_some_and(is_spanned)
+    {
+        let holders: Brokers = holders(world, partition, offset, record).into_iter().collect();
+        if !holders.is_empty() {
+            let harms = harms.clone();
+            return Fate::Hidden { holders, harms };
+        }
+    }
+    Fate::Gone { reason, promised }
+}
+
+fn disk_loss(action: &Action<Kafka>) -> DiskLoss {
+    match action {
+        Action::Environment(Event::Disk(_, DiskEvent::Directory(_, DirectoryChange::Restore(_)))) => DiskLoss::Restore,
+        Action::Environment(Event::Disk(_, DiskEvent::Directory(_, DirectoryChange::Drop))) => DiskLoss::Drop,
+        Action::Environment(Event::Wipe(_) | Event::Disk(..)) => DiskLoss::Wipe,
+        _ => DiskLoss::Power,
+    }
+}
+
+/// Returns the reason for a record whose files were harmed, and whether Kafka promised to keep it. Another excuse comes first,
+/// because Kafka may lose such a record with intact files, too.
+fn file_loss(
+    ledger: &Ledger,
+    spread: &Spread,
+    (partition, offset, record): (Partition, Offset, RecordId),
+    acks: Acks,
+) -> Option<(Reason, bool)> {
+    let harms = spread.harms(partition, record);
+    match ledger.excuse(partition, offset, record) {
+        Some(Excuse::SilentDamage { .. }) => Some((Reason::Files(harms.to_vec()), false)),
+        None if !harms.is_empty() => Some((Reason::Files(harms.to_vec()), acks == Acks::All)),
+        Some(_) | None => None,
     }
 }
 
@@ -403,7 +513,11 @@ fn has(log: &Log, offset: Offset, record: RecordId) -> bool {
 
 /// Returns true if a log has a record at an offset. A tiered log has to find its older records in the remote store.
 pub fn can_read(world: &World<'_>, partition: Partition, log: &Log, offset: Offset, record: RecordId) -> bool {
-    let is_promised = || offset >= ledger(world.get(Slot::Ledger)).promises(partition).purged;
+    let ledger = || ledger(world.get(Slot::Ledger));
+    if offset < log.start() && is_cut_off(ledger(), partition, log, offset) {
+        return false;
+    }
+    let is_promised = || offset >= ledger().promises(partition).purged;
     match remote_store(world, partition).filter(|_| is_promised()) {
         Some(_) if offset < log.start() => false,
         Some(store) if offset < log.local_base() => {
@@ -425,8 +539,11 @@ fn remote_loss(log: &Log, acked: &Acked) -> Option<(Reason, bool)> {
 /// Returns the brokers that have this record at its offset.
 fn holders(world: &World<'_>, partition: Partition, offset: Offset, record: RecordId) -> Vec<BrokerId> {
     let hosts = world.config().placed(partition).hosts.iter().copied();
+    let ledger = ledger(world.get(Slot::Ledger));
+    let is_local = |log: &&Log| offset >= log.local_base() && !is_cut_off(ledger, partition, log, offset);
     let is_holder = |id: &BrokerId| {
-        log(world, *id, partition).is_some_and(|log| offset >= log.local_base() && has(log, offset, record))
+        let log = log(world, *id, partition).filter(is_local);
+        log.is_some_and(|log| has(log, offset, record))
     };
     hosts.filter(is_holder).collect()
 }
@@ -434,15 +551,8 @@ fn holders(world: &World<'_>, partition: Partition, offset: Offset, record: Reco
 /// Returns the records of a log. A retry without idempotence can give a record another offset than the acknowledged one.
 fn readable(log: &Log) -> BTreeSet<RecordId> {
     let records = log.records(log.start().max(log.local_base()), log.readable_end());
-    records.map(|(_, record, _)| record).collect()
-}
-
-fn log<'w>(world: &'w World<'_>, id: BrokerId, partition: Partition) -> Option<&'w Log> {
-    let slot = Slot::Log(id, partition);
-    match world.has(slot).then(|| world.get(slot))? {
-        Value::Log(log) => Some(log),
-        other => panic!("the slot of a log holds {other:?}"),
-    }
+    let intact = records.filter(|(offset, ..)| !log.has_irregular_files() || log.at(*offset).is_some());
+    intact.map(|(_, record, _)| record).collect()
 }
 
 /// Returns true if this broker runs, and leads the partition.

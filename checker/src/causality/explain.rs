@@ -4,12 +4,16 @@ use std::collections::BTreeSet;
 
 use models::decisions::partition_change::Choice;
 use models::message::Acks;
+use models::terms::disks::DirectoryChange;
 use models::terms::ids::BrokerId;
+use sim_core::words::plural;
 
 use super::cause::in_brackets;
+use super::disks;
 use super::loss::{Committed, CopyLossCause, Gone, LastElectableCopy, Loss, loss_of};
 use super::text::{Paragraph, brokers};
 use super::{Causality, Cause, LostMessage};
+use crate::damage::effect_clause;
 use crate::narrate::{Names, ReplayedTrace, partition_state, short};
 use crate::properties::{Losses, find};
 use crate::watch::Violation;
@@ -67,7 +71,7 @@ pub fn explain(replayed: &ReplayedTrace<'_>, causality: &Causality, finding: &Fi
     let mut roots = vec![last];
     roots.extend(story.iter().flat_map(Loss::named_steps));
     let is_loss = find(&finding.property).is_some_and(|property| property.losses == Losses::OfLeader);
-    let loss = story.filter(|_| is_loss);
+    let loss = story.filter(|story| is_loss || !story.harms.is_empty());
     let slice = causality.slice(&roots);
     let is_fault = |step: &&usize| replayed.step(**step).is_some_and(|step| step.is_fault());
     let faults = slice.iter().filter(is_fault).copied().collect();
@@ -103,6 +107,7 @@ impl Explanation {
     /// Returns the first sentence of the text.
     pub fn headline(&self) -> String {
         match &self.loss {
+            Some(loss) if !loss.harms.is_empty() => headline_of_harm(loss),
             Some(loss) if loss.gone.is_empty() && loss.passed_by.is_none() && loss.sealed.is_none() => {
                 format!("{} was promised; no step here takes it away.", loss.record)
             }
@@ -117,8 +122,14 @@ impl Explanation {
     /// Returns the paragraphs of the text, in its order.
     pub fn paragraphs(&self, replayed: &ReplayedTrace<'_>) -> Vec<Paragraph> {
         match &self.loss {
+            Some(loss) if !loss.harms.is_empty() => of_harm(loss, replayed),
             Some(loss) => of_loss(loss, replayed),
-            None => self.of_unfolding(replayed),
+            None => {
+                let harms = disks::harms(replayed, None);
+                let mut all = self.of_unfolding(replayed);
+                all.extend(disks::of_harms(&harms).chain(disks::rules(&harms, None, false)));
+                all
+            }
         }
     }
 
@@ -159,6 +170,56 @@ fn about(label: &'static str, step: usize, words: impl Into<String>) -> Paragrap
         step: Some(step),
         words: words.into(),
     }
+}
+
+/// Returns the brokers that have given up an intact copy because they follow a leader, or that never stored one.
+fn obedient(loss: &Loss) -> Vec<BrokerId> {
+    let obeyed = loss.gone.iter().filter(|gone| !gone.how.is_of_disk());
+    let ids: BTreeSet<BrokerId> = obeyed.flat_map(|gone| gone.brokers.iter().copied()).collect();
+    ids.into_iter().collect()
+}
+
+fn headline_of_harm(loss: &Loss) -> String {
+    let harmed = loss.harms.iter().flat_map(|(_, harm)| harm.brokers.iter().copied());
+    let harmed: Vec<BrokerId> = BTreeSet::from_iter(harmed).into_iter().collect();
+    let cause = match loss.harms.iter().all(|(_, harm)| harm.is_limit()) {
+        true => "Silent damage",
+        false => "A defect",
+    };
+    let mut obedient = obedient(loss);
+    obedient.retain(|id| !harmed.contains(id));
+    let spread = match obedient.len() {
+        0 => String::new(),
+        count => {
+            let (disks, copies) = (plural(count, "disk", "disks"), plural(count, "copy", "copies"));
+            format!(
+                ", and cost the {copies} on the healthy {disks} of {}",
+                brokers(&obedient)
+            )
+        }
+    };
+    let (record, harmed) = (loss.record, brokers(&harmed));
+    format!("{record} was promised. {cause} hit it on {harmed}{spread}.")
+}
+
+/// Tells the history of a record whose files were harmed in the order of its steps, and then the rules.
+fn of_harm(loss: &Loss, replayed: &ReplayedTrace<'_>) -> Vec<Paragraph> {
+    let mut rest = loss.clone();
+    // The paragraphs of the harm tell these.
+    rest.gone.retain(|gone| !matches!(gone.how, CopyLossCause::Files(_)));
+    rest.passed_by = None;
+    let mut all: Vec<Paragraph> = disks::of_harms(&loss.harms).collect();
+    for paragraph in &mut all {
+        let held = loss.copies.iter().rfind(|(step, _)| Some(*step) <= paragraph.step);
+        paragraph.words += &format!(" {}", left(held.map_or(&[], |(_, held)| held)));
+    }
+    all.extend(of_loss(&rest, replayed));
+    all.sort_by_key(|paragraph| paragraph.step);
+    let obeys = |gone: &Gone| gone.how.is_truncation() || matches!(gone.how, CopyLossCause::LogStart { .. });
+    let election = loss.sealed.as_ref().map(|sealed| sealed.choice);
+    all.extend(disks::rules(&loss.harms, election, loss.gone.iter().any(obeys)));
+    all.push(disks::verdict(&loss.harms));
+    all
 }
 
 fn of_loss(loss: &Loss, replayed: &ReplayedTrace<'_>) -> Vec<Paragraph> {
@@ -269,13 +330,41 @@ fn of_gone(loss: &Loss, gone: &Gone) -> Paragraph {
         CopyLossCause::Power => ("lost", format!("{who} had not flushed {record} when it lost power.")),
         CopyLossCause::Wipe => ("wiped", format!("the disk of {who} was wiped, and {record} with it.")),
         CopyLossCause::Otherwise => ("gone", format!("{record} was removed from the log of {who}.")),
+        CopyLossCause::Files(effect) => ("damage", format!("{who} {}.", effect_clause(*effect))),
+        CopyLossCause::Directory(DirectoryChange::Restore(_)) => (
+            "restored",
+            format!("an old copy without {record} replaced a log directory of {who}."),
+        ),
+        CopyLossCause::Directory(DirectoryChange::Drop) => (
+            "dropped",
+            format!("the log directory with {record} left log.dirs of {who}, whose next start still counts as clean."),
+        ),
+        CopyLossCause::Directory(_) => ("wiped", format!("{who} got an empty log directory, and lost {record}.")),
+        CopyLossCause::BelowHighWatermark { to, leader } => {
+            let place = format!("offset {to}, below its own high watermark, to match broker {leader}");
+            let words = format!("{who} truncated its log to {place}, and removed its intact {record}.");
+            ("spread", words)
+        }
+        CopyLossCause::LogStart { start } => (
+            "spread",
+            format!("{who} adopted the leader's log start offset {start}, and deleted its intact {record}."),
+        ),
+        CopyLossCause::Skipped => {
+            let words = format!(
+                "{who} accepted a gap at offset {}, and never stored {record}.",
+                loss.offset
+            );
+            ("spread", words)
+        }
     };
-    let left = if gone.left.is_empty() {
-        "No copy is left.".into()
-    } else {
-        format!("Left: {}.", brokers(&gone.left))
-    };
-    about(label, gone.step, format!("{words} {left}"))
+    about(label, gone.step, format!("{words} {}", left(&gone.left)))
+}
+
+fn left(holders: &[BrokerId]) -> String {
+    match holders {
+        [] => "No copy is left.".into(),
+        _ => format!("Left: {}.", brokers(holders)),
+    }
 }
 
 fn of_passed(loss: &Loss, passed: &LastElectableCopy) -> Paragraph {

@@ -4,11 +4,14 @@
 use models::decisions::partition_change::Choice;
 use models::fact::Fact;
 use models::message::{Acks, FetchResult, Lane, Msg};
-use models::state::slots::Slot;
+use models::state::log::Log;
+use models::state::slots::{Slot, Value};
 use models::terms::ids::{BrokerId, ClientId, LeaderEpoch, Node, Offset, Partition, RecordId};
 
+use super::disks::harms;
 use super::{Causality, LostMessage};
 pub use crate::copies::CopyLossCause;
+use crate::damage::{Harm, is_cut_off, is_in_gap};
 use crate::narrate::{ReplayedTrace, Step, holders, is_up, log_of, partition_state, promises};
 
 /// The commit of a record: a leader's high watermark passed it.
@@ -96,6 +99,8 @@ pub struct Loss {
     pub passed_by: Option<LastElectableCopy>,
     /// The election that made the loss final.
     pub sealed: Option<FinalElection>,
+    /// The steps in which the files of a replica were harmed at this record, also before the promise.
+    pub harms: Vec<(usize, Harm)>,
 }
 
 impl Loss {
@@ -116,6 +121,7 @@ impl Loss {
         let passed = self.passed_by.iter().map(|passed| passed.step);
         let sealed = self.sealed.iter().map(|sealed| sealed.step);
         let mut steps: Vec<usize> = committed.chain(acked).chain(gone).chain(passed).chain(sealed).collect();
+        steps.extend(self.harms.iter().map(|(step, _)| *step));
         steps.sort_unstable();
         steps.dedup();
         steps
@@ -132,13 +138,20 @@ pub fn loss_of(replayed: &ReplayedTrace<'_>, causality: &Causality, about: &str)
         .map(|(step, ..)| step)
         .or(committed.as_ref().map(|known| known.step))
         .unwrap_or(0);
+    let harms = harms(replayed, Some(record));
+    let mut gone = gone(replayed, partition, (offset, record), promised, !harms.is_empty());
+    if !harms.is_empty() {
+        gone.extend(skipped(replayed, partition, (offset, record)));
+        gone.sort_by_key(|gone| gone.step);
+    }
     Some(Loss {
+        harms,
         record,
         partition,
         offset,
         unaware: unaware(replayed, causality, partition, (offset, record), promised),
         copies: copies(replayed, partition, (offset, record)),
-        gone: gone(replayed, partition, (offset, record), promised),
+        gone,
         passed_by: passed_by(replayed, partition, (offset, record), promised),
         sealed: sealed(replayed, partition, (offset, record), promised),
         committed,
@@ -289,7 +302,32 @@ fn copies(replayed: &ReplayedTrace<'_>, partition: Partition, at: (Offset, Recor
     copies
 }
 
-fn gone(replayed: &ReplayedTrace<'_>, partition: Partition, at: (Offset, RecordId), promised: usize) -> Vec<Gone> {
+/// Returns the steps in which a follower has first accepted a gap in place of the record.
+fn skipped(replayed: &ReplayedTrace<'_>, partition: Partition, at: (Offset, RecordId)) -> Vec<Gone> {
+    let first_gap = |broker: &BrokerId| {
+        let passes = |step: &&Step| match replayed.change(step, Slot::Log(*broker, partition)) {
+            Some((Value::Log(before), Value::Log(after))) => before.end() <= at.0 && is_in_gap(after, at.0),
+            Some(_) | None => false,
+        };
+        let step = replayed.steps().iter().find(passes)?.number;
+        Some(Gone {
+            step,
+            brokers: vec![*broker],
+            how: CopyLossCause::Skipped,
+            left: holders(replayed, partition, at, step),
+        })
+    };
+    let hosts = replayed.config().placed(partition).hosts.iter();
+    hosts.filter_map(first_gap).collect()
+}
+
+fn gone(
+    replayed: &ReplayedTrace<'_>,
+    partition: Partition,
+    at: (Offset, RecordId),
+    promised: usize,
+    is_harmed: bool,
+) -> Vec<Gone> {
     let mut gone: Vec<Gone> = Vec::new();
     for step in &replayed.steps()[promised..] {
         let left = holders(replayed, partition, at, step.number);
@@ -297,7 +335,11 @@ fn gone(replayed: &ReplayedTrace<'_>, partition: Partition, at: (Offset, RecordI
             if left.contains(&broker) {
                 continue;
             }
-            let how = vanished(replayed, step, broker, partition);
+            let mut how = vanished(replayed, step, (broker, partition), at);
+            let before = log_of(replayed, broker, partition, step.number - 1);
+            if is_harmed && before.is_some_and(|log| at.0 < log.high_watermark()) {
+                how = how.below_high_watermark();
+            }
             match gone
                 .last_mut()
                 .filter(|last| last.step == step.number && last.how == how)
@@ -315,7 +357,26 @@ fn gone(replayed: &ReplayedTrace<'_>, partition: Partition, at: (Offset, RecordI
     gone
 }
 
-fn vanished(replayed: &ReplayedTrace<'_>, step: &Step, broker: BrokerId, partition: Partition) -> CopyLossCause {
+fn vanished(
+    replayed: &ReplayedTrace<'_>,
+    step: &Step,
+    (broker, partition): (BrokerId, Partition),
+    (offset, record): (Offset, RecordId),
+) -> CopyLossCause {
+    let of_files = step.facts().find_map(|(node, fact)| {
+        let Fact::Disk(_, fact) = fact else { return None };
+        let is_hit = node == Node::Broker(broker) && fact.records.iter().any(|stored| stored.record == record);
+        is_hit.then_some(CopyLossCause::Files(fact.effect))
+    });
+    let log = log_of(replayed, broker, partition, step.number);
+    let is_adopted = |log: &&Log| match replayed.value(Slot::Ledger, step.number) {
+        Some(Value::Ledger(ledger)) => is_cut_off(ledger, partition, log, offset),
+        Some(_) | None => false,
+    };
+    let adopted = || CopyLossCause::of_log_start(&step.action, log.filter(is_adopted)?.start());
+    if let Some(cause) = of_files.or_else(adopted) {
+        return cause;
+    }
     let cut = step.facts().find_map(|(node, fact)| {
         let Fact::Truncated { partition: of, to, .. } = fact else {
             return None;

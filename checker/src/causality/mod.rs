@@ -7,12 +7,14 @@
 //! | `dot` | the graph as text for Graphviz |
 //! | `why` | causes of a value |
 //! | `loss` | how a promised record was lost |
+//! | `disks` | the damage to files, and the rules behind it |
 //! | `explain` | explanation of a violated property |
 //! | `judge` | properties to check in a rerun |
 //! | `counterfactual` | reruns of the trace with one change |
 
 mod cause;
 mod counterfactual;
+mod disks;
 mod dot;
 mod explain;
 mod graph;

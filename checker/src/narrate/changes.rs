@@ -18,6 +18,7 @@ use sim_core::{Model, Op};
 use super::coordination::{application, of_coordinator};
 use super::names::{Names, broker, listed, or_none};
 use super::replayed::{ReplayedTrace, Step};
+use crate::damage::Flaws;
 use crate::steps::{Change, LeaderState, LogState, ProcessStage, ProcessState, ReplicaRole, ReplicaState};
 
 /// Subject of a line, so that a note can be placed beside it.
@@ -81,6 +82,7 @@ pub fn changes(replayed: &ReplayedTrace<'_>, step: &Step) -> Vec<Line> {
                 if let Some(change) = Change::of(slot, before, after) {
                     of_change(&change, &mut lines);
                 }
+                lines.extend(of_damage(slot, before, after));
             }
             (Slot::Client(id), Value::Client(before), Value::Client(after)) => {
                 of_client(replayed.config(), *id, before, after, &mut lines)
@@ -119,6 +121,26 @@ pub fn changes(replayed: &ReplayedTrace<'_>, step: &Step) -> Vec<Line> {
         }
     }
     lines
+}
+
+/// Returns the line for a batch that a step has damaged. The records of its log stay the same.
+fn of_damage(slot: Slot, before: &Value, after: &Value) -> Option<Line> {
+    let (Slot::Log(id, partition), Value::Log(before), Value::Log(after)) = (slot, before, after) else {
+        return None;
+    };
+    let damaged = after
+        .has_irregular_files()
+        .then(|| Flaws::of(after, usize::MAX))?
+        .damaged;
+    let is_new = |base, damage| before.damage_at(base) != Some(damage);
+    let (offsets, damage) = damaged
+        .iter()
+        .find(|(offsets, damage)| is_new(offsets.start, *damage))?;
+    Some(Line {
+        subject: Subject::Replica(id, partition),
+        what: format!("batch at offset {}  damaged {}", offsets.start, damage.name()),
+        detail: String::new(),
+    })
 }
 
 fn of_driver(before: &MigrationDriver, after: &MigrationDriver) -> Option<Line> {

@@ -1,5 +1,6 @@
 //! Shows the logs of a world: the controller's decision per partition, and log, LEO and HW per replica.
 
+use std::collections::BTreeMap;
 use std::fmt;
 
 use models::metadata::PartitionState;
@@ -11,6 +12,8 @@ use models::{World, authority};
 use sim_core::words::joined;
 
 use super::names::or_none;
+use crate::damage::{Flaws, is_cut_off, is_in_gap, offsets_text};
+use crate::properties::shared::ledger;
 
 /// Role of a replica.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -37,6 +40,8 @@ pub struct ReplicaLog {
     pub high_watermark: Offset,
     /// Remark about a state that stands out.
     pub note: Option<String>,
+    /// Its damaged batches and its gaps. They are empty if `batches` is left out.
+    pub flaws: Flaws,
 }
 
 /// One partition.
@@ -66,8 +71,11 @@ impl LogsView {
             let mut logs = PartitionLogs::without_batches(world, partition)?;
             for replica in &mut logs.replicas {
                 let log = log(world, replica.broker, partition)?;
+                let ledger = ledger(world.get(Slot::Ledger));
+                let is_kept = |batch: &&Batch| !is_cut_off(ledger, partition, log, Offset(batch.end().0 - 1));
                 let local = log.batches().iter().filter(|batch| batch.base >= log.local_base());
-                replica.batches = local.cloned().collect();
+                replica.batches = local.filter(is_kept).cloned().collect();
+                replica.flaws = Flaws::of(log, usize::MAX);
             }
             Some(logs)
         };
@@ -123,6 +131,7 @@ fn replica(world: &World<'_>, id: BrokerId, partition: Partition, state: &Partit
         .filter(|leader| *leader != id)
         .and_then(|leader| log(world, leader, partition));
     let note = match (mark, leader) {
+        (Mark::Offline, _) if replica.has_failed_log => Some("its log directory is offline".into()),
         (Mark::Offline, _) => Some("down".into()),
         (Mark::Leader | Mark::Follower, _) if replica.leader_epoch < state.leader_epoch => {
             Some(format!("knows epoch {} only", replica.leader_epoch.0))
@@ -131,7 +140,10 @@ fn replica(world: &World<'_>, id: BrokerId, partition: Partition, state: &Partit
     };
     let outside = !state.isr.contains(&id) && mark != Mark::Offline;
     let remote = (own.start() < own.local_base()).then(|| format!("on its disk from offset {}", own.local_base()));
-    let notes = [outside.then(|| "not in the ISR".to_owned()), note, remote];
+    let last_deleted = Offset(own.start().0.saturating_sub(1));
+    let is_raised = is_cut_off(ledger(world.get(Slot::Ledger)), partition, own, last_deleted);
+    let raised = is_raised.then(|| format!("lacks all below offset {}", own.start()));
+    let notes = [outside.then(|| "not in the ISR".to_owned()), note, remote, raised];
     let note = notes
         .into_iter()
         .flatten()
@@ -143,6 +155,7 @@ fn replica(world: &World<'_>, id: BrokerId, partition: Partition, state: &Partit
         end: own.end(),
         high_watermark: own.high_watermark(),
         note,
+        flaws: Flaws::default(),
     })
 }
 
@@ -161,7 +174,13 @@ fn first_difference(own: &Log, leader: &Log) -> Option<Offset> {
         }
     }
     let mut rest = (equal..end.0).map(Offset);
-    rest.find(|offset| own.at(*offset) != leader.at(*offset))
+    // Damage and gaps have their own marks.
+    let record = |log: &Log, offset| {
+        let batch = log.batch_covering(offset)?;
+        Some((batch.records[(offset.0 - batch.base.0) as usize], batch.epoch))
+    };
+    let is_skipped = |offset| is_in_gap(own, offset) || is_in_gap(leader, offset);
+    rest.find(|offset| record(own, *offset) != record(leader, *offset) && !is_skipped(*offset))
 }
 
 fn behind(own: &Log, leader: &Log) -> Option<String> {
@@ -181,10 +200,18 @@ fn behind(own: &Log, leader: &Log) -> Option<String> {
 }
 
 impl ReplicaLog {
-    /// `|m1 e0|m2 m3 e1|`; an empty log is `|`.
+    /// `|m1 e0|m2 m3 e1|`; an empty log is `|`. With flaws: `|m1 e0 (damaged body)|(gap: offset 1)|m3 e1|`.
     pub fn batches_text(&self) -> String {
-        let text = |batch: &Batch| format!("{} {}|", joined(&batch.records, " "), batch.epoch);
-        format!("|{}", self.batches.iter().map(text).collect::<String>())
+        let batches = self.batches.iter().map(|batch| {
+            let damage = self.flaws.damage_at(batch.base);
+            let damage = damage.map_or_else(String::new, |damage| format!(" (damaged {})", damage.name()));
+            let records = joined(&batch.records, " ");
+            (batch.base, format!("{records} {}{damage}|", batch.epoch))
+        });
+        let gaps = self.flaws.gaps.iter();
+        let gaps = gaps.map(|gap| (gap.start, format!("(gap: {})|", offsets_text(gap))));
+        let cells: BTreeMap<Offset, String> = batches.chain(gaps).collect();
+        format!("|{}", cells.into_values().collect::<String>())
     }
 }
 

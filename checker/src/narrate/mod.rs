@@ -4,12 +4,13 @@
 //! |---|---|
 //! | `replayed` | [`ReplayedTrace`]: the replayed trace with the operations, facts and changed slots of each step |
 //! | `sentence` | one sentence per step |
-//! | `changes`, `notes` | changes of a step; margin notes |
+//! | `changes`, `notes`, `disks` | changes of a step; margin notes |
 //! | `page` | both in columns: `sim replay --diff` |
 //! | `logs` | [`LogsView`]: `sim describe --logs` |
 
 mod changes;
 pub(crate) mod coordination;
+mod disks;
 mod logs;
 mod names;
 mod notes;

@@ -3,14 +3,18 @@
 use models::fact::{Ending, Fact, Progress, Stored};
 use models::message::Acks;
 use models::state::ledger::Promises;
+use models::state::log::Log;
 use models::state::slots::{Slot, Value};
 use models::terms::actions::{Event, Timer};
+use models::terms::disks::{DirectoryChange, DiskEvent};
 use models::terms::ids::{BrokerId, Listed, Node, Offset, Partition, RecordId};
 use sim_core::Action;
 
 use super::changes::Subject;
+use super::disks;
 use super::names::{broker, count, is_up, log_of, records};
 use super::replayed::{ReplayedTrace, Step};
+use crate::damage::is_cut_off;
 
 /// A note, and the change beside which it is printed.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -23,9 +27,17 @@ pub struct Note {
 
 /// Returns all notes about a step.
 pub fn notes(replayed: &ReplayedTrace<'_>, step: &Step) -> Vec<Note> {
-    step.facts()
-        .filter_map(|(node, fact)| note(replayed, step, node, fact))
-        .collect()
+    let of_facts = step.facts().filter_map(|(node, fact)| note(replayed, step, node, fact));
+    let of_logs = disks::of_logs(replayed, step).into_iter();
+    let of_logs = of_logs.map(|(id, partition, text)| Note {
+        at: Some(Subject::Replica(id, partition)),
+        text,
+    });
+    let of_step = disks::of_step(step).map(|text| Note {
+        at: None,
+        text: text.to_owned(),
+    });
+    of_facts.chain(of_logs).chain(of_step).collect()
 }
 
 fn note(replayed: &ReplayedTrace<'_>, step: &Step, node: Node, fact: &Fact) -> Option<Note> {
@@ -89,7 +101,7 @@ fn note(replayed: &ReplayedTrace<'_>, step: &Step, node: Node, fact: &Fact) -> O
         Fact::IsrProposed { .. } if !matches!(step.action, Action::Fire(..)) => Some(alone(about_to_ask(step)?)),
         Fact::Progress(progress) => of_progress(progress).map(alone),
         Fact::Upgrade(fact) => Some(alone(fact.to_string())),
-        Fact::Disk(partition, fact) => beside(*partition, format!("it has {} this partition", fact.effect)),
+        Fact::Disk(partition, fact) => beside(*partition, disks::of_fact(step, fact)?),
         Fact::Forgotten(..) | Fact::Crashed | Fact::Limited(..) => None,
         Fact::IsrProposed { .. } | Fact::Ordered(_) | Fact::Ended | Fact::ToldLate | Fact::Deleted(_) => None,
         Fact::WrittenBy { .. } | Fact::Assigned { .. } | Fact::Purged { .. } | Fact::Tier(..) => None,
@@ -164,6 +176,18 @@ pub(crate) fn promises<'t>(
     }
 }
 
+/// Returns the record that a reader gets from a log at an offset after `after` steps.
+fn record_at(
+    replayed: &ReplayedTrace<'_>,
+    (log, partition): (&Log, Partition),
+    offset: Offset,
+    after: usize,
+) -> Option<RecordId> {
+    let is_deleted = offset < log.start()
+        && matches!(replayed.value(Slot::Ledger, after), Some(Value::Ledger(ledger)) if is_cut_off(ledger, partition, log, offset));
+    log.at(offset).filter(|_| !is_deleted).map(|(record, _)| record)
+}
+
 /// Returns the brokers whose log has this record at this offset after `after` steps.
 pub(crate) fn holders(
     replayed: &ReplayedTrace<'_>,
@@ -174,8 +198,7 @@ pub(crate) fn holders(
     let (offset, record) = at;
     let holds = |id: &BrokerId| {
         let log = log_of(replayed, *id, partition, after);
-        log.and_then(|log| log.at(offset))
-            .is_some_and(|(stored, _)| stored == record)
+        log.and_then(|log| record_at(replayed, (log, partition), offset, after)) == Some(record)
     };
     replayed
         .config()
@@ -219,8 +242,12 @@ fn lost(replayed: &ReplayedTrace<'_>, step: &Step, partition: Partition, gone: &
     };
     let stored = gone.iter().find(was_committed)?;
     let all = holders(replayed, partition, (stored.offset, stored.record), before);
-    let wiped = matches!(step.action, Action::Environment(Event::Wipe(_)));
-    let how = if wiped { "is wiped" } else { "is lost with the power" };
+    let how = match step.action {
+        Action::Environment(Event::Disk(_, DiskEvent::Directory(_, DirectoryChange::Restore(_)))) => "is overwritten",
+        Action::Environment(Event::Disk(..)) => "is lost with the directory",
+        Action::Environment(Event::Wipe(_)) => "is wiped",
+        _ => "is lost with the power",
+    };
     Some(match all.len() {
         1 => format!("the last copy of {} {how}", stored.record),
         many => format!("one of {} copies {how}", count(many)),
@@ -236,9 +263,8 @@ fn missing(replayed: &ReplayedTrace<'_>, step: &Step, node: Node, partition: Par
     let Some(log) = log_of(replayed, id, partition, step.number) else {
         return Vec::new();
     };
-    let missing = known
-        .acked
-        .iter()
-        .filter(|(offset, promise)| log.at(**offset).is_none_or(|(record, _)| record != promise.record));
+    let missing = known.acked.iter().filter(|(offset, promise)| {
+        record_at(replayed, (log, partition), **offset, step.number) != Some(promise.record)
+    });
     missing.map(|(_, promise)| promise.record).collect()
 }

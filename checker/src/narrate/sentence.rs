@@ -15,6 +15,7 @@ use models::metadata::PartitionState;
 use models::replication::Role;
 use models::state::slots::{Slot, Value};
 use models::terms::actions::{End, Event, Local, Timer};
+use models::terms::disks::LogCommand;
 use models::terms::ids::{BrokerId, ControllerId, LeaderEpoch, Listed, Node, Offset, Partition, TopicIndex};
 use models::terms::migration::MigrationCommand;
 use models::{authority_of, authority_slot};
@@ -23,6 +24,7 @@ use sim_core::{Action, Input};
 use super::names::{Names, broker, count, log_of, records};
 use super::notes::about_to_ask;
 use super::replayed::{ReplayedTrace, Step};
+use crate::damage::event_sentence;
 
 /// Describes one step.
 pub(super) struct StepFormatter<'t, 'c> {
@@ -94,10 +96,7 @@ impl StepFormatter<'_, '_> {
         let asked = |partition| self.result_of_isr_check(partition);
         match timer {
             Timer::Registration => "the controller handles a registration that has waited in its queue".to_owned(),
-            Timer::CopyLog(partition) => {
-                let name = self.replayed.config().partition_name(partition);
-                format!("{me} copies {name} to its new log directory")
-            }
+            Timer::CopyLog(partition) => format!("{me} copies {} to its new log directory", self.partition(partition)),
             Timer::Session(id) => self.session_ends(node, id),
             Timer::IsrNotice => "the ISR change notifications are published".into(),
             Timer::Leave if matches!(node, Node::Voter(_)) => {
@@ -152,8 +151,7 @@ impl StepFormatter<'_, '_> {
             }
             Timer::Checkpoint(partition) => self.checkpoint(node, partition),
             Timer::ProduceWait(_, client) => {
-                let client = self.names.client(client);
-                format!("the produce request of {client} times out at {me}")
+                format!("the produce request of {} times out at {me}", self.names.client(client))
             }
             Timer::Request => format!("the request of {me} times out"),
             Timer::MetadataAge => format!("the metadata of {me} expires"),
@@ -318,10 +316,7 @@ impl StepFormatter<'_, '_> {
             }
             Command::DeleteTopic(topic) => format!("operator deletes topic {}", self.topic(*topic)),
             Command::Tier(partition, command) => self.tier_command(node, *partition, command),
-            Command::Log(partition, command) => {
-                let name = self.replayed.config().partition_name(*partition);
-                format!("{}: {command} {name}", self.node(node))
-            }
+            Command::Log(partition, command) => self.log_command(node, *partition, *command),
             Command::MoveLog(partition) => {
                 let name = self.replayed.config().partition_name(*partition);
                 format!("operator moves a replica of {name} to another log directory")
@@ -341,6 +336,31 @@ impl StepFormatter<'_, '_> {
                     "operator requests {kind} election{within}; {}",
                     self.decision("nothing changes")
                 )
+            }
+        }
+    }
+
+    fn partition(&self, partition: Partition) -> String {
+        self.replayed.config().partition_name(partition)
+    }
+
+    fn log_command(&self, node: Node, partition: Partition, command: LogCommand) -> String {
+        let (me, within) = (self.node(node), self.names.within(partition));
+        match command {
+            LogCommand::Roll(_) => {
+                let rolled = self.replayed.changes(self.step).find_map(|change| match change {
+                    (Slot::Log(..), _, Value::Log(after)) => after.segment_bases().last(),
+                    _ => None,
+                });
+                match rolled {
+                    Some(base) => format!("{me} rolls a segment{within} at offset {base}"),
+                    None => format!("{me} has no segment to roll{within}"),
+                }
+            }
+            LogCommand::Join(base) => format!("{me} joins two segments{within} at offset {base}"),
+            LogCommand::DeleteSegments(base) => format!("{me} deletes its segments{within} below offset {base}"),
+            LogCommand::Move(directory) => {
+                format!("operator moves {} to {directory} of {me}", self.partition(partition))
             }
         }
     }
@@ -416,7 +436,7 @@ impl StepFormatter<'_, '_> {
             Event::Unstall(id) => format!("the disk of broker {id} recovers"),
             Event::FailDisk(id) => format!("the disk of broker {id} fails, and it halts"),
             Event::FillDisk(id) => format!("the disk of broker {id} is full, and it halts"),
-            Event::Disk(id, event) => format!("{event} at broker {id}"),
+            Event::Disk(id, event) => event_sentence(self.replayed.config(), id, event),
             Event::Cut(a, b) => format!("the network between {} is cut", between(a, b)),
             Event::CutOneWay(from, to) => {
                 format!("the network from {} to {} is cut", self.node(from), self.node(to))

@@ -16,6 +16,7 @@ mod explain;
 mod explore;
 mod export;
 mod graph;
+mod harmed;
 mod history;
 mod known;
 mod lab;

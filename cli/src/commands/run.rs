@@ -284,8 +284,8 @@ impl Report for PlayReport<'_> {
     /// - `violations`: The first violation of each `property`, with `about`, `reason` and `step`.
     /// - `not_applicable`: The properties that do not apply to the scenario.
     /// - `not_counted`: Records were lost without violating a checked property.
-    /// - `losses`: Acknowledged records are `gone`, or `unreadable` for lack of a leader. `promised` says whether Kafka should have
-    ///   kept them.
+    /// - `losses`: Acknowledged records are `gone`, or `unreadable` for lack of a leader with an intact copy. `promised` says whether
+    ///   Kafka should have kept them. `harms` lists faults of files, each with `brokers`, `event`, `kind` (`limit` or `defect`) and `rule`.
     /// - `irregularities`: The `records` in the log of a `broker` for a `partition`, each with its `value` and `offsets`. Their `kind` is
     ///   `duplicate`, `out-of-order` or `replicas-differ`. `allowed` says whether Kafka permits that, and `reason` says why.
     /// - `stopped`: The run ended before its script did.

@@ -2,11 +2,18 @@
 
 use std::collections::BTreeMap;
 
-use checker::losses::{CopyLossCause, DiskLoss, Exclusion, Fate, LostCopy, Missing, Reason};
+use checker::damage::Harm;
+use checker::losses::{Acknowledged, CopyLossCause, DiskLoss, Exclusion, Fate, LostCopy, Missing, Reason};
 use models::config::Config;
+use models::message::Command;
+use models::terms::actions::Event;
+use models::terms::disks::LogCommand;
 use models::terms::ids::{BrokerId, RecordId};
+use models::{Kafka, World};
 use serde::{Serialize, Serializer};
-use sim_core::words::{labelled_list, plural};
+use sim_core::trace::{Decision, perform};
+use sim_core::words::{joined, labelled_list, plural};
+use sim_core::{Action, Scratch};
 
 /// Maximum number of records that a sentence names.
 const NAMES_MAX: usize = 10;
@@ -17,7 +24,7 @@ const NAMES_MAX: usize = 10;
 pub enum State {
     /// No replica that can still lead has them.
     Gone,
-    /// The partition has no leader, but a replica has them.
+    /// A replica has them, but the partition has no leader, or one whose copy is damaged.
     Unreadable,
 }
 
@@ -35,7 +42,7 @@ pub struct LostRecord {
 pub struct Loss {
     /// Whether they are gone.
     pub state: State,
-    /// Whether Kafka promised to keep them. Always true for records that are only unreadable.
+    /// Whether Kafka promised to keep them. Always true for records that only lack a leader.
     pub promised: bool,
     pub reason: String,
     /// The records, by partition and offset.
@@ -46,6 +53,26 @@ pub struct Loss {
     /// The fate of each copy of the last record that is gone. The JSON has clauses.
     #[serde(serialize_with = "as_clauses")]
     pub copies: Vec<LostCopy>,
+    /// What has happened to the files of replicas, if that is the reason. Each entry has its `brokers`, the `event`, its `kind`
+    /// (`limit` or `defect`) and its `rule` in `docs/disks.md`.
+    #[serde(serialize_with = "as_objects", skip_serializing_if = "Vec::is_empty")]
+    pub harms: Vec<Harm>,
+}
+
+fn as_objects<S: Serializer>(harms: &[Harm], serializer: S) -> Result<S::Ok, S::Error> {
+    #[derive(Serialize)]
+    struct Object<'h> {
+        brokers: &'h [BrokerId],
+        event: String,
+        kind: &'static str,
+        rule: Option<u8>,
+    }
+    serializer.collect_seq(harms.iter().map(|harm| Object {
+        brokers: &harm.brokers,
+        event: harm.event(),
+        kind: if harm.is_limit() { "limit" } else { "defect" },
+        rule: harm.rule,
+    }))
 }
 
 fn as_clauses<S: Serializer>(copies: &[LostCopy], serializer: S) -> Result<S::Ok, S::Error> {
@@ -76,10 +103,23 @@ pub fn losses(
                 let reason = format!("no replica leads, but {} {verb} a copy", brokers(holders));
                 (State::Unreadable, true, reason)
             }
+            Fate::Hidden { holders, harms } => {
+                let (verb, holders) = (plural(holders.len(), "has", "have"), brokers(holders));
+                let intact = format!("{holders} {verb} an intact copy, but the leader does not fetch it");
+                (State::Unreadable, false, format!("{}; {intact}", of_files(harms)))
+            }
+        };
+        let harms = match &fate {
+            Fate::Hidden { harms, .. }
+            | Fate::Gone {
+                reason: Reason::Files(harms),
+                ..
+            } => harms.clone(),
+            Fate::Gone { .. } | Fate::Unreadable(_) => Vec::new(),
         };
         let cause = match fate {
             Fate::Gone { reason, .. } => Some(reason),
-            Fate::Unreadable(_) => None,
+            Fate::Unreadable(_) | Fate::Hidden { .. } => None,
         };
         Loss {
             state,
@@ -92,9 +132,47 @@ pub fn losses(
                 .unwrap_or_default(),
             records: records.iter().map(named).collect(),
             cause,
+            harms,
         }
     };
     groups.into_iter().map(loss).collect()
+}
+
+/// Returns the acknowledged records that harm to files has cost in a trace from this world. A property names only the first one,
+/// and none whose loss Kafka allows.
+pub fn of_harmed_files(
+    mut world: World<'_>,
+    decisions: &[Decision<Kafka>],
+    value: impl Fn(RecordId) -> String,
+) -> Vec<Loss> {
+    let can_harm = |decision: &Decision<Kafka>| {
+        matches!(
+            decision.action,
+            Action::Environment(Event::Disk(..) | Event::FillDisk(_))
+                | Action::Command(_, Command::Log(_, LogCommand::Move(_)))
+        )
+    };
+    if !decisions.iter().any(can_harm) {
+        return Vec::new();
+    }
+    let (mut acknowledged, mut scratch) = (Acknowledged::of(&world), Scratch::default());
+    for decision in decisions {
+        if perform(&mut world, decision, &mut scratch).is_err() {
+            break;
+        }
+        acknowledged.note(&world, &scratch, &decision.action);
+    }
+    let copies = |one: &Missing| acknowledged.copies(&world, one);
+    let mut losses = losses(world.config(), acknowledged.missing(&world), value, copies);
+    losses.retain(|loss| !loss.harms.is_empty() || matches!(loss.cause, Some(Reason::Files(_))));
+    losses
+}
+
+fn of_files(harms: &[Harm]) -> String {
+    match harms {
+        [] => "a disk has damaged them without an error (a limit of Kafka, see docs/disks.md)".to_owned(),
+        _ => joined(harms, ", and "),
+    }
 }
 
 /// Returns `broker 3` or `brokers 1 and 2`.
@@ -123,9 +201,12 @@ pub fn words(reason: &Reason) -> String {
             let how = match how {
                 DiskLoss::Power => "lost unflushed records in a power loss",
                 DiskLoss::Wipe => "got an empty disk",
+                DiskLoss::Restore => "got an old copy of a log directory",
+                DiskLoss::Drop => "dropped a log directory from log.dirs (rules 15 and 19 in docs/disks.md)",
             };
             format!("{} {was_alone}{how}", brokers(ids))
         }
+        Reason::Files(harms) => of_files(harms),
         Reason::RemoteLog => "they were in the remote store, and the leader no longer finds them there".to_owned(),
         Reason::Protocol => "the brokers discarded them, although no disk has failed".to_owned(),
     }
@@ -134,7 +215,7 @@ pub fn words(reason: &Reason) -> String {
 /// Groups the brokers whose copies had the same fate. Leaves out copies that a disk has lost, because the reason names them.
 pub fn copies_by_fate(copies: &[LostCopy]) -> Vec<(Vec<BrokerId>, &LostCopy)> {
     let mut groups: Vec<(Vec<BrokerId>, &LostCopy)> = Vec::new();
-    let is_of_disk = |copy: &LostCopy| matches!(copy.removal, Some(CopyLossCause::Power | CopyLossCause::Wipe));
+    let is_of_disk = |copy: &LostCopy| copy.removal.as_ref().is_some_and(CopyLossCause::is_of_disk);
     for copy in copies.iter().filter(|copy| !is_of_disk(copy)) {
         let has_same_fate = |first: &LostCopy| (first.exclusion, &first.removal) == (copy.exclusion, &copy.removal);
         match groups.iter_mut().find(|(_, first)| has_same_fate(first)) {
@@ -150,6 +231,22 @@ pub fn copies_by_fate(copies: &[LostCopy]) -> Vec<(Vec<BrokerId>, &LostCopy)> {
 /// Says why these brokers were not elected with their copy, and by which rule they have deleted it.
 pub fn copy_clause(ids: &[BrokerId], copy: &LostCopy) -> String {
     let (was, its) = (plural(ids.len(), "was", "were"), plural(ids.len(), "its", "their"));
+    // A follower obeys a leader with harmed files wherever it was during the election.
+    let destroyed = |how: String| format!("{} had an intact copy, but {how} (rule 6)", brokers(ids));
+    match &copy.removal {
+        Some(CopyLossCause::Skipped) => {
+            return format!("{} accepted a gap in its place, and never stored it", brokers(ids));
+        }
+        Some(CopyLossCause::LogStart { start }) => {
+            return destroyed(format!("deleted it to adopt the leader's log start offset {start}"));
+        }
+        Some(CopyLossCause::BelowHighWatermark { leader, .. }) => {
+            return destroyed(format!(
+                "truncated it below {its} high watermark to match leader {leader}"
+            ));
+        }
+        Some(_) | None => {}
+    }
     let exclusion = copy.exclusion.map(|exclusion| match exclusion {
         Exclusion::Down => format!("{was} down at the election"),
         Exclusion::OutOfSync => "had left the ISR".to_owned(),
@@ -159,7 +256,7 @@ pub fn copy_clause(ids: &[BrokerId], copy: &LostCopy) -> String {
     let removal = copy.removal.as_ref().map(|removal| match removal {
         CopyLossCause::OwnHighWatermark { .. } => format!("truncated it to {its} own high watermark"),
         CopyLossCause::Divergence { leader, .. } => format!("truncated it to match the log of leader {leader}"),
-        CopyLossCause::Power | CopyLossCause::Wipe | CopyLossCause::Otherwise => "lost it".to_owned(),
+        _ => "lost it".to_owned(),
     });
     let fate: Vec<String> = exclusion.into_iter().chain(removal).collect();
     format!("{} had a copy, but {}", brokers(ids), fate.join(", and "))

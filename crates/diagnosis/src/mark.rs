@@ -223,6 +223,8 @@ impl Marks {
                 CopyLossCause::OwnHighWatermark { .. }
                 | CopyLossCause::Divergence { .. }
                 | CopyLossCause::Otherwise => {}
+                CopyLossCause::Files(_) | CopyLossCause::Directory(_) | CopyLossCause::Skipped => {}
+                CopyLossCause::BelowHighWatermark { .. } | CopyLossCause::LogStart { .. } => {}
             }
         }
     }

@@ -109,11 +109,11 @@ impl StepFormatter<'_, '_> {
                 format!("{} min.insync.replicas={}", self.topic(*topic), settings.min_isr)
             }
             Record::Upgrade(record) => record.to_string(),
-            Record::Directory(id, DirectoryRecord::Assigned(partition, directory)) => {
+            Record::Directory(id, DirectoryRecord::Assigned(partition, _)) => {
                 let name = self.replayed.config().partition_name(*partition);
-                format!("{name} is in {directory} of broker {id}")
+                format!("the log directory of {name} on broker {id}")
             }
-            Record::Directory(id, record) => format!("broker {id} has {record}"),
+            Record::Directory(id, _) => format!("the log directories that broker {id} has online"),
             Record::Placed(partition, id) => {
                 let name = self.replayed.config().partition_name(*partition);
                 format!("{name} has a log directory on broker {id}")

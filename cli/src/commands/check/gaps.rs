@@ -3,12 +3,14 @@
 use checker::properties::no_acked_loss;
 use models::config::TimeModel;
 use models::terms::faults::Fault;
+use sim_cluster::losses::Loss;
 use sim_formats::build::{left_out, uncounted_losses};
 use sim_search::engine::SearchVerdict;
 use sim_text::input::quote::quoted;
 
 use super::answer::CheckReport;
 use super::outcome::AcceptedLoss;
+use crate::commands::harmed;
 use crate::commands::search_report::{print_gaps, print_wrapped};
 use crate::process::output::{Output, counted};
 
@@ -74,6 +76,9 @@ fn print_unchecked_loss(out: &mut Output, searched: &CheckReport<'_>) {
             (None, None) => "no excuse applies, and it is no known defect".to_owned(),
         };
         print_wrapped(out, INDENT, &judgement);
+        for sentence in harmed::of_case(&loss.found.case).iter().flat_map(Loss::sentences) {
+            print_wrapped(out, INDENT, &sentence);
+        }
         if let Ok(path) = &loss.found.path {
             writeln!(out, "{INDENT}why  sim explain {}", quoted(path));
         }

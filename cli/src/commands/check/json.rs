@@ -8,6 +8,7 @@ use sim_formats::build::{left_out, uncounted_losses};
 use super::answer::{Bounds, CheckReport};
 use super::outcome::{AcceptedLoss, Cycles};
 use super::verdict::Verdict;
+use crate::commands::harmed;
 use crate::commands::search_report::gap_json;
 use crate::report::{each, sparse};
 
@@ -25,6 +26,7 @@ use crate::report::{each, sparse};
 ///   acknowledgements, or if `no-acked-loss` is checked. Its `premise` says why Kafka accepts the loss.
 /// - `promised_loss`: A record is lost without an excuse, but no selected property is about it. It has `reason`, `steps`, `trace` and
 ///   the `known` defect.
+/// - `harmed`: The acknowledged records that silent damage or a defect of the disks has cost in the trace, as `losses` in `sim.run/1`.
 /// - `gaps`: See `docs/json.md#gaps`.
 /// - `witnesses`: The coverage goals, each with its `name`, whether it was `reached`, and its `depth`.
 /// - `hollow`: True if a required coverage goal was not reached, or if the main question was never exercised.
@@ -45,6 +47,7 @@ pub fn answer(searched: &CheckReport<'_>) -> Value {
         Some(symbolic) if symbolic.states > u64::MAX.into() => json!(symbolic.states as f64),
         Some(_) | None => json!(report.states),
     };
+    let traced = found.or(searched.unchecked_loss.as_ref().map(|loss| &loss.found));
     let json = json!({
         "verdict": verdicts.overall().map_or("not-applicable", Verdict::word),
         "hollow": verdicts.is_hollow,
@@ -78,12 +81,16 @@ pub fn answer(searched: &CheckReport<'_>) -> Value {
         "liveness": verdicts.liveness().map(Verdict::word),
         "accepted_loss": accepted_loss(searched),
         "promised_loss": promised_loss(searched),
+        "harmed": traced.map(|found| harmed::of_case(&found.case)).filter(|losses| !losses.is_empty()),
         "gaps": each(&verdicts.gaps.all, gap_json),
         "left_out": each(left_out(scenario, TimeModel::Free), |left| json!({ "name": left.name, "promised": left.is_promised })),
         "dropped_faults": faults(&searched.subject.dropped_faults),
         "decided_faults": symbolic.map(|symbolic| each(&symbolic.decided_faults, |budget| faults(budget))),
     });
-    sparse(&["not_applicable", "not_counted", "known", "promised_loss"], json)
+    sparse(
+        &["not_applicable", "not_counted", "known", "promised_loss", "harmed"],
+        json,
+    )
 }
 
 fn accepted_loss(searched: &CheckReport<'_>) -> Value {

@@ -16,6 +16,7 @@ use super::outcome::{Counterexample, Cycles, SearchOutcome, SymbolicExtent};
 use super::verdict::Verdict;
 use super::{gaps, json};
 use crate::args::{Check, Order};
+use crate::commands::harmed;
 use crate::commands::search_report::{print_explored, print_property_lines, print_wrapped};
 use crate::commands::witnesses::RECORD_ACKED;
 use crate::exit::Exit;
@@ -364,6 +365,7 @@ fn counterexample(out: &mut Output, found: &Counterexample) {
     }
     out.text(page(&replayed_trace, from, replayed_trace.last(), Layout::default()));
     writeln!(out, "      {}", found.case.found.violation.failure.reason);
+    harmed::print(out, &harmed::of_case(&found.case));
     let Ok(path) = &found.path else { return };
     let trace = quoted(path);
     writeln!(out, "\n  see it      sim replay {trace} --diff");

@@ -16,7 +16,7 @@ use sim_formats::scenario::schema::{Faults, Scenario};
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 
 use crate::args::Explore;
-use crate::commands::Call;
+use crate::commands::{Call, harmed};
 use crate::exit::CallError;
 use crate::traces;
 
@@ -36,6 +36,8 @@ pub struct FoundViolation {
     pub shrunk: bool,
     /// The lost record, or the reason of another violation.
     pub what: String,
+    /// The acknowledged records that harm to files has cost in it.
+    pub harmed: Vec<Loss>,
     /// The path of the saved trace.
     pub trace: Result<String, CallError>,
     /// The faults, if the scenario has a script.
@@ -122,6 +124,7 @@ fn save(call: &mut Call<'_>, case: &Case, file: &str, seed: Option<u64>) -> Resu
         steps: found.decisions.len(),
         shrunk: false,
         what: violation_text(&replayed_trace, found),
+        harmed: harmed::of_case(case),
         trace: traces::keep(&trace, &folder, file, call.out),
         play: None,
     })
@@ -151,6 +154,12 @@ pub fn play(
         steps: played.decisions.len(),
         shrunk: !args.no_shrink,
         what: played.reasons.first().cloned().unwrap_or_default(),
+        harmed: played
+            .losses
+            .iter()
+            .filter(|loss| !loss.harms.is_empty())
+            .cloned()
+            .collect(),
         trace: save_trace(call, &played, file),
         play: Some(NeededFaults {
             events: played.scenario.meanwhile.clone(),

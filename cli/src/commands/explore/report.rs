@@ -19,6 +19,7 @@ use super::rules::CLAIMED;
 use super::small_world::SmallWorldSearch;
 use super::{TOUR, groups, seeds};
 use crate::args::Explore;
+use crate::commands::harmed;
 use crate::commands::search_report::gap_json;
 use crate::exit::Exit;
 use crate::overrides;
@@ -55,6 +56,8 @@ impl Report for ExploreReport<'_> {
         head(out, self.settings, args, rows);
         table(out, rows);
         rows.iter().for_each(|row| needed_faults(out, row));
+        let found = rows.iter().filter_map(|row| row.lost.as_ref());
+        found.for_each(|lost| harmed::print(out, &lost.harmed));
         rows.iter()
             .for_each(|row| groups::print(out, &row.groups, row.tried.runs));
         verdicts(out, rows);
@@ -491,6 +494,7 @@ fn suggest_exhaustive_search(args: &Explore, rows: &[Row]) -> Option<(&'static s
 /// - `not_applicable`: The properties that do not apply to the scenario.
 /// - `not_counted`, `losing_runs`, `losing_seed`: Records can be or were lost without violating a checked property.
 /// - `losses`: The lost records of the run that has lost the most, as in `sim.run/1`.
+/// - `harmed`: In the same form, those that silent damage or a defect of the disks has cost in the trace of the violation.
 /// - `unclean_elections`: The partitions of a script whose losses Kafka allows.
 /// - `search`: The exhaustive check that follows if the runs miss a catalogued bug, with `distinct_states` and `complete`. Its
 ///   violation has no `seed`.
@@ -521,6 +525,7 @@ fn row_json(row: &Row) -> Value {
         "losing_runs": row.tried.losing.map(|(runs, _)| runs),
         "losing_seed": most_lost.map(|(play, ..)| play.seed).or(row.tried.losing.map(|(_, seed)| seed)),
         "losses": most_lost.map(|(_, losses, _)| losses),
+        "harmed": lost.map(|lost| &lost.harmed).filter(|losses| !losses.is_empty()),
         "unclean_elections": play.map(|play| &play.unclean_elections),
         "not_applicable": row.not_applicable,
         "not_counted": row.not_counted(),
@@ -535,7 +540,8 @@ fn row_json(row: &Row) -> Value {
 }
 
 /// The keys that the JSON of a row has only with a value.
-const OPTIONAL: [&str; 14] = [
+const OPTIONAL: [&str; 15] = [
+    "harmed",
     "gaps",
     "known",
     "violations",

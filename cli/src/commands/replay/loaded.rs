@@ -9,7 +9,7 @@ use models::config::TimeModel;
 use models::state::slots::Value;
 use models::terms::ids::RecordId;
 use models::{Kafka, World};
-use sim_cluster::losses::State;
+use sim_cluster::losses::{Loss, State, of_harmed_files};
 use sim_cluster::play::ClientLog;
 use sim_core::Scratch;
 use sim_core::trace::{Decision, perform};
@@ -203,7 +203,16 @@ impl LoadedTrace {
         history_of(is_whole.then(|| self.lost_record())??, replayed_trace, causality)
     }
 
-    /// Returns the first acknowledged record that is gone after the last step.
+    /// Returns the acknowledged records that harm to files has cost up to a step.
+    pub fn harmed_records(&self, last: usize) -> Vec<Loss> {
+        let mut world = World::new(&self.built.config);
+        world.set_values(self.initial.clone());
+        let mut decisions = self.repeated_decisions();
+        decisions.truncate(last);
+        of_harmed_files(world, &decisions, |record| self.built.record(record))
+    }
+
+    /// Returns the first acknowledged record that is gone after the last step, or that damage hides.
     fn lost_record(&self) -> Option<RecordId> {
         let mut world = World::new(&self.built.config);
         world.set_values(self.initial.clone());
@@ -213,7 +222,9 @@ impl LoadedTrace {
             acknowledged.note(&world, &scratch, &decision.action);
         }
         let mut missing = acknowledged.missing(&world).into_iter();
-        missing.find_map(|missing| matches!(missing.fate, Fate::Gone { .. }).then_some(missing.record))
+        missing.find_map(|missing| {
+            matches!(missing.fate, Fate::Gone { .. } | Fate::Hidden { .. }).then_some(missing.record)
+        })
     }
 
     /// Returns the violation, if only the requests of groups and transactions show it.

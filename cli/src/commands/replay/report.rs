@@ -11,6 +11,7 @@ use sim_formats::trace::{Parting, TraceStep};
 
 use super::LoadedTrace;
 use super::filter::StepFilter;
+use crate::commands::harmed;
 use crate::commands::history::History;
 use crate::process::output::Output;
 use crate::process::output::{Tone, counted};
@@ -66,6 +67,7 @@ impl Report for Steps<'_> {
         let rest = shown.from.max(broken + 1)..=shown.to;
         steps(out, opened, replayed_trace, shown, rest.clone());
         recorded(out, opened, shown, rest);
+        harmed::print(out, &opened.harmed_records(shown.to));
         shown
             .history(replayed_trace)
             .iter()
@@ -86,6 +88,7 @@ impl Report for Steps<'_> {
     /// - `trace`, `scenario`, `preset`: The file, the name of its scenario, and its release.
     /// - `violated`: The violation, or null.
     /// - `differs`: The first `step` that this build does not repeat, as it was `recorded` and as it is `now`.
+    /// - `harmed`: The acknowledged records that silent damage or a defect of the disks has cost, as `losses` in `sim.run/1`.
     /// - `history`: See `docs/json.md#history`.
     /// - `stream`: See `docs/json.md#the-stream-of-steps`.
     ///
@@ -107,10 +110,11 @@ impl Report for Steps<'_> {
             "steps": all(opened, replayed_trace, shown),
             "stream": stream,
             "violated": header.violated.as_ref().filter(|violated| violated.step <= shown.to),
+            "harmed": Some(opened.harmed_records(shown.to)).filter(|losses| !losses.is_empty()),
             "history": shown.history(replayed_trace).map(|history| history.json()),
             "differs": differs.map(|(step, recorded, now)| json!({ "step": step, "recorded": recorded, "now": now })),
         });
-        sparse(&["history", "differs"], json)
+        sparse(&["harmed", "history", "differs"], json)
     }
 
     fn lines(&self) -> Option<Vec<Value>> {

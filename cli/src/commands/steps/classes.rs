@@ -86,6 +86,7 @@ pub fn replay(call: &mut Call<'_>, args: &Replay, steps: &Steps) -> CommandResul
         return Err(CallError::usage(format!("--from {from} is after --to {to}")));
     }
     let report = StepsReport {
+        harmed: Vec::new(),
         shown: from..=to,
         in_model: ask_model(run),
         ..report(call, (steps, &args.trace), &played, layout_of(args))
@@ -177,6 +178,7 @@ fn report<'r>(
             .any(|mark| mark.step == number && !mark.is_condition)
     };
     StepsReport {
+        harmed: Vec::new(),
         given,
         rules: format!("the classes of Kafka {classes}{settings}"),
         steps,

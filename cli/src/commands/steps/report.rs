@@ -4,11 +4,13 @@ use std::ops::RangeInclusive;
 
 use serde_json::{Value, json};
 use sim_classes::steps::InModel;
+use sim_cluster::losses::Loss;
 use sim_formats::trace::Violated;
 use sim_steps::{Line, Mark, Obstacle, Steps, Verdict};
 
 use super::Outcome;
 use crate::classes::in_model_json;
+use crate::commands::harmed;
 use crate::exit::Exit;
 use crate::process::output::{Output, Tone, counted};
 use crate::report::{Report, each};
@@ -30,6 +32,8 @@ pub struct StepsReport<'r> {
     /// The version of Kafka, if its classes have run.
     pub kafka: Option<&'r str>,
     pub in_model: Option<InModel>,
+    /// The acknowledged records that harm to files has cost.
+    pub harmed: Vec<Loss>,
 }
 
 /// A step in words.
@@ -67,6 +71,7 @@ impl Report for StepsReport<'_> {
         if let Some(obstacle) = outcome.obstacle {
             self.print_obstacle(out, obstacle);
         }
+        harmed::print(out, &self.harmed);
         if let Some(answer) = &self.in_model {
             writeln!(out, "\nThe model {answer}.");
         }
@@ -79,6 +84,7 @@ impl Report for StepsReport<'_> {
     /// - `file`: The file.
     /// - `lines`: Each has its `number`, which is null for an expectation, its `text`, and the `steps` at which it happens.
     /// - `steps`: Each `step` of the run with its `text`. It is `inserted` unless a line names it.
+    /// - `harmed`: The acknowledged records that silent damage or a defect of the disks has cost, as `losses` in `sim.run/1`.
     /// - `kafka`: The version of Kafka, if its own classes have taken the steps. `sim replay` then gives this answer, too.
     /// - `model`: Whether the model has their violation, as in `sim.explore/1`. Only `sim replay` asks that.
     fn json(&self) -> Value {
@@ -95,6 +101,9 @@ impl Report for StepsReport<'_> {
         json["file"] = json!(self.given);
         json["lines"] = each(self.steps.lines.iter().enumerate(), line);
         json["steps"] = each((1..).zip(&self.told), step);
+        if !self.harmed.is_empty() {
+            json["harmed"] = json!(self.harmed);
+        }
         if let Some(version) = self.kafka {
             json["kafka"] = json!(version);
         }

@@ -36,6 +36,7 @@ pub fn run(call: &mut Call<'_>, args: &Run, steps: &Steps) -> CommandResult {
         shown: 0..=replayed.last(),
         kafka: None,
         in_model: None,
+        harmed: opened.harmed_records(replayed.last()),
     };
     let exit = report.exit();
     call.answer(&report, exit)?;

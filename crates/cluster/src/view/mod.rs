@@ -451,7 +451,10 @@ impl<'v, 'm> View<'v, 'm> {
             records: records
                 .map(|(offset, record, epoch)| LogRecord {
                     offset: Offset(i64::from(offset.0)),
-                    value: self.record(record),
+                    value: match log.batch_covering(offset).and_then(|batch| log.damage_at(batch.base)) {
+                        Some(damage) => format!("{} (damaged {})", self.record(record), damage.name()),
+                        None => self.record(record),
+                    },
                     leader_epoch: LeaderEpoch(i32::from(epoch.0)),
                 })
                 .collect(),

@@ -66,10 +66,7 @@ pub fn logs(partitions: &[PartitionLogs]) -> ToolOutput {
 
 fn partition_lines(partition: &PartitionLogs) -> Vec<String> {
     let replicas = &partition.replicas;
-    let records: Vec<String> = replicas
-        .iter()
-        .map(|replica| records_column(&replica.records))
-        .collect();
+    let records: Vec<String> = replicas.iter().map(|replica| records_column(replica)).collect();
     let widths = Widths {
         broker: width(replicas.iter().map(|replica| replica.broker)),
         records: width(&records).max(RECORDS_WIDTH_MIN),
@@ -136,12 +133,22 @@ fn replica_row(replica: &ReplicaLog, records: &str, widths: &Widths) -> String {
 }
 
 /// Formats records as `|m1 e0|m2 e1|`. Shows the last eight records, and the number of older ones: `|+3|m4 e1|...`.
-fn records_column(records: &[LogRecord]) -> String {
+/// Missing offsets behind a record are a gap: `|m1 e0|(gap: offset 1)|m3 e1|`.
+fn records_column(replica: &ReplicaLog) -> String {
+    let records = &replica.records;
     let hidden = records.len().saturating_sub(RECORDS_MAX);
     let count = (hidden > 0).then(|| format!("+{hidden}"));
-    let shown = records[hidden..]
-        .iter()
-        .map(|record| format!("{} e{}", record.value, record.leader_epoch));
+    let successors = records.iter().skip(hidden + 1).map(|record| record.offset);
+    let successors = successors.chain([replica.log_end_offset]);
+    let shown = records[hidden..].iter().zip(successors).map(|(record, next)| {
+        let (first, last) = (record.offset.0 + 1, next.0 - 1);
+        let gap = match last - first {
+            ..0 => String::new(),
+            0 => format!("|(gap: offset {first})"),
+            1.. => format!("|(gap: offsets {first} to {last})"),
+        };
+        format!("{} e{}{gap}", record.value, record.leader_epoch)
+    });
     let cells: Vec<String> = count.into_iter().chain(shown).collect();
     if cells.is_empty() {
         "empty".to_owned()
