@@ -82,6 +82,9 @@ pub fn causes(film: &Timeline, gone: &Gone, time: u64) -> Vec<Cause> {
 }
 
 fn korean_copy_clause(ids: &[u32], copy: &LostCopy) -> String {
+    if copy.removal == Some(CopyLossCause::Skipped) {
+        return format!("{}에는 사본 대신 빈 구간이 남았습니다", brokers(ids).ko);
+    }
     let exclusion = copy.exclusion.map(|exclusion| match exclusion {
         Exclusion::Down => "선출 때 꺼져 있었습니다",
         Exclusion::OutOfSync => "ISR에서 빠져 있었습니다",
@@ -90,8 +93,10 @@ fn korean_copy_clause(ids: &[u32], copy: &LostCopy) -> String {
     });
     let removal = copy.removal.as_ref().map(|removal| match removal {
         CopyLossCause::OwnHighWatermark { .. } => "자기 하이워터마크에서 로그를 잘라 사본을 지웠습니다",
-        CopyLossCause::Divergence { .. } => "리더의 로그에 맞춰 사본을 지웠습니다",
-        CopyLossCause::Power | CopyLossCause::Wipe | CopyLossCause::Otherwise => "사본을 잃었습니다",
+        CopyLossCause::Divergence { .. }
+        | CopyLossCause::BelowHighWatermark { .. }
+        | CopyLossCause::LogStart { .. } => "리더의 로그에 맞춰 사본을 지웠습니다",
+        _ => "사본을 잃었습니다",
     });
     let fate: Vec<&str> = exclusion.into_iter().chain(removal).collect();
     format!("{}에 사본이 있었지만 {}", brokers(ids).ko, fate.join(". 그 뒤 "))
@@ -111,6 +116,7 @@ pub fn promise(all: &[Gone]) -> Words {
         Reason::LeaderOnly => "프로듀서가 acks=1을 썼고, 팔로워가 복제하기 전에 리더가 바뀌었습니다",
         Reason::Unclean(_) => "언클린 선출이 있었습니다",
         Reason::Disks { .. } => "정전이나 디스크 교체로 믿을 수 있는 사본이 모두 사라졌습니다",
+        Reason::Files(_) => "디스크의 파일이 오류 없이 손상되었습니다",
         Reason::RemoteLog => "원격 저장소에만 있던 레코드를 리더가 더 이상 찾지 못합니다",
         Reason::Protocol => "디스크 장애 없이 브로커가 레코드를 지웠습니다",
     };

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use checker::losses::{Acknowledged, Fate, Removal};
+use checker::properties::shared::ledger;
 use models::client::Work;
 use models::decisions::partition_change::Choice;
 use models::fact::Fact as Announced;
@@ -68,6 +69,7 @@ impl Facts {
             match op {
                 Op::Push(msg) => self.of_message(scope, msg, &mut facts),
                 Op::Record(node, fact) => {
+                    facts.extend(of_disk(scope, *node, fact));
                     if let Some(removal) = Removal::of(scope.world, *node, fact, action) {
                         may_have_lost |= scope.has(removal.partition);
                         of_removal(scope, &removal, &mut facts);
@@ -78,6 +80,10 @@ impl Facts {
                 }
                 _ => {}
             }
+        }
+        for removal in self.acknowledged.adoptions() {
+            may_have_lost |= scope.has(removal.partition);
+            of_removal(scope, &removal, &mut facts);
         }
         if may_have_lost {
             self.of_losses(scope, &mut facts);
@@ -205,6 +211,17 @@ fn of_tier(scope: Scope<'_, '_>, node: Node, fact: &Announced) -> Option<Fact> {
     })
 }
 
+fn of_disk(scope: Scope<'_, '_>, node: Node, fact: &Announced) -> Option<Fact> {
+    let (Node::Broker(broker), Announced::Disk(partition, fact)) = (node, fact) else {
+        return None;
+    };
+    scope.has(*partition).then(|| Fact::Disk {
+        partition: scope.name(*partition),
+        broker,
+        event: fact.effect,
+    })
+}
+
 fn last<T>(records: &[T]) -> &[T] {
     &records[records.len().saturating_sub(BATCH_MAX)..]
 }
@@ -233,7 +250,10 @@ fn may_lose(scope: Scope<'_, '_>, fact: &Announced, action: &Action<Kafka>) -> b
             let leader = authority(scope.world)
                 .partition(*partition)
                 .and_then(|state| state.leader);
-            scope.has(*partition) && leader != Some(*sender)
+            // A leader also acknowledges a batch that its disk has damaged.
+            let ledger = ledger(scope.world.get(Slot::Ledger));
+            let is_damaged = ledger.damaged_brokers(*partition).next().is_some();
+            scope.has(*partition) && (leader != Some(*sender) || is_damaged)
         }
         _ => false,
     }

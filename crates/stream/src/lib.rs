@@ -8,7 +8,7 @@
 //! | `recorder` | follows the actions of a world |
 //! | `observer` | the same values for one state or step at a time, for a search |
 //! | `states`, `flights`, `facts` | find the changes, the messages and the facts of an action |
-//! | `tiers`, `versions` | the states that only tiered storage, an upgrade or a migration has |
+//! | `tiers`, `versions`, `disks` | the states that only tiered storage, an upgrade, a migration or a faulty disk has |
 //! | `api_names` | the name and the main fields of a message in a release |
 //! | `scope` | the recorded partitions, and the names of nodes and records |
 //! | `step` | the values of a stream |
@@ -16,6 +16,7 @@
 
 mod api_names;
 pub mod availability;
+mod disks;
 mod facts;
 mod flights;
 mod observer;
@@ -30,6 +31,6 @@ pub use api_names::API_NAMES;
 pub use observer::{History, Observed, Packet, View};
 pub use recorder::{Clock, Recorder, Selection};
 pub use step::{
-    Cause, Change, ControlPlane, Decision, Fact, Field, LocalTier, Log, Member, Message, MessageId, Party, Program,
-    Record, RemoteTier, State, Step, Stream, Timer, TimerKind, Versions,
+    Cause, Change, ControlPlane, Decision, Directories, Fact, Field, LocalTier, Log, Member, Message, MessageId, Party,
+    Program, Record, RemoteTier, State, Step, Stream, Timer, TimerKind, Versions,
 };

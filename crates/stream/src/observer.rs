@@ -4,7 +4,9 @@
 
 use std::collections::BTreeMap;
 
+use checker::damage::{Flaws, is_cut_off};
 use checker::losses::can_read;
+use checker::properties::shared::ledger;
 use checker::steps::{LogState, ProcessState, ReplicaRole, ReplicaState};
 use models::fact::Fact as Announced;
 use models::message::Msg;
@@ -140,11 +142,14 @@ impl<'v, 'c> View<'v, 'c> {
         }
     }
 
-    /// Returns a log with all its local records in `appended`.
+    /// Returns a log with all its intact local records in `appended`.
     pub fn log(&self, broker: BrokerId, partition: Partition) -> Option<Log> {
         match self.get(Slot::Log(broker, partition))? {
             Value::Log(log) => {
-                let state = LogState::of(log, Offset::ZERO);
+                let (mut state, flaws) = (LogState::of(log, Offset::ZERO), Flaws::of(log, usize::MAX));
+                let ledger = ledger(self.world.get(Slot::Ledger));
+                let is_intact = |offset| !flaws.hides(offset) && !is_cut_off(ledger, partition, log, offset);
+                state.records.retain(|stored| is_intact(stored.offset));
                 Some(states::log_since(self.scope(), &LogState::default(), &state))
             }
             _ => None,

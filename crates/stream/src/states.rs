@@ -10,7 +10,7 @@ use models::{World, authority};
 use crate::availability::{self, Writes};
 use crate::scope::Scope;
 use crate::step::{Change, ControlPlane, Decision, Log, Member, Party, RECORDS_MAX, State};
-use crate::{tiers, versions};
+use crate::{disks, tiers, versions};
 
 /// The states that the stream has reported so far.
 #[derive(Clone, Debug, Default)]
@@ -21,6 +21,8 @@ pub(crate) struct States {
     cuts: BTreeMap<Party, Vec<Party>>,
     /// The states of tiered storage and of upgrades, by node and partition.
     optional: BTreeMap<(Party, Option<Partition>), State>,
+    /// The flaws of logs and the directories of brokers, from their first fault on.
+    disks: BTreeMap<(Party, Option<Partition>), State>,
 }
 
 impl States {
@@ -48,7 +50,18 @@ impl States {
             self.of_control_plane(scope, &mut changes);
         }
         self.of_optional(scope, written, &mut changes);
+        self.of_disks(scope, written, &mut changes);
         changes
+    }
+
+    fn of_disks(&mut self, scope: Scope<'_, '_>, written: &[Slot], changes: &mut Vec<Change>) {
+        for (key, state, is_healthy) in written.iter().filter_map(|slot| disks::of_slot(scope, *slot)) {
+            if self.disks.get(&key).map_or(!is_healthy, |known| *known != state) {
+                self.disks.insert(key.clone(), state.clone());
+                let (node, partition) = (key.0, key.1.map(|partition| scope.name(partition)));
+                changes.push(Change { node, partition, state });
+            }
+        }
     }
 
     fn of_optional(&mut self, scope: Scope<'_, '_>, written: &[Slot], changes: &mut Vec<Change>) {

@@ -2,11 +2,13 @@
 
 use std::fmt;
 
+use checker::damage::{Flaws, effect_clause};
 use checker::losses::{CopyLossCause, LostCopy, Reason};
 use checker::steps::{ProcessState, ReplicaState};
 use models::decisions::partition_change::Choice;
 use models::message::Lane;
 use models::terms::actions::Event;
+use models::terms::disks::{DirectoryIndex, DiskEffect};
 use models::terms::ids::{BrokerId, LeaderEpoch, Node, Offset};
 use models::terms::migration::Mode;
 use models::terms::tiered::{Extent, TierFact};
@@ -123,6 +125,20 @@ pub enum State {
     LocalTier(LocalTier),
     RemoteTier(RemoteTier),
     Versions(Versions),
+    /// The damaged batches and the gaps among the last batches of a log. It is reported from the first one on.
+    Flaws(Flaws),
+    /// It is reported from the first failed or full directory on.
+    Directories(Directories),
+}
+
+/// The log directories of a broker that cannot be written, by their place in `log.dirs`, from 0.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+pub struct Directories {
+    /// Those that have failed, or that the running process has taken offline, unless they are full.
+    pub failed: Vec<DirectoryIndex>,
+    pub full: Vec<DirectoryIndex>,
+    /// Whether the broker has more than one.
+    pub has_several: bool,
 }
 
 /// The part of a tiered log that is on its broker's disk.
@@ -319,6 +335,13 @@ pub enum Fact {
         #[serde(serialize_with = "as_text")]
         event: TierFact,
     },
+    /// A broker has reacted to the state of its files, or a fault has hit them.
+    Disk {
+        partition: String,
+        broker: BrokerId,
+        #[serde(serialize_with = "as_clause")]
+        event: DiskEffect,
+    },
     /// No replica that can still lead has this acknowledged record.
     Lost {
         partition: String,
@@ -337,6 +360,10 @@ fn as_text<S: Serializer>(value: &impl fmt::Display, serializer: S) -> Result<S:
     serializer.collect_str(value)
 }
 
+fn as_clause<S: Serializer>(effect: &DiskEffect, serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.serialize_str(&effect_clause(*effect))
+}
+
 fn as_map<S: Serializer>(fields: &[(&'static str, Field)], serializer: S) -> Result<S::Ok, S::Error> {
     serializer.collect_map(fields.iter().map(|(name, value)| (name, value)))
 }
@@ -344,10 +371,13 @@ fn as_map<S: Serializer>(fields: &[(&'static str, Field)], serializer: S) -> Res
 fn as_rule<S: Serializer>(cause: &CopyLossCause, serializer: S) -> Result<S::Ok, S::Error> {
     serializer.serialize_str(match cause {
         CopyLossCause::OwnHighWatermark { .. } => "own-high-watermark",
-        CopyLossCause::Divergence { .. } => "divergence",
+        CopyLossCause::Divergence { .. } | CopyLossCause::BelowHighWatermark { .. } => "divergence",
+        CopyLossCause::Files(_) => "files",
+        CopyLossCause::Directory(_) => "directory",
+        CopyLossCause::LogStart { .. } => "log-start",
         CopyLossCause::Power => "power",
         CopyLossCause::Wipe => "wipe",
-        CopyLossCause::Otherwise => "otherwise",
+        CopyLossCause::Otherwise | CopyLossCause::Skipped => "otherwise",
     })
 }
 
@@ -378,7 +408,7 @@ impl Stream {
                     Fact::Offered { record, .. } | Fact::Acknowledged { record, .. } => rename(record),
                     Fact::Failed { record, .. } | Fact::Lost { record, .. } => rename(record),
                     Fact::Committed { record, .. } | Fact::Removed { record, .. } => rename(&mut record.name),
-                    Fact::Elected { .. } | Fact::Tier { .. } => {}
+                    Fact::Elected { .. } | Fact::Tier { .. } | Fact::Disk { .. } => {}
                 }
             }
         }

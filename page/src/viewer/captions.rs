@@ -12,7 +12,7 @@ use sim_stream::{Cause, Fact, Field, Message, Party, State, Step};
 
 use super::footage::Footage;
 use super::scene::Scene;
-use super::tier_captions;
+use super::{disk_captions, tier_captions};
 use crate::words::{Words, plural, say, sentences, subject, verbatim};
 
 /// Number of sentences about one step.
@@ -145,6 +145,7 @@ fn fault(event: Event) -> Words {
         }
         Event::Power(id) => say!("broker {id} loses power", "브로커 {id}의 전원이 나갑니다"),
         Event::Wipe(id) => say!("broker {id} gets an empty disk", "브로커 {id}의 디스크가 비워집니다"),
+        Event::Disk(id, event) => disk_captions::event(id, event),
         Event::Cut(one, other)
         | Event::CutOneWay(one, other)
         | Event::Heal(one, other)
@@ -200,6 +201,7 @@ fn fact(fact: &Fact) -> Words {
         } => removal(*broker, &record.name, cause),
         Fact::Elected { leader, choice, .. } => election(*leader, *choice),
         Fact::Tier { broker, event, .. } => tier_captions::event(*broker, *event),
+        Fact::Disk { broker, event, .. } => disk_captions::effect(*broker, *event),
         Fact::Lost { record, .. } => say!(
             "record {record} was acknowledged, and is lost",
             "확인 응답을 받은 {record} 레코드가 유실됩니다"
@@ -215,7 +217,15 @@ pub fn removal(broker: BrokerId, record: &str, cause: &CopyLossCause) -> Words {
             "broker {broker} cuts {record} at its own high watermark",
             "{ko} 자기 워터마크에서 {record} 레코드를 자릅니다"
         ),
-        CopyLossCause::Divergence { .. } => say!(
+        CopyLossCause::LogStart { start } => say!(
+            "broker {broker} adopts the leader's log start offset {start}, and deletes {record}",
+            "{ko} 리더의 로그 시작 오프셋을 따라 {record} 레코드를 지웁니다"
+        ),
+        CopyLossCause::Files(_) | CopyLossCause::Skipped => say!(
+            "broker {broker} has no intact copy of {record}",
+            "브로커 {broker}에 온전한 {record} 레코드가 없습니다"
+        ),
+        CopyLossCause::Divergence { .. } | CopyLossCause::BelowHighWatermark { .. } => say!(
             "broker {broker} cuts {record} to match the leader",
             "{ko} 리더에 맞춰 {record} 레코드를 자릅니다"
         ),
@@ -223,7 +233,7 @@ pub fn removal(broker: BrokerId, record: &str, cause: &CopyLossCause) -> Words {
             "broker {broker} loses {record} with the power",
             "{ko} 정전으로 {record} 레코드를 잃습니다"
         ),
-        CopyLossCause::Wipe | CopyLossCause::Otherwise => say!(
+        CopyLossCause::Wipe | CopyLossCause::Directory(_) | CopyLossCause::Otherwise => say!(
             "broker {broker} loses {record} with its disk",
             "{ko} 디스크와 함께 {record} 레코드를 잃습니다"
         ),

@@ -9,7 +9,7 @@
 //! | `browse` | selects the moments at which a learner can stop |
 //! | `film` | the pictures of some runs, with each item stored once |
 //! | `draw` | the items of one picture |
-//! | `captions`, `tier_captions` | the sentences about a moment |
+//! | `captions`, `tier_captions`, `disk_captions` | the sentences about a moment |
 //! | `footage` | a stream with hindsight: the steps and messages that are worth showing |
 //! | `scene` | the state of a partition after some steps |
 
@@ -17,6 +17,7 @@
 pub(crate) mod animation;
 pub(crate) mod browse;
 pub(crate) mod captions;
+mod disk_captions;
 pub(crate) mod draw;
 pub(crate) mod film;
 pub(crate) mod footage;

@@ -2,15 +2,17 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use checker::damage::Flaws;
 use checker::losses::{CopyLossCause, LostCopy};
 use checker::steps::{LeaderState, ProcessStage, ProcessState, ReplicaRole, ReplicaState};
 use models::decisions::partition_change::Choice;
 use models::terms::actions::Event;
+use models::terms::disks::{Damage, DiskEffect, FileFault};
 use models::terms::ids::{BrokerId, LeaderEpoch, Offset};
 use sim_stream::availability::Writes;
 use sim_stream::{
-    Cause, Change, ControlPlane, Decision, Fact, LocalTier, Log, MessageId, Party, Program, Record, RemoteTier, State,
-    Step, Timer, TimerKind, Versions,
+    Cause, Change, ControlPlane, Decision, Directories, Fact, LocalTier, Log, MessageId, Party, Program, Record,
+    RemoteTier, State, Step, Timer, TimerKind, Versions,
 };
 
 /// Number of records of a log, and of acknowledgements, that a scene keeps.
@@ -51,6 +53,8 @@ pub struct Broker {
     pub log: Log,
     pub records: BTreeMap<Offset, Record>,
     pub local: LocalTier,
+    pub flaws: Flaws,
+    pub directories: Directories,
     /// The records that it has removed, and has not fetched again.
     pub removed: Vec<Hole>,
     /// The last time at which it left the ISR.
@@ -70,9 +74,10 @@ impl Broker {
         }
     }
 
-    /// Returns a record that is on its disk.
+    /// Returns a record that is intact on its disk.
     pub fn record(&self, name: &str) -> Option<&Record> {
-        self.local_records().rfind(|record| record.name == name)
+        self.local_records()
+            .rfind(|record| record.name == name && !self.flaws.hides(record.offset))
     }
 
     pub fn local_records(&self) -> impl DoubleEndedIterator<Item = &Record> {
@@ -81,7 +86,13 @@ impl Broker {
 
     /// Returns the removed records whose offsets are still empty.
     pub fn holes(&self) -> impl Iterator<Item = &Hole> {
-        self.removed.iter().filter(|hole| hole.record.offset >= self.log.end)
+        self.removed.iter().filter(|hole| {
+            let offset = hole.record.offset;
+            let is_harm = matches!(hole.cause, CopyLossCause::Files(_) | CopyLossCause::LogStart { .. });
+            // No column has room for the raised offset of a damaged batch.
+            let is_raised = hole.cause.is_truncation() && offset.0 + 1 >= self.log.end.0 + Damage::OFFSET_RAISE;
+            !is_raised && (offset >= self.log.end || is_harm && (offset < self.log.start || self.flaws.skips(offset)))
+        })
     }
 
     fn apply_log(&mut self, log: &Log) {
@@ -193,6 +204,14 @@ impl Scene {
             }
             (Party::Broker(id), State::Log(log)) => self.brokers.entry(*id).or_default().apply_log(log),
             (Party::Broker(id), State::LocalTier(local)) => self.brokers.entry(*id).or_default().local = *local,
+            (Party::Broker(id), State::Flaws(flaws)) => {
+                let broker = self.brokers.entry(*id).or_default();
+                broker.records.retain(|offset, _| !flaws.skips(*offset));
+                broker.flaws = flaws.clone();
+            }
+            (Party::Broker(id), State::Directories(own)) => {
+                self.brokers.entry(*id).or_default().directories = own.clone()
+            }
             (_, State::RemoteTier(store)) => self.store = Some(store.clone()),
             (_, State::Versions(versions)) => self.versions = versions.clone(),
             (_, State::Decision(decision)) => {
@@ -209,7 +228,15 @@ impl Scene {
             (from, State::CutFrom(others)) => {
                 self.cuts.insert(from.clone(), others.clone());
             }
-            (node, State::Process(_) | State::Replica(_) | State::Log(_) | State::LocalTier(_)) => {
+            (
+                node,
+                State::Process(_)
+                | State::Replica(_)
+                | State::Log(_)
+                | State::LocalTier(_)
+                | State::Flaws(_)
+                | State::Directories(_),
+            ) => {
                 panic!("{node} is no broker")
             }
         }
@@ -233,6 +260,11 @@ impl Scene {
                 self.waiting.retain(|waiting| waiting != record);
                 self.failed = Some(record.clone());
             }
+            // A damaged batch stays in its place, with a mark.
+            Fact::Removed {
+                cause: CopyLossCause::Files(DiskEffect::Fault(FileFault::Damage(..))),
+                ..
+            } => {}
             Fact::Removed {
                 broker, record, cause, ..
             } => {
@@ -252,7 +284,7 @@ impl Scene {
                 offset: *offset,
                 copies: copies.clone(),
             }),
-            Fact::Committed { .. } | Fact::Tier { .. } => {}
+            Fact::Committed { .. } | Fact::Tier { .. } | Fact::Disk { .. } => {}
         }
     }
 

@@ -7,6 +7,7 @@ use models::terms::ids::BrokerId;
 use super::frame::{Frame, Layer};
 use super::layout::Row;
 use super::shapes::{Font, Items, Rect, Svg, Tone};
+use crate::viewer::disk_captions;
 use crate::viewer::scene::{Broker, Ending};
 use crate::words::{Words, say};
 
@@ -98,6 +99,9 @@ fn card(frame: &Frame<'_>, id: BrokerId, broker: &Broker, row: Row, shapes: &mut
     if !broker.is_up() {
         shapes.cross(x + 4, y + 14, 3, Tone::Bad);
         shapes.words(x + 12, y + 18, &ending(broker), Font::new(small, Tone::Bad).bold());
+        if let Some(trouble) = disk_captions::trouble(&broker.directories) {
+            shapes.words(x, y + 33, &trouble, Font::new(small, Tone::Bad).bold());
+        }
         return;
     }
     let font = Font::new(small, if leads { ink } else { Tone::Soft });
@@ -134,6 +138,9 @@ fn role(frame: &Frame<'_>, id: BrokerId, broker: &Broker) -> Words {
     match broker.replica.role {
         ReplicaRole::Leader(_) => say!("leader, {en}", "리더, {ko}"),
         ReplicaRole::Follower { .. } => say!("follower, {en}", "팔로워, {ko}"),
+        ReplicaRole::Offline if has_replica && disk_captions::trouble(&broker.directories).is_some() => {
+            say!("offline", "오프라인")
+        }
         ReplicaRole::Offline if has_replica => say!("starting", "시작 중"),
         ReplicaRole::Offline => say!("no replica", "복제본 없음"),
     }
@@ -144,6 +151,6 @@ fn trouble(broker: &Broker) -> Option<Words> {
         (ProcessStage::Paused, _) => Some(say!("paused", "일시 정지")),
         (_, Disk::Stalled) => Some(say!("disk stalls", "디스크 멈춤")),
         (ProcessStage::Stopping, _) => Some(say!("shuts down", "종료 중")),
-        _ => None,
+        _ => disk_captions::trouble(&broker.directories),
     }
 }

@@ -35,7 +35,7 @@ pub fn draw(frame: &Frame<'_>, record: &str, items: &mut Items) {
         let cause = scene
             .brokers
             .get(id)
-            .and_then(|broker| of_broker(frame, *id, broker, record));
+            .and_then(|broker| of_damage(*id, broker, record).or_else(|| of_broker(frame, *id, broker, record)));
         causes.extend(cause.map(|cause| (*row, cause)));
     }
     if let Some(election) = scene.election {
@@ -84,6 +84,19 @@ pub fn draw(frame: &Frame<'_>, record: &str, items: &mut Items) {
             }
         }
     }
+}
+
+/// Returns the cause for a record that is in a broker's log, but that no reader can get from it.
+fn of_damage(id: BrokerId, broker: &Broker, record: &str) -> Option<Cause> {
+    let own = broker.local_records().rfind(|own| own.name == record)?;
+    broker.flaws.hides(own.offset).then(|| Cause {
+        at: None,
+        text: say!(
+            "Broker {id} has a damaged {record}",
+            "브로커 {id}의 {record} 레코드가 손상되었습니다"
+        ),
+        tone: Tone::Bad,
+    })
 }
 
 /// Returns the last thing that decided about a broker's copy of the record.

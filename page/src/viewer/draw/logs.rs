@@ -9,8 +9,8 @@ use super::control::time_left;
 use super::frame::{Frame, Layer};
 use super::layout::{BAR_HEIGHT, BARS_MAX};
 use super::shapes::{Font, Items, Rect, Tone};
-use super::tiles::{Fill, content, remote_tile, tile};
-use crate::viewer::scene::Broker;
+use super::tiles::{Fill, content, gap_tile, mark_damage, remote_tile, tile};
+use crate::viewer::scene::{Broker, Hole};
 use crate::words::{Words, say, verbatim};
 
 /// One replica in its row.
@@ -83,6 +83,18 @@ impl Replica<'_> {
                 );
                 continue;
             }
+            let (flaws, first) = (&self.broker.flaws, Offset(offsets.start));
+            if flaws
+                .gaps
+                .iter()
+                .any(|gap| gap.contains(&first) && offsets.end <= gap.end.0)
+            {
+                if offsets.len() > 1 || self.broker.holes().all(|hole| hole.record.offset != first) {
+                    let key = format!("gap{}:{first}", self.id);
+                    gap_tile(self.frame, items.add(key, layout.column_middle(column), self.middle()));
+                }
+                continue;
+            }
             let (name, epochs) = content(&offsets, self.broker.records.values());
             let fill = if offsets.end <= log.high_watermark.0 {
                 Fill::Solid
@@ -90,6 +102,10 @@ impl Replica<'_> {
                 Fill::Hollow
             };
             let mut shapes = tile(self.frame, &name, epochs, fill);
+            let mut damaged = flaws.damaged.iter();
+            if damaged.any(|(batch, _)| batch.start.0 < offsets.end && first < batch.end) {
+                mark_damage(self.frame, &mut shapes);
+            }
             if self.frame.shows(Layer::Flush) {
                 let (half, y) = (layout.column_width / 2 - 7, layout.tile_height / 2 + 5);
                 let dots = if offsets.end <= log.flushed.0 {
@@ -136,7 +152,9 @@ impl Replica<'_> {
             );
         }
         // The last record tips out of the log, if there is room beside it.
-        if let Some((column, hole)) = shown.last().filter(|(column, _)| column + 1 < layout.columns) {
+        let has_room =
+            |(column, hole): &&(usize, &Hole)| column + 1 < layout.columns && hole.record.offset >= self.broker.log.end;
+        if let Some((column, hole)) = shown.last().filter(has_room) {
             let epoch = hole.record.epoch;
             let shapes = tile(self.frame, &hole.record.name, Some((epoch, epoch)), Fill::Removed);
             let item = items.add(
@@ -265,11 +283,22 @@ impl Replica<'_> {
                 Tone::Bad,
             ));
         }
+        if let Some((batch, damage)) = self.broker.flaws.damaged.first() {
+            let (offset, field) = (batch.start, damage.name());
+            let note = say!("damaged {field} at offset {offset}", "오프셋 {offset} 손상");
+            return Some((note, Tone::Bad));
+        }
         let note = match self.broker.holes().last()?.cause {
             CopyLossCause::OwnHighWatermark { .. } => say!("cut at its own watermark", "자기 워터마크에서 자름"),
-            CopyLossCause::Divergence { .. } => say!("cut to match the leader", "리더에 맞춰 자름"),
+            CopyLossCause::LogStart { .. } => say!("took the leader's log start", "리더의 로그 시작을 따름"),
+            CopyLossCause::Files(_) | CopyLossCause::Skipped => say!("lost from its files", "파일에서 사라짐"),
+            CopyLossCause::Divergence { .. } | CopyLossCause::BelowHighWatermark { .. } => {
+                say!("cut to match the leader", "리더에 맞춰 자름")
+            }
             CopyLossCause::Power => say!("not flushed, so lost", "플러시 전이라 사라짐"),
-            CopyLossCause::Wipe | CopyLossCause::Otherwise => say!("lost with the disk", "디스크와 함께 사라짐"),
+            CopyLossCause::Wipe | CopyLossCause::Directory(_) | CopyLossCause::Otherwise => {
+                say!("lost with the disk", "디스크와 함께 사라짐")
+            }
         };
         Some((note, Tone::Bad))
     }

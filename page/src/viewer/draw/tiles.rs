@@ -80,6 +80,22 @@ pub fn tile(frame: &Frame<'_>, name: &str, epochs: Option<(LeaderEpoch, LeaderEp
     shapes
 }
 
+/// Draws the place of offsets that a log skips.
+pub fn gap_tile(frame: &Frame<'_>, shapes: &mut Svg) {
+    let rect = Rect::centred(frame.layout.column_width - 8, frame.layout.tile_height - 2);
+    shapes.framed(rect, 6, Tone::None, Tone::Bad, "stroke-dasharray='4 3'");
+    shapes.words(0, 4, &say!("gap", "빈칸"), Font::new(12, Tone::Bad).centred());
+}
+
+/// Marks the tile of a damaged batch with a frame and an exclamation mark.
+pub fn mark_damage(frame: &Frame<'_>, shapes: &mut Svg) {
+    let rect = Rect::centred(frame.layout.column_width - 6, frame.layout.tile_height);
+    shapes.framed(rect, 7, Tone::None, Tone::Bad, "stroke-width='3'");
+    let (x, y) = (rect.width / 2 - 5, 5 - rect.height / 2);
+    shapes.circle(x, y, 7, Tone::Bad);
+    shapes.text(x, y + 4, "!", Font::new(11, Tone::Card).bold().centred());
+}
+
 /// Draws the place of records that a replica expects in the remote store.
 pub fn remote_tile(frame: &Frame<'_>, has_epoch: bool, shapes: &mut Svg) {
     let rect = Rect::centred(frame.layout.column_width - 8, frame.layout.tile_height - 2);
