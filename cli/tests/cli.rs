@@ -12,6 +12,7 @@ mod contrast;
 mod crate_layers;
 mod damaged_files;
 mod deployment;
+mod disk_losses;
 mod documented_commands;
 mod documented_pictures;
 mod documented_reference;

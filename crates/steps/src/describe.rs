@@ -1,11 +1,13 @@
 //! Finds the sentence of the vocabulary that says most about a step.
 
+use checker::damage::event_sentence;
 use checker::losses::CopyLossCause;
 use checker::steps::ReplicaRole;
 use models::config::Config;
 use models::message::Command;
 use models::state::slots::Slot;
 use models::terms::actions::{Event as Environment, Timer};
+use models::terms::disks::{DiskEffect, LogCommand};
 use models::terms::faults::Fault;
 use models::terms::ids::{BrokerId, Node, Partition};
 use models::terms::migration::MigrationCommand;
@@ -60,6 +62,9 @@ impl Describer<'_> {
                 .effect()
                 .or_else(|| Some((Weight::Traffic, telling.timer(*node, *timer)?))),
             Action::Command(node @ Node::Client(_), command) => telling.call(*node, command),
+            Action::Command(node, Command::Log(partition, command)) => {
+                Some((Weight::Fault, telling.log_command(*node, *partition, *command)?))
+            }
             Action::Command(_, command) => Some((Weight::Fault, telling.command(command)?)),
         }
     }
@@ -109,6 +114,7 @@ impl Telling<'_, '_> {
                     between(a, b)
                 ));
             }
+            Environment::Disk(id, event) => return Some(event_sentence(self.config(), id, event)),
             event => happening(event)?,
         };
         let node = self.node(node);
@@ -178,6 +184,16 @@ impl Telling<'_, '_> {
             (_, Command::Refresh) => None,
             (Some((record, _)), _) if is_record(&record) => Some((Weight::Traffic, format!("{client} sends {record}"))),
             _ => Some((Weight::Background, format!("{client} calls its client"))),
+        }
+    }
+
+    fn log_command(&self, node: Node, partition: Partition, command: LogCommand) -> Option<String> {
+        let (node, place) = (self.node(node), self.place_of(partition));
+        match command {
+            LogCommand::Roll(_) => Some(format!("{node} rolls a segment{place}")),
+            LogCommand::Move(target) => Some(format!("the operator moves the replica of {node} to {target}{place}")),
+            // Only a run with a clock has these.
+            LogCommand::Join(_) | LogCommand::DeleteSegments(_) => None,
         }
     }
 
@@ -267,10 +283,15 @@ impl Telling<'_, '_> {
                 Weight::Decision,
                 format!("the controller elects broker {leader}{}", self.place(Some(partition))),
             ),
-            Fact::Removed {
-                cause: CopyLossCause::Power | CopyLossCause::Wipe,
-                ..
-            } => return None,
+            Fact::Removed { cause, .. } if !cause.is_truncation() && *cause != CopyLossCause::Otherwise => return None,
+            Fact::Disk {
+                partition,
+                broker,
+                event: DiskEffect::Moved(_),
+            } => (
+                Weight::Decision,
+                format!("broker {broker} finishes its move{}", self.place(Some(partition))),
+            ),
             Fact::Removed { broker, record, .. } if is_record(&record.name) => {
                 (Weight::Decision, format!("broker {broker} truncates {}", record.name))
             }

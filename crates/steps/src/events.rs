@@ -5,14 +5,16 @@ use checker::steps::ReplicaRole;
 use models::config::{ClientKind, Config};
 use models::decisions::partition_change::Choice;
 use models::message::Command;
-use models::state::slots::Slot;
+use models::state::slots::{Slot, Value};
 use models::terms::actions::{Event as Environment, Timer};
+use models::terms::disks::{DirectoryChange, DiskEffect, DiskEvent, LogCommand};
 use models::terms::ids::{BrokerId, Node, Partition};
 use models::terms::migration::MigrationCommand;
 use sim_core::Action;
 use sim_formats::build::commands;
 use sim_stream::{Fact, Field, Message, Observed, Packet, Party, View};
 
+use crate::disks::needs_stopped_broker;
 use crate::pattern::{Api, Damage, Event, Happening, MessagePattern, TierStep, Who};
 use crate::timers::TIMERS;
 
@@ -103,7 +105,6 @@ pub(crate) fn happening(event: Environment) -> Option<(Happening, Node)> {
         Environment::Unstall(id) => (Happening::Unstall, Node::Broker(id)),
         Environment::FailDisk(id) => (Happening::FailDisk, Node::Broker(id)),
         Environment::FillDisk(id) => (Happening::FillDisk, Node::Broker(id)),
-        Environment::Disk(..) => return None,
         Environment::KillServer(_) => (Happening::Kill, Node::ZooKeeper),
         Environment::StartServer(_) => (Happening::Start, Node::ZooKeeper),
         Environment::KillZooKeeper(id) => (Happening::Kill, Node::Server(id)),
@@ -121,6 +122,8 @@ pub(crate) fn happening(event: Environment) -> Option<(Happening, Node)> {
             return None;
         }
         Environment::Reset(..) | Environment::Late(..) | Environment::Merge(_) => return None,
+        // These have their own patterns, because they also name a file or a directory.
+        Environment::Disk(..) => return None,
         Environment::AddReplica(..) | Environment::AddClient(_) | Environment::AddBroker(_) => return None,
     })
 }
@@ -138,6 +141,7 @@ pub(crate) fn timer_subject(timer: Timer) -> (Option<Node>, Option<Partition>) {
         Timer::FetchBackoff(partition) | Timer::Checkpoint(partition) | Timer::Propose(partition) => {
             (None, Some(partition))
         }
+        Timer::CopyLog(partition) => (None, Some(partition)),
         Timer::Exit(partition) | Timer::LookAgain(partition) | Timer::Tier(partition, _) => (None, Some(partition)),
         _ => (None, None),
     }
@@ -193,8 +197,52 @@ impl Event {
             (Self::Calls(who), Action::Command(node @ Node::Client(_), command)) => {
                 *command != Command::Refresh && is(who, *node)
             }
+            (_, Action::Environment(Environment::Disk(..)) | Action::Command(_, Command::Log(..))) => {
+                self.disk_actions(view, partition).contains(action)
+            }
             _ => false,
         }
+    }
+
+    /// Returns the actions on disks that this event can mean. A search of the model offers only a few of them, such as three
+    /// positions in a log, so the line supplies its own.
+    pub(crate) fn disk_actions(&self, view: &View<'_, '_>, named: Option<Partition>) -> Vec<Action<models::Kafka>> {
+        let (Self::File(who, _) | Self::Directory(who, ..) | Self::Move(who, _) | Self::Tier(who, TierStep::Rolls)) =
+            self
+        else {
+            return Vec::new();
+        };
+        let action = |id: BrokerId| {
+            let Value::Life(life) = view.world.get(Slot::Life(id)) else {
+                return None;
+            };
+            let partition = || {
+                named
+                    .or_else(|| first_partition(view))
+                    .filter(|own| view.world.has(Slot::Log(id, *own)))
+            };
+            let command = |command| {
+                let is_running = life.is_up() && !life.timers.is_frozen();
+                let partition = partition().filter(|_| is_running)?;
+                Some(Action::Command(Node::Broker(id), Command::Log(partition, command)))
+            };
+            let event = match *self {
+                Self::File(_, fault) => DiskEvent::Replica(partition()?, fault),
+                Self::Directory(_, _, change) if needs_stopped_broker(change) && life.is_up() => return None,
+                Self::Directory(_, _, DirectoryChange::Restore(backup))
+                    if !life.directories.as_ref()?.backups.contains_key(&backup) =>
+                {
+                    return None;
+                }
+                Self::Directory(_, index, change) => DiskEvent::Directory(index, change),
+                Self::Move(_, target) => return command(LogCommand::Move(target)),
+                // The tasks of tiered storage roll their own segments.
+                _ if view.world.config().tier_settings(partition()?).is_some() => return None,
+                _ => return command(LogCommand::Roll(None)),
+            };
+            Some(Action::Environment(Environment::Disk(id, event)))
+        };
+        who.brokers(view, named).into_iter().filter_map(action).collect()
     }
 
     pub(crate) fn fits(&self, trial: Trial<'_, '_>) -> bool {
@@ -227,7 +275,13 @@ impl Event {
             }
             Self::Proposes(who, isr) => trial.proposals(who).iter().any(|proposed| is_same_set(proposed, isr)),
             Self::Stores { broker, record, offset } => trial.stores(broker, record, *offset),
-            Self::Elects { .. } | Self::Acknowledges(..) | Self::Truncates { .. } | Self::Tier(..) => {
+            // A fault that finds nothing to act on has not happened yet.
+            Self::File(who, _) | Self::Tier(who, TierStep::Rolls) if is_cause() => {
+                !trial.written(who, of_log).is_empty()
+            }
+            Self::File(..) => false,
+            Self::Directory(..) | Self::Move(..) => is_cause() && trial.changes_directories(),
+            Self::Elects { .. } | Self::Acknowledges(..) | Self::Truncates { .. } | Self::Tier(..) | Self::Moved(_) => {
                 step.facts().iter().any(|fact| self.fits_fact(trial, fact))
             }
             Self::OfClasses(_) => false,
@@ -266,7 +320,7 @@ impl Event {
                     cause,
                 },
             ) => {
-                let is_truncation = !matches!(cause, CopyLossCause::Power | CopyLossCause::Wipe);
+                let is_truncation = cause.is_truncation() || *cause == CopyLossCause::Otherwise;
                 // The first removed record has the offset at which the log ends afterwards.
                 let ends_there = |to: u32| {
                     let logs = trial.partitions().filter_map(|it| trial.step.after.log(*broker, it));
@@ -283,6 +337,14 @@ impl Event {
                     event,
                 },
             ) => is_here(partition) && is(who, broker) && TierStep::of(*event) == Some(*wanted),
+            (
+                Self::Moved(who),
+                Fact::Disk {
+                    partition,
+                    broker,
+                    event,
+                },
+            ) => is_here(partition) && is(who, broker) && matches!(event, DiskEffect::Moved(_)),
             _ => false,
         }
     }
@@ -386,10 +448,7 @@ impl Trial<'_, '_> {
 
     /// Returns each record that a log of these brokers gains, with its broker and its offset.
     pub(crate) fn appended(&self, who: &Who) -> Vec<(BrokerId, sim_stream::Record)> {
-        let written = self.written(who, |slot| match slot {
-            Slot::Log(broker, partition) => Some((broker, partition)),
-            _ => None,
-        });
+        let written = self.written(who, of_log);
         let mut appended = Vec::new();
         for (broker, partition) in written {
             let records = |view: &View<'_, '_>| view.log(broker, partition).unwrap_or_default().appended;
@@ -420,6 +479,12 @@ impl Trial<'_, '_> {
             }
         }
         all
+    }
+
+    fn changes_directories(&self) -> bool {
+        let (before, after) = (self.step.before.world.values(), self.step.after.world.values());
+        let mut written = self.step.scratch.written.iter();
+        written.any(|place| matches!(after[*place], Value::Life(_)) && before[*place] != after[*place])
     }
 
     pub(crate) fn changes_session(&self, who: &Who, becomes_live: bool) -> bool {
@@ -456,6 +521,13 @@ impl Trial<'_, '_> {
     fn is_about(&self, name: &str) -> bool {
         let config = self.step.before.world.config();
         self.partition.is_none_or(|named| config.partition_name(named) == name)
+    }
+}
+
+fn of_log(slot: Slot) -> Option<(BrokerId, Partition)> {
+    match slot {
+        Slot::Log(broker, partition) => Some((broker, partition)),
+        _ => None,
     }
 }
 

@@ -16,6 +16,7 @@ use crate::describe::{Describer, Weight};
 use crate::events::first_partition;
 use crate::file::{Scenarios, Steps};
 use crate::grammar::{RECORDS_MAX, record_number};
+use crate::header::log_dirs;
 use crate::pattern::listed;
 use crate::search::{Stage, walk};
 
@@ -252,7 +253,13 @@ fn plain_header(scenario: &Scenario) -> Option<String> {
         parts.extend(rows.iter().map(|row| format!("replicas {}", listed(row))));
     }
     let settings = topic.config.iter().chain(&scenario.settings).chain(&scenario.switches);
-    parts.extend(settings.map(|(key, value)| format!("{key}={value}")));
+    parts.extend(settings.map(|(key, value)| {
+        let setting = format!("{key}={value}");
+        match setting.split(',').count() as u32 {
+            count @ 2.. if setting == log_dirs(count) => format!("{count} log directories"),
+            _ => setting,
+        }
+    }));
     for client in &scenario.clients {
         let Client::Producer {
             acks,

@@ -60,6 +60,12 @@ pub const PHRASES: &[Phrase] = &[
         apply: |header, words| header.partitions.push(words.list("names")),
     },
     Phrase {
+        template: "{number} log directories",
+        example: "2 log directories",
+        remark: "On each broker. The first has the metadata log, unless `metadata.log.dir` names another place. Default: one.",
+        apply: |header, words| header.settings.push(log_dirs(words.number("number").unwrap_or(1))),
+    },
+    Phrase {
         template: "{settings}",
         example: "min.insync.replicas=2",
         remark: "A setting of the topic or of the nodes, a switch, `acks` (default: `all`) or `retries` (default: 0).",
@@ -107,6 +113,12 @@ pub(crate) struct Cluster {
     pub(crate) aliases: Vec<(String, u32)>,
     /// The acknowledgements and retries of the producers that the lines need. `None` if a scenario has the clients.
     producer: Option<(Acks, u32)>,
+}
+
+/// Returns the setting for this number of log directories. A setting in a header cannot have commas.
+pub(crate) fn log_dirs(count: u32) -> String {
+    let names = (1..=count.min(u8::MAX.into())).map(|number| format!("d{number}"));
+    format!("log.dirs={}", names.collect::<Vec<_>>().join(","))
 }
 
 fn names(words: &Captures<'_>, first: u32) -> Vec<String> {

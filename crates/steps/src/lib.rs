@@ -11,7 +11,7 @@
 //! | `line`, `nearest` | turn a line into clauses, or find the sentences that are most like it |
 //! | `grammar` | words, templates, and the phrases for nodes, records and messages |
 //! | [`vocabulary`] | the tables of sentences |
-//! | [`pattern`], `timers` | the meaning of a sentence, and the names of timers |
+//! | [`pattern`], `timers`, `disks` | the meaning of a sentence, the names of timers, and the budgets of disk faults |
 //! | `events`, `conditions` | whether a step or a state fits a pattern |
 //! | `search` | finds the run |
 //! | `play` | [`Played`]: the run as a trace, or the line that is impossible, and whether that was expected |
@@ -21,6 +21,7 @@
 
 mod conditions;
 mod describe;
+mod disks;
 mod events;
 pub mod export;
 mod file;

@@ -1,10 +1,13 @@
 //! The meaning of a sentence: a pattern that a step or a state may fit.
 
+use models::terms::disks::{DirectoryChange, DirectoryIndex, FileFault};
 use models::terms::faults::Fault;
 use models::terms::ids::{BrokerId, ControllerId, ServerId};
 use models::terms::tiered::TierFact;
 use sim_formats::scenario::event::AdminCommand;
 use sim_stream::Field;
+
+use crate::disks::{budget_of_directory, budget_of_file};
 
 /// One thing that has to happen or to hold. A line has one or more clauses.
 #[derive(Clone, Debug, PartialEq)]
@@ -113,6 +116,12 @@ pub enum Event {
     },
     Tier(Who, TierStep),
     OfClasses(ClassesEvent),
+    /// A fault in the folder of a replica.
+    File(Who, FileFault),
+    Directory(Who, DirectoryIndex, DirectoryChange),
+    /// An operator begins to move a replica to another log directory.
+    Move(Who, DirectoryIndex),
+    Moved(Who),
 }
 
 /// A step of Kafka's own classes that the model does not have.
@@ -349,6 +358,9 @@ impl Event {
                 | Self::Timer { .. }
                 | Self::Command(_)
                 | Self::MigrationFailover
+                | Self::File(..)
+                | Self::Directory(..)
+                | Self::Move(..)
         )
     }
 
@@ -374,6 +386,9 @@ impl Event {
             Self::Break { .. } | Self::Drops(_) => &[Fault::Reset, Fault::Late],
             // The end of a member of a group is one of its timers.
             Self::Timer { .. } => &[Fault::Expiry, Fault::Store, Fault::Kill, Fault::Pause],
+            Self::File(_, fault) => budget_of_file(*fault),
+            Self::Directory(_, _, change) => budget_of_directory(*change),
+            Self::Tier(_, TierStep::Rolls) => &[Fault::Roll],
             _ => &[],
         }
     }

@@ -5,9 +5,11 @@ use checker::quiescence::{Alone, Order, let_alone};
 use checker::watch::Violation;
 use models::Kafka;
 use models::config::TimeModel;
+use models::terms::actions::Event as Environment;
+use models::terms::disks::DiskEvent;
 use models::terms::faults::Fault;
 use sim_core::trace::Decision;
-use sim_core::{Enabled, Scratch};
+use sim_core::{Action, Enabled, Scratch};
 use sim_formats::build::{ClusterSetup, build};
 use sim_formats::scenario::prelude::Prelude;
 use sim_formats::scenario::schema::{Expectation, Faults, Scenario};
@@ -16,6 +18,7 @@ use sim_text::input::diagnostic::{Diagnostic, Kind};
 
 use crate::conditions::Situation;
 use crate::describe::{Describer, Weight};
+use crate::disks::{budget_of_directory, budget_of_file};
 use crate::events::error_of;
 use crate::file::Steps;
 use crate::pattern::{Clause, Condition, Event, Pattern};
@@ -223,6 +226,14 @@ impl Steps {
                     .all(|known| config.partition_name(known) != *name)
             {
                 return refuse(format!("the cluster has no partition {name}"));
+            }
+            if let Some(Event::Directory(_, index, _) | Event::Move(_, index)) = clause.event()
+                && index.0 >= config.disks.directories
+            {
+                let count = config.disks.directories;
+                return refuse(format!(
+                    "there is no such log directory: each broker has {count}, unless the header says `3 log directories`"
+                ));
             }
             let Pattern::Condition(Condition::IsViolated(name)) = clause.pattern else {
                 continue;
@@ -451,6 +462,16 @@ fn record(
         number.into_iter().for_each(|number| *number += 1);
         true
     });
+    // A fault that the model does not offer spends nothing, but its budget decides which properties apply.
+    for decision in decisions {
+        let budget = match decision.action {
+            Action::Environment(Environment::Disk(_, DiskEvent::Replica(_, fault))) => budget_of_file(fault),
+            Action::Environment(Environment::Disk(_, DiskEvent::Directory(_, change))) => budget_of_directory(change),
+            _ => &[],
+        };
+        let number = budget.first().and_then(|fault| scenario.faults.number_mut(*fault));
+        number.into_iter().for_each(|number| *number = (*number).max(1));
+    }
     let run = Run {
         scenario: &scenario,
         pace: TimeModel::Free,

@@ -167,6 +167,12 @@ impl<'g, 'c> Goal<'g, 'c> {
                 actions.push((candidate.action.clone(), can_insert));
             }
         }
+        let named = clause.event().map(|event| event.disk_actions(view, gap.partition));
+        for action in named.unwrap_or_default() {
+            if actions.iter().all(|(known, _)| *known != action) && view.world.find(&action).is_some() {
+                actions.push((action, false));
+            }
+        }
         // A real producer learns of a new leader by a failed attempt, but this one would give its record up then.
         let outdated = view
             .world

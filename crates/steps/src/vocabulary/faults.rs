@@ -72,7 +72,7 @@ pub(super) const PROCESSES: &[Sentence] = &[
     Sentence {
         template: "(disk of {node}|{node} disk) (stalls|works|fails|is full)",
         example: "the disk of broker 1 stalls",
-        remark: "A failed or a full disk halts its broker.",
+        remark: "A failed or a full disk halts its broker. It stays full until a line gives it free space.",
         meaning: |words| match (words.has("stalls"), words.has("works"), words.has("fails")) {
             (true, ..) => process(words, Happening::Stall),
             (_, true, _) => process(words, Happening::Unstall),

@@ -1,6 +1,7 @@
 //! The sentences that a line can have. The parser and the manual's list both come from these tables.
 
 mod classes;
+mod disks;
 mod faults;
 mod messages;
 mod operators;
@@ -30,6 +31,10 @@ pub const CHAPTERS: &[Chapter] = &[
     Chapter {
         title: "Processes and disks",
         sentences: faults::PROCESSES,
+    },
+    Chapter {
+        title: "Files and log directories",
+        sentences: disks::SENTENCES,
     },
     Chapter {
         title: "The network",

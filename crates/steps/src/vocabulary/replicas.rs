@@ -229,7 +229,7 @@ pub(super) const TIERS: &[Sentence] = &[
     Sentence {
         template: "{broker} rolls a [new] segment",
         example: "broker 1 rolls a segment",
-        remark: "",
+        remark: "Also without tiered storage.",
         meaning: |words| tier(words, TierStep::Rolls),
     },
     Sentence {
