@@ -179,12 +179,10 @@ impl Names<'_, '_> {
                 let content = request("LeaderAndIsr").state(order.partition, &order.state);
                 content.controller_is(End::Sender)
             }
-            Msg::StopReplica(order) => {
-                let content = request("StopReplica").about(order.partition);
-                content
-                    .text("delete", order.fate == Fate::Deleted)
-                    .controller_is(End::Sender)
-            }
+            Msg::StopReplica(order) => request("StopReplica")
+                .about(order.partition)
+                .text("delete", order.fate == Fate::Deleted)
+                .controller_is(End::Sender),
             Msg::OnlineDirectories(..) => request("BrokerHeartbeat"),
             Msg::AssignDirectory { partition, .. } => request("AssignReplicasToDirs").about(*partition),
             Msg::UpdateMetadata(_) | Msg::CloseChannel => {
