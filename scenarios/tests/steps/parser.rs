@@ -70,7 +70,7 @@ fn an_error_names_its_line_and_its_cause() {
         1: there is no setting or switch `min.isr`
         1: the newest release that is modelled is Kafka 4.4
         1: this header is not understood
-            a header has these parts, with commas between them: `kafka 3.3`, `with ZooKeeper`, `brokers A, B and C`, `controllers 101, 102 and 103`, `replicas A and B`, `min.insync.replicas=2`, `scenario kip-101`, `the classes of Kafka 4.4.0`, `with the fix of moved-elr`
+            a header has these parts, with commas between them: `kafka 3.3`, `with ZooKeeper`, `brokers A, B and C`, `controllers 101, 102 and 103`, `replicas A and B`, `2 log directories`, `min.insync.replicas=2`, `scenario kip-101`, `the classes of Kafka 4.4.0`, `with the fix of moved-elr`
         1: the replica 3 is none of the brokers
         1: a scenario has its own nodes and topics, so the header cannot name any
         1: there is no file and no scenario `nowhere.ron`
