@@ -13,6 +13,7 @@ mod crate_layers;
 mod damaged_files;
 mod damaged_logs;
 mod deployment;
+mod disk_losses;
 mod documented_commands;
 mod documented_pictures;
 mod documented_reference;
