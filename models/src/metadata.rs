@@ -2,6 +2,7 @@
 
 mod directories;
 mod rare;
+mod replica_directories;
 mod rows;
 mod upgrade_fact;
 mod versions;

@@ -4,6 +4,7 @@ mod faults;
 mod files;
 mod recovery;
 mod rolling;
+mod segment_file;
 mod segments;
 mod tiered;
 
@@ -16,8 +17,9 @@ use super::sums::{Derived, LogSums};
 use crate::terms::disks::Damage;
 use crate::terms::{LeaderEpoch, Offset, RecordId, Records, TopicId};
 
-pub use files::{CorruptFile, FileEntry, FileSlice, Index, SegmentFile};
+pub use files::FileSlice;
 pub(crate) use recovery::{FailedSnapshot, LoadFailure, Startup};
+pub use segment_file::{CorruptFile, FileEntry, Index, SegmentFile};
 pub use segments::{LocalSegment, LocalSegments, TextFile};
 
 pub use crate::terms::Batch;

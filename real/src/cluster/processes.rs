@@ -33,7 +33,7 @@ pub(crate) fn unsupported(command: &ProcessCommand, nodes: &[NodeId]) -> Option<
         | ProcessCommand::RestartAs(..)
         | ProcessCommand::Znode(_)
         | ProcessCommand::HealAll => None,
-        ProcessCommand::Files(_) => Some("the files of a broker cannot be changed by this command"),
+        ProcessCommand::Files(_) => Some("on real Kafka, `.files` changes the files of a broker"),
         ProcessCommand::Snapshot(_) => Some("a snapshot of the metadata log cannot be forced"),
     }
 }

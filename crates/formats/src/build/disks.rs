@@ -9,16 +9,11 @@ use crate::scenario::schema::{PartitionIndex, Scenario};
 
 /// Returns the number of log directories, and whether the metadata log is in none of them.
 pub(super) fn of(scenario: &Scenario) -> Disks {
-    let setting = |name: &str| scenario.settings.get(name).map(ToString::to_string);
-    let paths = setting("log.dirs").unwrap_or_default();
-    let paths: Vec<&str> = paths
-        .split(',')
-        .map(str::trim)
-        .filter(|path| !path.is_empty())
-        .collect();
+    let paths = scenario.log_dirs();
+    let metadata_path = scenario.settings.get("metadata.log.dir").map(ToString::to_string);
     let mut disks = Disks::default();
     disks.directories = u8::try_from(paths.len().max(1)).unwrap_or(u8::MAX);
-    disks.has_metadata_directory = setting("metadata.log.dir").is_some_and(|path| !paths.contains(&path.trim()));
+    disks.has_metadata_directory = metadata_path.is_some_and(|path| !paths.iter().any(|own| own == path.trim()));
     disks
 }
 

@@ -3,7 +3,7 @@
 use alloc::vec::Vec;
 
 use super::Log;
-use super::files::{Index, SegmentFile};
+use super::segment_file::{Index, SegmentFile};
 use super::segments::TextFile;
 use crate::terms::Offset;
 use crate::terms::disks::{CheckpointFile, Cut, Damage, FileFault, IndexEntry, Position, TextFault};

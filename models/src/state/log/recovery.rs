@@ -5,7 +5,7 @@ use alloc::vec::Vec;
 use sim_core::{SmallVec, Trust};
 
 use super::Log;
-use super::files::{FileEntry, Index, SegmentFile};
+use super::segment_file::{FileEntry, Index, SegmentFile};
 use super::segments::TextFile;
 use crate::terms::disks::{Damage, DiskEffect};
 use crate::terms::{Batch, Offset};

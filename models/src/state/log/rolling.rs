@@ -2,7 +2,7 @@
 
 use alloc::boxed::Box;
 
-use super::files::SegmentFile;
+use super::segment_file::SegmentFile;
 use super::{LocalSegments, Log};
 use crate::terms::Offset;
 

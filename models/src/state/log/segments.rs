@@ -5,7 +5,7 @@ use alloc::vec::Vec;
 
 use serde::{Deserialize, Serialize};
 
-use super::files::SegmentFile;
+use super::segment_file::SegmentFile;
 use crate::terms::Offset;
 use crate::terms::disks::FileFault;
 use crate::terms::tiered::Extent;

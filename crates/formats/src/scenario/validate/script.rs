@@ -113,9 +113,14 @@ fn disks(judge: &Judge<'_>, event: &Event, path: &Path, findings: &mut Vec<Findi
     else {
         return;
     };
+    log_directory(judge, *directory, path, findings);
+}
+
+/// Checks that `log.dirs` has a directory with this number.
+fn log_directory(judge: &Judge<'_>, directory: u8, path: &Path, findings: &mut Vec<Finding>) {
     let count = judge.scenario.log_dirs().len().max(1);
-    if !(1..=count).contains(&usize::from(*directory)) && judge.gaps.is_complete("settings") {
-        let message = say::DIRECTORY_UNKNOWN.with(&[("event", path), ("number", directory), ("count", &count)]);
+    if !(1..=count).contains(&usize::from(directory)) && judge.gaps.is_complete("settings") {
+        let message = say::DIRECTORY_UNKNOWN.with(&[("event", path), ("number", &directory), ("count", &count)]);
         findings.push(error(path.child("directory"), message).help(&say::HELP_DIRECTORIES));
     }
 }
@@ -382,8 +387,13 @@ fn admin(judge: &Judge<'_>, command: &AdminCommand, path: &Path, findings: &mut 
             growth(judge, topic, (*partitions, assignment.as_deref()), path, findings);
         }
         AdminCommand::DeleteTopic { topic } => findings.extend(exists("deletes", topic, None)),
-        AdminCommand::MoveToDirectory { topic, partition, .. } => {
+        AdminCommand::MoveToDirectory {
+            topic,
+            partition,
+            directory,
+        } => {
             findings.extend(exists("moves a replica of", topic, Some(*partition)));
+            log_directory(judge, *directory, path, findings);
         }
         AdminCommand::DeleteRecords { topic, partition, .. } => {
             findings.extend(exists("deletes records of", topic, Some(*partition)));
