@@ -142,7 +142,7 @@ fn a_leader_with_a_damaged_batch_keeps_leading_and_blocks_an_empty_follower() {
     let config = config(Features::KRAFT_4_4, 1);
     let mut run = with_three_segments(&config);
     run.goes_through(&[file(ONE, FileFault::Damage(Position::Middle, Damage::Body))]);
-    let reason = "leader 1 cannot serve m2 at offset 1, although broker 2,3 has an intact copy";
+    let reason = "leader 1 cannot serve m2 at offset 1, although there is an intact copy on broker 2,3";
     assert_eq!(run.judged("intact-records-readable"), Err(reason.to_owned()));
     assert_eq!(run.judged("writes-resume"), Ok(()));
 

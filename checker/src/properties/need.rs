@@ -52,7 +52,7 @@ pub enum Need {
     AutoJoin,
     /// A fault that changes files without an error.
     SilentDamage,
-    /// A full disk.
+    /// A fault that leaves a log directory without free space.
     FullDisk,
 }
 

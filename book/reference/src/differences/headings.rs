@@ -20,6 +20,7 @@ pub const HEADINGS: &[(&str, &[&str])] = &[
             "crates/cluster/src/processes/programs.rs",
         ],
     ),
+    ("Disks", &["models/src/disks/", "models/src/state/log/"]),
     ("Bytes and throttles", &["crates/cluster/src/throttles/"]),
     (
         "Tiered storage",

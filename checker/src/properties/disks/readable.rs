@@ -37,7 +37,7 @@ pub(in crate::properties) fn check(world: &World<'_>) -> Result<(), Failure> {
             let has_copy = |id: &BrokerId| quiet.is_up(*id) && has_local_copy(world, *id, partition, &stored);
             let intact: Vec<BrokerId> = state.replicas.iter().copied().filter(has_copy).collect();
             let although = match intact.is_empty() {
-                false => format!("broker {} has an intact copy", Listed(&intact)),
+                false => format!("there is an intact copy on broker {}", Listed(&intact)),
                 true if !damaged_by.contains(&leader) => {
                     format!("only the disk of broker {} has damaged it", Listed(&damaged_by))
                 }
