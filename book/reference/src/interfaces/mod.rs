@@ -23,7 +23,10 @@ pub fn shell(sources: &Sources) -> Result<String, String> {
         Section("crates/tools/src/command/tools/mod.rs", "Kafka's tools"),
         Generated("crates/tools/src/command/tools/mod.rs", tables::tools),
         Section("crates/shell/src/programs.rs", "Other programs"),
-        Section("crates/tools/src/command/file_programs.rs", "Programs that change files"),
+        Section(
+            "crates/tools/src/command/file_programs.rs",
+            "Programs that change files",
+        ),
         Section("crates/tools/src/command/disks.rs", "Faults of files and directories"),
         Section("crates/cluster/src/clients/mod.rs", "Client libraries"),
         Section("crates/shell/src/budget.rs", "Files and limits"),
