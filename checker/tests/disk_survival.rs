@@ -225,6 +225,7 @@ fn the_table_of_the_manual_is_what_the_search_finds() {
             let config = config(features, directories);
             [true, false].map(|hits_leader| cell(&config, &parts, hits_leader))
         });
+        eprintln!("{label}: {cells:?}");
         table += &format!("| {label} | {} |\n", cells.as_flattened().join(" | "));
     }
 

@@ -49,7 +49,10 @@ fn random_worlds_have_the_states_and_the_verdict_of_a_search_without_reductions(
 #[test]
 fn worlds_with_faults_of_files_have_the_states_of_a_search_without_reductions() {
     for fault in Fault::OF_FILES {
-        let mut case = Case::new("kraft-4.4", 2, 1, &[Fault::Kill, fault]);
+        // The others need a broker that is down.
+        let faults = [fault, Fault::Kill];
+        let is_alone = matches!(fault, Fault::Damage | Fault::DirFail | Fault::FullDisk);
+        let mut case = Case::new("kraft-4.4", 2, 1, &faults[..if is_alone { 1 } else { 2 }]);
         case.config.disks.directories = if fault == Fault::DirFail { 2 } else { 1 };
         let compared = case
             .compare(0, 200_000)

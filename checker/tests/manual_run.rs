@@ -3,13 +3,13 @@
 use checker::properties::{Entry, PROPERTIES, STEP};
 use models::config::Config;
 use models::message::{Command, Msg};
-use models::settle::{next_harmless, settled};
+use models::settle::settled;
 use models::state::log::Log;
 use models::state::slots::{Slot, Value};
 use models::terms::actions::Event;
 use models::terms::ids::{BrokerId, ClientId, Node, Partition};
 use models::{Kafka, World};
-use sim_core::{Action, Input, Offer, Recorded, Scratch, StepProperty};
+use sim_core::{Action, Enabled, Recorded, Scratch, StepProperty};
 
 pub(crate) const P: Partition = Partition(0);
 const CLIENT: Node = Node::Client(ClientId(0));
@@ -24,19 +24,6 @@ pub(crate) struct Run<'c> {
 pub(crate) fn property(name: &str) -> &'static Entry {
     let entry = PROPERTIES.iter().find(|entry| entry.about.name == name);
     entry.expect("it is registered")
-}
-
-fn reports_directory(offer: &Offer<Kafka>) -> bool {
-    let mut inputs = offer.steps.iter().map(|(_, input)| input);
-    inputs.any(|input| {
-        matches!(
-            input,
-            Input::Received {
-                msg: Msg::AssignDirectory { .. },
-                ..
-            }
-        )
-    })
 }
 
 impl<'c> Run<'c> {
@@ -65,9 +52,9 @@ impl<'c> Run<'c> {
 
     /// Whether a slot offers this action. A script can also perform others.
     pub(crate) fn offers(&self, action: &Action<Kafka>) -> bool {
-        let mut offers = Vec::new();
-        self.world.enabled(&mut offers);
-        offers.iter().any(|offer| offer.action == *action)
+        Enabled::new(&self.world)
+            .candidates()
+            .any(|candidate| candidate.action == *action)
     }
 
     pub(crate) fn happens(&mut self, event: Event) {
@@ -91,17 +78,32 @@ impl<'c> Run<'c> {
 
     /// Performs everything that happens by itself. As usual in Kafka, a broker reports a new directory before it is unfenced.
     pub(crate) fn rests(&mut self) {
-        let mut offers = Vec::new();
+        let mut enabled = Enabled::new(&self.world);
         for _ in 0..10_000 {
-            self.world.enabled(&mut offers);
-            let report = offers.iter().find(|offer| reports_directory(offer));
-            let Some(next) = report.or_else(|| next_harmless(&offers)) else {
+            let free = enabled.candidates().filter(|candidate| candidate.spends.is_none());
+            let ranked = free.filter_map(|candidate| Some((self.rank(&candidate.action)?, &candidate.action)));
+            let Some((_, action)) = ranked.min_by_key(|(rank, _)| *rank) else {
                 return;
             };
-            self.world.apply_default(next, &mut self.scratch);
+            let next = self.world.find(action).expect("a listed action is possible");
+            self.world.apply_default(&next, &mut self.scratch);
+            enabled.update(&self.world, &self.scratch.written);
             self.note();
         }
         panic!("the cluster does not come to rest");
+    }
+
+    /// Returns how late an action happens by itself, or `None` if it does not.
+    fn rank(&self, action: &Action<Kafka>) -> Option<u8> {
+        match action {
+            Action::Deliver(slot) => match self.world.get(*slot) {
+                Value::Queue(queue) if matches!(queue.head(), Some(Ok(Msg::AssignDirectory { .. }))) => Some(0),
+                _ => Some(1),
+            },
+            Action::DeliverOverdue(_) => Some(1),
+            Action::Fire(..) => Some(2),
+            Action::Command(..) | Action::Environment(_) => None,
+        }
     }
 
     fn note(&mut self) {

@@ -10,7 +10,7 @@ use models::decisions::partition_change::Choice;
 use models::fact::Stored;
 use models::message::raft::VoterKey;
 use models::metadata::{Cluster, PartitionState};
-use models::replication::{Leading, Reader, Replica, Role};
+use models::replication::{Leading, Replica, Role};
 use models::rules::Exercised;
 use models::state::application::Subscriber;
 use models::state::ledger::{Excuse, Ledger, Promises};
@@ -319,16 +319,12 @@ impl<'w, 'm> Quiet<'w, 'm> {
             && !self.cluster().is_unregistered(id, self.life(id).epoch)
     }
 
-    /// Whether this broker [is up](Self::is_up), and does not have its replica of the current topic in an offline log directory.
+    /// Whether this broker [is up](Self::is_up), and its replica is not in an offline log directory. That counts only if the
+    /// controller knows it, because a broker has to report the failure.
     pub fn is_available(&self, id: BrokerId, partition: Partition) -> bool {
-        let is_offline = || {
-            let reader = Reader::of(self.0, id, partition);
-            let topic = self.cluster().topic_id(self.0.config().placed(partition).topic);
-            let has_failed =
-                matches!(self.0.get(Slot::Replica(id, partition)), Value::Replica(own) if own.has_failed_log);
-            has_failed && reader.is_some_and(|reader| reader.log.is_blank() || reader.log.topic() == topic)
-        };
-        self.is_up(id) && !(self.0.has(Slot::Replica(id, partition)) && is_offline())
+        let has_failed =
+            || matches!(self.0.get(Slot::Replica(id, partition)), Value::Replica(own) if own.has_failed_log);
+        self.is_up(id) && !(self.cluster().is_in_offline_directory(partition, id) && has_failed())
     }
 
     /// Whether silent damage can keep this replica out of the ISR: its own files have had a fault, or those of its leader.

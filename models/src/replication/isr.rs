@@ -293,10 +293,12 @@ impl PartitionSide<'_> {
         if cx.config().pace == TimeModel::Clock {
             return;
         }
+        // No fetch follows the delayed one of a replica whose directory has failed.
+        let is_offline = |id| self.cluster().is_in_offline_directory(self.partition, id);
         let followers: Brokers = leading
             .peers
             .iter()
-            .filter(|(_, peer)| peer.parked.is_some())
+            .filter(|(id, peer)| peer.parked.is_some() && !is_offline(*id))
             .map(|(id, _)| *id)
             .collect();
         for follower in followers {

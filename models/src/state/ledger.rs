@@ -74,6 +74,12 @@ impl Ledger {
         failures.into_iter().flat_map(|failures| failures.silent.brokers())
     }
 
+    /// Whether the disk of this broker has damaged a record at this offset without an error, even one that is not committed.
+    pub fn has_damaged(&self, broker: BrokerId, partition: Partition, offset: Offset) -> bool {
+        let failures = self.remarks.failures.get(&partition);
+        failures.is_some_and(|failures| failures.silent.has_offset(broker, offset))
+    }
+
     /// The committed records whose only excuse is silent damage, each with the brokers whose disks have damaged it.
     pub fn damaged_records(&self, partition: Partition) -> Vec<(Stored, Brokers)> {
         let failures = self.remarks.failures.get(&partition);

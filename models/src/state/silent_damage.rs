@@ -30,6 +30,11 @@ impl SilentDamage {
         self.brokers.iter().copied()
     }
 
+    pub(super) fn has_offset(&self, broker: BrokerId, offset: Offset) -> bool {
+        let mut entries = self.records.iter();
+        entries.any(|((own, _), (_, brokers))| *own == offset && brokers.contains(&broker))
+    }
+
     pub(super) fn records(&self) -> impl Iterator<Item = Stored> + '_ {
         let entries = self.records.iter();
         entries.map(|(&(offset, record), &(epoch, _))| Stored { offset, record, epoch })

@@ -20,7 +20,7 @@ pub const ABOUT: About = About {
     formula: "b = C.leader ∧ b ∉ lossy ⇒ ∀ o ∈ [start(b), local(b)) \\ Expired: store[epoch(b, o), o] = \
               log(b)[o]; in the end also for o ∈ Expired",
     assumptions: "the leader has read the remote log metadata, and the store is up; a new leader may offer \
-                  expired offsets until its tasks have run",
+                  expired offsets until its tasks have run; intact-records-readable judges a record that a disk has damaged",
     source: "KIP-405; RemoteLogManager.read",
     korean: "리더는 로그 시작 오프셋과 로컬 세그먼트 사이의 모든 레코드를 원격 저장소에서 읽을 수 있다.",
 };
@@ -60,7 +60,11 @@ fn check_reads(at: &TieredReplica<'_>, from: Offset, to: Offset) -> Result<(), F
     let bounds = parts.flat_map(|(_, part)| [part.base, part.end]);
     let epochs = at.log.epochs().iter().map(|(_, start)| *start);
     let mut offsets: Vec<Offset> = bounds.chain(epochs).chain([from, at.log.local_start()]).collect();
-    offsets.retain(|offset| (from..to).contains(offset) && !has_damaged_record(&at.replica(), *offset));
+    let replica = at.replica();
+    let is_damaged = |offset| {
+        has_damaged_record(&replica, offset) || replica.ledger.has_damaged(at.broker, replica.partition, offset)
+    };
+    offsets.retain(|offset| (from..to).contains(offset) && !is_damaged(*offset));
     offsets.sort_unstable();
     offsets.dedup();
     offsets.into_iter().try_for_each(|offset| check_read(at, offset))
