@@ -66,7 +66,7 @@ pub fn logs(partitions: &[PartitionLogs]) -> ToolOutput {
 
 fn partition_lines(partition: &PartitionLogs) -> Vec<String> {
     let replicas = &partition.replicas;
-    let records: Vec<String> = replicas.iter().map(|replica| records_column(replica)).collect();
+    let records: Vec<String> = replicas.iter().map(records_column).collect();
     let widths = Widths {
         broker: width(replicas.iter().map(|replica| replica.broker)),
         records: width(&records).max(RECORDS_WIDTH_MIN),
