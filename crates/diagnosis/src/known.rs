@@ -199,7 +199,7 @@ impl Known {
         if self.is_historic() {
             return self.is_of_release(&case.scenario) && is_cured();
         }
-        let is_earlier_bug = || self.kind == KnownKind::Defect && is_fixed_in_newest_release(case, signature);
+        let is_earlier_bug = || self.kind != KnownKind::Accepted && is_fixed_in_newest_release(case, signature);
         (signature.fix.is_empty() || is_cured()) && !is_earlier_bug()
     }
 }

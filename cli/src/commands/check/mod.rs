@@ -10,6 +10,7 @@ mod loss;
 mod monitor;
 mod outcome;
 mod past_known;
+mod random_runs;
 mod reductions;
 mod report;
 mod state_graph;

@@ -1,6 +1,8 @@
 //! Runs the default search, which is symbolic, and decides which calls need the explicit engine instead.
 
-use checker::exact::{self, ExactOptions, ExactProgress, Question};
+use std::ops::ControlFlow;
+
+use checker::exact::{self, ExactOptions, ExactProgress, ExactReport, Question};
 use models::Kafka;
 use sim_core::Registered;
 use sim_search::engine::SearchVerdict;
@@ -9,6 +11,7 @@ use sim_search::symbolic::FairCycles;
 
 use super::monitor::Monitor;
 use super::outcome::{AcceptedLoss, Cycles, SearchOutcome, SymbolicExtent};
+use super::random_runs::RandomRuns;
 use crate::args::{Check, Reduce};
 use crate::commands::Call;
 use crate::exit::CallError;
@@ -50,8 +53,7 @@ pub fn search(
         }
     };
     let before_cycles = (!question.liveness.is_empty()).then_some(&mut announce as &mut dyn FnMut(u128));
-    let found = exact::search_with_cycles(question, &options, &mut |reached| monitor.exact(reached), before_cycles);
-    let (found, cycles) = found.map_err(|error| CallError::io(error.to_string()))?;
+    let (found, cycles) = with_random_runs(question, &options, &mut monitor, before_cycles)?;
     let mut report = found.summary();
     monitor.explain(&mut report.verdict);
     if monitor.memory.is_reached() {
@@ -99,6 +101,29 @@ pub fn search(
         FairCycles::Undecided => outcome.cycles = Cycles::Undecided,
     }
     Ok(outcome)
+}
+
+/// Runs the default search. A violation that a random run finds meanwhile ends it, and becomes its verdict.
+fn with_random_runs(
+    question: &Question<'_>,
+    options: &ExactOptions,
+    monitor: &mut Monitor,
+    before_cycles: Option<&mut dyn FnMut(u128)>,
+) -> Result<(ExactReport, FairCycles<Kafka>), CallError> {
+    let mut runs = RandomRuns::new(question);
+    let mut watch = |reached| match reached {
+        ExactProgress::Symbolic(progress) if runs.keep_up_with(progress.work) => ControlFlow::Break(()),
+        _ => monitor.exact(reached),
+    };
+    let searched = exact::search_with_cycles(question, options, &mut watch, before_cycles);
+    let (mut report, cycles) = searched.map_err(|error| CallError::io(error.to_string()))?;
+    if let Some((found, symbolic)) = runs.found.zip(report.symbolic.as_mut()) {
+        symbolic.verdict = SearchVerdict::Violated {
+            property: found.violation.property,
+            trace: found.decisions,
+        };
+    }
+    Ok((report, cycles))
 }
 
 /// Whether safety holds in all states, as far as a bounded search without liveness can tell. A violation of liveness has ended the

@@ -1,0 +1,54 @@
+//! Runs the explorer beside the symbolic search of a scenario with faults of files.
+//!
+//! Such a fault has dozens of variants, and does harm only after several restarts, so the symbolic search reaches the loss late.
+//! Its work decides when each seed runs, never the clock.
+
+use checker::exact::Question;
+use checker::explore::{Found, Plan};
+use models::terms::Fault;
+
+/// The work of the symbolic search for each seed. The two take about the same time.
+const WORK_OF_SEED: u64 = 1_000_000;
+/// After so many seeds, the symbolic search goes on alone.
+const SEEDS_MAX: u64 = 300;
+
+/// The seeds that have run for a question.
+pub struct RandomRuns<'q> {
+    question: &'q Question<'q>,
+    next_seed: u64,
+    /// The first violation of a safety property.
+    pub found: Option<Found>,
+}
+
+impl<'q> RandomRuns<'q> {
+    pub fn new(question: &'q Question<'q>) -> Self {
+        let has_budget = |fault: &Fault| question.config.faults.left(*fault).allows();
+        Self {
+            question,
+            next_seed: if Fault::OF_FILES.iter().any(has_budget) {
+                0
+            } else {
+                SEEDS_MAX
+            },
+            found: None,
+        }
+    }
+
+    /// Runs the seeds that are due after this work. Returns whether one of them has found a violation.
+    pub fn keep_up_with(&mut self, work: u64) -> bool {
+        let question = self.question;
+        while self.found.is_none() && self.next_seed < SEEDS_MAX.min(work / WORK_OF_SEED) {
+            let plan = Plan {
+                properties: question.properties,
+                step_properties: question.step_properties,
+                liveness: &[],
+                ..Plan::new(question.config)
+            };
+            let found = sim_explorer::explore(question.config, &plan, self.next_seed, &|| false).found;
+            let is_allowed = |found: &Found| !found.decisions.iter().any(|own| (question.is_omitted)(&own.action));
+            self.found = found.filter(is_allowed);
+            self.next_seed += 1;
+        }
+        self.found.is_some()
+    }
+}
