@@ -151,3 +151,25 @@ fn a_directory_that_the_brokers_lack_is_refused() {
         &["there is no such log directory"],
     );
 }
+
+#[test]
+fn a_check_finds_each_loss_from_a_budget_of_faults_alone() {
+    let (folder, world) = (Folder::new(), root().join("scenarios/worlds/disk-faults.ron"));
+    folder.write("disks.ron", std::fs::read_to_string(world).unwrap());
+    for (faults, property, name) in [
+        (
+            "stop=3,roll=1,remove_file=1",
+            "log-start-stays-local",
+            "adopted-log-start",
+        ),
+        ("stop=3,remove_file=1", "damage-stays-local", "trusted-short-log"),
+        ("stop=3,damage=1", "gap-stays-local", "raised-offset"),
+        ("full_disk=3", "no-committed-loss", "full-disk"),
+    ] {
+        let ran = folder.line(&format!(
+            "check disks.ron --faults {faults} --property {property} --expect violates"
+        ));
+        assert_eq!(ran.code, 0, "{}{}", ran.stdout, ran.stderr);
+        assert_has(&ran.stdout, &[&format!("known {name} (")]);
+    }
+}

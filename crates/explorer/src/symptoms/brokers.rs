@@ -63,6 +63,12 @@ pub enum OfBroker {
     NotFetching(Discriminant<FetchState>),
     Controller(OfController),
     Threads(OfThreads),
+    /// Its log without tiers has rolled.
+    HasClosedSegment,
+    HasSilentDamage,
+    /// A log directory has failed, or is full.
+    HasUnwritableDirectory,
+    MovesToDirectory,
 }
 
 /// The symptoms of a broker that acts as ZooKeeper's controller.
@@ -161,7 +167,26 @@ pub fn of_broker(state: &State<'_>, id: BrokerId) -> Symptoms<OfBroker> {
         }
     }
     add_controller(state, id, &mut found);
+    add_disks(state, id, &mut found);
     found
+}
+
+fn add_disks(state: &State<'_>, id: BrokerId, found: &mut Symptoms<OfBroker>) {
+    let has_rolled = |log: &Log| log.local_segments().is_none() && log.segment_bases().nth(1).is_some();
+    found.add_if(
+        state.replica(id).is_some_and(|(_, log)| has_rolled(log)),
+        OfBroker::HasClosedSegment,
+    );
+    let mut damaged = state.ledger.damaged_brokers(state.partition);
+    found.add_if(damaged.any(|broker| broker == id), OfBroker::HasSilentDamage);
+    if let Some(directories) = &state.life(id).directories {
+        let mut all = directories.all.iter();
+        found.add_if(
+            all.any(|own| own.is_full || own.is_offline),
+            OfBroker::HasUnwritableDirectory,
+        );
+        found.add_if(!directories.moves.is_empty(), OfBroker::MovesToDirectory);
+    }
 }
 
 fn standing(current: &PartitionState, id: BrokerId) -> Standing {
