@@ -199,7 +199,12 @@ impl Known {
         if self.is_historic() {
             return self.is_of_release(&case.scenario) && is_cured();
         }
-        let is_earlier_bug = || self.kind != KnownKind::Accepted && is_fixed_in_newest_release(case, signature);
+        let is_earlier_bug = || match self.kind {
+            KnownKind::Defect => is_fixed_in_newest_release(case, signature),
+            // A limit has no fix, so it is none if the newest rules prevent it.
+            KnownKind::Limit => case.is_cured_by(&newest_values(case, case.scenario.switches.keys())),
+            KnownKind::Accepted => false,
+        };
         (signature.fix.is_empty() || is_cured()) && !is_earlier_bug()
     }
 }
@@ -207,16 +212,18 @@ impl Known {
 /// Whether the trace needs an older value of a switch than the newest release has, so that it shows an earlier bug. Only the switches of
 /// the fix and those that the scenario sets count: all rules of an old preset together would change too many steps.
 fn is_fixed_in_newest_release(case: &Case, signature: &Signature) -> bool {
-    let newest = under_preset(&case.scenario, newest_preset(case.built().config.control));
-    let with_newest_values = |switches: Vec<&String>| -> BTreeMap<String, ConfigValue> {
-        let older = switches.into_iter().filter(|switch| !has_fix(&case.scenario, switch));
-        let value = |switch: &String| Some((switch.clone(), ConfigValue::Text(switch_of(&newest, switch)?)));
-        older.filter_map(value).collect()
-    };
-    let of_fix = with_newest_values(signature.fix.keys().collect());
-    let of_scenario = with_newest_values(case.scenario.switches.keys().collect());
+    let of_fix = newest_values(case, signature.fix.keys());
+    let of_scenario = newest_values(case, case.scenario.switches.keys());
     // Another part of a newer protocol can have other steps, and the same defect.
     case.is_cured_by(&of_fix) || (case.is_possible_with(&of_scenario) && case.is_cured_by(&of_scenario))
+}
+
+/// Returns the values that the newest release has for these switches, except for those with which the scenario fixes a defect.
+fn newest_values<'s>(case: &Case, switches: impl Iterator<Item = &'s String>) -> BTreeMap<String, ConfigValue> {
+    let newest = under_preset(&case.scenario, newest_preset(case.built().config.control));
+    let older = switches.filter(|switch| !has_fix(&case.scenario, switch));
+    let value = |switch: &String| Some((switch.clone(), ConfigValue::Text(switch_of(&newest, switch)?)));
+    older.filter_map(value).collect()
 }
 
 /// Whether a scenario sets this switch to the value that fixes a known defect.
