@@ -50,11 +50,11 @@ impl<'c> Run<'c> {
         self.note();
     }
 
-    /// Whether a slot offers this action. A script can also perform others.
+    /// Whether a slot offers this action without a fault. A script can also perform others.
     pub(crate) fn offers(&self, action: &Action<Kafka>) -> bool {
-        Enabled::new(&self.world)
-            .candidates()
-            .any(|candidate| candidate.action == *action)
+        let enabled = Enabled::new(&self.world);
+        let mut free = enabled.candidates().filter(|candidate| candidate.spends.is_none());
+        free.any(|candidate| candidate.action == *action)
     }
 
     pub(crate) fn happens(&mut self, event: Event) {

@@ -171,7 +171,7 @@ fn each_bug_opens_and_its_last_picture_is_no_good_one() {
         with_fix += list(&excerpt["film"]["reels"]).len() - 1;
     }
     // The others are risks that Kafka accepts, and have no fix.
-    assert_eq!((list(&bugs).len(), with_fix), (158, 149));
+    assert_eq!((list(&bugs).len(), with_fix), (162, 153));
 }
 
 #[test]

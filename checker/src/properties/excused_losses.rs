@@ -116,10 +116,11 @@ pub(super) fn is_forfeited_by_election(at: &OneReplica<'_>, offset: Offset) -> b
     !elections_were_clean(at.promises()) && committed.is_none_or(|stored| has_excuse(stored.record))
 }
 
-/// Whether a disk has damaged the committed record at an offset without an error.
+/// Whether a disk has damaged the committed record at an offset without an error, or that of this replica any record there.
 pub(super) fn has_damaged_record(at: &OneReplica<'_>, offset: Offset) -> bool {
     let committed = at.promises().committed_at(offset);
     committed.is_some_and(|stored| is_damaged(at.ledger, at.partition, offset, stored.record))
+        || at.ledger.has_damaged(at.broker, at.partition, offset)
 }
 
 /// Returns the first of these offsets whose record no election has forfeited, and no disk has damaged.

@@ -82,7 +82,8 @@ pub mod writes_end_with_leadership;
 use models::Kafka;
 use sim_core::{Registered, StepProperty};
 
-use disks::{offsets_rise, readable, spread, start_keeps_batches, writes_resume};
+use disks::{damage_stays_local, gap_stays_local, intact_records_readable, log_start_stays_local};
+use disks::{offsets_rise, start_keeps_batches, writes_resume};
 use migration::{epoch_once, migration_ends, one_ruler, rollback_safe, topics_kept, tree_follows};
 use need::Need::*;
 use table::{checks, clients, ends, states, steps};
@@ -186,12 +187,20 @@ pub const PROPERTIES: &[Entry] = &[
     steps(minimum_kept::ABOUT, minimum_kept::check, &[Upgrade]),
     ends(upgrade_ends::ABOUT, upgrade_ends::check, &[Upgrade]).only_if_named(),
     steps(voter_stays_removed::ABOUT, voter_stays_removed::check, &[AutoJoin]),
-    states::<spread::DamageStaysLocal>(spread::TRUNCATION, &[SilentDamage, Writes, Followers])
+    states::<damage_stays_local::DamageStaysLocal>(damage_stays_local::ABOUT, &[SilentDamage, Writes, Followers])
         .losses(Losses::OfElectable),
-    states::<spread::LogStartStaysLocal>(spread::LOG_START, &[SilentDamage, Writes, Followers])
+    states::<log_start_stays_local::LogStartStaysLocal>(
+        log_start_stays_local::ABOUT,
+        &[SilentDamage, Writes, Followers],
+    )
+    .losses(Losses::OfElectable),
+    states::<gap_stays_local::GapStaysLocal>(gap_stays_local::ABOUT, &[SilentDamage, Writes, Followers])
         .losses(Losses::OfElectable),
-    states::<spread::GapStaysLocal>(spread::GAP, &[SilentDamage, Writes, Followers]).losses(Losses::OfElectable),
-    ends(readable::ABOUT, readable::check, &[SilentDamage, Writes, Followers]),
+    ends(
+        intact_records_readable::ABOUT,
+        intact_records_readable::check,
+        &[SilentDamage, Writes, Followers],
+    ),
     ends(
         writes_resume::ABOUT,
         writes_resume::check,

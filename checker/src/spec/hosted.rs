@@ -353,9 +353,8 @@ impl Worlds {
 /// Returns the place of the log of a coordinator that has no successor. States leave its entries out, so that equal groups are equal.
 fn unread_log(world: &World<'_>) -> Option<usize> {
     let config = world.config();
-    let home = config
-        .all_partitions()
-        .find(|own| config.coordination().is_home(*own))?;
+    let coordination = config.coordination.as_ref()?;
+    let home = config.all_partitions().find(|own| coordination.is_home(*own))?;
     match config.placed(home).hosts[..] {
         [only] => Some(world.index(Slot::Log(only, home))),
         _ => None,

@@ -1,4 +1,4 @@
-//! After silent damage, writes resume while as many healthy replicas run as `min.insync.replicas` asks for.
+//! After silent damage, each healthy replica returns to the ISR, and writes resume if there are enough of them.
 //! Formula, assumptions and source: [`ABOUT`].
 
 use models::World;

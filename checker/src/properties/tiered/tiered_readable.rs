@@ -60,11 +60,7 @@ fn check_reads(at: &TieredReplica<'_>, from: Offset, to: Offset) -> Result<(), F
     let bounds = parts.flat_map(|(_, part)| [part.base, part.end]);
     let epochs = at.log.epochs().iter().map(|(_, start)| *start);
     let mut offsets: Vec<Offset> = bounds.chain(epochs).chain([from, at.log.local_start()]).collect();
-    let replica = at.replica();
-    let is_damaged = |offset| {
-        has_damaged_record(&replica, offset) || replica.ledger.has_damaged(at.broker, replica.partition, offset)
-    };
-    offsets.retain(|offset| (from..to).contains(offset) && !is_damaged(*offset));
+    offsets.retain(|offset| (from..to).contains(offset) && !has_damaged_record(&at.replica(), *offset));
     offsets.sort_unstable();
     offsets.dedup();
     offsets.into_iter().try_for_each(|offset| check_read(at, offset))
