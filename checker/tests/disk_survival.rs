@@ -17,7 +17,7 @@ use models::terms::{BrokerId, ClientId, Event, Node};
 use sim_core::Action;
 
 use crate::disks::{config, directory, file, state, violated, with_three_segments};
-use crate::manual_run::Run;
+use crate::manual_run::{ENDLESS, Run};
 
 /// The largest number of clean stops beside those that belong to the fault.
 const STOPS_MAX: u8 = 2;
@@ -93,7 +93,7 @@ struct State {
     victim: Option<BrokerId>,
     parts_done: usize,
     stops_left: u8,
-    /// Nothing follows a lost record, because most other properties then fail, too.
+    /// Nothing follows a lost record or a loop, because most other properties then fail, too.
     has_ended: bool,
 }
 
@@ -108,8 +108,13 @@ impl Survival<'_> {
     fn add(&self, steps: &mut Steps<Self>, next: State, text: String, perform: impl FnOnce(&mut Run<'_>)) {
         let mut run = self.run(&next);
         perform(&mut run);
-        let mut outcomes: Vec<&str> = violated(&run).into_iter().map(outcome).collect();
-        let loss = ["loses", "spreads"].into_iter().find(|loss| outcomes.contains(loss));
+        let mut outcomes: Vec<&str> = match run.broken.contains(&ENDLESS) {
+            true => vec![ENDLESS],
+            false => violated(&run).into_iter().map(outcome).collect(),
+        };
+        let loss = ["loses", "spreads", ENDLESS]
+            .into_iter()
+            .find(|loss| outcomes.contains(loss));
         outcomes.retain(|own| loss.is_none_or(|loss| loss == *own));
         let after = State {
             values: run.world.into_values(),
@@ -192,7 +197,7 @@ impl System for Survival<'_> {
 
     fn properties(&self) -> Vec<&'static str> {
         let all = checker::properties::ALL.iter();
-        let mut outcomes: Vec<&str> = all.map(|about| outcome(about.name)).collect();
+        let mut outcomes: Vec<&str> = all.map(|about| outcome(about.name)).chain([ENDLESS]).collect();
         outcomes.sort_unstable();
         outcomes.dedup();
         outcomes

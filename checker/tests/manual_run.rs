@@ -12,6 +12,8 @@ use models::{Kafka, World};
 use sim_core::{Action, Enabled, Recorded, Scratch, StepProperty};
 
 pub(crate) const P: Partition = Partition(0);
+/// Stands among the violated properties of a cluster that does not come to rest.
+pub(crate) const ENDLESS: &str = "loops";
 const CLIENT: Node = Node::Client(ClientId(0));
 
 /// A manual run, and the step properties that it violated.
@@ -79,7 +81,7 @@ impl<'c> Run<'c> {
     /// Performs everything that happens by itself. As usual in Kafka, a broker reports a new directory before it is unfenced.
     pub(crate) fn rests(&mut self) {
         let mut enabled = Enabled::new(&self.world);
-        for _ in 0..10_000 {
+        for _ in 0..2_000 {
             let free = enabled.candidates().filter(|candidate| candidate.spends.is_none());
             let ranked = free.filter_map(|candidate| Some((self.rank(&candidate.action)?, &candidate.action)));
             let Some((_, action)) = ranked.min_by_key(|(rank, _)| *rank) else {
@@ -90,7 +92,7 @@ impl<'c> Run<'c> {
             enabled.update(&self.world, &self.scratch.written);
             self.note();
         }
-        panic!("the cluster does not come to rest");
+        self.broken.push(ENDLESS);
     }
 
     /// Returns how late an action happens by itself, or `None` if it does not.
