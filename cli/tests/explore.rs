@@ -18,7 +18,7 @@ fn a_bug_that_the_runs_miss_is_searched_in_its_small_world() {
         This was expected: the scenario declares it.
         kraft-4.4: acknowledged records are gone in 1 of 10 runs, first with seed 3. `--property no-acked-loss` counts them.
         No run found it, but a search of a smaller scenario did, after 312 states.
-        How thorough: 9 of 9 fault kinds fired, 39 of 95 switches read, 13 of 18 witnesses, 8,000 new states per 1,000 runs at the end.
+        How thorough: 9 of 9 fault kinds fired, 39 of 102 switches read, 13 of 18 witnesses, 8,000 new states per 1,000 runs at the end.
 
           see it      sim replay out/kafka-14292-check.trace.ron --diff
           why         sim explain out/kafka-14292-check.trace.ron

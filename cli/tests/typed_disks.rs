@@ -268,7 +268,7 @@ fn a_script_moves_a_replica_and_names_only_directories_that_exist() {
     );
     check(
         &run_file("a.ron", &scenario(events, ""), ""),
-        2,
+        4,
         &["names log directory 2"],
     );
 }

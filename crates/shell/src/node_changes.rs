@@ -137,7 +137,7 @@ impl Script<'_> {
     /// Refuses the redirection of output into a file of a broker.
     pub(super) fn check_redirection(&self, file: &str) -> Flow<()> {
         self.check_not_in_copy(">", &[file])?;
-        let is_data = |path: DataPath| path.is_of_kafka() && (path.below.len() > 1 || is_data_file(last_name(file)));
+        let is_data = |path: DataPath| path.is_of_kafka() && is_data_file(last_name(file));
         match self.data_path(file, "").is_some_and(is_data) {
             true => Err(refused(format!("> cannot change {file} here: {INSTEAD}"))),
             false => Ok(()),

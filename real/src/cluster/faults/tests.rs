@@ -41,22 +41,25 @@ fn batch(offset: i64) -> Vec<u8> {
         compression: Compression::None,
     };
     let mut bytes = BytesMut::new();
-    RecordBatchEncoder::encode(&mut bytes, &[record], &options).unwrap();
+    RecordBatchEncoder::encode(&mut bytes, &[record], &options).expect("the files of this test are its own");
     bytes.to_vec()
 }
 
 impl Broker {
     fn new() -> Self {
-        let root = tempfile::tempdir().unwrap();
-        fs::create_dir_all(root.path().join("n1/data/t-0")).unwrap();
-        fs::write(root.path().join(SEGMENT), [20, 21, 22].map(batch).concat()).unwrap();
+        let root = tempfile::tempdir().expect("the files of this test are its own");
+        fs::create_dir_all(root.path().join("n1/data/t-0")).expect("the files of this test are its own");
+        fs::write(root.path().join(SEGMENT), [20, 21, 22].map(batch).concat())
+            .expect("the files of this test are its own");
         let disks = Disks::new(root.path(), &[NodeId(1)], &["data".to_owned()]);
         Self { disks, root }
     }
 
     fn after(faults: &[&str]) -> Self {
         let mut broker = Self::new();
-        faults.iter().for_each(|text| broker.apply(text).unwrap());
+        faults
+            .iter()
+            .for_each(|text| broker.apply(text).expect("the files of this test are its own"));
         broker
     }
 
@@ -70,7 +73,7 @@ impl Broker {
     }
 
     fn segment(&self) -> Vec<u8> {
-        fs::read(self.path(SEGMENT)).unwrap()
+        fs::read(self.path(SEGMENT)).expect("the files of this test are its own")
     }
 }
 
@@ -103,9 +106,16 @@ fn each_fault_is_written_as_in_a_recording() {
         "fill n1/data",
         "set n1 log.dirs=d1,d3",
     ] {
-        assert_eq!(text.parse::<DiskFault>().unwrap().to_string(), text);
+        assert_eq!(
+            text.parse::<DiskFault>()
+                .expect("the files of this test are its own")
+                .to_string(),
+            text
+        );
     }
-    let long: DiskFault = format!("rm {SEGMENT}").parse().unwrap();
+    let long: DiskFault = format!("rm {SEGMENT}")
+        .parse()
+        .expect("the files of this test are its own");
     assert_eq!(long.to_string(), "rm n1/data/t-0/20.log");
 }
 
@@ -143,22 +153,34 @@ fn a_segment_ends_before_or_inside_a_batch_behind_earlier_damage() {
 fn only_the_used_entries_of_an_index_are_shifted() {
     let mut broker = Broker::new();
     let index = |position: u32| [1, position, 0, 0].map(u32::to_be_bytes).concat();
-    fs::write(broker.path(INDEX), index(71)).unwrap();
-    broker.apply("damage n1/data/t-0/20.index positions+4096").unwrap();
-    assert_eq!(fs::read(broker.path(INDEX)).unwrap(), index(4167));
-    broker.apply("zero n1/data/t-0/20.index").unwrap();
-    assert_eq!(fs::read(broker.path(INDEX)).unwrap(), [0; 16]);
+    fs::write(broker.path(INDEX), index(71)).expect("the files of this test are its own");
+    broker
+        .apply("damage n1/data/t-0/20.index positions+4096")
+        .expect("the files of this test are its own");
+    assert_eq!(
+        fs::read(broker.path(INDEX)).expect("the files of this test are its own"),
+        index(4167)
+    );
+    broker
+        .apply("zero n1/data/t-0/20.index")
+        .expect("the files of this test are its own");
+    assert_eq!(
+        fs::read(broker.path(INDEX)).expect("the files of this test are its own"),
+        [0; 16]
+    );
 }
 
 #[test]
 fn a_snapshot_replaces_the_whole_directory() {
     let mut broker = Broker::after(&["snapshot n1/data", "rm n1/data/t-0/20.log"]);
     assert!(!broker.path(SEGMENT).exists());
-    fs::write(broker.path("n1/data/later"), "").unwrap();
-    let restore = "restore n1/data".parse().unwrap();
+    fs::write(broker.path("n1/data/later"), "").expect("the files of this test are its own");
+    let restore = "restore n1/data".parse().expect("the files of this test are its own");
     let refusal = broker.disks.apply(&restore, true).unwrap_err();
     assert_eq!(refusal.message, "cannot restore n1/data: the broker still runs");
-    broker.apply("restore n1/data").unwrap();
+    broker
+        .apply("restore n1/data")
+        .expect("the files of this test are its own");
     assert_eq!(broker.segment(), Broker::new().segment());
     assert!(!broker.path("n1/data/later").exists());
 }
@@ -167,10 +189,17 @@ fn a_snapshot_replaces_the_whole_directory() {
 fn a_failed_directory_returns_as_it_was_or_empty() {
     let mut broker = Broker::after(&["fail n1/data"]);
     assert!(fs::read(broker.path(SEGMENT)).is_err() && fs::write(broker.path("n1/data/new"), "").is_err());
-    broker.apply("repair n1/data").unwrap();
+    broker
+        .apply("repair n1/data")
+        .expect("the files of this test are its own");
     assert_eq!(broker.segment(), Broker::new().segment());
     let broker = Broker::after(&["fail n1/data", "replace n1/data"]);
-    assert_eq!(fs::read_dir(broker.path("n1/data")).unwrap().count(), 0);
+    assert_eq!(
+        fs::read_dir(broker.path("n1/data"))
+            .expect("the files of this test are its own")
+            .count(),
+        0
+    );
 }
 
 #[test]
@@ -207,7 +236,7 @@ fn a_fault_without_its_target_is_refused_and_changes_nothing() {
 fn no_fault_leaves_the_log_directories() {
     let mut broker = Broker::new();
     let other = broker.path("other");
-    fs::write(&other, "kept").unwrap();
+    fs::write(&other, "kept").expect("the files of this test are its own");
     for text in [
         "zero n1/data/../../other",
         "zero n1/data/..\\..\\other",
@@ -219,7 +248,11 @@ fn no_fault_leaves_the_log_directories() {
         assert!(text.parse::<DiskFault>().is_err(), "{text}");
     }
     #[cfg(unix)]
-    std::os::unix::fs::symlink(broker.root.path(), broker.path("n1/data/link")).unwrap();
+    std::os::unix::fs::symlink(broker.root.path(), broker.path("n1/data/link"))
+        .expect("the files of this test are its own");
     assert!(broker.apply("zero n1/data/link/other").is_err());
-    assert_eq!(fs::read_to_string(other).unwrap(), "kept");
+    assert_eq!(
+        fs::read_to_string(other).expect("the files of this test are its own"),
+        "kept"
+    );
 }
