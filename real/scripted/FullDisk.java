@@ -76,7 +76,8 @@ public final class FullDisk {
 
     /** Describes a log. The caller then abandons it as a crash does, because a close would write the producer snapshot. */
     private static String describe(Object log, File folder) throws Exception {
-        return "log end offset " + endOffset(log) + ", " + new File(folder, "0".repeat(20) + ".log").length() + " bytes";
+        return "log end offset " + endOffset(log) + ", " + new File(folder, "0".repeat(20) + ".log").length()
+                + " bytes";
     }
 
     private static long endOffset(Object log) throws Exception {
@@ -87,15 +88,34 @@ public final class FullDisk {
     private static Object open(File folder) throws Exception {
         Class<?> type = find("org.apache.kafka.storage.internals.log.UnifiedLog", "kafka.log.UnifiedLog");
         boolean isScala = type.getName().startsWith("kafka.");
-        Object statistics = find("org.apache.kafka.storage.log.metrics.BrokerTopicStats", "kafka.server.BrokerTopicStats")
-                .getConstructor(boolean.class).newInstance(false);
+        Object statistics = find(
+                        "org.apache.kafka.storage.log.metrics.BrokerTopicStats", "kafka.server.BrokerTopicStats")
+                .getConstructor(boolean.class)
+                .newInstance(false);
         KafkaScheduler scheduler = new KafkaScheduler(1);
         scheduler.startup();
-        List<Object> arguments = new ArrayList<>(List.of(folder, new LogConfig(Map.of()), 0L, 0L, scheduler, statistics,
-                Time.SYSTEM, HOUR_MS, new ProducerStateManagerConfig(HOUR_MS, false), HOUR_MS, new LogDirFailureChannel(1), false));
-        arguments.addAll(isScala
-                ? List.of(scala.Option.empty(), true, new ConcurrentHashMap<>(), false, LogOffsetsListener.NO_OP_OFFSETS_LISTENER)
-                : List.of(Optional.empty()));
+        List<Object> arguments = new ArrayList<>(List.of(
+                folder,
+                new LogConfig(Map.of()),
+                0L,
+                0L,
+                scheduler,
+                statistics,
+                Time.SYSTEM,
+                HOUR_MS,
+                new ProducerStateManagerConfig(HOUR_MS, false),
+                HOUR_MS,
+                new LogDirFailureChannel(1),
+                false));
+        arguments.addAll(
+                isScala
+                        ? List.of(
+                                scala.Option.empty(),
+                                true,
+                                new ConcurrentHashMap<>(),
+                                false,
+                                LogOffsetsListener.NO_OP_OFFSETS_LISTENER)
+                        : List.of(Optional.empty()));
         return shortest(type, isScala ? "apply" : "create").invoke(null, arguments.toArray());
     }
 
@@ -103,21 +123,27 @@ public final class FullDisk {
         String[] packages = {"org.apache.kafka.common.record.internal.", "org.apache.kafka.common.record."};
         Class<?> record = find(packages[0] + "SimpleRecord", packages[1] + "SimpleRecord");
         Object one = java.lang.reflect.Array.newInstance(record, 1);
-        java.lang.reflect.Array.set(one, 0, record.getConstructor(byte[].class).newInstance((Object) new byte[RECORD_BYTES]));
+        java.lang.reflect.Array.set(
+                one, 0, record.getConstructor(byte[].class).newInstance((Object) new byte[RECORD_BYTES]));
         Object batch = find(packages[0] + "MemoryRecords", packages[1] + "MemoryRecords")
-                .getMethod("withRecords", Compression.class, one.getClass()).invoke(null, Compression.NONE, one);
+                .getMethod("withRecords", Compression.class, one.getClass())
+                .invoke(null, Compression.NONE, one);
         Method append = shortest(log.getClass(), "appendAsLeader");
         List<Object> arguments = new ArrayList<>(List.of(batch, 0));
         while (arguments.size() < append.getParameterCount()) {
             // Scala compiles each default argument to a method.
-            arguments.add(log.getClass().getMethod("appendAsLeader$default$" + (arguments.size() + 1)).invoke(log));
+            arguments.add(log.getClass()
+                    .getMethod("appendAsLeader$default$" + (arguments.size() + 1))
+                    .invoke(log));
         }
         append.invoke(log, arguments.toArray());
     }
 
     private static Method shortest(Class<?> type, String name) {
-        return Arrays.stream(type.getMethods()).filter(method -> method.getName().equals(name))
-                .min(Comparator.comparingInt(Method::getParameterCount)).orElseThrow();
+        return Arrays.stream(type.getMethods())
+                .filter(method -> method.getName().equals(name))
+                .min(Comparator.comparingInt(Method::getParameterCount))
+                .orElseThrow();
     }
 
     private static Class<?> find(String name, String earlierName) throws ClassNotFoundException {
