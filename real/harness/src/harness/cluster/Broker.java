@@ -3,19 +3,23 @@ package harness.cluster;
 import harness.release.Members;
 import harness.release.Unchecked;
 import harness.release.Values;
+import harness.release.Wiring;
 import harness.report.ReplicaObserver;
 import harness.report.Report;
 import harness.runtime.Disk;
+import harness.runtime.Halt;
 import harness.runtime.Loop;
 import harness.runtime.Race;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import kafka.cluster.Partition;
 import kafka.server.AbstractFetcherThread;
+import kafka.server.KafkaConfig;
 import org.apache.kafka.clients.ClientResponse;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.requests.AbstractRequest;
@@ -37,13 +41,15 @@ final class Broker extends Node {
     private boolean isServing;
     private boolean isStopping;
     private boolean hasRun;
+    private boolean hasUnhandledFailure;
     private String reported = "";
 
     Broker(Cluster cluster, Host host) {
         super(cluster);
         this.host = host;
         for (int partition = 0; partition < cluster.topics().count(); partition++) {
-            observers.add(new ReplicaObserver(host.id(), partition, host.folderOf(partition)));
+            int index = partition;
+            observers.add(new ReplicaObserver(host.id(), index, () -> host.reportRecords(index)));
         }
     }
 
@@ -71,7 +77,13 @@ final class Broker extends Node {
 
     void start() {
         step(() -> {
-            parts = new BrokerParts(this, host.config());
+            KafkaConfig config = host.config();
+            List<String> failed = host.directories().failed();
+            // Kafka: `KafkaRaftServer.initializeLogDirs`.
+            if (failed.contains(config.metadataLogDir())) {
+                throw new Halt("the directory of the metadata log has failed");
+            }
+            parts = new BrokerParts(this, config, failed);
             parts.register(() -> cluster().metadata().lastOffsetOf(applied));
             future("initialCatchUpFuture")
                     .thenCompose(caughtUp -> parts.publisher.firstPublishFuture())
@@ -115,6 +127,13 @@ final class Broker extends Node {
         step(partition::maybeShrinkIsr);
     }
 
+    /** Begins a new segment, as the next append does once the active one is large or old enough. */
+    void roll(int index) {
+        Object log = partition(index).log().get();
+        step(() -> attempt("the roll has failed", () -> Wiring.of().call(log, "roll")));
+        host.reportRecords(index);
+    }
+
     Call call(String to, AbstractRequest.Builder<?> request, Consumer<ClientResponse> receiver) {
         return new Call(cluster(), this, Envelope.of(String.valueOf(id()), to, request), receiver);
     }
@@ -133,12 +152,16 @@ final class Broker extends Node {
             Report.add("process").word(now);
         }
         for (int index = 0; applied > 0 && index < observers.size(); index++) {
-            observers.get(index).look(partition(index));
+            observers.get(index).look(partition(index), isOffline(index));
         }
-        String failedDirectory = host.disk().folder().getAbsolutePath();
-        if (parts.failures.hasOfflineLogDir(failedDirectory)) {
+        Queue<String> failures = Members.get(parts.failures, "offlineLogDirQueue");
+        if (applied > 0 && !failures.isEmpty() && !hasUnhandledFailure) {
+            hasUnhandledFailure = true;
             // Kafka: `ReplicaManager.LogDirFailureHandler`, whose thread is not started.
-            halted("its only log directory has failed");
+            Timer.arm(this, "task log-dir-failure", () -> {
+                hasUnhandledFailure = false;
+                parts.replicas.handleLogDirFailure(failures.remove(), true);
+            });
         }
     }
 
@@ -191,13 +214,24 @@ final class Broker extends Node {
         Report.add("exception").word("Halt").word("BrokerServer").text("broker " + id() + " has halted: " + reason);
         disconnect("halted");
         host.disk().closeAll();
+        // A start can have changed them.
+        host.reportRecords();
     }
 
     private void exit() {
         disconnect("exited");
-        parts.replicas.shutdown(true);
-        Members.call(parts.logs, "shutdown", parts.brokerEpoch());
+        attempt("the replica manager has not shut down", () -> parts.replicas.shutdown(true));
+        attempt("the logs are not closed", () -> Members.call(parts.logs, "shutdown", parts.brokerEpoch()));
         host.disk().closeAll();
+    }
+
+    /** Kafka logs an exception of this code, and goes on. */
+    private static void attempt(String failure, Runnable code) {
+        try {
+            code.run();
+        } catch (RuntimeException e) {
+            Report.exception(failure, e);
+        }
     }
 
     private void disconnect(String how) {
@@ -209,6 +243,11 @@ final class Broker extends Node {
     private Partition partition(int index) {
         var found = parts.replicas.onlinePartition(cluster().topics().get(index));
         return found.isDefined() ? found.get() : null;
+    }
+
+    private boolean isOffline(int index) {
+        Object hosted = parts.replicas.getPartition(cluster().topics().get(index));
+        return hosted.getClass().getSimpleName().startsWith("Offline");
     }
 
     private CompletableFuture<Void> future(String method) {

@@ -5,6 +5,8 @@ import harness.release.Members;
 import harness.release.Values;
 import harness.release.Wiring;
 import harness.runtime.Halt;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -56,7 +58,7 @@ final class BrokerParts {
     final KafkaApis apis;
     final BrokerMetadataPublisher publisher;
     final MetadataBatchLoader loader;
-    final LogDirFailureChannel failures = new LogDirFailureChannel(1);
+    final LogDirFailureChannel failures;
 
     private final Broker broker;
     private final KafkaConfig config;
@@ -64,7 +66,7 @@ final class BrokerParts {
     private final Object cache;
     private final Tasks scheduler;
 
-    BrokerParts(Broker broker, KafkaConfig config) {
+    BrokerParts(Broker broker, KafkaConfig config, List<String> failedDirectories) {
         this.broker = broker;
         this.config = config;
         int id = broker.id();
@@ -74,7 +76,11 @@ final class BrokerParts {
         Supplier<KRaftVersion> kraftVersion = () -> KRaftVersion.KRAFT_VERSION_0;
         scheduler = new Tasks(broker);
         cache = Wiring.of(id, kraftVersion).make("KRaftMetadataCache");
+        failures = new LogDirFailureChannel(Values.collection(config.logDirs()).size());
         logs = Wiring.of(config, cache, scheduler, time, stats, failures)
+                .and(new LinkedHashSet<>(failedDirectories))
+                .and(failedDirectories)
+                .and(CollectionConverters.asScala(failedDirectories).toList())
                 .with("keepPartitionMetadataFile", true)
                 .call(LogManager.class, "apply");
         lifecycle = lifecycleManager();
@@ -157,6 +163,8 @@ final class BrokerParts {
                 assignments.onAssignment(
                         (TopicIdPartition) arguments[0], (Uuid) arguments[1], (String) arguments[2], (Runnable)
                                 arguments[3]);
+            } else if (method.getName().equals("handleFailure")) {
+                Members.call(lifecycle, "propagateDirectoryFailure", arguments[0], config.logDirFailureTimeoutMs());
             }
             return null;
         });

@@ -36,7 +36,7 @@ final class Cluster {
             }
         }
         topics = new Topics(partitions);
-        metadata = new MetadataLog(topics);
+        metadata = new MetadataLog(topics, setup.directories() > 1);
         controller = new Controller(this);
         setup.brokers().forEach(id -> hosts.put(id, new Host(id, root, setup, topics)));
     }

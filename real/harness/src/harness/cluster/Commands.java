@@ -8,8 +8,6 @@ import harness.release.Unchecked;
 import harness.report.Report;
 import harness.runtime.Race;
 import java.io.File;
-import java.util.Arrays;
-import java.util.List;
 import org.apache.kafka.common.ElectionType;
 
 /** Executes the lines that the simulator sends. {@code crates/classes/src/order.rs} describes them. */
@@ -21,7 +19,8 @@ public final class Commands implements Program {
 
     /** Each broker gets a folder in {@code root}. */
     public Commands(String root) {
-        this.root = new File(root);
+        this.root = new File(root).getAbsoluteFile();
+        Report.hide(this.root);
     }
 
     /** Executes one command, and returns its events. */
@@ -69,6 +68,9 @@ public final class Commands implements Program {
             case "kill" -> broker(words).kill();
             case "power" -> cluster.host(words.number()).losePower(words.list());
             case "wipe" -> cluster.host(words.number()).format();
+            case "file" -> cluster.host(words.number()).changeFiles(words);
+            case "directory" -> cluster.host(words.number()).changeDirectory(words);
+            case "roll" -> broker(words).roll(words.number());
             case "lag" -> broker(words).lag(words.number(), words.number());
             case "expire" -> cluster.controller().expire(words.number());
             case "task" -> cluster.controller().runTask(words.next());
@@ -120,27 +122,5 @@ public final class Commands implements Program {
 
     private Broker broker(Words words) {
         return cluster.broker(words.number());
-    }
-
-    /** The words of a command that are not read yet. */
-    private static final class Words {
-        private final String[] all;
-        private int read;
-
-        Words(String line) {
-            all = line.split(" ");
-        }
-
-        String next() {
-            return all[read++];
-        }
-
-        int number() {
-            return Integer.parseInt(next());
-        }
-
-        List<Integer> list() {
-            return Arrays.stream(next().split(",")).map(Integer::valueOf).toList();
-        }
     }
 }

@@ -7,31 +7,30 @@ import harness.report.Report;
 import harness.report.Topics;
 import harness.runtime.Disk;
 import java.io.File;
-import java.io.RandomAccessFile;
-import java.nio.file.Files;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.stream.Collectors;
 import kafka.server.KafkaConfig;
-import org.apache.kafka.common.Uuid;
 
 /** What outlives the process of a broker: its settings and its disk. */
 final class Host {
-    /** Parsing the settings takes longer than a run, and no run changes them. */
+    /** Parsing the settings takes longer than a run, and few runs change them. */
     private static final Map<Properties, KafkaConfig> CONFIGS = new HashMap<>();
 
     private final int id;
     private final Disk disk;
+    private final Setup setup;
     private final Topics topics;
-    private final KafkaConfig config;
-    private int formats;
+    private final LogDirectories directories;
 
     Host(int id, File root, Setup setup, Topics topics) {
         this.id = id;
+        this.setup = setup;
         this.topics = topics;
         disk = new Disk(new File(root, "broker-" + id));
-        config = CONFIGS.computeIfAbsent(properties(setup), all -> KafkaConfig.fromProps(all, false));
+        directories = new LogDirectories(id, disk, setup.directories());
     }
 
     int id() {
@@ -42,18 +41,33 @@ final class Host {
         return disk;
     }
 
-    KafkaConfig config() {
-        return config;
+    LogDirectories directories() {
+        return directories;
     }
 
-    /** Empties the disk, and gives it a new directory id. */
+    KafkaConfig config() {
+        return CONFIGS.computeIfAbsent(properties(), all -> KafkaConfig.fromProps(all, false));
+    }
+
+    /** Returns true if the simulator needs the bounds of segments and batches, to aim faults at them. */
+    boolean reportsSegments() {
+        return setup.disks() != null;
+    }
+
+    /** Empties the disk, and gives each log directory a new id. */
     void format() {
-        disk.erase();
-        // The first hundred ids are reserved.
-        Uuid directory = new Uuid(id + 1L, 100 + formats++);
-        String identity =
-                "version=1\nnode.id=" + id + "\ncluster.id=" + Cluster.ID + "\ndirectory.id=" + directory + "\n";
-        Unchecked.run(() -> Files.writeString(new File(disk.folder(), "meta.properties").toPath(), identity));
+        directories.format();
+        reportRecords();
+    }
+
+    void changeFiles(Words words) {
+        int partition = words.number();
+        Unchecked.run(() -> new FileFaults(folderOf(partition), topics.get(partition)).apply(words));
+        reportRecords();
+    }
+
+    void changeDirectory(Words words) {
+        directories.change(words);
         reportRecords();
     }
 
@@ -85,37 +99,41 @@ final class Host {
                 return 0;
             }
             left -= batch.count();
-            truncate(segment, batch.position());
+            FileFaults.truncate(segment, batch.position());
             // A file system that keeps a later segment would leave a gap. It is unknown whether any does.
             segments.subList(index + 1, segments.size()).forEach(Disk::delete);
         }
         return left;
     }
 
-    private static void truncate(File segment, long size) {
-        Unchecked.run(() -> {
-            try (RandomAccessFile file = new RandomAccessFile(segment, "rw")) {
-                file.setLength(size);
-            }
-        });
-    }
-
-    private void reportRecords() {
+    void reportRecords() {
         for (int partition = 0; partition < topics.count(); partition++) {
-            Report.add("records").number(id).number(partition).word(Batches.text(folderOf(partition)));
+            reportRecords(partition);
         }
     }
 
-    File folderOf(int partition) {
-        return new File(disk.folder(), topics.get(partition).toString());
+    void reportRecords(int partition) {
+        File folder = folderOf(partition);
+        Report.add("records").number(id).number(partition).word(Batches.text(folder));
+        if (reportsSegments()) {
+            Report.add("segments").number(id).number(partition).word(Batches.bounds(folder));
+        }
     }
 
-    private Properties properties(Setup setup) {
+    private File folderOf(int partition) {
+        return directories.find(topics.get(partition).toString());
+    }
+
+    private Properties properties() {
         Properties all = new Properties();
         all.putAll(setup.settings());
         all.put("process.roles", "broker");
         all.put("node.id", String.valueOf(id));
-        all.put("log.dirs", disk.folder().getPath());
+        all.put("log.dirs", directories.configured().stream().map(File::getPath).collect(Collectors.joining(",")));
+        all.remove("metadata.log.dir");
+        if (setup.disks() != null && setup.disks().hasMetadataDirectory()) {
+            all.put("metadata.log.dir", disk.folder().getPath() + "-metadata");
+        }
         all.put("listeners", Envelope.LISTENER + "://broker" + id + ":9092");
         all.put("controller.listener.names", "CONTROLLER");
         all.put("controller.quorum.voters", Controller.ID + "@localhost:9093");
@@ -124,6 +142,7 @@ final class Host {
         // A clock advances with each timer that fires, and that must not end these waits. Only a fault does.
         all.put("initial.broker.registration.timeout.ms", String.valueOf(Integer.MAX_VALUE));
         all.put("replica.lag.time.max.ms", String.valueOf(Integer.MAX_VALUE));
+        all.put("log.dir.failure.timeout.ms", String.valueOf(Integer.MAX_VALUE));
         return all;
     }
 }

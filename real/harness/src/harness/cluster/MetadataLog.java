@@ -21,9 +21,12 @@ final class MetadataLog {
     private MetadataImage image = MetadataImage.EMPTY;
     private LeaderAndEpoch leader = new LeaderAndEpoch(OptionalInt.empty(), 0);
 
-    MetadataLog(Topics topics) {
+    MetadataLog(Topics topics, boolean hasSeveralDirectories) {
         ownLoader = loader((delta, next, manifest) -> {
             MetadataObserver.compare(image, next, topics);
+            if (hasSeveralDirectories) {
+                MetadataObserver.compareDirectories(image, next, topics);
+            }
             image = next;
         });
     }

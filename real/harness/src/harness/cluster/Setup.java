@@ -3,9 +3,25 @@ package harness.cluster;
 import java.util.List;
 import java.util.Map;
 
-/** The description of a cluster, as the command {@code cluster} has it in JSON. */
+/**
+ * The description of a cluster, as the command {@code cluster} has it in JSON.
+ *
+ * @param disks is null if each broker has one log directory, and its files have no faults
+ */
 public record Setup(
-        List<Integer> brokers, Map<String, String> settings, boolean hasElr, List<Topic> topics, List<String> fixes) {
+        List<Integer> brokers,
+        Map<String, String> settings,
+        boolean hasElr,
+        List<Topic> topics,
+        List<String> fixes,
+        Disks disks) {
     /** A topic with the replicas of each partition. */
     public record Topic(String name, List<List<Integer>> assignment, Map<String, String> settings) {}
+
+    /** The number of log directories of each broker, and whether the metadata log is in none of them. */
+    public record Disks(int directories, boolean hasMetadataDirectory) {}
+
+    int directories() {
+        return disks == null ? 1 : disks.directories();
+    }
 }

@@ -1,5 +1,6 @@
 package harness.report;
 
+import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
 import org.apache.kafka.common.config.ConfigResource;
@@ -32,6 +33,23 @@ public final class MetadataObserver {
                 reportDecision(index, state);
             }
         }
+    }
+
+    /** Reports the replicas that the metadata has in a directory which their broker does not have online. */
+    public static void compareDirectories(MetadataImage before, MetadataImage after, Topics topics) {
+        for (int index = 0; index < topics.count(); index++) {
+            int[] offline = offlineReplicas(after, topics, index);
+            if (!Arrays.equals(offline, offlineReplicas(before, topics, index))) {
+                Report.add("offline").number(index).list(offline);
+            }
+        }
+    }
+
+    private static int[] offlineReplicas(MetadataImage image, Topics topics, int index) {
+        PartitionRegistration state = partition(image, topics, index);
+        return Arrays.stream(state == null ? new int[0] : state.replicas)
+                .filter(id -> !image.cluster().broker(id).hasOnlineDir(state.directory(id)))
+                .toArray();
     }
 
     /** Returns the state of a partition, or null. */

@@ -2,7 +2,6 @@ package harness.report;
 
 import harness.release.Members;
 import harness.release.Values;
-import java.io.File;
 import java.util.List;
 import java.util.Map;
 import kafka.cluster.Partition;
@@ -11,27 +10,28 @@ import org.apache.kafka.metadata.LeaderAndIsr;
 /** Reports the changes of one replica. It takes no lock, because a stalled thread may hold one. */
 public final class ReplicaObserver {
     private static final String ABSENT = "none";
+    private static final String OFFLINE = "offline";
 
     private final String name;
-    private final File folder;
+    private final Runnable reportRecords;
     private String state = ABSENT;
     /** The values that change whenever the records do. Reading the files after each step would take most of a run. */
     private List<Long> outline;
 
-    /** The folder is that of the partition on the broker's disk. */
-    public ReplicaObserver(int broker, int partition, File folder) {
+    /** The code reports the files of the replica. */
+    public ReplicaObserver(int broker, int partition, Runnable reportRecords) {
         name = broker + " " + partition;
-        this.folder = folder;
+        this.reportRecords = reportRecords;
     }
 
-    /** Looks at a partition of a broker that has loaded its logs. It is null if the broker has no such replica. */
-    public void look(Partition partition) {
+    /** Looks at a partition of a broker that has loaded its logs. It is null if the broker has no such replica online. */
+    public void look(Partition partition, boolean isOffline) {
         boolean isPresent = partition != null && partition.log().isDefined();
-        String now = isPresent ? stateOf(partition) : ABSENT;
+        String now = isPresent ? stateOf(partition) : isOffline ? OFFLINE : ABSENT;
         List<Long> outlineNow = isPresent ? outlineOf(partition) : List.of();
         if (!outlineNow.equals(outline)) {
             outline = outlineNow;
-            Report.add("records").word(name).word(Batches.text(folder));
+            reportRecords.run();
         }
         if (!now.equals(state)) {
             state = now;

@@ -1,6 +1,8 @@
 package harness.report;
 
 import harness.release.Unchecked;
+import harness.runtime.Outage;
+import java.io.File;
 import java.net.SocketException;
 import org.apache.kafka.common.errors.ApiException;
 
@@ -15,7 +17,14 @@ public final class Report {
 
     private final StringBuilder line = new StringBuilder();
 
+    private String hiddenPath = File.separator;
+
     private Report() {}
+
+    /** Keeps the path of this folder out of all texts, because each JVM has another one. */
+    public static void hide(File folder) {
+        CURRENT.hiddenPath = folder.getPath() + File.separator;
+    }
 
     /** Begins an event. */
     public static Report add(String name) {
@@ -31,8 +40,8 @@ public final class Report {
     }
 
     /**
-     * Reports an exception that Kafka has logged or not handled. Broken connections and the errors of the protocol are
-     * part of its ordinary work.
+     * Reports an exception that Kafka has logged or not handled. Broken connections, disks that refuse a call and the errors
+     * of the protocol are part of its ordinary work.
      */
     public static void exception(String context, Throwable cause) {
         Throwable root = cause;
@@ -43,7 +52,7 @@ public final class Report {
             // It is the end of the process, or a class that does not fit.
             throw Unchecked.rethrow(root);
         }
-        if (!(root instanceof ApiException) && !(root instanceof SocketException)) {
+        if (!(root instanceof ApiException || root instanceof SocketException || root instanceof Outage.Refusal)) {
             StackTraceElement[] frames = root.getStackTrace();
             String place = frames.length == 0 ? "unknown" : frames[0].getClassName() + "." + frames[0].getMethodName();
             add("exception").word(root.getClass().getSimpleName()).word(place).text(context + ": " + root.getMessage());
@@ -71,7 +80,7 @@ public final class Report {
 
     /** Ends an event with any text. */
     public void text(String text) {
-        line.append(' ').append(text.replaceAll("[|\\r\\n]", " "));
+        line.append(' ').append(text.replace(hiddenPath, "").replaceAll("[|\\r\\n]", " "));
     }
 
     /** Appends numbers with commas between them, or {@code -} for none. */

@@ -16,6 +16,7 @@ import java.nio.file.attribute.FileAttribute;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,8 @@ public final class Disk {
     private final Map<FileChannel, String> paths = new IdentityHashMap<>();
     private final Map<String, Long> durableBytes = new HashMap<>();
     private final List<MappedByteBuffer> indexes = new ArrayList<>();
+    /** The log directories with each outage. */
+    private final Map<Outage, Set<File>> outages = Map.of(Outage.FULL, new HashSet<>(), Outage.FAILED, new HashSet<>());
 
     public Disk(File folder) {
         this.folder = folder;
@@ -44,9 +47,24 @@ public final class Disk {
     /** Removes all files. */
     public void erase() {
         durableBytes.clear();
+        outages.values().forEach(Set::clear);
         if (!folder.mkdirs()) {
             Arrays.stream(listFiles(folder)).forEach(Disk::delete);
         }
+    }
+
+    public void begin(Outage outage, File directory) {
+        outages.get(outage).add(directory);
+    }
+
+    public void end(Outage outage, File directory) {
+        outages.get(outage).remove(directory);
+    }
+
+    /** Returns true if this path is in a log directory with an outage, or is one. */
+    public boolean has(Outage outage, String path) {
+        Set<File> directories = outages.get(outage);
+        return !directories.isEmpty() && directories.stream().map(File::toPath).anyMatch(Path.of(path)::startsWith);
     }
 
     /** Returns the number of bytes of a segment that survive a power loss. All other files count as durable. */
@@ -76,12 +94,14 @@ public final class Disk {
 
     @Hook.Redirects(CHANNEL)
     public static FileChannel open(Path path, OpenOption... options) throws IOException {
+        Outage.FAILED.refuse(path.toString());
         return own().opened(path, FileChannel.open(path, options));
     }
 
     @Hook.Redirects(CHANNEL)
     public static FileChannel open(Path path, Set<? extends OpenOption> options, FileAttribute<?>... attributes)
             throws IOException {
+        Outage.FAILED.refuse(path.toString());
         return own().opened(path, FileChannel.open(path, options, attributes));
     }
 
@@ -131,8 +151,13 @@ public final class Disk {
         return sorted(directory.listFiles(filter));
     }
 
-    private static Disk own() {
+    static Disk own() {
         return Machine.current.disk();
+    }
+
+    /** Returns the path of an open file, or null. */
+    String pathOf(FileChannel channel) {
+        return paths.get(channel);
     }
 
     private FileChannel opened(Path path, FileChannel channel) throws IOException {

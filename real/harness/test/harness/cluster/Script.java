@@ -32,6 +32,7 @@ public final class Script implements AutoCloseable {
     private final Map<Integer, String> pending = new TreeMap<>();
     private final Map<Integer, Integer> applied = new TreeMap<>();
     private final Set<String> held = new HashSet<>();
+    private String disks = "";
     private int batches;
     private int records;
 
@@ -43,10 +44,16 @@ public final class Script implements AutoCloseable {
     public Script begin(String assignment, int minIsr, boolean hasElr, List<String> fixes) {
         String names = fixes.stream().map(name -> '"' + name + '"').collect(Collectors.joining(","));
         String setup = """
-            cluster {"brokers":[1,2,3,4],"settings":{},"hasElr":%b,"fixes":[%s],\
+            cluster {"brokers":[1,2,3,4],"settings":{},"hasElr":%b,"fixes":[%s]%s,\
             "topics":[{"name":"t","assignment":%s,"settings":{"min.insync.replicas":"%d"}}]}\
             """;
-        return order(setup.formatted(hasElr, names, assignment, minIsr));
+        return order(setup.formatted(hasElr, names, disks, assignment, minIsr));
+    }
+
+    /** Gives each broker of the next cluster this number of log directories, and one for its metadata log. */
+    public Script withDirectories(int count) {
+        disks = ",\"disks\":{\"directories\":" + count + ",\"hasMetadataDirectory\":true}";
+        return this;
     }
 
     public Script order(String... lines) {

@@ -26,6 +26,9 @@ final class FixesTest {
     private static final int HIGH_WATERMARK = 8;
     private static final int PROPOSAL = 14;
 
+    // The word of the event `records`.
+    private static final int RECORDS = 3;
+
     private static final String THREE = "[[1,2,3]]";
     private static final String TWO = "[[1,2]]";
     private static final String PROPOSALS = "REQUEST 1 controller AlterPartition";
@@ -41,6 +44,32 @@ final class FixesTest {
             script.order("expire 2", "expire 3").hold(PROPOSALS).rest();
             script.hold("metadata 1").on("take", PROPOSALS).rest();
             return script.release("metadata 1").deliver().last("replica 1 0", PROPOSAL);
+        });
+    }
+
+    @Test
+    void startOnAFullDiskKeepsItsSegment() {
+        check("full-disk", new Topic(THREE, 2, true, 2), "-", "0:1:0", script -> {
+            script.produce(1).order("kill 3", "expire 3", "directory 3 0 fill", "start 3");
+            return script.hold("REQUEST 3 1").rest().last("records 3 0", RECORDS);
+        });
+    }
+
+    @Test
+    void brokerWithoutItsDroppedDirectoryLeavesTheElr() {
+        check("dropped-directory", new Topic(THREE, 3, true, 2), "3", "-", script -> {
+            script.produce(1).order("stop 3").rest().on("take", "exit 3");
+            script.order("directory 3 0 drop", "expire 3", "start 3");
+            return decided(script.hold("REQUEST 3 1").rest(), ELR);
+        });
+    }
+
+    @Test
+    void replicaInAFailedDirectoryStaysOutOfTheIsr() {
+        check("offline-in-isr", new Topic(THREE, 2, true, 2), "1,2,3", "1,2", script -> {
+            script.hold("REQUEST 3 1").on("take", "PARKED 3 1").deliver().order("directory 3 0 fail");
+            script.on("take", "background 3 kafka-recovery-point-checkpoint").rest();
+            return decided(script.release("REQUEST 3 1").deliver(), ISR);
         });
     }
 
@@ -350,6 +379,9 @@ final class FixesTest {
 
     private <T> T play(Topic topic, List<String> fixes, Function<Script, T> steps) {
         try (Script script = new Script(root)) {
+            if (topic.directories() > 1) {
+                script.withDirectories(topic.directories());
+            }
             T result = steps.apply(script.begin(topic.assignment(), topic.minIsr(), topic.hasElr(), fixes));
             assertEquals(
                     List.of(),
@@ -360,7 +392,11 @@ final class FixesTest {
         }
     }
 
-    private record Topic(String assignment, int minIsr, boolean hasElr) {
+    private record Topic(String assignment, int minIsr, boolean hasElr, int directories) {
+        Topic(String assignment, int minIsr, boolean hasElr) {
+            this(assignment, minIsr, hasElr, 1);
+        }
+
         Topic(String assignment, int minIsr) {
             this(assignment, minIsr, true);
         }

@@ -7,12 +7,14 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Reads batches that are written field by field, in the order of Kafka's record format 2. */
 final class BatchesTest {
     private static final int BATCH_BYTES = 70;
+    private static final int FIRST_CHECKED = 21;
 
     @Test
     void eachRecordHasItsOffsetNumberAndEpoch() {
@@ -27,6 +29,15 @@ final class BatchesTest {
     @Test
     void incompleteBatchIsLeftOut() {
         assertEquals(List.of(), Batches.of(ByteBuffer.wrap(batch(0, 0, 1, 1), 0, BATCH_BYTES - 1)));
+    }
+
+    @Test
+    void batchBehindADamagedOneIsFound() {
+        ByteBuffer bytes =
+                ByteBuffer.allocate(2 * BATCH_BYTES).put(batch(0, 0, 1, 1)).put(batch(1, 0, 2, 1));
+        assertEquals(
+                "1:2:0",
+                Batches.text(Batches.of(bytes.put(BATCH_BYTES - 1, (byte) 1).flip())));
     }
 
     @Test
@@ -53,6 +64,9 @@ final class BatchesTest {
         bytes.putLong(Batches.timestampOf(firstRecord)).putLong(Batches.timestampOf(firstRecord + count - 1));
         // The producer's id, its epoch, and the first sequence number.
         bytes.putLong(-1).putShort((short) -1).putInt(-1);
-        return bytes.putInt(count).array();
+        CRC32C checksum = new CRC32C();
+        checksum.update(bytes.putInt(count).array(), FIRST_CHECKED, BATCH_BYTES - FIRST_CHECKED);
+        return bytes.putInt(FIRST_CHECKED - Integer.BYTES, (int) checksum.getValue())
+                .array();
     }
 }
