@@ -400,7 +400,7 @@ features! {
     activation_skips_fenced: Switch = On, Kraft, "KAFKA-19130";
     /// With a clock: a follower appends a fetch response that is larger than `segment.bytes`.
     large_follower_append: Switch = Off, Both, "no release, KAFKA-17375";
-    /// With a clock: a replica that moves to another log directory keeps its leader epochs without records.
+    /// A replica that moves to another log directory keeps its leader epochs without records.
     moved_epochs: Switch = Off, Both, "no release, KAFKA-20961";
     /// Whether a follower handles a diverging fetch response and truncates its log in two steps.
     truncation_race: Race = Closed, Both, "KAFKA-14704";

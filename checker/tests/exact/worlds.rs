@@ -135,17 +135,13 @@ impl Case {
         }
         let mut switches = Features::values();
         // Searches never read these, because only a driver with a clock reaches their rules.
-        let of_clocks = [
-            "activation_skips_fenced",
-            "large_follower_append",
-            "moved_epochs",
-            "first_batch_whole",
-        ];
+        let of_clocks = ["activation_skips_fenced", "large_follower_append", "first_batch_whole"];
         // These need several directories, or faults of files.
         let of_disks = [
             "recovery_errors",
             "offline_replicas",
             "abandoned_copy",
+            "moved_epochs",
             "dropped_directory_unclean",
             "isr_online_directory",
             "remote_high_watermark",

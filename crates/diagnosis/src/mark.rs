@@ -124,6 +124,8 @@ pub enum Mark {
     DroppedDirectory,
     /// A power loss leaves the file of a segment behind a gap.
     GapAfterPowerLoss,
+    /// A replica ends its move to another log directory.
+    MovedReplica,
 }
 
 /// Collects the marks of a run, step by step.
@@ -403,6 +405,7 @@ fn of_effect(op: &Op<Kafka>) -> Option<Mark> {
             DiskEffect::Fault(FileFault::Damage(_, Damage::Offset)) => Some(Mark::RaisedOffset),
             DiskEffect::EmptiedOnFullDisk => Some(Mark::EmptiedOnFullDisk),
             DiskEffect::CopyAdopted => Some(Mark::CopyAdopted),
+            DiskEffect::Moved(_) => Some(Mark::MovedReplica),
             _ => None,
         },
         Op::Spend(Fault::Expiry) => Some(Mark::Timeout),

@@ -153,7 +153,11 @@ impl PartitionSide<'_> {
                 return self.mark_partition_failed();
             }
             self.align_log_end_with(cx, first_batch.base);
-            if self.log.has_irregular_files() && self.log.fails_to_index(batches) {
+            if self.log.has_irregular_files()
+                && self
+                    .log
+                    .fails_to_index(batches, cx.config().topic_of(self.partition).format)
+            {
                 return self.mark_partition_failed();
             }
         }

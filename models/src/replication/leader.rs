@@ -87,7 +87,11 @@ pub(super) fn produce(
     // A duplicate is not appended, but it waits for the original, which may not be committed yet.
     if duplicate_offset.is_none() {
         let batch = Batch::new(base_offset, at.replica.leader_epoch, records.clone(), header);
-        if at.log.has_irregular_files() && at.log.fails_to_index(core::slice::from_ref(&batch)) {
+        if at.log.has_irregular_files()
+            && at
+                .log
+                .fails_to_index(core::slice::from_ref(&batch), cx.config().topic_of(partition).format)
+        {
             return respond(cx, Err(Code::UnknownServerError));
         }
         append(at.log, cx, partition, batch);

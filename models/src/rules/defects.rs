@@ -223,6 +223,8 @@ pub const DEFECTS: &[Defect] = &[
         "docs/disks.md#a-dropped-directory"),
     defect("offline-in-isr", Kraft, &[("isr_online_directory", "on")],
         "docs/disks.md#an-offline-replica-returns-to-the-isr"),
+    defect("kafka-20961", Nothing, &[("moved_epochs", "on")],
+        "docs/disks.md#a-moved-leader-lacks-an-epoch"),
     // The newest release does not have these.
     EMPTIED_ELR,
     KAFKA_19522,

@@ -372,7 +372,7 @@ impl Log {
         }
         let cuts = to < self.end();
         self.start = self.start.min(to);
-        if cuts && self.segments.is_some() {
+        if cuts && (self.segments.is_some() || self.is_behind_gap(to)) {
             self.truncate_in_segments(to);
         } else if cuts {
             self.truncate_journal(to);
@@ -385,6 +385,12 @@ impl Log {
         if self.left_out {
             self.write_checkpoint();
         }
+    }
+
+    /// Whether the log lacks the offset before this one. A single segment can have a gap, too.
+    fn is_behind_gap(&self, offset: Offset) -> bool {
+        let earlier = &self.batches()[..self.batches().partition_point(|batch| batch.base < offset)];
+        earlier.last().map_or(self.start, Batch::end) < offset
     }
 
     fn truncate_journal(&mut self, to: Offset) {

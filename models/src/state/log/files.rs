@@ -9,6 +9,7 @@ use sim_core::{Journal, SmallVec};
 
 use super::Log;
 use super::segment_file::{CorruptFile, FileEntry, Index, SegmentFile};
+use crate::config::MessageFormat;
 use crate::terms::disks::Damage;
 use crate::terms::{Batch, LeaderEpoch, Offset, Records};
 
@@ -126,6 +127,10 @@ impl Log {
     /// Differs from Kafka: a read of a tiered log with intact files goes on in the next segment. Kafka needs another fetch for
     /// that. This hides no run, because a search can also limit each response to one batch.
     ///
+    /// Differs from Kafka: a read leaves a high watermark or the end of a follower at an offset that the files lack. Kafka moves both
+    /// to the base offset of the next batch. This can hide a loss: if that offset is raised, a follower joins the ISR without its
+    /// records, or the leader acknowledges writes alone.
+    ///
     /// # Errors
     /// If the search for the first batch meets a zeroed header.
     #[inline]
@@ -169,8 +174,11 @@ impl Log {
 
     /// Writes batches whose index entries are not above the last entry of a stale index. Returns whether it has done so: the
     /// bytes are then in the file, but the append has failed (rule 10). Kafka: `LogSegment.append`, `OffsetIndex.append`.
+    ///
+    /// Differs from Kafka: a zeroed header fails no append and no truncation. Kafka reads the first batch of the active segment
+    /// before some appends, and each batch that it truncates to. This can hide a replica that takes no writes.
     #[cold]
-    pub(crate) fn fails_to_index(&mut self, batches: &[Batch]) -> bool {
+    pub(crate) fn fails_to_index(&mut self, batches: &[Batch], format: MessageFormat) -> bool {
         let mut files = self.files();
         let active = files.last_mut().expect("a log has an active segment");
         let Index::Stale(last_entry) = active.index else {
@@ -189,6 +197,10 @@ impl Log {
             is_counted: false,
             ..FileEntry::intact(batch)
         }));
+        // The epoch cache is written before the segment.
+        for batch in batches.iter().filter(|_| format == MessageFormat::WithEpochs) {
+            self.assign_epoch(batch.epoch, batch.base);
+        }
         self.adopt(files);
         true
     }

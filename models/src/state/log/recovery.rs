@@ -51,6 +51,16 @@ impl Log {
     /// Loads the log in a new process. Removes a torn batch at the end, unless a clean shutdown marker vouches for the log.
     /// Removes epochs without records, and reads the high watermark from its file.
     pub fn load(&mut self) {
+        self.cut_end();
+        // Only a recovery adds epochs below the log start offset.
+        if self.local_segments().is_none() {
+            self.truncate_epochs_from_start();
+        }
+        self.set_high_watermark(self.checkpoint());
+    }
+
+    /// Removes a torn batch, and the segments and epochs behind the last record. A second call changes nothing.
+    fn cut_end(&mut self) {
         if !self.journal.is_trusted() {
             self.journal.cut_tear();
         }
@@ -61,15 +71,10 @@ impl Log {
         }
         self.truncate_segments();
         self.drop_empty_epochs();
-        // Only a recovery adds epochs below the log start offset.
-        if self.local_segments().is_none() {
-            self.truncate_epochs_from_start();
-        }
-        self.set_high_watermark(self.checkpoint());
     }
 
-    /// [Loads](Self::load) a log on a disk that has had a fault, after the checks that find nothing on any other disk. Returns
-    /// what they have done to the log.
+    /// Takes the first steps of a [load](Self::load) on a disk that has had a fault, with the checks that find nothing on any other
+    /// disk. Returns what they have done to the log.
     pub(crate) fn load_after_fault(&mut self, startup: Startup) -> Result<Option<DiskEffect>, LoadFailure> {
         if [self.epoch_file(), self.topic_id_file()].contains(&TextFile::Malformed) {
             return Err(LoadFailure::Directory);
@@ -87,7 +92,8 @@ impl Log {
         }
         self.journal
             .trust(if startup.has_marker { Trust::Unseen } else { Trust::None });
-        self.load();
+        self.cut_end();
+        self.set_high_watermark(self.checkpoint());
         self.drop_needless_segments();
         Ok(effect)
     }
@@ -148,7 +154,8 @@ impl Log {
     fn check_segment(&mut self, file: &mut SegmentFile, startup: Startup) -> Checked {
         let valid = file.entries.iter().take_while(|entry| !entry.is_invalid());
         let batches: Vec<Batch> = valid.map(FileEntry::as_read).collect();
-        if batches.windows(2).any(|pair| pair[1].base < pair[0].end()) {
+        // Only the index notices the order, and the first batch has no entry in it.
+        if batches.windows(2).skip(1).any(|pair| pair[1].base < pair[0].end()) {
             return Checked::Unordered;
         }
         let is_cut = batches.len() < file.entries.len();
