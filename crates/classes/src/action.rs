@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use models::message::Command;
+use models::terms::disks::DiskEvent;
 use models::terms::{BrokerId, ClientId, Fault, Node, Offset, Partition};
 use serde::{Deserialize, Serialize};
 
@@ -127,6 +128,10 @@ pub enum Action {
     PowerLogs(BrokerId, Vec<u32>),
     PowerAll(u32),
     Wipe(BrokerId),
+    /// A fault of files or of a log directory, or its end. Only a batch can be damaged while its broker runs.
+    Disk(BrokerId, DiskEvent),
+    /// A log begins a new segment.
+    Roll(BrokerId, Partition),
     /// A controlled shutdown begins.
     Stop(BrokerId),
     Start(BrokerId),

@@ -45,10 +45,22 @@ impl Cluster {
                 self.broker_mut(*id).records.insert(*partition, records.clone());
             }
             Event::Replica(id, partition, Some(replica)) => {
+                self.broker_mut(*id).offline.remove(partition);
                 self.broker_mut(*id).replicas.insert(*partition, replica.clone());
             }
             Event::Replica(id, partition, None) => {
+                self.broker_mut(*id).offline.remove(partition);
                 self.broker_mut(*id).replicas.remove(partition);
+            }
+            Event::ReplicaOffline(id, partition) => {
+                self.broker_mut(*id).offline.insert(*partition);
+                self.broker_mut(*id).replicas.remove(partition);
+            }
+            Event::Segments(id, partition, segments) => {
+                self.broker_mut(*id).disks.segments.insert(*partition, segments.clone());
+            }
+            Event::KnownOffline(partition, brokers) => {
+                self.offline.insert(*partition, brokers.clone());
             }
             Event::Registration(id, epoch, state) => self.broker_mut(*id).registration = Some((*epoch, *state)),
             Event::Settings(partition, settings) => {
@@ -89,6 +101,10 @@ impl Cluster {
         (broker.stage, broker.ending) = (Stage::Down, Some(ending));
         (broker.epoch, broker.applied, broker.is_paused) = (None, 0, false);
         broker.replicas.clear();
+        broker.offline.clear();
+        if ending == Ending::Halted {
+            broker.disks.note_halt();
+        }
         for call in self.calls.values_mut() {
             call.is_orphaned |= call.link.to == Node::Broker(id) && call.stage == CallStage::Response;
         }

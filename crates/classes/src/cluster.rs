@@ -8,6 +8,7 @@ use models::metadata::{BrokerState, PartitionState};
 use models::terms::{BrokerId, Brokers, LeaderEpoch, Node, Offset, Partition, PartitionEpoch, TopicSettings};
 
 use crate::action::{Batches, Link, Timer};
+use crate::disks::Disks;
 
 /// The stages in which a connection has something to lose.
 pub(crate) const BREAKABLE: [CallStage; 4] = [
@@ -30,6 +31,8 @@ pub struct Cluster {
     pub partitions: BTreeMap<Partition, PartitionState>,
     /// The settings of each partition's topic, at the controller.
     pub settings: BTreeMap<Partition, TopicSettings>,
+    /// The replicas that the controller knows to be in an offline log directory.
+    pub offline: BTreeMap<Partition, Brokers>,
     /// The number of batches in the metadata log.
     pub batches: u32,
     pub calls: BTreeMap<PendingId, Call>,
@@ -62,8 +65,11 @@ pub struct Broker {
     pub session: Session,
     /// The replicas that the running process has loaded.
     pub replicas: BTreeMap<Partition, Replica>,
-    /// The records in its segments, whether or not it is running.
+    /// The replicas that the running process has taken offline with their directory.
+    pub offline: BTreeSet<Partition>,
+    /// The records with a valid checksum in its segments, whether or not it is running.
     pub records: BTreeMap<Partition, Vec<Stored>>,
+    pub disks: Disks,
 }
 
 /// The stage of a broker's process.

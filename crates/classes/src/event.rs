@@ -14,6 +14,7 @@ use crate::action::{Api, Link, Timer};
 use crate::cluster::{
     Call, CallStage, Ending, FetchPosition, Follower, Leadership, Message, PartitionFields, PendingId, Replica, Stage,
 };
+use crate::disks::Segment;
 
 /// One change in the JVM. A list has commas between its items, and is `-` if it has none.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -43,6 +44,12 @@ pub enum Event {
     Records(BrokerId, Partition, Vec<Stored>),
     /// `replica BROKER PARTITION ROLE ...`, with the fields of [`Replica`], or `none`.
     Replica(BrokerId, Partition, Option<Replica>),
+    /// `replica BROKER PARTITION offline`
+    ReplicaOffline(BrokerId, Partition),
+    /// `segments BROKER PARTITION BASE:BATCH:BATCH,...`
+    Segments(BrokerId, Partition, Vec<Segment>),
+    /// `offline PARTITION BROKERS`: the replicas that the controller knows to be in an offline log directory.
+    KnownOffline(Partition, Brokers),
     /// `registration BROKER EPOCH STATE`
     Registration(BrokerId, u32, BrokerState),
     /// `settings PARTITION MIN_ISR UNCLEAN`
@@ -105,7 +112,9 @@ impl<'l> Words<'l> {
                 ])?,
             ),
             "records" => Event::Records(self.broker()?, self.partition()?, list(self.word()?, stored)?),
-            "replica" => Event::Replica(self.broker()?, self.partition()?, self.replica()?),
+            "replica" => self.replica()?,
+            "segments" => Event::Segments(self.broker()?, self.partition()?, list(self.word()?, segment)?),
+            "offline" => Event::KnownOffline(self.partition()?, self.brokers()?),
             "registration" => Event::Registration(
                 self.broker()?,
                 self.number()?,
@@ -185,12 +194,17 @@ impl<'l> Words<'l> {
         })
     }
 
-    fn replica(&mut self) -> Option<Option<Replica>> {
-        let role = self.word()?;
-        if role == "none" {
-            return Some(None);
-        }
-        Some(Some(Replica {
+    fn replica(&mut self) -> Option<Event> {
+        let (id, partition) = (self.broker()?, self.partition()?);
+        Some(match self.word()? {
+            "none" => Event::Replica(id, partition, None),
+            "offline" => Event::ReplicaOffline(id, partition),
+            role => Event::Replica(id, partition, Some(self.loaded_replica(role)?)),
+        })
+    }
+
+    fn loaded_replica(&mut self, role: &str) -> Option<Replica> {
+        Some(Replica {
             leader: self.word()?.parse().ok().map(BrokerId),
             leader_epoch: LeaderEpoch(self.number_or_zero()?),
             partition_epoch: PartitionEpoch(self.number_or_zero()?),
@@ -206,7 +220,7 @@ impl<'l> Words<'l> {
                 "leader" => Some(self.leadership()?),
                 _ => None,
             },
-        }))
+        })
     }
 
     fn leadership(&mut self) -> Option<Leadership> {
@@ -301,6 +315,14 @@ fn stored(text: &str) -> Option<Stored> {
         offset: Offset(parts.number()?),
         record: RecordId(parts.number()?),
         epoch: LeaderEpoch(parts.number_or_zero()?),
+    })
+}
+
+fn segment(text: &str) -> Option<Segment> {
+    let mut offsets = text.split(':').map(|number| number.parse().ok().map(Offset));
+    Some(Segment {
+        base: offsets.next()??,
+        batches: offsets.collect::<Option<_>>()?,
     })
 }
 

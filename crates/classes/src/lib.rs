@@ -9,6 +9,7 @@
 //! | `order`, [`event`] | the lines that go to it, and those that come back |
 //! | [`setup`] | the cluster of a scenario, and what this mode refuses |
 //! | [`cluster`], `changes` | the state that the events describe |
+//! | [`disks`] | the faults of files and log directories |
 //! | `clients` | the producers and consumers, which are ours |
 //! | [`action`], `offers` | the steps of a run, and those that are possible in a state |
 //! | `judge` | shows that state to the properties of `checker` |
@@ -25,6 +26,7 @@ pub mod action;
 mod changes;
 mod clients;
 pub mod cluster;
+pub mod disks;
 mod error;
 pub mod event;
 pub mod finding;

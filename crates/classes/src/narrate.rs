@@ -1,9 +1,11 @@
 //! Describes the steps of Kafka's classes in the words and the columns of a trace of the model.
 
+use checker::damage::effect_clause;
 use checker::narrate::{Entry, Line, Note, Subject, decision};
 use models::config::Config;
-use models::fact::{Fact, Stored};
+use models::fact::{DiskFact, Fact, Stored};
 use models::metadata::BrokerState;
+use models::terms::disks::DiskEffect;
 use models::terms::{Acks, BrokerId, Choice, Node, Partition};
 use sim_steps::pattern::listed;
 
@@ -162,6 +164,7 @@ fn effects(step: ObservedStep<'_>) -> Vec<String> {
             Fact::Lost { records, .. } if !records.is_empty() => {
                 effects.push(format!("{actor} loses {}", names(records)))
             }
+            Fact::Disk(_, fact) => effects.extend(of_disk(&actor, fact)),
             Fact::Dropped(partition) if is_deletion(step) => {
                 effects.push(format!("{actor} deletes its replica{}", place(config, *partition)));
             }
@@ -194,6 +197,17 @@ fn effects(step: ObservedStep<'_>) -> Vec<String> {
         }
     }
     effects
+}
+
+/// The line of a fault says what has happened, so only its records are added.
+fn of_disk(actor: &str, fact: &DiskFact) -> Option<String> {
+    let hit = (!fact.records.is_empty()).then(|| format!("that hits {}", names(&fact.records)));
+    let cause =
+        (!matches!(fact.effect, DiskEffect::Fault(_))).then(|| format!("{actor} {}", effect_clause(fact.effect)));
+    cause
+        .into_iter()
+        .chain(hit)
+        .reduce(|cause, hit| format!("{cause}, and {hit}"))
 }
 
 /// A replica also vanishes with its process, but then its log stays.

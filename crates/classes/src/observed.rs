@@ -212,7 +212,8 @@ impl<'o> ObservedStep<'o> {
                 (*id, *partition, new.copied().collect::<Vec<_>>())
             })
         });
-        logs.filter(|(.., new)| !new.is_empty())
+        // A damaged offset or epoch makes a record look new.
+        logs.filter(move |(.., new)| !new.is_empty() && !matches!(self.action, Action::Disk(..)))
     }
 
     /// Returns the partitions that have got a new leader or have lost theirs, with that leader.

@@ -59,7 +59,15 @@ impl Run<'_> {
             Action::Power(id, _) | Action::PowerLogs(id, _) => spends(Fault::Power, can_end(id) || is_down(id)),
             Action::PowerAll(_) => spends(Fault::PowerAll, !matches!(cluster.race, Some(Race::Stalled { .. }))),
             Action::Wipe(id) => spends(Fault::Wipe, is_down(id)),
+            Action::Disk(id, event) => self.disk_cost(*id, *event),
+            Action::Roll(id, partition) => {
+                let end = broker(id)?.replicas.get(partition)?.end;
+                let active = cluster.broker(*id).disks.segments.get(partition)?.last()?;
+                spends(Fault::Roll, active.base < end && can_run(id) && can_end(id))
+            }
             Action::Stop(id) => spends(Fault::Stop, can_run(id) && cluster.broker(*id).stage == Stage::Serving),
+            // A search could repeat a start for ever that ends its process again.
+            Action::Start(id) if broker(id)?.disks.would_fail_again() => spends(Fault::Kill, is_down(id)),
             Action::Start(id) => free(is_down(id)),
             Action::Pause(id) => spends(Fault::Pause, can_run(id) && can_end(id)),
             Action::Resume(id) => free(broker(id)?.is_paused),
@@ -99,7 +107,8 @@ impl Run<'_> {
         });
         let heals = cluster.cuts.iter().map(|(from, to)| Action::Heal(*from, *to));
         let tasks = [ControllerTask::ElectUnclean, ControllerTask::ElectPreferred].map(Action::Controller);
-        self.free(heals.chain(of_brokers).chain(self.lags()).chain(tasks))
+        let ends = heals.chain(self.disk_repairs());
+        self.free(ends.chain(of_brokers).chain(self.lags()).chain(tasks))
     }
 
     /// Returns the steps without a fault that bring a broker back after the end of its process.
@@ -159,6 +168,12 @@ impl Run<'_> {
                 sessions.chain(self.lags()).chain(links(Action::Timeout)).collect()
             }
             Cost::Fault(Fault::Admin) => self.commands_left().iter().cloned().map(Action::Command).collect(),
+            Cost::Fault(Fault::Roll) => {
+                let brokers = cluster.brokers.iter();
+                let rolls = brokers.flat_map(|(id, own)| own.replicas.keys().map(|of| Action::Roll(*id, *of)));
+                rolls.collect()
+            }
+            Cost::Fault(fault) if Fault::OF_FILES.contains(&fault) => self.disk_faults(),
             // `Setup` refuses the others.
             Cost::Fault(_) => Vec::new(),
         };
@@ -207,7 +222,7 @@ impl Run<'_> {
             })
     }
 
-    fn free(&self, actions: impl Iterator<Item = Action>) -> Vec<Action> {
+    pub(crate) fn free(&self, actions: impl Iterator<Item = Action>) -> Vec<Action> {
         actions.filter(|action| self.cost(action) == Some(Cost::Free)).collect()
     }
 

@@ -48,6 +48,11 @@ pub(crate) fn of(action: &Action, cluster: &Cluster, config: &Config) -> Vec<Str
         Action::PowerLogs(id, records) => return power(*id, records).collect(),
         Action::PowerAll(records) => return cluster.brokers.keys().flat_map(|id| power(*id, &[*records])).collect(),
         Action::Wipe(id) => format!("wipe {id}"),
+        Action::Disk(id, event) => {
+            let located = cluster.broker(*id).locate(*event);
+            crate::disks::order(*id, located.expect("the step is possible"))
+        }
+        Action::Roll(id, partition) => format!("roll {id} {}", partition.0),
         Action::Stop(id) => format!("stop {id}"),
         Action::Start(id) => format!("start {id}"),
         Action::Command(command) => return of_operator(command, cluster, config),

@@ -17,6 +17,7 @@ use sim_diagnosis::skips::Skips;
 use crate::action::Action;
 use crate::clients::Client;
 use crate::cluster::{Cluster, PendingId, Race};
+use crate::disks::is_reaction_to_disks;
 use crate::event::{self, Event};
 use crate::harness::Harness;
 use crate::judge::{Facts, Judge, Thread};
@@ -272,6 +273,12 @@ impl<'r> Run<'r> {
         match action {
             Action::Pause(id) => self.cluster.broker_mut(*id).is_paused = true,
             Action::Resume(id) => self.cluster.broker_mut(*id).is_paused = false,
+            Action::Wipe(id) => self.cluster.broker_mut(*id).disks.wipe(),
+            Action::Disk(id, event) => {
+                let broker = self.cluster.broker_mut(*id);
+                let located = broker.locate(*event).expect("the step is possible");
+                broker.disks.note(located);
+            }
             Action::Cut(a, b) => self.cluster.cuts.extend([(*a, *b), (*b, *a)]),
             Action::CutOneWay(from, to) => self.cluster.cuts.extend([(*from, *to)]),
             Action::Heal(a, b) => self.cluster.cuts.retain(|cut| *cut != (*a, *b) && *cut != (*b, *a)),
@@ -338,6 +345,11 @@ impl<'r> Run<'r> {
         facts.finish(&self.cluster, self.judge.ledger(), |id, partition| {
             self.image_epoch(id, partition)
         });
+        for fact in &facts.all {
+            if let (Node::Broker(id), Fact::Disk(partition, fact)) = fact {
+                self.cluster.broker_mut(*id).disks.note_effect(*partition, fact);
+            }
+        }
         for (replica, start) in facts.skips(&self.cluster) {
             self.skips.note(replica, start);
         }
@@ -368,6 +380,7 @@ impl<'r> Run<'r> {
                     .push((self.cluster.batches + 1, *partition, state.leader_epoch));
             }
             Event::Defect(name) => drop(self.history.defects.insert(name.clone())),
+            Event::Exception { kind, .. } if is_reaction_to_disks(kind, &self.cluster) => {}
             Event::Exception { kind, text } => {
                 self.history
                     .exceptions

@@ -1,5 +1,6 @@
 //! Writes an action as the line that means exactly that action.
 
+use checker::damage::event_sentence;
 use models::config::{ClientKind, Config, Wants};
 use models::message::Command;
 use models::terms::{BrokerId, ClientId, Election, Node, Partition, RecordId, TopicIndex, UncleanElection};
@@ -58,6 +59,8 @@ pub fn sentence(action: &Action, config: &Config, cluster: &Cluster, batch: &[Re
         Action::Overtake(..) | Action::DeleteAt(..) | Action::PowerLogs(..) => of_lock_step(action, config),
         Action::PowerAll(count) => format!("all brokers lose power and {}", damage(*count)),
         Action::Wipe(id) => format!("the disk of broker {id} is wiped"),
+        Action::Disk(id, event) => event_sentence(config, *id, *event),
+        Action::Roll(id, partition) => format!("broker {id} rolls a segment{}", place(config, *partition)),
         Action::Stop(id) => format!("broker {id} starts a controlled shutdown"),
         Action::Start(id) => format!("broker {id} starts"),
         Action::Pause(id) => format!("broker {id} is paused"),

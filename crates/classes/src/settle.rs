@@ -61,8 +61,11 @@ impl Run<'_> {
         let cluster = self.cluster();
         let mut steps = self.recoveries();
         steps.retain(|action| match action {
-            // It would halt again, and the properties report it.
-            Action::Start(id) => cluster.broker(*id).ending != Some(Ending::Halted),
+            // Without a fault of its disks it would halt again, and the properties report it.
+            Action::Start(id) => {
+                let broker = cluster.broker(*id);
+                broker.ending != Some(Ending::Halted) || broker.disks.has_had_fault
+            }
             Action::Lag { .. } | Action::Controller(_) => false,
             _ => true,
         });

@@ -19,19 +19,7 @@ use crate::Error;
 
 /// These judge a consumer's own code, and the consumer is ours.
 const OF_OUR_CLIENTS: [&str; 2] = [no_silent_skip::ABOUT.name, reads_catch_up::ABOUT.name];
-const UNSUPPORTED_FAULTS: [Fault; 11] = [
-    Fault::SlowDisk,
-    Fault::DirFail,
-    Fault::FullDisk,
-    Fault::Snapshot,
-    Fault::Store,
-    Fault::Damage,
-    Fault::Shorten,
-    Fault::RemoveFile,
-    Fault::SpoilFile,
-    Fault::Restore,
-    Fault::Roll,
-];
+const UNSUPPORTED_FAULTS: [Fault; 3] = [Fault::SlowDisk, Fault::Snapshot, Fault::Store];
 /// The only switch of the model that is a feature of a real cluster.
 const ELR: &str = "elr";
 /// The limit keeps a run within some tenths of a second.
@@ -147,6 +135,12 @@ impl Setup {
         self.scenario.faults.race
     }
 
+    /// Returns true if the brokers have several log directories, or if the budget has a fault of files or a roll.
+    pub(crate) fn has_disks(&self) -> bool {
+        let mut faults = Fault::OF_FILES.into_iter().chain([Fault::Roll]);
+        self.config().disks.directories > 1 || faults.any(|fault| self.scenario.faults.number(fault) > 0)
+    }
+
     pub(crate) fn balances_leaders(&self) -> bool {
         self.config().balance == Balance::Automatic
     }
@@ -154,15 +148,25 @@ impl Setup {
     fn cluster_order(&self) -> String {
         let config = self.config();
         let settings = self.scenario.settings.iter();
-        let settings: BTreeMap<_, _> = settings.map(|(name, value)| (name, value.to_string())).collect();
+        let mut settings: BTreeMap<_, _> = settings
+            .map(|(name, value)| (name.as_str(), value.to_string()))
+            .collect();
+        if self.has_disks() {
+            // The batches are tiny. With this, each but the first of a segment has an index entry, as a batch of 4 KiB does.
+            settings.entry("log.index.interval.bytes").or_insert("0".to_owned());
+        }
         let topics = (0..config.topics.len()).map(|index| self.topic(TopicIndex(index as u16)));
-        let cluster = json!({
+        let mut cluster = json!({
             "brokers": config.broker_ids().map(|id| id.0).collect::<Vec<_>>(),
             "settings": settings,
             "hasElr": config.controller.elr.is_on(),
             "topics": topics.collect::<Vec<_>>(),
             "fixes": self.fixes,
         });
+        if self.has_disks() {
+            let (directories, is_apart) = (config.disks.directories, config.disks.has_metadata_directory);
+            cluster["disks"] = json!({ "directories": directories, "hasMetadataDirectory": is_apart });
+        }
         format!("cluster {cluster}")
     }
 

@@ -8,6 +8,7 @@ use models::config::{ClientKind, Config};
 use models::fact::{Fact as Judged, Stored};
 use models::message::Lane;
 use models::terms::actions::{Event as Fault, Timer as ModelTimer};
+use models::terms::disks::{DiskEffect, DiskEvent};
 use models::terms::{Acks, BrokerId, ClientId, Node, Offset, Partition, RecordId};
 use sim_stream::availability::{Obstacle, Stall, Writes};
 use sim_stream::{
@@ -110,6 +111,13 @@ impl Recorder<'_> {
             Action::Power(id, _) | Action::PowerLogs(id, _) => Fault::Power(id),
             Action::PowerAll(_) => Fault::PowerAll,
             Action::Wipe(id) => Fault::Wipe(id),
+            Action::Disk(id, event) => Fault::Disk(id, event),
+            Action::Roll(id, _) => {
+                return Cause::Command {
+                    node: Party::Broker(id),
+                    command: "roll a segment".to_owned(),
+                };
+            }
             Action::Stop(id) => Fault::Stop(id),
             Action::Start(id) => Fault::Start(id),
             Action::Pause(id) => Fault::Pause(id),
@@ -397,7 +405,17 @@ impl Recorder<'_> {
                     Node::Broker(id),
                     Judged::Truncated { partition, records, .. } | Judged::Lost { partition, records, .. },
                 ) if *partition == self.partition => {
-                    facts.extend(self.remove(step, *id, records));
+                    facts.extend(self.remove(step, *id, records, None));
+                }
+                (Node::Broker(id), Judged::Disk(partition, fact)) if *partition == self.partition => {
+                    facts.push(Fact::Disk {
+                        partition: self.name.clone(),
+                        broker: *id,
+                        event: fact.effect,
+                    });
+                    let kept = step.after.records(*id, *partition);
+                    let gone: Vec<Stored> = fact.records.iter().filter(|own| !kept.contains(own)).copied().collect();
+                    facts.extend(self.remove(step, *id, &gone, Some(fact.effect)));
                 }
                 _ => {}
             }
@@ -434,7 +452,13 @@ impl Recorder<'_> {
         (is_over && step.promises().is_empty()).then_some(Fact::Failed { record, error })
     }
 
-    fn remove(&mut self, step: ObservedStep<'_>, broker: BrokerId, records: &[Stored]) -> Vec<Fact> {
+    fn remove(
+        &mut self,
+        step: ObservedStep<'_>,
+        broker: BrokerId,
+        records: &[Stored],
+        effect: Option<DiskEffect>,
+    ) -> Vec<Fact> {
         let leader = step
             .after
             .replica(broker, self.partition)
@@ -442,12 +466,14 @@ impl Recorder<'_> {
         let cause = match (step.action, leader.zip(records.first())) {
             (Action::Power(..) | Action::PowerAll(_), _) => CopyLossCause::Power,
             (Action::Wipe(_), _) => CopyLossCause::Wipe,
+            (Action::Disk(_, DiskEvent::Directory(_, change)), _) => CopyLossCause::Directory(*change),
             (_, Some((leader, first))) => CopyLossCause::Divergence {
                 to: first.offset,
                 leader,
             },
             (_, None) => CopyLossCause::Otherwise,
         };
+        let cause = effect.map_or(cause, CopyLossCause::Files);
         let copy = LostCopy {
             broker,
             exclusion: None,

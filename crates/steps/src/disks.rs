@@ -4,7 +4,7 @@ use models::terms::disks::{DirectoryChange, FileFault, TextFault};
 use models::terms::faults::Fault;
 
 /// Whether a change of a directory has no effect on a running broker.
-pub(crate) fn needs_stopped_broker(change: DirectoryChange) -> bool {
+pub fn needs_stopped_broker(change: DirectoryChange) -> bool {
     use DirectoryChange::{Add, Drop, RemoveCheckpoint, RemoveMarker, Replace, Restore, SpoilCheckpoint};
     matches!(
         change,
@@ -13,7 +13,7 @@ pub(crate) fn needs_stopped_broker(change: DirectoryChange) -> bool {
 }
 
 /// Returns the budget that a fault of a replica's files belongs to.
-pub(crate) fn budget_of_file(fault: FileFault) -> &'static [Fault] {
+pub fn budget_of_file(fault: FileFault) -> &'static [Fault] {
     match fault {
         FileFault::Damage(..) => &[Fault::Damage],
         FileFault::Shorten(..) => &[Fault::Shorten],

@@ -3,6 +3,7 @@
 use std::cell::RefCell;
 use std::path::Path;
 
+use models::terms::faults::Fault;
 use sim_formats::build::names;
 use sim_formats::scenario::event::AdminCommand;
 use sim_formats::scenario::load;
@@ -161,6 +162,13 @@ impl Steps {
             _ => None,
         });
         commands.collect()
+    }
+
+    /// Returns the kinds of faults that the lines give to single files and log directories, and their rolls of segments.
+    pub fn disk_faults(&self) -> Vec<Fault> {
+        let faults = self.clauses.iter().filter_map(Clause::event).flat_map(Event::faults);
+        let is_of_disk = |fault: &Fault| Fault::OF_FILES.contains(fault) || *fault == Fault::Roll;
+        faults.copied().filter(is_of_disk).collect()
     }
 
     /// Returns the properties that a line expects to be violated.

@@ -21,7 +21,7 @@
 
 mod conditions;
 mod describe;
-mod disks;
+pub mod disks;
 mod events;
 pub mod export;
 mod file;

@@ -26,6 +26,8 @@ use crate::cluster::relay::{Admission, Reply};
 const ISR_CHECK_MS: u64 = LAG_MS / 2;
 /// The default of `replica.high.watermark.checkpoint.interval.ms`.
 const CHECKPOINT_MS: u64 = 5_000;
+const UNFORCED_FILES: &str =
+    "no plan is made for the disk faults of Kafka's classes; confirm the trace of the model, or a written plan";
 
 /// A follower and its leader.
 type Route = (BrokerId, BrokerId);
@@ -206,6 +208,7 @@ impl<'p> Planner<'p> {
             Action::Command(command) => self.acts.push(operator_act(self.config, command)?),
             Action::Kill(id) => self.acts.push(process(ProcessChange::Kill, *id)),
             Action::Wipe(id) => self.acts.push(process(ProcessChange::Wipe, *id)),
+            Action::Disk(..) | Action::Roll(..) => return Err(UNFORCED_FILES.to_owned()),
             Action::Pause(id) => self.acts.push(process(ProcessChange::Pause, *id)),
             Action::Resume(id) => self.acts.push(process(ProcessChange::Resume, *id)),
             Action::Stop(id) => self

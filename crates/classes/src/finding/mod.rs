@@ -7,6 +7,7 @@ use std::collections::BTreeSet;
 
 use checker::watch::Violation;
 use models::terms::Fault;
+use models::terms::disks::{Damage, DiskEvent, FileFault};
 use sim_diagnosis::known::{self, Known, KnownKind, Signature};
 use sim_diagnosis::mark::Mark;
 
@@ -47,7 +48,7 @@ impl Finding {
         self.known.map_or(self.violation.property, |known| &known.name)
     }
 
-    /// Returns the known defect whose fix alone cures the steps as they were found.
+    /// Returns the known defect whose fix alone cures the steps as they were found, or else their limit of Kafka.
     ///
     /// In a long run, a fix can also make a later step impossible by chance. So this is a guess, which only [`Finding::judge`] confirms.
     pub(crate) fn suspect(
@@ -58,6 +59,7 @@ impl Finding {
     ) -> Result<Option<&'static Known>, Error> {
         Ok(match self.cures(setup, harness, history)?[..] {
             [known] if known.kind == KnownKind::Defect => Some(known),
+            [] => self.limit(),
             _ => None,
         })
     }
@@ -102,14 +104,37 @@ impl Finding {
             }
         }
         let cures = self.cures(setup, harness, &outcome.history)?;
-        Ok(cures.first().copied())
+        Ok(cures.first().copied().or_else(|| self.limit()))
+    }
+
+    /// Returns the limit of Kafka that the violated property stands for.
+    fn limit(&self) -> Option<&'static Known> {
+        let raises_offset = |action: &Action| {
+            matches!(
+                action,
+                Action::Disk(_, DiskEvent::Replica(_, FileFault::Damage(_, Damage::Offset)))
+            )
+        };
+        let marks = BTreeSet::from_iter(self.actions.iter().any(raises_offset).then_some(Mark::RaisedOffset));
+        let fits = |own: &Signature| {
+            own.marks.is_subset(&marks) && own.properties.iter().any(|name| name == self.violation.property)
+        };
+        let mut limits = known::all().iter().filter(|known| known.kind == KnownKind::Limit);
+        limits.find(|known| known.signature.iter().any(fits))
     }
 
     /// Returns the defects that a run has reached, and with whose fix its steps violate nothing.
     fn cures(&self, setup: &Setup, harness: &mut Harness, history: &History) -> Result<Vec<&'static Known>, Error> {
         let is_suspect = |known: &&Known| history.defects.contains(&known.name) && !self.fixes.contains(&known.name);
         // Each run without ELR reports the loss of KIP-966, so the premise of that one is checked here.
-        let damages = [Fault::Power, Fault::PowerAll, Fault::Wipe].map(Cost::Fault);
+        let damages = [
+            Fault::Power,
+            Fault::PowerAll,
+            Fault::Wipe,
+            Fault::DirFail,
+            Fault::Restore,
+        ]
+        .map(Cost::Fault);
         let has_damage = damages.iter().any(|damage| history.spent.contains(damage));
         let needs_damage = |own: &Signature| own.marks.contains(&Mark::LossyMemberWithoutElr);
         let is_possible = |known: &&Known| has_damage || !known.signature.iter().any(needs_damage);

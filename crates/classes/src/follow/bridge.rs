@@ -38,6 +38,10 @@ pub enum Bridge {
     UncleanElection,
     /// A producer uses up the retries of a batch that the model's producer has ended.
     Retries,
+    /// The periodic task writes the recovery points after a roll, or as the first write into a failed or full directory.
+    RecoveryPoints,
+    /// A broker whose disk has had a fault loads its logs before it registers.
+    EarlyLoad,
 }
 
 impl Bridge {
@@ -60,6 +64,8 @@ impl Bridge {
             Self::Checkpoint => "checkpoint",
             Self::UncleanElection => "unclean-election",
             Self::Retries => "retries",
+            Self::RecoveryPoints => "recovery-points",
+            Self::EarlyLoad => "early-load",
         }
     }
 }

@@ -79,7 +79,9 @@ struct View {
     /// The ISR and the proposal of a leader, in ascending order.
     leadership: Option<(Brokers, Brokers)>,
     leader_epoch: LeaderEpoch,
+    /// The records with a valid checksum in its files, with the offsets and epochs that they have there.
     records: Vec<(Offset, RecordId, LeaderEpoch)>,
+    end: Offset,
     high_watermark: Offset,
     start: Offset,
     epochs: Vec<(LeaderEpoch, Offset)>,
@@ -164,6 +166,10 @@ fn replica(model: Model<'_>, kafka: &Cluster, id: BrokerId, partition: Partition
     let of_kafka = kafka
         .replica(id, partition)
         .map(|own| View::of_kafka(own, kafka, id, partition));
+    let [of_model, of_kafka] = [of_model, of_kafka].map(|view| match kafka.broker(id).disks.has_had_fault {
+        true => view.map(View::without_epochs_below_start),
+        false => view,
+    });
     if of_model == of_kafka {
         return Vec::new();
     }
@@ -197,6 +203,8 @@ fn texts(view: Option<&View>) -> BTreeMap<Aspect, String> {
         .records
         .iter()
         .map(|(offset, record, epoch)| format!("[{record}@{offset} {epoch}]"));
+    let after_last = view.records.last().map_or(view.start, |(offset, ..)| offset.plus(1));
+    let records = records.chain((view.end != after_last).then(|| format!("ends at {}", view.end)));
     let epochs = view.epochs.iter().map(|(epoch, start)| format!("{epoch}@{start}"));
     let role = if view.leadership.is_some() {
         "leader"
@@ -219,6 +227,20 @@ fn texts(view: Option<&View>) -> BTreeMap<Aspect, String> {
     texts
 }
 
+fn records_in_files(log: &Log) -> Vec<(Offset, RecordId, LeaderEpoch)> {
+    if !log.has_irregular_files() {
+        return log.records(log.start(), log.end()).collect();
+    }
+    let entries = log.files().into_iter().flat_map(|file| file.entries);
+    let batches = entries.filter(|entry| !entry.is_invalid()).map(|entry| entry.as_read());
+    let records = batches.flat_map(|batch| {
+        let each = batch.records.iter().enumerate();
+        each.map(|(at, record)| (batch.base.plus(at), *record, batch.epoch))
+            .collect::<Vec<_>>()
+    });
+    records.filter(|(offset, ..)| *offset >= log.start()).collect()
+}
+
 impl View {
     fn of_model(replica: &ModelReplica, log: &Log) -> Option<Self> {
         let leadership = match &replica.role {
@@ -232,7 +254,8 @@ impl View {
         Some(Self {
             leadership,
             leader_epoch: replica.leader_epoch,
-            records: log.records(log.start(), log.end()).collect(),
+            records: records_in_files(log),
+            end: log.end(),
             high_watermark: log.high_watermark(),
             start: log.start(),
             epochs: log.epochs().to_vec(),
@@ -253,9 +276,20 @@ impl View {
             records: records
                 .map(|stored| (stored.offset, stored.record, stored.epoch))
                 .collect(),
+            end: replica.end,
             high_watermark: replica.high_watermark,
             start: replica.start,
             epochs: replica.epochs.clone(),
         }
+    }
+
+    /// After a fault that raises the log start offset, Kafka keeps the epochs below it until a deletion. No response depends on them.
+    fn without_epochs_below_start(mut self) -> Self {
+        let begun = self.epochs.partition_point(|(_, begun)| *begun <= self.start);
+        if let Some(current) = begun.checked_sub(1) {
+            self.epochs[current].1 = self.start;
+            self.epochs.drain(..current);
+        }
+        self
     }
 }

@@ -1,138 +1,114 @@
-//! Follows a crash, with the model's choices of what the disk keeps.
+//! Follows the faults of files and log directories, and the rolls of segments.
+
+use std::cmp::Ordering;
 
 use models::state::log::Log;
-use models::state::replica::Role;
-use models::terms::{BrokerId, Partition};
+use models::terms::disks::{Cut, DirectoryChange, DirectoryIndex, DiskEvent, FileFault, IndexEntry, Position};
+use models::terms::{BrokerId, Partition, Timer as ModelTimer};
 
-use super::mapping::Mapping;
+use super::mapping::{FLUSH_TASK, Mapping};
 use super::model::Model;
 use super::{Bridge, Cause};
-use crate::action::{Action, Timer};
+use crate::action::{Action, Batches, Timer};
+use crate::cluster::{Cluster, Stage};
 
-/// The periodic tasks that write the high watermarks and the log start offsets. The model writes both at once.
-const CHECKPOINT_TASKS: [&str; 2] = ["highwatermark-checkpoint", "kafka-log-start-offset-checkpoint"];
+/// The periodic task that writes the recovery points into each log directory.
+const RECOVERY_POINT_TASK: &str = "kafka-recovery-point-checkpoint";
 
 impl Mapping<'_, '_> {
-    pub(super) fn kill(&mut self, id: BrokerId) {
-        self.write_checkpoints(id);
-        self.kafka.take(&Action::Kill(id));
-    }
-
-    pub(super) fn lose_power(&mut self, id: BrokerId) {
-        self.write_checkpoints(id);
-        let action = match self.common_loss(&[id]) {
-            Some(records) => Action::Power(id, records),
-            None => self.power_of_each_log(id),
-        };
-        self.kafka.take(&action);
-    }
-
-    pub(super) fn lose_all_power(&mut self) {
-        let brokers: Vec<BrokerId> = self.after.config().broker_ids().collect();
-        for id in &brokers {
-            self.write_checkpoints(*id);
-        }
-        let actions = match self.common_loss(&brokers) {
-            Some(records) => vec![Action::PowerAll(records)],
-            None => brokers.iter().map(|id| self.power_of_each_log(*id)).collect(),
-        };
-        for action in &actions {
-            self.kafka.take(action);
-        }
-    }
-
-    /// Notes the replicas whose checkpoints only one of the two changes at once. That shows when a later process loads them.
-    pub(super) fn note_stale_checkpoints(&mut self, id: BrokerId) {
-        if !self.before.life(id).is_up() || !self.after.life(id).is_up() {
-            return;
-        }
-        for partition in self.after.config().hosted(id) {
-            let Some((old, new)) = self.before.log(id, partition).zip(self.after.log(id, partition)) else {
-                continue;
-            };
-            let is_loaded = |model: Model<'_>| {
-                model
-                    .replica(id, partition)
-                    .is_some_and(|own| own.role != Role::Offline)
-            };
-            let is_loading = !is_loaded(self.before) && is_loaded(self.after);
-            if is_loaded(self.before) && !is_loaded(self.after) {
-                // Kafka: `LogManager.asyncDelete`.
-                let with_deletions =
-                    |other: &Partition| self.after.log(id, *other).is_some_and(|log| log.start().0 > 0);
-                let others = self.after.config().hosted(id).filter(with_deletions);
-                self.memory.stale_checkpoints.extend(others.map(|other| (id, other)));
+    pub(super) fn change_disk(&mut self, id: BrokerId, event: DiskEvent) {
+        let located = match event {
+            DiskEvent::Replica(partition, fault) => {
+                let logs = self.before.log(id, partition).zip(self.after.log(id, partition));
+                let changed = logs.filter(|(old, new)| old != new && new.deferred_faults() == old.deferred_faults());
+                let located = changed.and_then(|(old, _)| old.locate_fault(fault));
+                located.map(|fault| DiskEvent::Replica(partition, fault))
             }
-            if new.start() < old.start() || new.checkpoint() < old.checkpoint() {
-                self.memory.stale_checkpoints.insert((id, partition));
-            } else if is_loading && self.memory.stale_checkpoints.contains(&(id, partition)) {
-                self.memory.suspects.add(Cause::StaleCheckpoint, id, partition);
+            DiskEvent::Directory(..) => Some(event),
+        };
+        let Some(event) = located else { return };
+        self.kafka.take(&Action::Disk(id, event));
+        if self.kafka.cluster().broker(id).stage == Stage::Starting {
+            self.memory.suspects.add_for_broker(Cause::EarlyCheck, id);
+        }
+        // The model's broker notices an outage at once, and Kafka's with its next write.
+        if let DiskEvent::Directory(_, DirectoryChange::Fail | DirectoryChange::Fill) = event {
+            self.write_recovery_points(id);
+        }
+    }
+
+    /// Applies the faults that the model has kept for the end of a process, because the broker had the files open.
+    pub(super) fn apply_deferred_faults(&mut self, id: BrokerId) {
+        for partition in self.after.config().hosted(id).filter(|_| !self.after.life(id).is_up()) {
+            for fault in self.before.log(id, partition).map_or(&[][..], Log::deferred_faults) {
+                self.kafka
+                    .take(&Action::Disk(id, DiskEvent::Replica(partition, *fault)));
             }
         }
     }
 
-    /// Writes the checkpoint files if the model has chosen that they are up to date.
-    fn write_checkpoints(&mut self, id: BrokerId) {
-        let (written, outdated) = checkpoints(self.before, self.after, id);
-        if written.is_empty() {
-            return;
-        }
-        self.kafka.note(Bridge::Checkpoint);
-        self.memory.stale_checkpoints.retain(|(other, _)| *other != id);
-        for task in CHECKPOINT_TASKS {
-            self.kafka.take(&Action::Fire(id, Timer::Task(task.into())));
-        }
-        for partition in outdated {
-            self.memory.suspects.add(Cause::SharedCheckpoint, id, partition);
+    /// Follows an event that halts a broker, and gives this number of its directories an outage.
+    pub(super) fn halt_with(&mut self, id: BrokerId, change: DirectoryChange, directories: u8) {
+        self.kill(id);
+        for index in (0..directories).map(DirectoryIndex) {
+            self.kafka.take(&Action::Disk(id, DiskEvent::Directory(index, change)));
         }
     }
 
-    /// Returns a limit of lost records with which each log of these brokers loses what it does in the model.
-    fn common_loss(&self, brokers: &[BrokerId]) -> Option<u32> {
-        let config = self.after.config();
-        let logs = || {
-            brokers
-                .iter()
-                .flat_map(|id| config.hosted(*id).map(move |partition| (*id, partition)))
-        };
-        let most = logs().map(|(id, partition)| self.lost(id, partition)).max()?;
-        let fits = |(id, partition)| {
-            let is_empty = self.kafka.cluster().records(id, partition).is_empty();
-            is_empty || self.lost(id, partition) == most
-        };
-        logs().all(fits).then_some(most)
-    }
-
-    fn power_of_each_log(&self, id: BrokerId) -> Action {
-        let partitions = self.after.config().all_partitions();
-        Action::PowerLogs(id, partitions.map(|partition| self.lost(id, partition)).collect())
-    }
-
-    /// Returns the number of records that a log has lost in this step. A torn batch counts, because recovery removes it.
-    fn lost(&self, id: BrokerId, partition: Partition) -> u32 {
-        let records = |log: &Log| {
-            log.journal()
-                .readable()
-                .iter()
-                .map(|batch| batch.records.len())
-                .sum::<usize>()
-        };
+    pub(super) fn roll(&mut self, id: BrokerId, partition: Partition) {
         let logs = self.before.log(id, partition).zip(self.after.log(id, partition));
-        logs.map_or(0, |(old, new)| records(old).saturating_sub(records(new)) as u32)
+        let Some((_, log)) = logs.filter(|(old, new)| old.active_base() != new.active_base()) else {
+            return;
+        };
+        self.kafka.take(&Action::Roll(id, partition));
+        if log.recovery_base() == log.active_base() {
+            while self.kafka.take(&Action::Fire(id, Timer::Task(FLUSH_TASK.into()))) {}
+            self.write_recovery_points(id);
+        }
+    }
+
+    /// Lets Kafka check its files in a start that fails, which the model does before it registers.
+    pub(super) fn check_files_of_failing_start(&mut self, id: BrokerId) {
+        if self.after.life(id).timers.is_armed(ModelTimer::Halt) {
+            self.kafka
+                .bridge(Bridge::EarlyLoad, &Action::Metadata(id, Batches::All));
+        }
+    }
+
+    /// Lets Kafka check its files before the end of a process that has no metadata yet, if the model has done so at the start.
+    pub(super) fn check_files_before_end(&mut self, id: BrokerId) {
+        if self.before.life(id).directories.is_some() && self.kafka.cluster().broker(id).applied == 0 {
+            self.kafka
+                .bridge(Bridge::EarlyLoad, &Action::Metadata(id, Batches::All));
+        }
+    }
+
+    /// Returns the faults with which a log loses what a power loss has taken, if the model has kept its last segment behind a gap.
+    pub(super) fn faults_for_gap(&self, id: BrokerId, partition: Partition) -> Vec<DiskEvent> {
+        let Some((old, new)) = self.before.log(id, partition).zip(self.after.log(id, partition)) else {
+            return Vec::new();
+        };
+        let kept_end = |log: &Log| log.journal().readable().last().map_or(log.start(), |batch| batch.end());
+        let lost = old.batches().iter().filter(|batch| batch.base >= kept_end(new));
+        let cuts = lost
+            .rev()
+            .map(|batch| FileFault::Shorten(Position::At(batch.base), Cut::Before, IndexEntry::Within));
+        let has_gap = new.readable_end() > kept_end(new);
+        cuts.filter(|_| has_gap)
+            .map(|fault| DiskEvent::Replica(partition, fault))
+            .collect()
+    }
+
+    fn write_recovery_points(&mut self, id: BrokerId) {
+        let task = Action::Fire(id, Timer::Task(RECOVERY_POINT_TASK.into()));
+        self.kafka.bridge(Bridge::RecoveryPoints, &task);
     }
 }
 
-/// Returns the partitions whose checkpoints the model has brought up to date at the end of a broker, and those that it has left outdated.
-pub(super) fn checkpoints(before: Model<'_>, after: Model<'_>, id: BrokerId) -> (Vec<Partition>, Vec<Partition>) {
-    let is_due = |partition: &Partition| {
-        let is_loaded = before
-            .replica(id, *partition)
-            .is_some_and(|own| own.role != Role::Offline);
-        is_loaded && before.log(id, *partition).is_some_and(Log::checkpoint_is_due)
-    };
-    let is_written = |partition: &Partition| {
-        let logs = before.log(id, *partition).zip(after.log(id, *partition));
-        logs.is_some_and(|(old, new)| new.checkpoint() == old.high_watermark() && new.start() == old.start())
-    };
-    before.config().hosted(id).filter(is_due).partition(is_written)
+/// Compares the numbers of a broker's replicas that the two controllers know to be offline. It is greater if the model knows more.
+pub(super) fn offline_replicas(model: Model<'_>, kafka: &Cluster, id: BrokerId) -> Ordering {
+    let hosted = model.config().hosted(id);
+    let of_model = hosted.filter(|partition| model.metadata().is_in_offline_directory(*partition, id));
+    let of_kafka = kafka.offline.values().filter(|brokers| brokers.contains(&id));
+    of_model.count().cmp(&of_kafka.count())
 }

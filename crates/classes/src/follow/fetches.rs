@@ -10,7 +10,7 @@ use models::state::slots::Slot;
 use models::terms::{BrokerId, Lane, Node, Partition};
 use sim_core::{Arrival, Op};
 
-use super::known::has_other_follower_ends;
+use super::known::{has_other_follower_ends, lacks_offset};
 use super::mapping::{Mapping, ROUNDS_MAX};
 use super::model::Model;
 use super::{Bridge, Cause};
@@ -29,6 +29,10 @@ impl Mapping<'_, '_> {
         };
         let (follower, leader) = pair;
         self.memory.spares.remove(&(pair, fetch.partition));
+        let log = self.before.log(leader, fetch.partition);
+        if log.is_some_and(|log| lacks_offset(log, position.offset)) {
+            self.memory.suspects.add(Cause::OffsetInGap, leader, fetch.partition);
+        }
         match in_order.or_else(|| self.find_fetch(pair, position, CallStage::Late)) {
             Some(call) => {
                 self.note_shared_fetch(pair, call);

@@ -5,15 +5,17 @@
 
 use std::collections::BTreeSet;
 
+use models::state::log::Log;
 use models::state::replica::Role;
-use models::terms::{BrokerId, Partition};
+use models::terms::disks::{Damage, FileFault, Position};
+use models::terms::{BrokerId, Offset, Partition};
 
 use super::compare::{Aspect, Mismatch};
 use super::mapping::to_controller;
 use super::model::Model;
 use super::proposals::caught_up_outsiders;
 use crate::action::Api;
-use crate::cluster::Cluster;
+use crate::cluster::{Cluster, Stage};
 
 /// Paragraphs of three lines: a name, the cause, and whether it can hide a loss.
 const DESCRIPTIONS: &str = include_str!("known.txt");
@@ -66,6 +68,9 @@ causes! {
     SharedRequest "shared-request": PartitionState, Isr, Proposal, HighWatermark;
     SharedFetch "shared-fetch": Proposal, Records, HighWatermark, LogStart, EpochCache;
     SharedCheckpoint "shared-checkpoint": HighWatermark, LogStart, Records, EpochCache;
+    OffsetInGap "offset-in-gap": HighWatermark, Proposal, Isr, PartitionState;
+    ZeroedHeader "zeroed-header": Records, HighWatermark, EpochCache;
+    EarlyCheck "early-check": Role, Records, HighWatermark, LogStart, EpochCache, Registration, PartitionState;
 }
 
 impl Cause {
@@ -143,11 +148,12 @@ impl Suspect {
             (Cause::SharedCheckpoint, Some(partition)) => model
                 .replica(broker, partition)
                 .is_some_and(|own| own.role == Role::Offline),
+            (Cause::EarlyCheck, _) => kafka.broker(broker).stage == Stage::Starting,
             (Cause::SharedRequest, _) => kafka
                 .calls_of(to_controller(broker, Api::AlterPartition))
                 .next()
                 .is_some(),
-            (Cause::ImmediateFetch | Cause::ClosedSession, Some(partition)) => {
+            (Cause::ImmediateFetch | Cause::ClosedSession | Cause::OffsetInGap, Some(partition)) => {
                 has_other_follower_ends(model, kafka, broker, partition)
             }
             _ => false,
@@ -172,6 +178,12 @@ pub(super) fn has_other_follower_ends(
         })
 }
 
+/// Returns true if no batch in the files has this offset, although the log ends later.
+pub(super) fn lacks_offset(log: &Log, offset: Offset) -> bool {
+    let is_missing = log.batch_covering(offset).is_none() || log.damage_at(offset) == Some(Damage::Offset);
+    (log.start()..log.end()).contains(&offset) && is_missing
+}
+
 /// Returns the cause that the two states of a replica show by themselves.
 fn suspect_in_state(mismatch: &Mismatch, model: Model<'_>, kafka: &Cluster) -> Option<Suspect> {
     let (broker, partition) = mismatch.broker.zip(mismatch.partition)?;
@@ -179,12 +191,23 @@ fn suspect_in_state(mismatch: &Mismatch, model: Model<'_>, kafka: &Cluster) -> O
     let mut outsiders = replica.leadership.iter().flat_map(caught_up_outsiders);
     let awaits_follower =
         replica.high_watermark < log.high_watermark() && outsiders.any(|own| own.end <= Some(replica.high_watermark));
-    let suspect = Suspect {
-        cause: Cause::AwaitedFollower,
+    let passed = log.high_watermark()..replica.high_watermark;
+    let passes_gap = !passed.is_empty() && lacks_offset(log, passed.start);
+    let cannot_append = log.damage_at(log.active_base()) == Some(Damage::Header) && replica.end < log.end();
+    let last_fault = kafka.broker(broker).disks.last_fault;
+    let is_zeroed = |offset| last_fault == Some(FileFault::Damage(Position::At(offset), Damage::Header));
+    let cannot_truncate = replica.end > log.end() && is_zeroed(log.end());
+    let causes = [
+        (awaits_follower, Cause::AwaitedFollower),
+        (passes_gap, Cause::OffsetInGap),
+        (cannot_append || cannot_truncate, Cause::ZeroedHeader),
+    ];
+    let (_, cause) = causes.into_iter().find(|(is_shown, _)| *is_shown)?;
+    Some(Suspect {
+        cause,
         broker,
         partition: Some(partition),
-    };
-    awaits_follower.then_some(suspect)
+    })
 }
 
 /// Returns a suspect for each broker if the model has elected a last known leader that is no replica. Kafka then drops the whole request.

@@ -9,6 +9,7 @@ use models::state::replica::{FetchState, Role};
 use models::terms::{BrokerEpoch, BrokerId, Lane, Node};
 use sim_core::Arrival;
 
+use super::disks::offline_replicas;
 use super::mapping::{Mapping, ROUNDS_MAX, to_controller};
 use super::{Bridge, Cause};
 use crate::action::{Action, Api, Batches, Timer};
@@ -69,6 +70,21 @@ impl Mapping<'_, '_> {
             self.end_controlled_shutdown(id);
         }
         self.note_kept_shutdown(id);
+    }
+
+    /// Kafka names a failed directory in a heartbeat. The model has a message of its own, which also follows each registration.
+    pub(super) fn report_failed_directories(&mut self, id: BrokerId) {
+        let wish = match self.after.registration(id).state {
+            BrokerState::ShuttingDown => RequestedState::ShutDown,
+            BrokerState::Unfenced => RequestedState::Serve,
+            BrokerState::Fenced | BrokerState::Controlling => return,
+        };
+        // The heartbeat in flight can be from before the failure.
+        for _ in 0..2 {
+            if offline_replicas(self.after, self.kafka.cluster(), id).is_gt() {
+                self.exchange_heartbeat(id, wish);
+            }
+        }
     }
 
     /// Notes a heartbeat that unfences a broker whose registration has been in a controlled shutdown.

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use models::Kafka;
 use models::message::{Command, Msg, Standing};
 use models::state::slots::Slot;
+use models::terms::disks::{DirectoryChange, LogCommand};
 use models::terms::{BrokerEpoch, BrokerId, Event, Lane, Node, Partition, RecordId, Timer, TopicIndex, TopicSettings};
 use sim_core::{Action as ModelAction, Arrival, Op};
 
@@ -16,8 +17,8 @@ use super::model::Model;
 use crate::action::{self, Action, Api, ControllerTask, Link};
 use crate::cluster::PendingId;
 
-/// The task that forces a closed segment to disk. The model has no segments, so a power loss can still take their records.
-const FLUSH_TASK: &str = "flush-log";
+/// The task that forces a closed segment to disk. The model's roll decides whether it runs.
+pub(super) const FLUSH_TASK: &str = "flush-log";
 /// No bridge needs more rounds. The limit ends one that Kafka's classes cannot take.
 pub(super) const ROUNDS_MAX: usize = 12;
 
@@ -90,6 +91,7 @@ impl Mapping<'_, '_> {
         self.flush_dropped_proposals();
         self.repeat_fetches_for_expansions();
         for id in self.after.config().broker_ids() {
+            self.apply_deferred_faults(id);
             self.catch_up_lifecycle(id);
             self.note_metadata(id);
             self.note_stale_checkpoints(id);
@@ -102,6 +104,7 @@ impl Mapping<'_, '_> {
             ((Node::Broker(id), _), Msg::Heartbeat(_, wish)) => self.heartbeat(id, *wish, arrival),
             ((_, Node::Broker(id)), Msg::HeartbeatAnswer(_, Standing::ShutDownNow)) => self.exit(id),
             ((_, Node::Broker(id)), Msg::Snapshot(_) | Msg::Metadata(_)) => self.apply_metadata(id, 1),
+            ((Node::Broker(id), _), Msg::OnlineDirectories(..)) => self.report_failed_directories(id),
             ((Node::Broker(id), _), Msg::AlterPartition(proposal)) => self.deliver_proposal(id, proposal, arrival),
             ((_, Node::Broker(id)), Msg::Altered(response)) => self.deliver_decision(id, response),
             ((Node::Broker(id), _), Msg::AssignDirectory { partition, .. }) => {
@@ -127,6 +130,7 @@ impl Mapping<'_, '_> {
                 self.kafka.take(&Action::SessionEnds(id));
             }
             (Node::Broker(leader), Timer::Lag(partition, follower)) => self.lag(leader, partition, follower),
+            (Node::Broker(id), Timer::Halt) => self.kill(id),
             _ => {}
         }
     }
@@ -139,6 +143,7 @@ impl Mapping<'_, '_> {
             {
                 self.kafka.take(&Action::DeleteAt(id, *partition, *below));
             }
+            (Node::Broker(id), Command::Log(partition, LogCommand::Roll(_))) => self.roll(id, *partition),
             (_, Command::AlterTopic(topic, settings)) => self.alter_topic(command, *topic, *settings),
             _ => {
                 self.kafka.take(&Action::Command(command.clone()));
@@ -166,7 +171,11 @@ impl Mapping<'_, '_> {
         match *event {
             Event::Start(id) => {
                 self.kafka.take(&Action::Start(id));
+                self.check_files_of_failing_start(id);
             }
+            Event::Disk(id, event) => self.change_disk(id, event),
+            Event::FailDisk(id) => self.halt_with(id, DirectoryChange::Fail, 1),
+            Event::FillDisk(id) => self.halt_with(id, DirectoryChange::Fill, self.after.config().disks.directories),
             Event::Wipe(id) => {
                 self.kafka.take(&Action::Wipe(id));
             }

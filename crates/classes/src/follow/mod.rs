@@ -8,7 +8,7 @@
 //! |---|---|
 //! | `model`, `driver` | reads the model's world; takes the steps of Kafka's classes |
 //! | `mapping` | dispatches one step of the model |
-//! | `lifecycle`, `disks`, `fetches`, `proposals`, `clients` | the actions for each kind of step |
+//! | `lifecycle`, `crashes`, `disks`, `fetches`, `proposals`, `clients` | the actions for each kind of step |
 //! | `sharing` | the order of steps for partitions that share a request or a file in Kafka |
 //! | `compare` | the values that must be equal |
 //! | `bridge`, `known` | the additional steps, and the causes of known differences |
@@ -17,6 +17,7 @@
 mod bridge;
 mod clients;
 mod compare;
+mod crashes;
 mod disks;
 mod driver;
 mod fetches;

@@ -163,7 +163,8 @@ impl Mapping<'_, '_> {
     /// The model's broker reports a directory with all new metadata, and Kafka's does so once. So only the first report counts.
     pub(super) fn deliver_directory(&mut self, id: BrokerId, partition: Partition, arrival: Arrival) {
         let (before, after) = (self.before.metadata(), self.after.metadata());
-        if before.is_placed(partition, id) || !after.is_placed(partition, id) {
+        let is_placed_anew = !before.is_placed(partition, id) && after.is_placed(partition, id);
+        if !is_placed_anew && before.directory_of(partition, id) == after.directory_of(partition, id) {
             return;
         }
         // The request for the previous partition has had this directory, too.

@@ -5,12 +5,13 @@
 
 use models::Kafka;
 use models::message::Msg;
-use models::metadata::Record;
+use models::metadata::{DirectoryRecord, Record};
 use models::state::slots::Slot;
-use models::terms::{BrokerId, Event, Lane, Node, Partition};
+use models::terms::{BrokerId, Event, Lane, Node, Partition, Timer};
 use sim_core::{Action, Chooser, Recorded};
 
-use super::disks::checkpoints;
+use super::crashes::checkpoints;
+use super::disks::offline_replicas;
 use super::driver::Driver;
 use super::mapping::{Memory, to_controller};
 use super::model::Model;
@@ -53,8 +54,12 @@ pub(super) fn mixes_checkpoints(before: Model<'_>, after: Model<'_>) -> bool {
     })
 }
 
-/// Returns the step that must come before a proposal, because Kafka's leader has a request for another partition in flight.
+/// Returns the step that must come before a proposal, because Kafka's leader has a request for another partition in flight. Or
+/// the one before a stop, because Kafka's next heartbeat would name a failed directory, and also ask for the shutdown.
 pub(super) fn step_before(action: &Action<Kafka>, model: Model<'_>, kafka: &Driver<'_>) -> Option<Action<Kafka>> {
+    if let Action::Environment(Event::Stop(id)) = *action {
+        return next_up_to_failure(model, id);
+    }
     let (Action::Deliver(Slot::Queue(from, to, lane)) | Action::Environment(Event::Late(from, to, lane))) = *action
     else {
         return None;
@@ -74,6 +79,17 @@ pub(super) fn step_before(action: &Action<Kafka>, model: Model<'_>, kafka: &Driv
 /// Returns the step that Kafka's classes have taken together with the last one: one request has the directories of all partitions
 /// of a broker, and one batch of metadata has their changes.
 pub(super) fn step_after(model: Model<'_>, kafka: &Driver<'_>, memory: &mut Memory) -> Option<Action<Kafka>> {
+    // Kafka's process ends in the step in which it loses its last directory.
+    let is_halting = |id: &BrokerId| model.life(*id).timers.is_armed(Timer::Halt);
+    if let Some(id) = model.config().broker_ids().find(is_halting) {
+        return Some(Action::Fire(Node::Broker(id), Timer::Halt));
+    }
+    // An earlier heartbeat of Kafka has already named a failed directory.
+    let mut brokers = model.config().broker_ids();
+    let reported = brokers.find(|id| offline_replicas(model, kafka.cluster(), *id).is_lt());
+    if let Some(delivery) = reported.and_then(|id| next_up_to_failure(model, id)) {
+        return Some(delivery);
+    }
     let report = memory.reporting.and_then(|id| {
         let mut partitions = model.config().hosted(id);
         let unreported = partitions.find(|partition| !model.metadata().is_placed(*partition, id))?;
@@ -87,7 +103,12 @@ pub(super) fn step_after(model: Model<'_>, kafka: &Driver<'_>, memory: &mut Memo
         let next = model
             .messages(Node::Controller, Node::Broker(*id), Lane::Metadata)
             .first();
-        let is_placement = |record: &Record| matches!(record, Record::Placed(..));
+        let is_placement = |record: &Record| {
+            matches!(
+                record,
+                Record::Placed(..) | Record::Directory(_, DirectoryRecord::Assigned(..))
+            )
+        };
         let end = memory.metadata.get(id).and_then(|ends| ends.front());
         matches!(next, Some(Msg::Metadata(records)) if records.iter().any(is_placement))
             && end.is_some_and(|end| *end <= kafka.cluster().broker(*id).applied)
@@ -112,4 +133,13 @@ fn next_on_connection(model: Model<'_>, id: BrokerId, partition: Partition) -> O
         (true, false) => Some(Action::Deliver(Slot::Queue(broker, Node::Controller, lane))),
         (true, true) => None,
     }
+}
+
+/// Returns the next delivery from a broker to the controller, if the news of an offline directory is among those in flight.
+fn next_up_to_failure(model: Model<'_>, id: BrokerId) -> Option<Action<Kafka>> {
+    let known = &model.metadata().directories(id)?.online;
+    let is_news = |message: &Msg| matches!(message, Msg::OnlineDirectories(_, online) if online.len() < known.len());
+    let in_flight = model.messages(Node::Broker(id), Node::Controller, Lane::Control);
+    let delivery = Action::Deliver(Slot::Queue(Node::Broker(id), Node::Controller, Lane::Control));
+    in_flight.iter().any(is_news).then_some(delivery)
 }

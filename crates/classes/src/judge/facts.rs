@@ -26,8 +26,8 @@ pub(crate) struct Changes {
 }
 
 pub(super) struct Before {
-    replica: Option<Replica>,
-    records: Vec<Stored>,
+    pub(super) replica: Option<Replica>,
+    pub(super) records: Vec<Stored>,
     was_serving: bool,
 }
 
@@ -73,8 +73,10 @@ impl<'f> Facts<'f> {
                 let fact = self.decision(cluster, *partition, state);
                 self.all.push((Node::Controller, fact));
             }
-            Event::Registration(..) | Event::Settings(..) => self.changes.has_metadata = true,
-            Event::Records(id, partition, _) | Event::Replica(id, partition, _) => self.keep(cluster, *id, *partition),
+            Event::Registration(..) | Event::Settings(..) | Event::KnownOffline(..) => self.changes.has_metadata = true,
+            Event::Records(id, partition, _)
+            | Event::Replica(id, partition, _)
+            | Event::ReplicaOffline(id, partition) => self.keep(cluster, *id, *partition),
             Event::Process { broker, stage, .. } if *stage != cluster.broker(*broker).stage => {
                 let partitions = cluster.broker(*broker).replicas.keys();
                 partitions.for_each(|partition| self.keep(cluster, *broker, *partition));
@@ -126,10 +128,17 @@ impl<'f> Facts<'f> {
                 is_serving: cluster.broker(id).is_serving(),
             };
             let newest = image_epoch(id, partition);
+            let removal = match self.action {
+                Action::Disk(_, event) => change.hit_by(*event, cluster, ledger),
+                Action::Power(..) | Action::PowerLogs(..) | Action::PowerAll(_) | Action::Wipe(_) => {
+                    Some(change.lost())
+                }
+                _ => change.reaction_to_disks(cluster).or_else(|| change.removal()),
+            };
             let facts = [
-                self.removal(&change),
+                removal,
                 change.led(),
-                change.committed(ledger),
+                change.committed(cluster, ledger),
                 self.purged(&change),
                 change
                     .took_late(newest)
@@ -270,40 +279,6 @@ impl<'f> Facts<'f> {
         self.all.extend(facts.map(|fact| (Node::Controller, fact)));
     }
 
-    /// Returns the fact for the records that a replica no longer has.
-    fn removal(&self, change: &ReplicaChange<'_>) -> Option<Fact> {
-        let partition = change.partition;
-        let removed = change
-            .before
-            .records
-            .iter()
-            .filter(|stored| !change.records.contains(stored));
-        if matches!(
-            self.action,
-            Action::Power(..) | Action::PowerLogs(..) | Action::PowerAll(_) | Action::Wipe(_)
-        ) {
-            let records: sim_core::SmallVec<[Stored; 1]> = removed.copied().collect();
-            let end = change.records.last().map_or(Offset::ZERO, |last| last.offset.plus(1));
-            return Some(Fact::Lost {
-                partition,
-                from: records.first().map_or(end, |first| first.offset),
-                records,
-            });
-        }
-        let before = change.before.replica.as_ref()?;
-        let Some(now) = change.now else {
-            return Some(Fact::Dropped(partition));
-        };
-        // The records below the log start went with their segments.
-        let records: sim_core::SmallVec<[Stored; 1]> = removed.filter(|own| own.offset >= now.start).copied().collect();
-        Some(Fact::Truncated {
-            partition,
-            to: records.first()?.offset,
-            covered: before.high_watermark,
-            records,
-        })
-    }
-
     /// Only an operator and retention may raise a log start by themselves. Followers adopt it from their leader.
     fn purged(&self, change: &ReplicaChange<'_>) -> Option<Fact> {
         let is_allowed = match self.action {
@@ -321,16 +296,48 @@ impl<'f> Facts<'f> {
 }
 
 /// One replica before and after a step.
-struct ReplicaChange<'c> {
-    id: BrokerId,
-    partition: Partition,
-    before: &'c Before,
-    now: Option<&'c Replica>,
-    records: &'c [Stored],
+pub(super) struct ReplicaChange<'c> {
+    pub(super) id: BrokerId,
+    pub(super) partition: Partition,
+    pub(super) before: &'c Before,
+    pub(super) now: Option<&'c Replica>,
+    pub(super) records: &'c [Stored],
     is_serving: bool,
 }
 
 impl ReplicaChange<'_> {
+    fn removed(&self) -> impl Iterator<Item = Stored> {
+        let earlier = self.before.records.iter().copied();
+        earlier.filter(|stored| !self.records.contains(stored))
+    }
+
+    /// Returns the fact for a power loss or a wiped disk.
+    fn lost(&self) -> Fact {
+        let records: sim_core::SmallVec<[Stored; 1]> = self.removed().collect();
+        let end = self.records.last().map_or(Offset::ZERO, |last| last.offset.plus(1));
+        Fact::Lost {
+            partition: self.partition,
+            from: records.first().map_or(end, |first| first.offset),
+            records,
+        }
+    }
+
+    /// Returns the fact for the records that a running broker has removed.
+    fn removal(&self) -> Option<Fact> {
+        let before = self.before.replica.as_ref()?;
+        let Some(now) = self.now else {
+            return Some(Fact::Dropped(self.partition));
+        };
+        // The records below the log start went with their segments.
+        let records: sim_core::SmallVec<[Stored; 1]> = self.removed().filter(|own| own.offset >= now.start).collect();
+        Some(Fact::Truncated {
+            partition: self.partition,
+            to: records.first()?.offset,
+            covered: before.high_watermark,
+            records,
+        })
+    }
+
     fn led(&self) -> Option<Fact> {
         let now = self
             .now
@@ -344,7 +351,7 @@ impl ReplicaChange<'_> {
         })
     }
 
-    fn committed(&self, ledger: &Ledger) -> Option<Fact> {
+    fn committed(&self, cluster: &Cluster, ledger: &Ledger) -> Option<Fact> {
         let now = self.now?;
         let leadership = now.leadership.as_ref()?;
         let committed = &ledger.promises(self.partition).committed;
@@ -358,9 +365,9 @@ impl ReplicaChange<'_> {
             Some(before) => before.high_watermark.min(known_end),
             None => known_end,
         };
-        let records = self.records.iter().copied();
+        let records = self.records_as_written(cluster).into_iter();
         let records: sim_core::SmallVec<[Stored; 1]> = records
-            .filter(|stored| (from.max(now.start)..now.high_watermark).contains(&stored.offset))
+            .filter(|stored| (from.max(now.start)..now.high_watermark.min(now.end)).contains(&stored.offset))
             .collect();
         (!records.is_empty()).then(|| Fact::Committed {
             partition: self.partition,

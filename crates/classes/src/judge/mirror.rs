@@ -1,9 +1,12 @@
 //! Writes the state of Kafka's classes into the slots that properties read.
 
+use std::ops::Range;
+
 use models::World;
 use models::broker::{Life, Stage as LifeStage};
 use models::client::{Sending, Work};
-use models::metadata::{Record, Recovery, Registration};
+use models::fact::Stored;
+use models::metadata::{DirectoryRecord, Record, Recovery, Registration};
 use models::replication::{Following, Leading, Replica, Role};
 use models::state::log::{Batch, Log};
 use models::state::replica::Peer;
@@ -46,8 +49,9 @@ pub(super) fn complete(world: &mut World<'_>, cluster: &Cluster, clients: &[Clie
         for partition in cluster.partitions.keys() {
             if world.has(Slot::Replica(*id, *partition)) {
                 let replica = broker.replicas.get(partition).filter(|_| broker.is_serving());
-                let value = Value::Replica(replica.map(role).unwrap_or_default());
-                world.set(world.index(Slot::Replica(*id, *partition)), value);
+                let mut mirrored = replica.map(role).unwrap_or_default();
+                mirrored.has_failed_log = broker.offline.contains(partition);
+                world.set(world.index(Slot::Replica(*id, *partition)), Value::Replica(mirrored));
             }
         }
     }
@@ -92,6 +96,20 @@ fn update_controller(world: &mut World<'_>, cluster: &Cluster) {
             .apply(&Record::Topic(topic, cluster.settings[partition]));
         controller.cluster.apply(&Record::Partition(*partition, state.clone()));
     }
+    // The properties only ask whether the directory of a replica is online, so two ids are enough.
+    let (online, offline) = (Directory(0), Directory(1));
+    for (partition, brokers) in &cluster.offline {
+        for id in &cluster.partitions[partition].replicas {
+            let directory = if brokers.contains(id) { offline } else { online };
+            let records = [
+                DirectoryRecord::Online([online].into_iter().collect()),
+                DirectoryRecord::Assigned(*partition, directory),
+            ];
+            for record in records {
+                controller.cluster.apply(&Record::Directory(*id, record));
+            }
+        }
+    }
     world.set(place, Value::Controller(controller));
 }
 
@@ -103,20 +121,33 @@ fn log(cluster: &Cluster, (id, partition): (BrokerId, Partition), before: &Log) 
         None if records.is_empty() => (Offset::ZERO, Offset::ZERO),
         None => (before.start(), before.high_watermark()),
     };
-    let mut readable = records.iter().filter(|stored| stored.offset >= start).peekable();
+    let end = cluster.replica(id, partition).map(|replica| replica.end);
     let mut log = Log::default();
-    log.begin_at(readable.peek().map_or(start, |first| first.offset));
-    // The model's log has no gaps, so the records behind one count as missing.
-    while let Some(stored) = readable.next_if(|stored| stored.offset == log.end()) {
-        log.append(Batch::new(
-            stored.offset,
-            stored.epoch,
-            [stored.record].into_iter().collect(),
-            None,
-        ));
+    log.begin_at(start);
+    for stored in counted(records, start..end.unwrap_or(Offset(u32::MAX))) {
+        log.append(batch_of(stored));
+    }
+    // The log can end behind a gap or a damaged batch. Only a truncation gives the model's log such an end.
+    if let Some((offset, last)) = end.filter(|end| *end > log.end()).zip(records.last()) {
+        log.append(batch_of(Stored { offset, ..*last }));
+        log.truncate(offset);
     }
     log.set_high_watermark(high_watermark);
     log
+}
+
+/// Returns the records of these offsets, in rising order. Behind a damaged offset or a failed append, the later batches count.
+fn counted(records: &[Stored], offsets: Range<Offset>) -> Vec<Stored> {
+    let mut counted: Vec<Stored> = Vec::new();
+    for stored in records.iter().filter(|stored| offsets.contains(&stored.offset)) {
+        counted.truncate(counted.partition_point(|earlier| earlier.offset < stored.offset));
+        counted.push(*stored);
+    }
+    counted
+}
+
+fn batch_of(stored: Stored) -> Batch {
+    Batch::new(stored.offset, stored.epoch, [stored.record].into_iter().collect(), None)
 }
 
 fn life(broker: &Broker) -> Life {
@@ -129,7 +160,7 @@ fn life(broker: &Broker) -> Life {
             Stage::Stopping => LifeStage::Stopping,
         },
         epoch: BrokerEpoch(broker.life),
-        gave_up: !broker.is_up() && broker.ending == Some(Ending::Halted),
+        gave_up: !broker.is_up() && broker.ending == Some(Ending::Halted) && !broker.disks.explains_halt(),
         ..Life::default()
     }
 }

@@ -1,6 +1,7 @@
 //! Shows a run of Kafka's classes to the properties that judge the model. It copies Kafka's state into the slots of a world, and
 //! derives the facts of the ledger from its changes. No handler of the model runs.
 
+mod disks;
 mod facts;
 mod mirror;
 

@@ -1,6 +1,7 @@
 //! How often a walk takes each fault, and how often it holds each delivery back.
 
 use models::message::Command;
+use models::terms::disks::DiskEvent;
 use models::terms::{BrokerId, Node};
 
 use crate::action::{Action, Api, Link};
@@ -16,7 +17,7 @@ const FOCUS: u32 = 6;
 /// Returns the weight of one step that spends a fault.
 pub(super) fn of_fault(cluster: &Cluster, fault: &Action, postponed: Option<&Action>) -> u32 {
     let is_focused = match (fault, postponed) {
-        (Action::Power(id, _) | Action::Wipe(id), Some(Action::Start(own))) => id == own,
+        (Action::Power(id, _) | Action::Wipe(id) | Action::Disk(id, _), Some(Action::Start(own))) => id == own,
         (Action::Late(link), Some(Action::Request(own))) => link == own,
         (Action::Power(id, _), Some(Action::Request(link) | Action::LateRequest(link))) => {
             cluster.calls_of(*link).any(|(_, call)| vouches_for(cluster, call, *id))
@@ -46,7 +47,10 @@ fn by_target(cluster: &Cluster, fault: &Action) -> u32 {
         Action::Kill(id) | Action::Power(id, _) | Action::Stop(id) | Action::Stall(id, _) => by_role(id, 3),
         Action::Late(link) => 12 + 3 * of_link(*link),
         Action::Reset(link) => of_link(*link),
-        Action::PowerAll(_) => 4,
+        Action::PowerAll(_) | Action::Roll(..) => 4,
+        // A replica has a dozen faults of each kind, and most need a stopped broker.
+        Action::Disk(id, DiskEvent::Replica(..)) if cluster.broker(*id).is_up() => 1,
+        Action::Disk(id, _) => by_role(id, 3),
         // Holding a connection back does nearly the same as a pause or a cut.
         _ => 1,
     }

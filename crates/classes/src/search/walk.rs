@@ -139,6 +139,7 @@ impl<'w> Walk<'w> {
             .partition(|action| self.held.contains(action));
         waiting.retain(|action| self.postponed.as_ref() != Some(action));
         let (sends, mut recoveries) = (run.sends(), run.recoveries());
+        recoveries.extend(run.disk_replacements());
         recoveries.retain(|action| self.postponed.as_ref() != Some(action));
         let weight = |actions: &[Action], weight: u32| if actions.is_empty() { 0 } else { weight };
         let moves = [

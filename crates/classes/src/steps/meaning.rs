@@ -1,16 +1,18 @@
 //! Finds the actions that a clause can mean. A line that names each node and request means exactly one.
 
 use models::config::Config;
+use models::terms::disks::{DirectoryChange, DirectoryIndex, DiskEvent};
 use models::terms::{BrokerId, Node, Partition};
 use sim_formats::build::{ClusterSetup, commands};
 use sim_steps::Steps;
 use sim_steps::pattern::{
-    self, ClassesEvent, Clause, Condition, Damage, Event, Happening, MessagePattern, Pattern, Who,
+    self, ClassesEvent, Clause, Condition, Damage, Event, Happening, MessagePattern, Pattern, TierStep, Who,
 };
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 
 use crate::action::{Action, Api, Batches, ControllerTask, Link, Timer};
 use crate::cluster::Cluster;
+use crate::disks::is_supported;
 use crate::sentence::{api_of, task_name};
 use crate::setup::Setup;
 
@@ -189,6 +191,9 @@ impl<'n> Names<'n> {
                     None => vec![Action::PowerAll(records)],
                 })
             }
+            Event::File(who, fault) => self.of_disks(who, DiskEvent::Replica(self.partition(), *fault)),
+            Event::Directory(who, index, change) => self.of_disks(who, DiskEvent::Directory(*index, *change)),
+            Event::Tier(who, TierStep::Rolls) => Some(self.each(who, |id| Action::Roll(id, self.partition()))),
             Event::Cut { from, to, is_one_way } => {
                 between(from, to, if *is_one_way { Action::CutOneWay } else { Action::Cut })
             }
@@ -220,13 +225,20 @@ impl<'n> Names<'n> {
         }
     }
 
+    fn of_disks(self, who: &Who, event: DiskEvent) -> Option<Vec<Action>> {
+        is_supported(event).then(|| self.each(who, |id| Action::Disk(id, event)))
+    }
+
     fn of_process(self, who: &Who, happening: Happening) -> Option<Vec<Action>> {
+        let of_first_directory = |change| DiskEvent::Directory(DirectoryIndex(0), change);
         let action = match happening {
             _ if !matches!(who, Who::Broker(_) | Who::Leader) => return None,
             Happening::Start => Action::Start,
             Happening::Stop => Action::Stop,
             Happening::Kill => Action::Kill,
             Happening::Wipe => Action::Wipe,
+            Happening::FailDisk => return self.of_disks(who, of_first_directory(DirectoryChange::Fail)),
+            Happening::FillDisk => return self.of_disks(who, of_first_directory(DirectoryChange::Fill)),
             Happening::Pause => Action::Pause,
             Happening::Resume => Action::Resume,
             _ => return None,

@@ -156,6 +156,7 @@ fn fault(step: ObservedStep<'_>) -> Option<String> {
         }
         Action::SessionEnds(_) | Action::Command(_) | Action::Fire(_, Timer::Exit) => Some(step.line()),
         Action::Kill(_) | Action::Wipe(_) | Action::Stop(_) | Action::Start(_) => Some(step.line()),
+        Action::Disk(..) | Action::Roll(..) => Some(step.line()),
         Action::Pause(_) | Action::Resume(_) | Action::Cut(..) | Action::CutOneWay(..) | Action::Heal(..) => {
             Some(step.line())
         }

@@ -31,6 +31,14 @@ pub struct Played {
 pub fn scenario_of(steps: &Steps, scenario: &Scenario) -> Scenario {
     let mut scenario = scenario.clone();
     scenario.faults.admin.extend(steps.commands());
+    // The budget decides whether the JVM reports segments, and whether the properties of disks apply.
+    for fault in steps.disk_faults() {
+        scenario
+            .faults
+            .number_mut(fault)
+            .into_iter()
+            .for_each(|number| *number = 1.max(*number));
+    }
     let expected = steps.properties();
     scenario.omit.retain(|omission| !expected.contains(&omission.property));
     // Kafka does not promise each property, and the others are checked only if the scenario names them.

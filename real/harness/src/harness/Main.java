@@ -33,7 +33,7 @@ public final class Main {
                 }
             }
             program.close();
-        } catch (LinkageError | RuntimeException e) {
+        } catch (LinkageError | Exception e) {
             System.err.println(reason(e));
             e.printStackTrace();
             System.exit(1);

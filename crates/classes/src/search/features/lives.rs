@@ -1,6 +1,7 @@
 //! The features of what has happened to a broker. A safeguard that works leaves no mark in the state, so only the steps can show it.
 
 use models::terms::BrokerId;
+use models::terms::disks::DiskEvent;
 
 use super::{Subject, View};
 use crate::action::{Action, Timer};
@@ -12,6 +13,7 @@ enum Happening<'h> {
     Power,
     Wipe,
     Exit,
+    Disk(DiskEvent),
     Task(&'h str),
 }
 
@@ -31,6 +33,8 @@ impl View<'_> {
         let dangers = [has_records && self.is_electable(id), faults.1.is_some() || place.1];
         self.add_risk(Subject::Life, relation, &dangers, ending.clone());
 
+        self.of_disks(id, steps);
+
         // What a task has written may be outdated when the process ends.
         let records = self.cluster.records(id, self.partition);
         let epochs = records
@@ -42,6 +46,27 @@ impl View<'_> {
         let relation = ("disk", task, is_after_task, broker.is_up(), epochs, is_trimmed);
         self.add_risk(Subject::Life, relation, &[epochs.is_some() && !is_after_task], ending);
     }
+
+    /// A fault of a disk does its harm only when the replica leads, or when another one fetches from it.
+    fn of_disks(&mut self, id: BrokerId, steps: &[Action]) {
+        let last_event = steps.iter().rev().find_map(|step| match happening(step, id)? {
+            Happening::Disk(event) => Some(event),
+            _ => None,
+        });
+        let Some(event) = last_event else { return };
+        let records = |id| self.cluster.records(id, self.partition).len();
+        let longest = self.state.replicas.iter().map(|other| records(*other)).max();
+        let (lacks_records, leads) = (Some(records(id)) < longest, self.state.leader == Some(id));
+        let segments = self.cluster.broker(id).disks.segments.get(&self.partition);
+        let has_rolled = segments.is_some_and(|own| own.len() > 1);
+        let relation = ("files", event, self.standing(id), leads, lacks_records, has_rolled);
+        let dangers = [
+            self.last_committed.is_some() && self.is_electable(id),
+            lacks_records,
+            leads,
+        ];
+        self.add_risk(Subject::Life, relation, &dangers, None);
+    }
 }
 
 fn happening(step: &Action, id: BrokerId) -> Option<Happening<'_>> {
@@ -50,6 +75,7 @@ fn happening(step: &Action, id: BrokerId) -> Option<Happening<'_>> {
         Action::Power(own, _) if *own == id => Some(Happening::Power),
         Action::PowerAll(_) => Some(Happening::Power),
         Action::Wipe(own) if *own == id => Some(Happening::Wipe),
+        Action::Disk(own, event) if *own == id => Some(Happening::Disk(*event)),
         Action::Fire(own, Timer::Exit) if *own == id => Some(Happening::Exit),
         Action::Fire(own, Timer::Task(name)) if *own == id => Some(Happening::Task(name)),
         _ => None,

@@ -226,10 +226,10 @@ final class Broker extends Node {
     }
 
     /** Kafka logs an exception of this code, and goes on. */
-    private static void attempt(String failure, Runnable code) {
+    private static void attempt(String failure, Unchecked.Code code) {
         try {
-            code.run();
-        } catch (RuntimeException e) {
+            Unchecked.run(code);
+        } catch (Exception e) {
             Report.exception(failure, e);
         }
     }
