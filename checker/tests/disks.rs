@@ -7,10 +7,11 @@ use models::message::Command;
 use models::metadata::PartitionState;
 use models::rules::{Features, Switch};
 use models::terms::disks::{
-    Damage, DirectoryChange, DirectoryIndex, DiskEvent, FileFault, LogCommand, Position, TextFault,
+    CheckpointFile, Cut, Damage, DirectoryChange, DirectoryIndex, DiskEvent, FileFault, IndexEntry, LogCommand,
+    Position, TextFault,
 };
 use models::terms::faults::Faults;
-use models::terms::{BrokerId, Event, Node, Offset};
+use models::terms::{BrokerId, Event, LeaderEpoch, Node, Offset};
 use sim_core::Action;
 
 use crate::manual_run::{P, Run};
@@ -165,6 +166,51 @@ fn a_recovery_checks_only_the_segments_from_the_recovery_point_on() {
 }
 
 /// Returns the end of the log of broker 2 after a start on a full disk, and the violated properties.
+/// Returns a run in which each replica has m1 and m2 in one segment.
+fn with_two_batches(config: &Config) -> Run<'_> {
+    let mut run = Run::new(config);
+    run.writes();
+    run.writes();
+    run
+}
+
+#[test]
+fn a_follower_that_truncates_its_own_raised_batch_ends_behind_the_gap() {
+    let config = config(Features::KRAFT_4_4, 1);
+    let mut run = with_two_batches(&config);
+    while_stopped(&mut run, THREE, FileFault::Damage(Position::Last, Damage::Offset));
+    assert_eq!((offsets(&run, THREE), run.log(THREE).end()), (vec![0], Offset(2)));
+    assert!(state(&run).isr.contains(&THREE));
+}
+
+#[test]
+fn a_recovery_accepts_a_raised_offset_in_the_first_batch_of_a_segment() {
+    let config = config(Features::KRAFT_4_4, 1);
+    let mut run = with_two_batches(&config);
+    let damage = file(TWO, FileFault::Damage(Position::First, Damage::Offset));
+    run.goes_through(&[damage, Event::Kill(TWO), Event::Start(TWO)]);
+    assert_eq!(run.log(TWO).damage_at(Offset::ZERO), Some(Damage::Offset));
+}
+
+#[test]
+fn a_log_start_offset_at_the_log_end_keeps_the_last_epoch() {
+    let config = config(Features::KRAFT_4_4, 1);
+    let mut run = with_two_batches(&config);
+    let fault = FileFault::WrongCheckpoint(CheckpointFile::LogStartOffsets, Position::Last);
+    while_stopped(&mut run, THREE, fault);
+    assert_eq!(run.log(THREE).epochs(), [(LeaderEpoch(0), Offset(2))]);
+}
+
+#[test]
+fn an_append_that_a_stale_index_fails_still_assigns_its_epoch() {
+    let config = config(Features::KRAFT_4_4, 1);
+    let mut run = with_two_batches(&config);
+    let fault = FileFault::Shorten(Position::First, Cut::Before, IndexEntry::Beyond);
+    while_stopped(&mut run, THREE, fault);
+    let log = run.log(THREE);
+    assert_eq!((log.end(), log.last_epoch()), (Offset::ZERO, Some(LeaderEpoch(0))));
+}
+
 fn after_a_start_on_a_full_disk(features: Features) -> (Offset, Vec<&'static str>) {
     let config = config(features, 1);
     let mut run = with_three_segments(&config);

@@ -1,6 +1,7 @@
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.lang.reflect.Array;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
@@ -23,15 +24,17 @@ import org.apache.kafka.storage.internals.log.ProducerStateManagerConfig;
 /**
  * Recovers an intact log on a full file system with Kafka's own UnifiedLog, of 3.9 or 4.x.
  *
- * <p>The arguments are a folder on a small file system of its own, and `control` to leave the space free. The exit code is 0
- * if records are lost, and 1 if none is. A tmpfs does not work, because it needs space even to read a hole of a mapped index.
- * The releases differ in packages and parameters, so the program uses reflection.
+ * <p>The arguments are a folder on a small file system of its own, and `control` to leave the space free. The exit code
+ * is 0 if records are lost, and 1 if none is. A tmpfs does not work, because it needs space even to read a hole of a
+ * mapped index. The releases differ in packages and parameters, so the program uses reflection.
  */
 public final class FullDisk {
     private static final int RECORDS = 25;
     private static final int RECORD_BYTES = 1_000;
     private static final long FILE_SYSTEM_BYTES_MAX = 64 << 20;
     private static final int HOUR_MS = 3_600_000;
+
+    private FullDisk() {}
 
     public static void main(String[] args) throws Exception {
         Path disk = Path.of(args[0]);
@@ -74,7 +77,7 @@ public final class FullDisk {
         }
     }
 
-    /** Describes a log. The caller then abandons it as a crash does, because a close would write the producer snapshot. */
+    /** Describes a log. The caller abandons it as a crash does, because a close would write the producer snapshot. */
     private static String describe(Object log, File folder) throws Exception {
         return "log end offset " + endOffset(log) + ", " + new File(folder, "0".repeat(20) + ".log").length()
                 + " bytes";
@@ -122,9 +125,8 @@ public final class FullDisk {
     private static void append(Object log) throws Exception {
         String[] packages = {"org.apache.kafka.common.record.internal.", "org.apache.kafka.common.record."};
         Class<?> record = find(packages[0] + "SimpleRecord", packages[1] + "SimpleRecord");
-        Object one = java.lang.reflect.Array.newInstance(record, 1);
-        java.lang.reflect.Array.set(
-                one, 0, record.getConstructor(byte[].class).newInstance((Object) new byte[RECORD_BYTES]));
+        Object one = Array.newInstance(record, 1);
+        Array.set(one, 0, record.getConstructor(byte[].class).newInstance((Object) new byte[RECORD_BYTES]));
         Object batch = find(packages[0] + "MemoryRecords", packages[1] + "MemoryRecords")
                 .getMethod("withRecords", Compression.class, one.getClass())
                 .invoke(null, Compression.NONE, one);

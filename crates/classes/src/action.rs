@@ -127,6 +127,8 @@ pub enum Action {
     /// Like [`Action::Power`], with one number for each partition of the cluster.
     PowerLogs(BrokerId, Vec<u32>),
     PowerAll(u32),
+    /// The next power loss keeps the files of the segments that it empties, so it can leave a gap (the finding `segment-gap`).
+    KeepSegments(BrokerId, Partition),
     Wipe(BrokerId),
     /// A fault of files or of a log directory, or its end. Only a batch can be damaged while its broker runs.
     Disk(BrokerId, DiskEvent),

@@ -281,6 +281,10 @@ impl Cluster {
         matches!(self.race, Some(Race::Stalled { broker, .. }) if broker == id)
     }
 
+    pub(crate) fn has_had_disk_fault(&self) -> bool {
+        self.brokers.values().any(|broker| broker.disks.has_had_fault)
+    }
+
     /// Returns the number of batches that a broker applies, if it can.
     pub(crate) fn batches_of(&self, id: BrokerId, batches: Batches) -> Option<u32> {
         let broker = self.broker(id);

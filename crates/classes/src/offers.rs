@@ -58,6 +58,7 @@ impl Run<'_> {
             Action::Kill(id) => spends(Fault::Kill, can_end(id)),
             Action::Power(id, _) | Action::PowerLogs(id, _) => spends(Fault::Power, can_end(id) || is_down(id)),
             Action::PowerAll(_) => spends(Fault::PowerAll, !matches!(cluster.race, Some(Race::Stalled { .. }))),
+            Action::KeepSegments(id, _) => free(broker(id).is_some()),
             Action::Wipe(id) => spends(Fault::Wipe, is_down(id)),
             Action::Disk(id, event) => self.disk_cost(*id, *event),
             Action::Roll(id, partition) => {

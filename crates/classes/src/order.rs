@@ -47,6 +47,7 @@ pub(crate) fn of(action: &Action, cluster: &Cluster, config: &Config) -> Vec<Str
         Action::Power(id, records) => return power(*id, &[*records]).collect(),
         Action::PowerLogs(id, records) => return power(*id, records).collect(),
         Action::PowerAll(records) => return cluster.brokers.keys().flat_map(|id| power(*id, &[*records])).collect(),
+        Action::KeepSegments(id, partition) => format!("keep-segments {id} {}", partition.0),
         Action::Wipe(id) => format!("wipe {id}"),
         Action::Disk(id, event) => {
             let located = cluster.broker(*id).locate(*event);

@@ -56,7 +56,9 @@ pub fn sentence(action: &Action, config: &Config, cluster: &Cluster, batch: &[Re
         Action::Controller(task) => format!("the controller runs its task {}", task_name(*task)),
         Action::Kill(id) => format!("broker {id} is killed"),
         Action::Power(id, count) => format!("broker {id} loses power and {}", damage(*count)),
-        Action::Overtake(..) | Action::DeleteAt(..) | Action::PowerLogs(..) => of_lock_step(action, config),
+        Action::Overtake(..) | Action::DeleteAt(..) | Action::PowerLogs(..) | Action::KeepSegments(..) => {
+            of_lock_step(action, config)
+        }
         Action::PowerAll(count) => format!("all brokers lose power and {}", damage(*count)),
         Action::Wipe(id) => format!("the disk of broker {id} is wiped"),
         Action::Disk(id, event) => event_sentence(config, *id, *event),
@@ -155,6 +157,12 @@ fn of_lock_step(action: &Action, config: &Config) -> String {
             let loss = |(partition, count): (Partition, &u32)| damage(*count) + &place(config, partition);
             let losses: Vec<String> = config.all_partitions().zip(counts).map(loss).collect();
             format!("broker {id} loses power and {}", losses.join(", "))
+        }
+        Action::KeepSegments(id, partition) => {
+            format!(
+                "the segment files of broker {id} are going to survive a power loss{}",
+                place(config, *partition)
+            )
         }
         other => panic!("`sentence` has the line for {other:?}"),
     }

@@ -9,6 +9,8 @@ use crate::run::Run;
 
 /// A cluster that still changes after so many rounds repeats itself.
 const ROUNDS_MAX: usize = 150;
+/// The last rounds of such a cluster, which cover its loop.
+const LOOP_ROUNDS: usize = 40;
 /// A heartbeat can have an effect that no event shows, as in a controlled shutdown. So all timers fire this often without any.
 const IDLE_ROUNDS: usize = 3;
 /// Messages that answer each other for so many rounds without any change must not keep the timers from firing.
@@ -21,7 +23,12 @@ impl Run<'_> {
     pub(crate) fn settle(&mut self, show: &mut dyn FnMut(&Action, &Self)) -> Result<(), Error> {
         let had_violation = self.history().violation.is_some();
         let (mut idle_rounds, mut busy_rounds) = (0, 0);
-        for _ in 0..ROUNDS_MAX {
+        let mut unmet_in_loop = None;
+        for rounds_left in (0..ROUNDS_MAX).rev() {
+            // Behind a damaged batch, a follower can leave and join the ISR for ever (rule 4), and the last round can end in either.
+            if rounds_left < LOOP_ROUNDS && self.cluster().has_had_disk_fault() {
+                unmet_in_loop = unmet_in_loop.or_else(|| self.unmet());
+            }
             let mut round = self.certain();
             if round.is_empty() || busy_rounds >= BUSY_ROUNDS_MAX {
                 if self.is_steady() && self.unmet().is_none() {
@@ -50,7 +57,7 @@ impl Run<'_> {
             }
             busy_rounds = if self.changes() == changes { busy_rounds + 1 } else { 0 };
         }
-        if let Some(violation) = self.unmet() {
+        if let Some(violation) = self.unmet().or(unmet_in_loop) {
             self.fail(violation);
         }
         Ok(())

@@ -150,7 +150,7 @@ impl Recorder<'_> {
                 return Cause::Network;
             }
             Action::Stall(..) | Action::Continue(_) | Action::Settle => return Cause::Network,
-            Action::Overtake(..) | Action::DeleteAt(..) => return Cause::Network,
+            Action::Overtake(..) | Action::DeleteAt(..) | Action::KeepSegments(..) => return Cause::Network,
         })
     }
 

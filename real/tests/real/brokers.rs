@@ -157,6 +157,20 @@ fn kafka_follows_the_trace_of_a_finding_with_equal_states() {
 }
 
 #[test]
+fn kafka_follows_the_faults_of_disks_with_equal_states() {
+    for name in ["adopted-log-start", "full-disk", "dropped-directory", "segment-gap"] {
+        let file = format!("{}/../scenarios/findings/{name}.trace.ron", env!("CARGO_MANIFEST_DIR"));
+        let trace = TraceFile::parse(name, &std::fs::read_to_string(file).unwrap()).unwrap();
+        let followed = follow(&mut harness(name), &trace.scenario, &trace.decisions(), Purpose::Replay);
+        assert_eq!(
+            (followed.decisions.len(), followed.difference),
+            (trace.steps.len(), None),
+            "{name}"
+        );
+    }
+}
+
+#[test]
 fn a_model_without_a_safeguard_has_a_new_difference_which_is_shrunk() {
     let (scenario, mut harness) = (two_partitions(r#""hw_min_isr": "off""#), harness("safeguard"));
     let built = build(&scenario, Some(TimeModel::Free)).unwrap();

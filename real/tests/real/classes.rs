@@ -7,6 +7,9 @@ use std::fmt::Write;
 use std::path::PathBuf;
 
 use expect_test::{expect, expect_file};
+use models::terms::disks::{
+    CheckpointFile, Cut, Damage, DirectoryChange, DirectoryIndex, DiskEvent, FileFault, IndexEntry, Position, TextFault,
+};
 use models::terms::{BrokerId, ClientId, Node, Partition, RecordId};
 use real::Kafka;
 use real::classes::{Classes, Duration};
@@ -165,6 +168,24 @@ fn each_kind_of_action_is_one_line_that_means_only_that_action() {
     }
     all.extend(config.admin.iter().cloned().map(Action::Command));
     all.extend([Action::Kill(one), Action::Wipe(one)]);
+    let faults = [
+        FileFault::Damage(Position::Middle, Damage::Epoch),
+        FileFault::Shorten(Position::Last, Cut::Inside, IndexEntry::Beyond),
+        FileFault::RemoveSegment(Position::First),
+        FileFault::TopicIdFile(TextFault::Removed),
+        FileFault::WrongCheckpoint(CheckpointFile::LogStartOffsets, Position::Last),
+    ];
+    all.extend(faults.map(|fault| Action::Disk(one, DiskEvent::Replica(Partition(0), fault))));
+    let changes = [
+        DirectoryChange::Fail,
+        DirectoryChange::Repair,
+        DirectoryChange::Fill,
+        DirectoryChange::Free,
+        DirectoryChange::Replace,
+        DirectoryChange::RemoveMarker,
+    ];
+    all.extend(changes.map(|change| Action::Disk(one, DiskEvent::Directory(DirectoryIndex(0), change))));
+    all.push(Action::Roll(two, Partition(1)));
     // More lines than a file with gaps may have.
     let all = [all.clone(), all].concat();
     let line = |action: &Action| {

@@ -20,11 +20,12 @@ pub(crate) use order::order;
 
 /// A start that meets a zeroed header ends its process, and the next one recovers (rule 10). So only a second end is final.
 const FAILED_STARTS_MAX: u8 = 2;
-/// The beginnings of the kinds of exceptions that the rules describe.
-const REACTIONS: [&str; 2] = [
-    "Halt in BrokerServer",
+/// The exceptions that the rules describe, each with its place. Kafka moves its classes between packages.
+const REACTIONS: [(&str, &str); 3] = [
+    ("Halt", "BrokerServer"),
+    ("IOException", "LogManager.createAndValidateLogDirs"),
     // The last step of a shutdown releases the lock of an offline directory for a second time.
-    "ClosedChannelException in sun.nio.ch.FileLockImpl.release",
+    ("ClosedChannelException", "FileLockImpl.release"),
 ];
 
 /// The disks of one broker.
@@ -192,8 +193,8 @@ impl Disks {
 
 /// Returns true for an exception with which Kafka is meant to react to a fault that a disk of this cluster has had.
 pub(crate) fn is_reaction_to_disks(kind: &str, cluster: &Cluster) -> bool {
-    let has_had_fault = cluster.brokers.values().any(|broker| broker.disks.has_had_fault);
-    has_had_fault && REACTIONS.iter().any(|reaction| kind.starts_with(reaction))
+    let is_listed = |(exception, place): &(&str, &str)| kind.starts_with(exception) && kind.ends_with(place);
+    cluster.has_had_disk_fault() && REACTIONS.iter().any(is_listed)
 }
 
 /// Returns the batch or the segment at a position, by its base offset.

@@ -65,9 +65,12 @@ impl Run<'_> {
         }
         let dropped = broker.disks.directories.values().filter(|own| own.is_dropped).count();
         let can_drop = dropped + 1 < usize::from(disks.directories) && (index.0 > 0 || disks.has_metadata_directory);
+        // To give up a directory that works is a failure of its own.
+        let failure = (!directory.has_failed).then_some(Fault::DirFail);
         let (fault, is_possible) = match change {
-            DirectoryChange::Repair | DirectoryChange::Replace => (None, directory.has_failed),
-            DirectoryChange::Drop => (None, directory.has_failed && can_drop),
+            DirectoryChange::Repair => (None, directory.has_failed),
+            DirectoryChange::Replace => (failure, true),
+            DirectoryChange::Drop => (failure, can_drop),
             DirectoryChange::Free => (None, directory.is_full),
             DirectoryChange::Restore(_) => (None, directory.has_copy),
             _ if directory.has_failed => return None,

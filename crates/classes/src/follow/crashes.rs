@@ -72,14 +72,17 @@ impl Mapping<'_, '_> {
         }
     }
 
-    /// The power loss of the harness leaves no gap between segments, so a log that gets one is shortened before it.
+    /// Takes the model's choices other than the number of lost records.
     fn prepare_power_loss(&mut self, id: BrokerId) {
         self.check_files_before_end(id);
         self.write_checkpoints(id);
+        let ends_with_gap = |log: &Log| {
+            let last_batch = log.journal().readable().last();
+            log.readable_end() > last_batch.map_or(log.start(), |batch| batch.end())
+        };
         for partition in self.after.config().hosted(id) {
-            for event in self.faults_for_gap(id, partition) {
-                self.kafka.take(&Action::Kill(id));
-                self.kafka.take(&Action::Disk(id, event));
+            if self.after.log(id, partition).is_some_and(ends_with_gap) {
+                self.kafka.take(&Action::KeepSegments(id, partition));
             }
         }
     }
@@ -131,7 +134,6 @@ impl Mapping<'_, '_> {
                 .sum::<usize>()
         };
         let logs = self.before.log(id, partition).zip(self.after.log(id, partition));
-        let logs = logs.filter(|_| self.faults_for_gap(id, partition).is_empty());
         logs.map_or(0, |(old, new)| records(old).saturating_sub(records(new)) as u32)
     }
 }

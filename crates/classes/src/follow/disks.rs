@@ -3,7 +3,7 @@
 use std::cmp::Ordering;
 
 use models::state::log::Log;
-use models::terms::disks::{Cut, DirectoryChange, DirectoryIndex, DiskEvent, FileFault, IndexEntry, Position};
+use models::terms::disks::{DirectoryChange, DirectoryIndex, DiskEvent};
 use models::terms::{BrokerId, Partition, Timer as ModelTimer};
 
 use super::mapping::{FLUSH_TASK, Mapping};
@@ -81,22 +81,6 @@ impl Mapping<'_, '_> {
             self.kafka
                 .bridge(Bridge::EarlyLoad, &Action::Metadata(id, Batches::All));
         }
-    }
-
-    /// Returns the faults with which a log loses what a power loss has taken, if the model has kept its last segment behind a gap.
-    pub(super) fn faults_for_gap(&self, id: BrokerId, partition: Partition) -> Vec<DiskEvent> {
-        let Some((old, new)) = self.before.log(id, partition).zip(self.after.log(id, partition)) else {
-            return Vec::new();
-        };
-        let kept_end = |log: &Log| log.journal().readable().last().map_or(log.start(), |batch| batch.end());
-        let lost = old.batches().iter().filter(|batch| batch.base >= kept_end(new));
-        let cuts = lost
-            .rev()
-            .map(|batch| FileFault::Shorten(Position::At(batch.base), Cut::Before, IndexEntry::Within));
-        let has_gap = new.readable_end() > kept_end(new);
-        cuts.filter(|_| has_gap)
-            .map(|fault| DiskEvent::Replica(partition, fault))
-            .collect()
     }
 
     fn write_recovery_points(&mut self, id: BrokerId) {

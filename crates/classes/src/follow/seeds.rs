@@ -43,7 +43,7 @@ pub fn ways_to_rare_states(
 /// Returns the nearest step that a search would take by itself, so that its findings need no other steps.
 fn offered_by_search(action: Action) -> Option<Action> {
     match action {
-        Action::Overtake(..) | Action::DeleteAt(..) => None,
+        Action::Overtake(..) | Action::DeleteAt(..) | Action::KeepSegments(..) => None,
         Action::PowerLogs(id, records) => Some(Action::Power(id, records.into_iter().max()?)),
         action => Some(action),
     }

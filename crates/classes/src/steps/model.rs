@@ -164,6 +164,6 @@ fn fault(step: ObservedStep<'_>) -> Option<String> {
             None
         }
         Action::Fire(..) | Action::Controller(_) | Action::Stall(..) | Action::Continue(_) | Action::Settle => None,
-        Action::Overtake(..) | Action::DeleteAt(..) => None,
+        Action::Overtake(..) | Action::DeleteAt(..) | Action::KeepSegments(..) => None,
     }
 }

@@ -1,5 +1,6 @@
 //! Tests of runs against a stand-in for the JVM, which responds with prepared lines of events.
 
+mod disks;
 mod search;
 
 use std::collections::VecDeque;
@@ -54,6 +55,10 @@ fn setup_with(fields: &str) -> Result<Setup, Error> {
 /// Takes steps, each with the responses to its orders, and looks at the run afterwards.
 fn after<T>(steps: &[(Action, &[&str])], look: impl FnOnce(&Run<'_>) -> T) -> T {
     let faults = r#"(kill: 1, power: 2, expiry: 1, admin: [Reassign(topic: "t", to: {0: [1]})])"#;
+    after_with(faults, steps, look)
+}
+
+fn after_with<T>(faults: &str, steps: &[(Action, &[&str])], look: impl FnOnce(&Run<'_>) -> T) -> T {
     let setup = setup_with(&format!("control: Kraft(controllers: [101]), faults: {faults}")).unwrap();
     let responses = steps.iter().flat_map(|(_, lines)| *lines);
     let lines = [START].iter().chain(responses).map(ToString::to_string);

@@ -154,10 +154,14 @@ final class Broker extends Node {
         for (int index = 0; applied > 0 && index < observers.size(); index++) {
             observers.get(index).look(partition(index), isOffline(index));
         }
+        offerNextFailure();
+    }
+
+    /** Kafka: {@code ReplicaManager.LogDirFailureHandler}, whose thread is not started. */
+    private void offerNextFailure() {
         Queue<String> failures = Members.get(parts.failures, "offlineLogDirQueue");
         if (applied > 0 && !failures.isEmpty() && !hasUnhandledFailure) {
             hasUnhandledFailure = true;
-            // Kafka: `ReplicaManager.LogDirFailureHandler`, whose thread is not started.
             Timer.arm(this, "task log-dir-failure", () -> {
                 hasUnhandledFailure = false;
                 parts.replicas.handleLogDirFailure(failures.remove(), true);
@@ -245,7 +249,12 @@ final class Broker extends Node {
         return found.isDefined() ? found.get() : null;
     }
 
+    /** A replica whose directory was offline at the start has a partition, but no log. */
     private boolean isOffline(int index) {
+        Partition online = partition(index);
+        if (online != null) {
+            return online.log().isEmpty() && Members.<Boolean>call(parts.logs, "hasOfflineLogDirs");
+        }
         Object hosted = parts.replicas.getPartition(cluster().topics().get(index));
         return hosted.getClass().getSimpleName().startsWith("Offline");
     }

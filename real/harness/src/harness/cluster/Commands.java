@@ -67,6 +67,7 @@ public final class Commands implements Program {
             case "stop" -> broker(words).stop();
             case "kill" -> broker(words).kill();
             case "power" -> cluster.host(words.number()).losePower(words.list());
+            case "keep-segments" -> cluster.host(words.number()).keepSegments(words.number());
             case "wipe" -> cluster.host(words.number()).format();
             case "file" -> cluster.host(words.number()).changeFiles(words);
             case "directory" -> cluster.host(words.number()).changeDirectory(words);

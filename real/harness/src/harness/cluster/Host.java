@@ -8,9 +8,11 @@ import harness.report.Topics;
 import harness.runtime.Disk;
 import java.io.File;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 import java.util.stream.Collectors;
 import kafka.server.KafkaConfig;
 
@@ -24,6 +26,8 @@ final class Host {
     private final Setup setup;
     private final Topics topics;
     private final LogDirectories directories;
+    /** The partitions whose emptied segments survive the next power loss as files. */
+    private final Set<Integer> keepsSegments = new HashSet<>();
 
     Host(int id, File root, Setup setup, Topics topics) {
         this.id = id;
@@ -71,6 +75,10 @@ final class Host {
         reportRecords();
     }
 
+    void keepSegments(int partition) {
+        keepsSegments.add(partition);
+    }
+
     /**
      * Removes the last records of each log, in whole batches, and only those that Kafka has not forced to disk.
      *
@@ -81,15 +89,16 @@ final class Host {
             List<File> segments = Batches.segments(folderOf(partition));
             int left = records.get(Math.min(partition, records.size() - 1));
             for (int index = segments.size() - 1; index >= 0 && left > 0; index--) {
-                left = cut(segments, index, left);
+                left = cut(segments, index, left, keepsSegments.contains(partition));
             }
             segments.forEach(disk::persist);
         }
+        keepsSegments.clear();
         reportRecords();
     }
 
     /** Cuts a segment, and returns the number of records that earlier ones may still lose. */
-    private int cut(List<File> segments, int index, int records) {
+    private int cut(List<File> segments, int index, int records, boolean keepsLater) {
         File segment = segments.get(index);
         List<Batch> batches = Batches.of(segment);
         int left = records;
@@ -101,7 +110,9 @@ final class Host {
             left -= batch.count();
             FileFaults.truncate(segment, batch.position());
             // A file system that keeps a later segment would leave a gap. It is unknown whether any does.
-            segments.subList(index + 1, segments.size()).forEach(Disk::delete);
+            if (!keepsLater) {
+                segments.subList(index + 1, segments.size()).forEach(Disk::delete);
+            }
         }
         return left;
     }

@@ -8,8 +8,8 @@ import java.io.File;
 /**
  * A recovery takes an I/O error for a corrupt segment, and empties it.
  *
- * <p>In Kafka, {@code LogLoader.recoverLog} would catch only {@code InvalidOffsetException}. Here the handler throws the
- * error again before it truncates.
+ * <p>In Kafka, {@code LogLoader.recoverLog} would catch only {@code InvalidOffsetException}. Here the handler throws
+ * the error again before it truncates.
  */
 public final class FullDisk {
     /** The segment whose recovery each thread has begun, and has not ended. */

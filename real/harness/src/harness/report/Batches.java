@@ -77,7 +77,7 @@ public final class Batches {
         return text(batches);
     }
 
-    /** Returns the base offset of each segment, followed by those of its batches: {@code 0:0:1,2}. It is {@code -} for none. */
+    /** Returns the base offset of each segment, followed by those of its batches: {@code 0:0:1,2}, or {@code -}. */
     public static String bounds(File folder) {
         StringJoiner all = new StringJoiner(",").setEmptyValue("-");
         for (File segment : segments(folder)) {

@@ -24,7 +24,7 @@ public final class ReplicaObserver {
         this.reportRecords = reportRecords;
     }
 
-    /** Looks at a partition of a broker that has loaded its logs. It is null if the broker has no such replica online. */
+    /** Looks at a partition of a broker that has loaded its logs. It is null if that replica is not online. */
     public void look(Partition partition, boolean isOffline) {
         boolean isPresent = partition != null && partition.log().isDefined();
         String now = isPresent ? stateOf(partition) : isOffline ? OFFLINE : ABSENT;

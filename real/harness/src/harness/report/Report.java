@@ -40,8 +40,8 @@ public final class Report {
     }
 
     /**
-     * Reports an exception that Kafka has logged or not handled. Broken connections, disks that refuse a call and the errors
-     * of the protocol are part of its ordinary work.
+     * Reports an exception that Kafka has logged or not handled. Broken connections, disks that refuse a call and
+     * the errors of the protocol are part of its ordinary work.
      */
     public static void exception(String context, Throwable cause) {
         Throwable root = cause;

@@ -74,6 +74,15 @@ final class FixesTest {
     }
 
     @Test
+    void writeDoesNotWaitForAReplicaInAFailedDirectory() {
+        check("awaited-offline-replica", new Topic(THREE, 2, true, 2), false, true, script -> {
+            script.order("directory 3 0 fail");
+            script.on("take", "background 3 kafka-recovery-point-checkpoint").rest();
+            return script.produce(1).rest().hasAcknowledged(1);
+        });
+    }
+
+    @Test
     void removedReplicaLeavesTheElr() {
         check(
                 "moved-elr",
