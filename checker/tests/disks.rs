@@ -211,6 +211,20 @@ fn an_append_that_a_stale_index_fails_still_assigns_its_epoch() {
     assert_eq!((log.end(), log.last_epoch()), (Offset::ZERO, Some(LeaderEpoch(0))));
 }
 
+#[test]
+fn a_recovery_leaves_no_gap_where_a_power_loss_has_taken_the_next_segment() {
+    let config = config(Features::KRAFT_4_4, 1);
+    let mut run = with_two_batches(&config);
+    run.happens(file(THREE, FileFault::Damage(Position::First, Damage::Body)));
+    // The closed segment is not flushed, and loses one batch. The file of the next one is gone.
+    let roll = Command::Log(P, LogCommand::Roll(None));
+    run.performs(&Action::Command(Node::Broker(THREE), roll), &[1]);
+    run.performs(&Action::Environment(Event::Power(THREE)), &[0, 1]);
+    assert_eq!(run.log(THREE).end(), Offset(1));
+    run.happens(Event::Start(THREE));
+    assert_eq!(run.log(THREE).end(), Offset::ZERO);
+}
+
 fn after_a_start_on_a_full_disk(features: Features) -> (Offset, Vec<&'static str>) {
     let config = config(features, 1);
     let mut run = with_three_segments(&config);

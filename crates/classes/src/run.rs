@@ -12,6 +12,7 @@ use models::message::Command;
 use models::state::ledger::Ledger;
 use models::terms::{BrokerId, ClientId, Faults, LeaderEpoch, Node, Partition, Records};
 use rustc_hash::FxHasher;
+use sim_diagnosis::mark::Mark;
 use sim_diagnosis::skips::Skips;
 
 use crate::action::Action;
@@ -67,6 +68,8 @@ pub struct History {
     pub accepted: BTreeSet<Command>,
     /// The known defects whose places it has reached.
     pub defects: BTreeSet<String>,
+    /// What its disks have done, as the signatures of limits name it.
+    pub(crate) marks_of_disks: BTreeSet<Mark>,
     /// The first text of each kind of exception that Kafka has logged or not handled.
     pub exceptions: BTreeMap<String, String>,
     /// The first violation.
@@ -348,6 +351,7 @@ impl<'r> Run<'r> {
         for fact in &facts.all {
             if let (Node::Broker(id), Fact::Disk(partition, fact)) = fact {
                 self.cluster.broker_mut(*id).disks.note_effect(*partition, fact);
+                self.history.marks_of_disks.extend(Mark::of_disk(fact));
             }
         }
         for (replica, start) in facts.skips(&self.cluster) {

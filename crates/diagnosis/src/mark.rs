@@ -7,7 +7,7 @@ use checker::quiescence::{Alone, Order, let_alone};
 use models::client::{Client, Work};
 use models::coordinator::CoordinatorError;
 use models::coordinator::group::member::Stage;
-use models::fact::Fact;
+use models::fact::{DiskFact, Fact};
 use models::levels::Feature;
 use models::message::upgrade::UpgradeCommand;
 use models::message::{Command, Msg};
@@ -16,7 +16,7 @@ use models::state::ledger::{Excuse, Ledger};
 use models::state::log::Log;
 use models::state::replica::{Replica, Role};
 use models::state::slots::{Slot, Value};
-use models::terms::disks::{Damage, DirectoryChange, DiskEffect, DiskEvent, FileFault};
+use models::terms::disks::{Damage, DirectoryChange, DiskEffect, DiskEvent, FileFault, LogCommand};
 use models::terms::tiered::{TierChange, TierCommand, TierFact};
 use models::terms::{BrokerId, Choice, Code, Event, Fault, Lane, Node, Partition, Timer, UncleanElection};
 use models::{Kafka, World, authority};
@@ -126,6 +126,23 @@ pub enum Mark {
     GapAfterPowerLoss,
     /// A replica ends its move to another log directory.
     MovedReplica,
+    /// A wipe, a replaced or dropped directory, or a move gives a replica another log directory.
+    OtherDirectory,
+    /// A disk damages, loses or misstates a record without an error, in another way than by its offset.
+    DamagedRecord,
+}
+
+impl Mark {
+    /// Returns the mark of what has happened to the files of a replica.
+    pub fn of_disk(fact: &DiskFact) -> Option<Self> {
+        match fact.effect {
+            DiskEffect::Fault(FileFault::Damage(_, Damage::Offset)) => Some(Self::RaisedOffset),
+            DiskEffect::EmptiedOnFullDisk => Some(Self::EmptiedOnFullDisk),
+            DiskEffect::CopyAdopted => Some(Self::CopyAdopted),
+            DiskEffect::Moved(_) => Some(Self::MovedReplica),
+            effect => (effect.is_silent_damage() && !fact.records.is_empty()).then_some(Self::DamagedRecord),
+        }
+    }
 }
 
 /// Collects the marks of a run, step by step.
@@ -388,9 +405,11 @@ fn of_action(world: &World<'_>, action: &Action<Kafka>) -> Vec<Mark> {
             _ => Vec::new(),
         },
         Action::Environment(Event::Disk(_, DiskEvent::Directory(_, DirectoryChange::Drop))) => {
-            vec![Mark::DroppedDirectory]
+            vec![Mark::DroppedDirectory, Mark::OtherDirectory]
         }
-        Action::Environment(Event::Wipe(_)) => vec![Mark::Wipe, Mark::EmptyReplica],
+        Action::Environment(Event::Disk(_, DiskEvent::Directory(_, DirectoryChange::Replace)))
+        | Action::Command(_, Command::Log(_, LogCommand::Move(_))) => vec![Mark::OtherDirectory],
+        Action::Environment(Event::Wipe(_)) => vec![Mark::Wipe, Mark::EmptyReplica, Mark::OtherDirectory],
         _ => Vec::new(),
     }
 }
@@ -401,13 +420,7 @@ fn of_effect(op: &Op<Kafka>) -> Option<Mark> {
             Some(Mark::IneligibleReplica)
         }
         Op::Record(_, Fact::Tier(_, TierFact::CopyStarted(_))) => Some(Mark::RemoteSegment),
-        Op::Record(_, Fact::Disk(_, fact)) => match fact.effect {
-            DiskEffect::Fault(FileFault::Damage(_, Damage::Offset)) => Some(Mark::RaisedOffset),
-            DiskEffect::EmptiedOnFullDisk => Some(Mark::EmptiedOnFullDisk),
-            DiskEffect::CopyAdopted => Some(Mark::CopyAdopted),
-            DiskEffect::Moved(_) => Some(Mark::MovedReplica),
-            _ => None,
-        },
+        Op::Record(_, Fact::Disk(_, fact)) => Mark::of_disk(fact),
         Op::Spend(Fault::Expiry) => Some(Mark::Timeout),
         Op::Record(_, Fact::Decided { choice, .. }) if *choice == Choice::Unclean => Some(Mark::UncleanElection),
         Op::Record(_, Fact::Committed { quorum, .. }) if quorum.len() == 1 => Some(Mark::CommittedAlone),

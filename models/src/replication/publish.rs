@@ -192,8 +192,11 @@ pub fn on_end(at: ReplicaSide<'_>, cx: &mut Context<'_>, end: End) {
             let before = at.log.clone();
             at.log.lose_power(lost, if torn { Tear::Torn } else { Tear::Clean });
             cx.announce(lost_since(at.partition, &before, at.log));
-            if at.log.can_end_with_gap() && cx.choose("the file of the next segment survives", 2) == 1 {
-                at.log.end_with_gap();
+            if at.log.can_end_with_gap() {
+                match cx.choose("the file of the next segment survives", 2) {
+                    1 => at.log.end_with_gap(),
+                    _ => at.log.truncate_segments(),
+                }
             }
         }
     }

@@ -416,7 +416,7 @@ impl Log {
     }
 
     /// Removes the segments that begin after the end of the log.
-    fn truncate_segments(&mut self) {
+    pub(crate) fn truncate_segments(&mut self) {
         let end = self.end();
         if let Some(segments) = &mut self.segments {
             segments.truncate(end);

@@ -7,7 +7,6 @@ use std::collections::BTreeSet;
 
 use checker::watch::Violation;
 use models::terms::Fault;
-use models::terms::disks::{Damage, DiskEvent, FileFault};
 use sim_diagnosis::known::{self, Known, KnownKind, Signature};
 use sim_diagnosis::mark::Mark;
 
@@ -59,7 +58,7 @@ impl Finding {
     ) -> Result<Option<&'static Known>, Error> {
         Ok(match self.cures(setup, harness, history)?[..] {
             [known] if known.kind == KnownKind::Defect => Some(known),
-            [] => self.limit(),
+            [] => self.limit(history),
             _ => None,
         })
     }
@@ -104,20 +103,15 @@ impl Finding {
             }
         }
         let cures = self.cures(setup, harness, &outcome.history)?;
-        Ok(cures.first().copied().or_else(|| self.limit()))
+        Ok(cures.first().copied().or_else(|| self.limit(&outcome.history)))
     }
 
-    /// Returns the limit of Kafka that the violated property stands for.
-    fn limit(&self) -> Option<&'static Known> {
-        let raises_offset = |action: &Action| {
-            matches!(
-                action,
-                Action::Disk(_, DiskEvent::Replica(_, FileFault::Damage(_, Damage::Offset)))
-            )
-        };
-        let marks = BTreeSet::from_iter(self.actions.iter().any(raises_offset).then_some(Mark::RaisedOffset));
+    /// Returns the limit of Kafka whose property is violated, and whose damage the run has had.
+    fn limit(&self, history: &History) -> Option<&'static Known> {
         let fits = |own: &Signature| {
-            own.marks.is_subset(&marks) && own.properties.iter().any(|name| name == self.violation.property)
+            let mut properties = own.properties.iter();
+            let has_property = own.properties.is_empty() || properties.any(|name| name == self.violation.property);
+            has_property && own.marks.is_subset(&history.marks_of_disks)
         };
         let mut limits = known::all().iter().filter(|known| known.kind == KnownKind::Limit);
         limits.find(|known| known.signature.iter().any(fits))
