@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use models::config::Config;
 use models::fact::Stored;
 use models::metadata::{BrokerState, PartitionState};
+use models::terms::disks::{DiskEvent, FileFault, Position, TextFault};
 use models::terms::{BrokerId, Brokers, LeaderEpoch, Node, Offset, Partition, PartitionEpoch, TopicSettings};
 
 use crate::action::{Batches, Link, Timer};
@@ -338,6 +339,23 @@ impl Broker {
     /// Returns true if the controller has given it another broker epoch since an earlier state.
     pub fn has_registered_since(&self, earlier: &Self) -> bool {
         self.registration.map(|(epoch, _)| epoch) != earlier.registration.map(|(epoch, _)| epoch)
+    }
+
+    /// Returns the event with an offset for its position. `None` if it finds nothing to act on.
+    pub fn locate(&self, event: DiskEvent) -> Option<DiskEvent> {
+        let DiskEvent::Replica(partition, fault) = event else {
+            return Some(event);
+        };
+        let last_record = self.records.get(&partition)?.last();
+        let end = Position::At(last_record.map_or(Offset::ZERO, |last| last.offset.plus(1)));
+        let located = match self.disks.locate(partition, fault)? {
+            FileFault::EpochFile(TextFault::WrongNumber(Position::Last)) => {
+                FileFault::EpochFile(TextFault::WrongNumber(end))
+            }
+            FileFault::WrongCheckpoint(file, Position::Last) => FileFault::WrongCheckpoint(file, end),
+            located => located,
+        };
+        Some(DiskEvent::Replica(partition, located))
     }
 }
 

@@ -384,7 +384,7 @@ impl<'r> Run<'r> {
                     .push((self.cluster.batches + 1, *partition, state.leader_epoch));
             }
             Event::Defect(name) => drop(self.history.defects.insert(name.clone())),
-            Event::Exception { kind, .. } if is_reaction_to_disks(kind, &self.cluster) => {}
+            Event::Exception { kind, .. } if self.cluster.has_had_disk_fault() && is_reaction_to_disks(kind) => {}
             Event::Exception { kind, text } => {
                 self.history
                     .exceptions

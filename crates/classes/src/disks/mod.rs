@@ -1,8 +1,7 @@
-//! The disks of Kafka's brokers: what faults have done to them, which ones are possible, and their orders.
+//! The disks of Kafka's brokers: what faults have done to them, and the orders for these faults.
 //!
 //! The faults are the model's values, but the JVM applies them to real files. The numbers of rules refer to `docs/disks.md`.
 
-mod offers;
 mod order;
 
 use std::collections::BTreeMap;
@@ -13,9 +12,6 @@ use models::terms::disks::{
 };
 use models::terms::{Offset, Partition};
 
-use crate::cluster::Cluster;
-
-pub(crate) use offers::is_supported;
 pub(crate) use order::order;
 
 /// A start that meets a zeroed header ends its process, and the next one recovers (rule 10). So only a second end is final.
@@ -191,10 +187,19 @@ impl Disks {
     }
 }
 
-/// Returns true for an exception with which Kafka is meant to react to a fault that a disk of this cluster has had.
-pub(crate) fn is_reaction_to_disks(kind: &str, cluster: &Cluster) -> bool {
+/// Returns true if the JVM can apply an event. The others exist in the model for a power loss, and for the commands of a shell.
+pub(crate) fn is_supported(event: DiskEvent) -> bool {
+    use DirectoryChange::{Add, Empty, Format};
+    !matches!(
+        event,
+        DiskEvent::Replica(_, FileFault::Damage(_, Damage::Torn)) | DiskEvent::Directory(_, Add | Empty | Format)
+    )
+}
+
+/// Returns true for an exception with which Kafka is meant to react to a fault of a disk.
+pub(crate) fn is_reaction_to_disks(kind: &str) -> bool {
     let is_listed = |(exception, place): &(&str, &str)| kind.starts_with(exception) && kind.ends_with(place);
-    cluster.has_had_disk_fault() && REACTIONS.iter().any(is_listed)
+    REACTIONS.iter().any(is_listed)
 }
 
 /// Returns the batch or the segment at a position, by its base offset.

@@ -4,40 +4,13 @@ use models::terms::disks::{
     BackupId, CheckpointFile, Cut, Damage, DirectoryChange, DirectoryIndex, DiskEvent, FileFault, IndexEntry, Position,
     TextFault,
 };
-use models::terms::{BrokerId, Fault, Offset};
+use models::terms::{BrokerId, Fault};
 use sim_steps::disks::{budget_of_file, needs_stopped_broker};
 
 use crate::action::{Action, Cost};
 use crate::cluster::Broker;
+use crate::disks::is_supported;
 use crate::run::Run;
-
-/// Returns true if the JVM can apply an event. The others exist in the model for a power loss, and for the commands of a shell.
-pub(crate) fn is_supported(event: DiskEvent) -> bool {
-    use DirectoryChange::{Add, Empty, Format};
-    !matches!(
-        event,
-        DiskEvent::Replica(_, FileFault::Damage(_, Damage::Torn)) | DiskEvent::Directory(_, Add | Empty | Format)
-    )
-}
-
-impl Broker {
-    /// Returns the event with an offset for its position. `None` if it finds nothing to act on.
-    pub fn locate(&self, event: DiskEvent) -> Option<DiskEvent> {
-        let DiskEvent::Replica(partition, fault) = event else {
-            return Some(event);
-        };
-        let last_record = self.records.get(&partition)?.last();
-        let end = Position::At(last_record.map_or(Offset::ZERO, |last| last.offset.plus(1)));
-        let located = match self.disks.locate(partition, fault)? {
-            FileFault::EpochFile(TextFault::WrongNumber(Position::Last)) => {
-                FileFault::EpochFile(TextFault::WrongNumber(end))
-            }
-            FileFault::WrongCheckpoint(file, Position::Last) => FileFault::WrongCheckpoint(file, end),
-            located => located,
-        };
-        Some(DiskEvent::Replica(partition, located))
-    }
-}
 
 impl Run<'_> {
     /// Returns the cost of an event of a broker's disks, or `None` if it is not possible now.

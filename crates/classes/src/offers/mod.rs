@@ -1,5 +1,7 @@
 //! The steps that are possible in a state, and the faults that they spend. They follow from what Kafka's code waits for.
 
+mod disks;
+
 use models::message::Command;
 use models::terms::{BrokerId, ClientId, Fault, Node, Partition, UncleanElection};
 
