@@ -1,8 +1,8 @@
 //! What each event of the JVM changes in the state of a cluster.
 
-use models::terms::{BrokerId, Node};
+use models::terms::{BrokerId, Node, Partition};
 
-use crate::cluster::{ArmedTimer, Call, CallStage, Cluster, Ending, PendingId, Session, Stage};
+use crate::cluster::{ArmedTimer, Call, CallStage, Cluster, Ending, PendingId, Replica, Session, Stage};
 use crate::event::Event;
 
 impl Cluster {
@@ -44,17 +44,10 @@ impl Cluster {
             Event::Records(id, partition, records) => {
                 self.broker_mut(*id).records.insert(*partition, records.clone());
             }
-            Event::Replica(id, partition, Some(replica)) => {
-                self.broker_mut(*id).offline.remove(partition);
-                self.broker_mut(*id).replicas.insert(*partition, replica.clone());
-            }
-            Event::Replica(id, partition, None) => {
-                self.broker_mut(*id).offline.remove(partition);
-                self.broker_mut(*id).replicas.remove(partition);
-            }
+            Event::Replica(id, partition, replica) => self.set_replica(*id, *partition, replica.clone()),
             Event::ReplicaOffline(id, partition) => {
+                self.set_replica(*id, *partition, None);
                 self.broker_mut(*id).offline.insert(*partition);
-                self.broker_mut(*id).replicas.remove(partition);
             }
             Event::Segments(id, partition, segments) => {
                 self.broker_mut(*id).disks.segments.insert(*partition, segments.clone());
@@ -70,19 +63,30 @@ impl Cluster {
                 self.partitions.insert(*partition, state.clone());
             }
             Event::Metadata(batches) => self.batches = *batches,
-            Event::Sessions { all, orphaned } => {
-                for (id, broker) in &mut self.brokers {
-                    broker.session = match (all.contains(id), orphaned.contains(id)) {
-                        (_, true) => Session::Orphaned,
-                        (true, false) => Session::Live,
-                        (false, false) => Session::None,
-                    };
-                }
-            }
+            Event::Sessions { all, orphaned } => self.set_sessions(all, orphaned),
             Event::Continued => self.race = None,
             // The run knows which step has stalled.
             Event::Stalled(_) => {}
             Event::Result(_) | Event::Defect(_) | Event::Exception { .. } => {}
+        }
+    }
+
+    fn set_replica(&mut self, id: BrokerId, partition: Partition, replica: Option<Replica>) {
+        let broker = self.broker_mut(id);
+        broker.offline.remove(&partition);
+        match replica {
+            Some(replica) => broker.replicas.insert(partition, replica),
+            None => broker.replicas.remove(&partition),
+        };
+    }
+
+    fn set_sessions(&mut self, all: &[BrokerId], orphaned: &[BrokerId]) {
+        for (id, broker) in &mut self.brokers {
+            broker.session = match (all.contains(id), orphaned.contains(id)) {
+                (_, true) => Session::Orphaned,
+                (true, false) => Session::Live,
+                (false, false) => Session::None,
+            };
         }
     }
 

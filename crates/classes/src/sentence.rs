@@ -31,11 +31,7 @@ pub fn sentence(action: &Action, config: &Config, cluster: &Cluster, batch: &[Re
                 false => format!("{from} receives the {api} response from {to}"),
             }
         }
-        Action::Timeout(Link { from, to, api }) => match api {
-            Api::Fetch => format!("the fetch wait of {} expires for {}", node(to), node(from)),
-            Api::Produce => format!("the produce timeout of {} expires for {}", node(to), node(from)),
-            _ => format!("the {} of {} times out at {}", api.name(), node(from), node(to)),
-        },
+        Action::Timeout(link) => of_timeout(config, *link),
         Action::Reset(link) => connection(link),
         Action::Late(link) => format!("{}, but its request still arrives", connection(link)),
         Action::Metadata(id, Batches::All) => format!("broker {id} applies all metadata"),
@@ -130,6 +126,15 @@ pub(crate) fn task_name(task: ControllerTask) -> &'static str {
     match task {
         ControllerTask::ElectPreferred => "electPreferred",
         ControllerTask::ElectUnclean => "electUnclean",
+    }
+}
+
+fn of_timeout(config: &Config, link: Link) -> String {
+    let (from, to) = (node(config, link.from), node(config, link.to));
+    match link.api {
+        Api::Fetch => format!("the fetch wait of {to} expires for {from}"),
+        Api::Produce => format!("the produce timeout of {to} expires for {from}"),
+        api => format!("the {} of {from} times out at {to}", api.name()),
     }
 }
 

@@ -12,7 +12,7 @@ use crate::fact::{DiskFact, Fact, Stored};
 use crate::state::log::Log;
 use crate::state::replica::Role;
 use crate::terms::disks::{CheckpointFile, Damage, DiskEffect, FileFault, Position};
-use crate::terms::{Moment, Offset, Partition, Timer};
+use crate::terms::{Batch, Moment, Offset, Partition, Timer};
 
 /// Returns the records of a log from its start offset on that fit a condition.
 fn records_where(log: &Log, fits: impl Fn(&Stored) -> bool) -> Vec<Stored> {
@@ -28,6 +28,12 @@ pub(crate) fn missing_records(before: &Log, after: &Log) -> Vec<Stored> {
             |log: &Log| stored.offset >= log.start() && log.at(stored.offset) == Some((stored.record, stored.epoch));
         has(before) && !has(after)
     })
+}
+
+/// Returns true if a stale index has failed the append of these batches, which are in the file all the same (rule 10).
+#[inline]
+pub(super) fn fails_to_index(log: &mut Log, cx: &Context<'_>, partition: Partition, batches: &[Batch]) -> bool {
+    log.has_irregular_files() && log.fails_to_index(batches, cx.config().topic_of(partition).format)
 }
 
 /// Reports to the checker what has happened to the files of a replica, and which records that concerns.

@@ -7,7 +7,7 @@ use alloc::sync::Arc;
 
 use sim_core::Since;
 
-use super::damage::{announce, missing_records};
+use super::damage::{announce, fails_to_index, missing_records};
 use super::session::is_omitted;
 use super::truncation::offset_truncation_state;
 use super::{PartitionSide, append};
@@ -153,11 +153,7 @@ impl PartitionSide<'_> {
                 return self.mark_partition_failed();
             }
             self.align_log_end_with(cx, first_batch.base);
-            if self.log.has_irregular_files()
-                && self
-                    .log
-                    .fails_to_index(batches, cx.config().topic_of(self.partition).format)
-            {
+            if fails_to_index(self.log, cx, self.partition, batches) {
                 return self.mark_partition_failed();
             }
         }

@@ -23,6 +23,7 @@ use alloc::sync::Arc;
 
 use sim_core::{Arrival, Since};
 
+use super::damage::fails_to_index;
 use super::isr::maximal_isr;
 use super::session::omits_ignored_offsets;
 use super::{PartitionSide, append, reader};
@@ -87,11 +88,7 @@ pub(super) fn produce(
     // A duplicate is not appended, but it waits for the original, which may not be committed yet.
     if duplicate_offset.is_none() {
         let batch = Batch::new(base_offset, at.replica.leader_epoch, records.clone(), header);
-        if at.log.has_irregular_files()
-            && at
-                .log
-                .fails_to_index(core::slice::from_ref(&batch), cx.config().topic_of(partition).format)
-        {
+        if fails_to_index(at.log, cx, partition, core::slice::from_ref(&batch)) {
             return respond(cx, Err(Code::UnknownServerError));
         }
         append(at.log, cx, partition, batch);

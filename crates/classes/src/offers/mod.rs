@@ -63,11 +63,7 @@ impl Run<'_> {
             Action::KeepSegments(id, _) => free(broker(id).is_some()),
             Action::Wipe(id) => spends(Fault::Wipe, is_down(id)),
             Action::Disk(id, event) => self.disk_cost(*id, *event),
-            Action::Roll(id, partition) => {
-                let end = broker(id)?.replicas.get(partition)?.end;
-                let active = cluster.broker(*id).disks.segments.get(partition)?.last()?;
-                spends(Fault::Roll, active.base < end && can_run(id) && can_end(id))
-            }
+            Action::Roll(id, of) => spends(Fault::Roll, can_run(id) && can_end(id) && can_roll(broker(id)?, *of)),
             Action::Stop(id) => spends(Fault::Stop, can_run(id) && cluster.broker(*id).stage == Stage::Serving),
             // A search could repeat a start for ever that ends its process again.
             Action::Start(id) if broker(id)?.disks.would_fail_again() => spends(Fault::Kill, is_down(id)),
@@ -240,6 +236,13 @@ impl Run<'_> {
             }
         })
     }
+}
+
+/// Returns true if the active segment of a loaded replica is not empty.
+fn can_roll(broker: &Broker, partition: Partition) -> bool {
+    let active = broker.disks.segments.get(&partition).and_then(|all| all.last());
+    let both = broker.replicas.get(&partition).zip(active);
+    both.is_some_and(|(replica, active)| active.base < replica.end)
 }
 
 fn is_cut(cluster: &Cluster, a: Node, b: Node) -> bool {
