@@ -71,6 +71,13 @@ pub fn embedded_card(name: &str) -> Option<card::Card> {
     card(&FileText::given(format!("{FOLDER}/{name}/{CARD_FILE}"), text)).ok()
 }
 
+/// Returns one embedded bug. The whole catalogue takes half a second to load, because that replays its traces.
+pub fn embedded_bug(name: &str) -> Option<Bug> {
+    let current = crate::builtin::current_name(name);
+    let catalogue = Catalogue::embedded_where(|folder| folder == name || folder == current).ok()?;
+    catalogue.find(name).cloned()
+}
+
 /// The files of one folder, not parsed yet.
 struct Folder {
     name: String,
@@ -85,8 +92,12 @@ impl Catalogue {
     /// # Errors
     /// Returns all problems of the catalogue. A test ensures that there are none.
     pub fn embedded() -> Result<Catalogue, Vec<Diagnostic>> {
+        Catalogue::embedded_where(|_| true)
+    }
+
+    fn embedded_where(is_wanted: impl Fn(&str) -> bool) -> Result<Catalogue, Vec<Diagnostic>> {
         let budgets = FileText::given(format!("{FOLDER}/{BUDGETS_FILE}"), BUDGETS);
-        let folders = FOLDERS.iter().map(|folder| {
+        let folders = FOLDERS.iter().filter(|folder| is_wanted(folder.name)).map(|folder| {
             let path = |file: &str| format!("{FOLDER}/{}/{file}", folder.name);
             Folder {
                 name: folder.name.to_owned(),

@@ -2,7 +2,7 @@
 
 use models::config::TimeModel;
 use models::terms::faults::Fault;
-use scenarios::bugs::Catalogue;
+use scenarios::bugs::embedded_bug;
 use scenarios::bugs::small::SmallWorld;
 use sim_formats::build::names;
 use sim_formats::scenario::load;
@@ -68,13 +68,12 @@ fn dropped(own: &Faults, searched: &Faults) -> Vec<(Fault, u8)> {
 
 /// Returns the small world of a bug.
 fn small_world(scenario: &Scenario) -> Result<Scenario, CallError> {
-    let catalogue = Catalogue::embedded().map_err(CallError)?;
-    let bug = catalogue.find(&scenario.name).ok_or_else(|| {
+    let bug = embedded_bug(&scenario.name).ok_or_else(|| {
         let problem = format!("--small needs a bug of the catalogue, and `{}` is none", scenario.name);
         CallError::usage(problem)
             .help("`sim list bugs` lists them; `--faults kill=1` limits the faults of other scenarios")
     })?;
-    let small = SmallWorld::of(bug)?;
+    let small = SmallWorld::of(&bug)?;
     Ok(small.world(scenario))
 }
 

@@ -6,7 +6,7 @@ use checker::properties::applies::summary;
 use checker::properties::no_acked_loss;
 use checker::witness;
 use models::terms::faults::Fault;
-use scenarios::bugs::Catalogue;
+use scenarios::bugs::embedded_bug;
 use serde_json::{Value, json};
 use sim_cluster::losses::Loss;
 use sim_formats::build::corrected;
@@ -473,7 +473,7 @@ fn suggest_exhaustive_search(args: &Explore, rows: &[Row]) -> Option<(&'static s
     let is_missed = rows
         .iter()
         .any(|row| row.exit == Exit::Inconclusive && !row.checks_nothing && !is_complete(row));
-    let is_open = is_missed && Catalogue::embedded().is_ok_and(|catalogue| catalogue.find(name).is_some());
+    let is_open = is_missed && embedded_bug(name).is_some();
     is_open.then(|| ("exhaustive", format!("sim check {} --small", quoted(name))))
 }
 

@@ -9,7 +9,7 @@ use models::config::TimeModel;
 use scenarios::bugs::search::search;
 use scenarios::bugs::small::SmallWorld;
 use scenarios::bugs::trial::{TrialError, TrialLimits};
-use scenarios::bugs::{Bug, Catalogue};
+use scenarios::bugs::{Bug, embedded_bug};
 use sim_formats::build::build;
 use sim_formats::expect::Verdict;
 use sim_formats::scenario::schema::Scenario;
@@ -61,8 +61,7 @@ pub fn bug_to_search(args: &Explore, set: &RuleSet) -> Option<Bug> {
     if !should_violate || !is_whole {
         return None;
     }
-    let bugs = Catalogue::embedded().ok()?.bugs;
-    bugs.into_iter().find(|bug| bug.name == set.scenario.name)
+    embedded_bug(&set.scenario.name).filter(|bug| bug.name == set.scenario.name)
 }
 
 /// Searches the small world of a bug until `end`. Returns `None` if it was interrupted.
