@@ -88,7 +88,13 @@ impl LogSums {
             let before = at.checked_sub(1).map_or(0, |at| self.0[at]);
             before.wrapping_add(batches.get(at).map_or(0, |batch| part(batch, offset)))
         };
-        Some(below(to).wrapping_sub(below(from)))
+        // Properties ask after most steps, and mostly for a range that begins or ends with the log.
+        let below_from = if from == begins { 0 } else { below(from) };
+        let below_to = match self.0.last() {
+            Some(of_all) if to == ends => *of_all,
+            Some(_) | None => below(to),
+        };
+        Some(below_to.wrapping_sub(below_from))
     }
 }
 

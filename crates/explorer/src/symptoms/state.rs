@@ -26,11 +26,16 @@ impl<T> Symptoms<T> {
     }
 
     pub fn add_if(&mut self, condition: bool, symptom: T) {
-        self.0.extend(condition.then_some(symptom));
+        // Not `extend`, which is a call even for a symptom that is absent, as most are.
+        if condition {
+            self.add(symptom);
+        }
     }
 
     pub fn add_some<V>(&mut self, value: Option<V>, symptom: impl FnOnce(V) -> T) {
-        self.0.extend(value.map(symptom));
+        if let Some(value) = value {
+            self.add(symptom(value));
+        }
     }
 
     /// Adds a symptom with the order of two values, unless they are equal.
