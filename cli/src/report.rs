@@ -22,7 +22,7 @@ pub trait Report {
 }
 
 /// The answers of searches, and about a user's cluster. They begin with the parts of their inputs that are not modelled.
-const WITH_GAPS: [&str; 9] = [
+const WITH_GAPS: [&str; 10] = [
     "sim.explore/",
     "sim.check/",
     "sim.sweep/",
@@ -31,6 +31,7 @@ const WITH_GAPS: [&str; 9] = [
     "sim.run/",
     "sim.steps/",
     "sim.verify/",
+    "sim.test/",
     "sim.new.scenario/",
 ];
 
@@ -61,8 +62,8 @@ pub fn print<R: Report>(out: &mut Output, report: &R, exit: Option<Exit>) {
 ///
 /// # JSON: Every answer
 ///
-/// `schema` names the format, and `exit` is the exit code. A few answers have no `exit`, and those of `sim test` and `sim export`
-/// have neither key.
+/// `schema` names the format, and `exit` is the exit code. A few answers have no `exit`, and those of `sim export` have
+/// neither key.
 ///
 /// An error or a warning has the fields of [`JsonDiagnostic`](sim_text::input::diagnostic::JsonDiagnostic).
 pub fn object<R: Report>(report: &R, exit: Option<Exit>) -> Value {

@@ -2,9 +2,10 @@
 
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
-use std::process::Stdio;
+use std::process::{Child, Command, Stdio};
+use std::time::Duration;
 
-use crate::folder::Folder;
+use crate::folder::{Folder, Ran, ran};
 
 const CREATE: &str =
     "kafka-topics --create --topic t --replica-assignment 1:2:3 --config unclean.leader.election.enable=true";
@@ -35,9 +36,41 @@ fn connect(bootstrap: &str) -> TcpStream {
     TcpStream::connect(bootstrap.trim().split(',').next().unwrap()).unwrap()
 }
 
+const WRITER: &str = "trials::a_retry_without_idempotence_is_found_unless_it_is_allowed";
+
+/// Starts `sim test` with these flags on a program that repeats each write until it is acknowledged. `limits` are commands of `sh`.
+fn start_trial(folder: &Folder, limits: &str, flags: &[&str]) -> Child {
+    let program = std::env::current_exe().unwrap();
+    let faults = [
+        "test",
+        "--setup",
+        CREATE,
+        "--fault",
+        "lose-ack",
+        "--fault",
+        "refuse-write",
+    ];
+    let words = [
+        &faults[..],
+        flags,
+        &["--", program.to_str().unwrap(), "--exact", WRITER, "as-program"],
+    ]
+    .concat();
+    let mut command = folder.command(&words);
+    if !limits.is_empty() {
+        command = Command::new("sh");
+        command.args(["-c", &format!("{limits}; exec \"$@\""), "sh", env!("CARGO_BIN_EXE_sim")]);
+        command.args(words).current_dir(folder.path());
+    }
+    command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap()
+}
+
+fn end_of(trial: Child) -> Ran {
+    ran(trial.wait_with_output().unwrap())
+}
+
 #[test]
-fn a_retry_without_idempotence_is_found_with_its_fault_and_its_command() {
-    const NAME: &str = "trials::a_retry_without_idempotence_is_found_with_its_fault_and_its_command";
+fn a_retry_without_idempotence_is_found_unless_it_is_allowed() {
     if std::env::args().any(|word| word == "as-program") {
         let bootstrap = std::env::var("KAFKA_BOOTSTRAP_SERVERS").unwrap();
         let mut broker = connect(&bootstrap);
@@ -45,31 +78,129 @@ fn a_retry_without_idempotence_is_found_with_its_fault_and_its_command() {
             while !write(&mut broker, &format!("order-{number}")) {
                 broker = connect(&bootstrap);
             }
+            std::thread::park_timeout(Duration::from_millis(20));
         }
     }
-    let (folder, program) = (Folder::new(), std::env::current_exe().unwrap());
-    let flags = [
-        "test", "--setup", CREATE, "--fault", "lose-ack", "--junit", "sim.xml", "--",
+    // The trials take real time, so they run side by side.
+    let folders = [Folder::new(), Folder::new(), Folder::new()];
+    folders[1].write("orders.jsonl", "{n}\n");
+    let found = start_trial(&folders[0], "", &["--junit", "reports/sim.xml"]);
+    let allowed = [
+        "--allow",
+        "stored-twice",
+        "--input",
+        "ordrs=orders.jsonl",
+        "--format",
+        "json",
     ];
-    let run = folder.sim(&[&flags[..], &[program.to_str().unwrap(), "--exact", NAME, "as-program"]].concat());
-    assert_eq!(run.code, 1, "{}{}", run.stdout, run.stderr);
+    let allowed = start_trial(&folders[1], "", &allowed);
+    let on_full_disk =
+        cfg!(unix).then(|| start_trial(&folders[2], "trap '' XFSZ; ulimit -f 16", &["--allow", "STORED TWICE"]));
+
+    let found = end_of(found);
+    assert_eq!(found.code, 1, "{}{}", found.stdout, found.stderr);
     for part in [
         "STORED TWICE 1 record of client `c`",
         "order-",
         "enable.idempotence=false",
         "--fault lose-ack -- ",
     ] {
-        assert!(run.stdout.contains(part), "{}", run.stdout);
+        assert!(found.stdout.contains(part), "{}", found.stdout);
     }
+    let junit = folders[0].read("reports/sim.xml");
     assert!(
-        std::fs::read_to_string(folder.path().join("sim.xml"))
-            .unwrap()
-            .contains(r#"failures="1""#)
+        junit.contains(r#"failures="1""#) && junit.contains(r#"name="lose-ack" time=""#),
+        "{junit}"
     );
     assert_eq!(
-        folder.sim(&["validate", "out/test-1/run.session"]).stdout,
+        folders[0].sim(&["validate", "out/test-1/run.session"]).stdout,
         "out/test-1/run.session   session   valid\n"
     );
+
+    let allowed: serde_json::Value = serde_json::from_str(&end_of(allowed).stdout).unwrap();
+    assert!(
+        allowed["schema"] == "sim.test/1" && allowed["verdict"] == "passed",
+        "{allowed}"
+    );
+    assert_eq!(allowed["allowed"][0]["kind"], "stored-twice");
+    let gaps: Vec<_> = allowed["not_checked"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|gap| &gap["what"])
+        .collect();
+    assert_eq!(gaps, ["confirmations", "input", "faults"]);
+
+    if let Some(answer) = on_full_disk.map(|trial| end_of(trial).stdout) {
+        assert!(
+            answer.starts_with("PASSED") && answer.contains("The session was not stored whole"),
+            "{answer}"
+        );
+    }
+}
+
+#[test]
+fn a_wrong_flag_is_refused_before_the_run() {
+    let folder = Folder::new();
+    folder.write("reports", "");
+    for (flags, code, reason) in [
+        ("--junit reports/sim.xml", 4, "cannot write reports/sim.xml"),
+        ("--allow twice", 2, "stored-twice"),
+        ("--confirmed - --processed -", 2, "the same lines"),
+    ] {
+        let run = folder.line(&format!("sim test {flags} -- ./missing"));
+        assert!(
+            run.code == code && run.stderr.contains(reason),
+            "{flags}: {}",
+            run.stderr
+        );
+    }
+}
+
+#[cfg(unix)]
+#[test]
+fn an_endless_list_reaches_a_limit() {
+    let run = Folder::new().sim(&[
+        "test",
+        "--confirmed",
+        "-",
+        "--",
+        "sh",
+        "-c",
+        "yes order-1 | head -n 1000001; sleep 60",
+    ]);
+    assert_eq!(run.code, 3);
+    assert!(
+        run.stdout
+            .starts_with("INCONCLUSIVE: --confirmed has reached its limit"),
+        "{}",
+        run.stdout
+    );
+}
+
+#[cfg(unix)]
+#[test]
+fn the_program_ends_with_sim_and_an_interrupted_test_has_a_verdict() {
+    for (signal, verdict) in [("KILL", ""), ("TERM", "INCONCLUSIVE: the test was interrupted")] {
+        let folder = Folder::new();
+        let pipe = folder.path().join("pipe");
+        assert!(Command::new("mkfifo").arg(&pipe).status().unwrap().success());
+        // The pipe has a writer for as long as a process of the program lives.
+        let mut command = folder.command(&["test", "--", "sh", "-c", "sleep 1; exec > pipe; sleep 30; echo alive"]);
+        let trial = command.stdout(Stdio::piped()).stderr(Stdio::null()).spawn().unwrap();
+        let mut output = std::fs::File::open(&pipe).unwrap();
+        Command::new("sh")
+            .args(["-c", &format!("kill -s {signal} {}", trial.id())])
+            .status()
+            .unwrap();
+        let answer = String::from_utf8(trial.wait_with_output().unwrap().stdout).unwrap();
+        let mut rest = String::new();
+        output.read_to_string(&mut rest).unwrap();
+        assert!(
+            rest.is_empty() && answer.starts_with(verdict),
+            "{signal}: {rest}{answer}"
+        );
+    }
 }
 
 #[test]
@@ -115,7 +246,7 @@ fn sigterm_ends_a_server_with_its_verdict_and_a_whole_session() {
     ));
     assert!(write(&mut connect(bootstrap.split('=').nth(1).unwrap()), "precious"));
     ctl("docker kill kafka1; docker start kafka2; .wait until t-0 has leader 2");
-    std::process::Command::new("sh")
+    Command::new("sh")
         .args(["-c", &format!("kill {}", server.id())])
         .status()
         .unwrap();

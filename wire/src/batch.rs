@@ -4,7 +4,10 @@ use std::borrow::Cow;
 
 use bytes::{Buf, Bytes, BytesMut};
 use kafka_protocol::ResponseError;
-use kafka_protocol::records::{Compression, Record, RecordBatchEncoder, RecordEncodeOptions, TimestampType};
+use kafka_protocol::protocol::StrBytes;
+use kafka_protocol::records::{
+    Compression, Record, RecordBatchDecoder, RecordBatchEncoder, RecordEncodeOptions, TimestampType,
+};
 use models::coordinator::TxnResult;
 use models::coordinator::txn::Marker;
 use models::decisions::sequence::Numbered;
@@ -43,6 +46,24 @@ pub(crate) struct RecordView<'b> {
     pub(crate) timestamp: i64,
     pub(crate) key: Option<&'b [u8]>,
     pub(crate) value: Option<&'b [u8]>,
+}
+
+/// The parts of a record that its producer chooses.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Payload {
+    pub(crate) key: Option<Bytes>,
+    pub(crate) value: Option<Bytes>,
+    pub(crate) headers: Vec<(StrBytes, Option<Bytes>)>,
+}
+
+impl Payload {
+    pub(crate) fn of_text(key: String, value: String) -> Self {
+        Self {
+            key: Some(key.into()),
+            value: Some(value.into()),
+            headers: Vec::new(),
+        }
+    }
 }
 
 impl Batch {
@@ -111,6 +132,32 @@ impl Batch {
             })
             .collect();
         Self::encoded(&records)
+    }
+
+    /// Returns a batch with one record. With the id of a new producer, it is the first batch of a transaction.
+    pub(crate) fn of_payload(payload: Payload, producer_id: Option<i64>, timestamp: i64) -> Self {
+        let mut record = Record {
+            timestamp,
+            headers: payload.headers.into_iter().collect(),
+            ..record(0, payload.key, payload.value)
+        };
+        if let Some(id) = producer_id {
+            (record.transactional, record.producer_id) = (true, id);
+            (record.producer_epoch, record.sequence) = (0, 0);
+        }
+        Self::encoded(&[record])
+    }
+
+    /// Returns its records with their headers. A control batch and a batch with broken headers have none.
+    pub(crate) fn payloads(&self) -> Vec<Payload> {
+        let decoded = RecordBatchDecoder::decode(&mut self.decompressed().bytes.clone());
+        let records = decoded.into_iter().flat_map(|set| set.records);
+        let payloads = records.filter(|record| !record.control).map(|record| Payload {
+            key: record.key,
+            value: record.value,
+            headers: record.headers.into_iter().collect(),
+        });
+        payloads.collect()
     }
 
     /// Returns the control batch that ends a transaction. Kafka: `EndTransactionMarker`.

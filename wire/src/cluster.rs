@@ -11,6 +11,7 @@ use sim_tools::deployment::Process;
 use sim_tools::ids::NodeId;
 
 use crate::Error;
+use crate::batch::Payload;
 use crate::control::{Control, Source, chaos};
 use crate::judge::evidence::Claims;
 use crate::judge::verdict::Verdict;
@@ -165,7 +166,8 @@ impl Cluster {
     /// Judges the clients by their history and by the logs as they are now.
     pub fn verdict(&self, claims: &Claims) -> Result<Verdict, Error> {
         let claims = claims.clone();
-        self.control.call(move |server| server.verdict(&claims))
+        self.control
+            .call(move |server| server.verdict(&claims, &Default::default()))
     }
 
     /// Returns the latest traffic of all clients.
@@ -191,13 +193,23 @@ impl Cluster {
     /// Writes a record as an upstream service would. `choice` selects the partition. Returns false if that has no leader now.
     pub fn feed(&self, topic: &str, choice: usize, key: String, value: String) -> Result<bool, Error> {
         let topic = topic.to_owned();
-        self.control.call(move |server| server.feed(&topic, choice, key, value))
+        let payload = Payload::of_text(key, value);
+        self.control
+            .call(move |server| server.feed(&topic, choice, payload).is_some())
     }
 
     /// Notes that all later requests come from a new process, so that the judges take none of them for a retry.
     pub fn note_restart(&self) -> Result<(), Error> {
         self.control
             .call(|server| *server.observer().restarts.get_or_insert(0) += 1)
+    }
+
+    /// Calls a function on the server's thread.
+    pub(crate) fn call<T: Send + 'static>(
+        &self,
+        work: impl FnOnce(&mut Server) -> T + Send + 'static,
+    ) -> Result<T, Error> {
+        self.control.call(work)
     }
 
     /// Lets the speed also shorten the outages that clients see. This suits only clients without timeouts, such as those of our tests.

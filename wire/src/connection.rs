@@ -11,8 +11,8 @@ use crate::components::Components;
 use crate::judge::history::Action;
 use crate::listeners::Endpoint;
 use crate::net::Socket;
-use crate::network::{Aim, Network, Release};
-use crate::observer::Notes;
+use crate::network::{Aim, Network, Refusal, Release};
+use crate::observer::{Notes, Peer};
 
 /// A client may have given up a response that takes longer.
 const RESPONSE_TIME_SHORT: Duration = Duration::from_millis(100);
@@ -31,6 +31,8 @@ enum Stage {
 pub(crate) struct Connection {
     id: u64,
     endpoint: Endpoint,
+    /// The process of the client, if `sim test` has started it.
+    life: Option<u32>,
     /// `None` if the connection is closed, and its last request is still on its way.
     socket: Option<Socket>,
     stage: Stage,
@@ -45,10 +47,11 @@ pub(crate) struct Connection {
 }
 
 impl Connection {
-    pub(crate) fn new(id: u64, endpoint: Endpoint, socket: Socket) -> Self {
+    pub(crate) fn new(id: u64, endpoint: Endpoint, socket: Socket, life: Option<u32>) -> Self {
         Self {
             id,
             endpoint,
+            life,
             socket: Some(socket),
             stage: Stage::Idle,
             client: String::new(),
@@ -66,6 +69,14 @@ impl Connection {
 
     pub(crate) fn client(&self) -> &str {
         &self.client
+    }
+
+    fn peer(&self) -> Peer<'_> {
+        Peer {
+            client: &self.client,
+            connection: self.id,
+            life: self.life,
+        }
     }
 
     /// Takes a request that the client has sent.
@@ -140,12 +151,14 @@ impl Connection {
                 .socket
                 .as_ref()
                 .map_or([127, 0, 0, 1].into(), Socket::local_address),
-            notes: components.observer.is_on.then(|| self.notes.clone()),
-            is_refused: std::mem::take(&mut self.is_refused),
+            notes: components.observer.follows(self.peer()).then(|| self.notes.clone()),
+            refusal: std::mem::take(&mut self.is_refused)
+                .then_some(Refusal::Retriable)
+                .or(network.refusal),
         };
         self.key
             .into_iter()
-            .for_each(|key| components.observer.on_request(&self.client, key));
+            .for_each(|key| components.observer.on_request(self.peer(), key));
         let reply = api::handle(components, origin, request.clone(), now);
         self.record_arrivals(components);
         self.stage = match reply {
@@ -183,7 +196,11 @@ impl Connection {
             }
             socket.respond(std::mem::take(response));
             self.stage = Stage::Idle;
-            self.record(components, responded);
+            for action in responded {
+                components
+                    .observer
+                    .record(&mut components.simulation, self.peer(), action);
+            }
         }
     }
 
@@ -207,19 +224,9 @@ impl Connection {
     }
 
     fn record_arrivals(&self, components: &mut Components) {
-        let mut notes = self.notes.borrow_mut();
-        let mut actions = std::mem::take(&mut notes.arrived);
-        if let Some((group, member)) = notes.heartbeat.take() {
-            actions.extend(components.observer.on_heartbeat(group, member));
-        }
-        self.record(components, actions);
-    }
-
-    fn record(&self, components: &mut Components, actions: Vec<Action>) {
-        for action in actions {
-            components
-                .observer
-                .record(&mut components.simulation, &self.client, self.id, action);
-        }
+        let notes = &mut self.notes.borrow_mut();
+        components
+            .observer
+            .on_arrival(&mut components.simulation, self.peer(), notes);
     }
 }

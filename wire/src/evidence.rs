@@ -5,19 +5,25 @@ use std::collections::{BTreeMap, BTreeSet};
 use models::terms::ids::Offset;
 use sim_cluster::external::is_internal;
 
+use crate::batch::Batch;
 use crate::components::Components;
 use crate::coordinators::Coordinators;
-use crate::judge::evidence::{Claims, Evidence, FinalGroup, FinalLog, FinalRecord, RecordState};
+use crate::judge::evidence::{Claims, Evidence, FinalGroup, FinalLog, FinalRecord, RecordState, TrialClaims};
 use crate::judge::history::Content;
 use crate::judge::verdict::Verdict;
 use crate::observer::partition_name;
-use crate::simulation::PartitionReplica;
+use crate::simulation::{PartitionReplica, Simulation};
 
 /// Maximum number of bytes of a key or a value that the judges compare.
 const TEXT_BYTES_MAX: usize = 16 << 10;
 
 /// Judges the clients of a cluster.
-pub(crate) fn judge(components: &Components, connections: BTreeSet<u64>, claims: &Claims) -> Verdict {
+pub(crate) fn judge(
+    components: &Components,
+    connections: BTreeSet<u64>,
+    claims: &Claims,
+    of_trial: &TrialClaims,
+) -> Verdict {
     let Components {
         simulation, observer, ..
     } = components;
@@ -64,7 +70,7 @@ pub(crate) fn judge(components: &Components, connections: BTreeSet<u64>, claims:
         };
         evidence.groups.insert(name.clone(), state);
     }
-    crate::judge::judge(&evidence, claims)
+    crate::judge::judge_trial(&evidence, claims, of_trial)
 }
 
 fn final_log(components: &Components, leader: PartitionReplica) -> Option<FinalLog> {
@@ -75,7 +81,6 @@ fn final_log(components: &Components, leader: PartitionReplica) -> Option<FinalL
         ..
     } = components;
     let log = simulation.log(leader.broker, leader.partition)?;
-    let producers = simulation.cluster().producer_states(leader.broker, leader.partition);
     let text = |bytes: Option<&[u8]>| {
         let bytes = bytes.unwrap_or_default();
         String::from_utf8_lossy(&bytes[..bytes.len().min(TEXT_BYTES_MAX)]).into_owned()
@@ -87,21 +92,7 @@ fn final_log(components: &Components, leader: PartitionReplica) -> Option<FinalL
             continue;
         }
         let bytes = store.bytes(simulation, batch);
-        let state = match bytes.producer.filter(|_| bytes.is_transactional()) {
-            // The high watermark of a new leader lags, so a plain record counts as soon as the leader has it.
-            None => RecordState::Plain,
-            Some((id, _))
-                if producers
-                    .aborted(batch.base..Offset(batch.base.0 + 1))
-                    .any(|one| one.producer == id) =>
-            {
-                RecordState::Aborted
-            }
-            Some((id, _)) => match producers.states().get(&id).and_then(|state| state.entry.begins) {
-                Some(begins) if begins <= batch.base.0.into() => RecordState::Undecided,
-                Some(_) | None => RecordState::Committed,
-            },
-        };
+        let state = state_of(simulation, leader, batch.base, &bytes);
         for (at, record) in (0..).zip(bytes.decompressed().records()) {
             records.push(FinalRecord {
                 offset: i64::from(batch.base.0 + at),
@@ -119,4 +110,23 @@ fn final_log(components: &Components, leader: PartitionReplica) -> Option<FinalL
         records,
         losses: BTreeMap::new(),
     })
+}
+
+/// Returns the state of the batch at an offset of a leader's log.
+pub(crate) fn state_of(simulation: &Simulation, leader: PartitionReplica, base: Offset, batch: &Batch) -> RecordState {
+    // The high watermark of a new leader lags, so a plain record counts as soon as the leader has it.
+    let Some((id, _)) = batch.producer.filter(|_| batch.is_transactional()) else {
+        return RecordState::Plain;
+    };
+    let producers = simulation.cluster().producer_states(leader.broker, leader.partition);
+    if producers
+        .aborted(base..Offset(base.0 + 1))
+        .any(|one| one.producer == id)
+    {
+        return RecordState::Aborted;
+    }
+    match producers.states().get(&id).and_then(|state| state.entry.begins) {
+        Some(begins) if begins <= base.0.into() => RecordState::Undecided,
+        Some(_) | None => RecordState::Committed,
+    }
 }

@@ -28,7 +28,7 @@
 //! | `api`, `decode`, `fetch_sessions` | one file for each family of requests, and a table with the components that each request uses |
 //! | `components` | lists the state of one cluster, which the modules below own |
 //! | `coordinators`, `subscriptions` | finds the coordinators, which the simulated cluster runs |
-//! | `observer`, `evidence` | the history of the clients, and the final logs for the judges |
+//! | `observer`, `processes`, `evidence` | the history of the clients, their processes, and the final logs for the judges |
 //! | `replicas`, `admin` | reads and appends batches; changes topics and settings |
 //! | `store`, `batch`, `compression`, `validation`, `offsets_topic` | the state beside the model, such as the bytes of records |
 //! | `simulation`, `pending` | the simulated cluster, and the requests in flight to it |
@@ -60,6 +60,7 @@ mod offsets_topic;
 mod options;
 mod pending;
 mod plan;
+mod processes;
 mod recorder;
 mod replicas;
 mod server;

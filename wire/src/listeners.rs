@@ -208,8 +208,13 @@ impl Endpoints {
 
     /// Returns the addresses of all brokers on the first listener.
     pub(crate) fn bootstrap_servers(&self) -> String {
-        let first = self.0.iter().filter(|endpoint| endpoint.listener == self.0[0].listener);
-        let addresses: Vec<String> = first
+        self.addresses_of(&self.0[0].listener)
+    }
+
+    /// Returns the addresses of all brokers on a listener, for `bootstrap.servers`.
+    pub(crate) fn addresses_of(&self, listener: &str) -> String {
+        let of_listener = self.0.iter().filter(|endpoint| endpoint.listener == listener);
+        let addresses: Vec<String> = of_listener
             .map(|endpoint| format!("{}:{}", self.host(), endpoint.port))
             .collect();
         addresses.join(",")

@@ -50,6 +50,17 @@ pub enum Release {
     Refuse,
 }
 
+/// The error with which a fault lets the brokers respond to writes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Refusal {
+    /// Each write gets an error after which a producer may retry.
+    Retriable,
+    /// A write with `acks=all` gets `NOT_ENOUGH_REPLICAS`.
+    TooFewReplicas,
+    /// A write of a transaction gets an error after which its producer can only abort.
+    Abortable,
+}
+
 /// All faults between clients and brokers.
 #[derive(Default)]
 pub(crate) struct Network {
@@ -60,6 +71,7 @@ pub(crate) struct Network {
     pub(crate) powerless: BTreeSet<BrokerId>,
     /// The message that a fault waits for.
     pub(crate) aim: Option<Aim>,
+    pub(crate) refusal: Option<Refusal>,
 }
 
 impl Network {

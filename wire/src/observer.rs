@@ -10,6 +10,7 @@ use models::coordinator::group::Phase;
 
 use crate::coordinators::Coordinators;
 use crate::judge::history::{Action, Event, Partition};
+use crate::processes::Processes;
 use crate::simulation::Simulation;
 
 /// Maximum number of events and of their records in the history.
@@ -27,6 +28,19 @@ pub(crate) struct RequestNotes {
     pub(crate) responded: Vec<Action>,
     /// The group and the member id of a heartbeat.
     pub(crate) heartbeat: Option<(String, String)>,
+    /// A name that only one client may have at a time, with its setting.
+    pub(crate) unique_name: Option<String>,
+    /// The topics that the client has asked for, and that it does not let the broker create.
+    pub(crate) missing_topics: Vec<String>,
+}
+
+/// The client behind a connection.
+#[derive(Clone, Copy)]
+pub(crate) struct Peer<'c> {
+    pub(crate) client: &'c str,
+    pub(crate) connection: u64,
+    /// The process, if `sim test` has started it.
+    pub(crate) life: Option<u32>,
 }
 
 /// The latest traffic of all clients. Times are real milliseconds since the cluster has started.
@@ -60,6 +74,9 @@ pub(crate) struct Observer {
     pub(crate) arrivals: BTreeMap<u32, u64>,
     pub(crate) healthy_since_ms: Option<u64>,
     pub(crate) calm_since_ms: BTreeMap<String, u64>,
+    pub(crate) processes: Processes,
+    /// The topics that a client has asked for in vain.
+    pub(crate) missing_topics: BTreeSet<String>,
     /// The restarts of the whole program, if its supervisor reports them.
     pub(crate) restarts: Option<u32>,
     /// Otherwise the number of times that each client has closed its last connection.
@@ -92,6 +109,8 @@ impl Observer {
             arrivals: BTreeMap::new(),
             healthy_since_ms: None,
             calm_since_ms: BTreeMap::new(),
+            processes: Processes::default(),
+            missing_topics: BTreeSet::new(),
             restarts: None,
             lives: BTreeMap::new(),
             heartbeats: BTreeMap::new(),
@@ -108,9 +127,14 @@ impl Observer {
         self.entries >= ENTRIES_MAX
     }
 
-    pub(crate) fn on_request(&mut self, client: &str, key: ApiKey) {
+    /// Returns true if the requests of a client belong into the history.
+    pub(crate) fn follows(&self, peer: Peer<'_>) -> bool {
+        self.is_on && (peer.life.is_some() || !self.processes.are_known)
+    }
+
+    pub(crate) fn on_request(&mut self, peer: Peer<'_>, key: ApiKey) {
         use ApiKey::{ApiVersions, ConsumerGroupHeartbeat, Fetch, FindCoordinator, Heartbeat, Metadata};
-        if self.is_on
+        if self.follows(peer)
             && ![
                 ApiVersions,
                 ConsumerGroupHeartbeat,
@@ -122,7 +146,7 @@ impl Observer {
             .contains(&key)
         {
             self.last_requests
-                .insert(client.to_owned(), (format!("{key:?}"), self.now_ms()));
+                .insert(peer.client.to_owned(), (format!("{key:?}"), self.now_ms()));
         }
     }
 
@@ -133,23 +157,36 @@ impl Observer {
         }
     }
 
-    /// Returns an action for the first heartbeat of a member.
-    pub(crate) fn on_heartbeat(&mut self, group: String, member: String) -> Option<Action> {
-        self.traffic.group = Some(group.clone());
-        let last = self.heartbeats.insert((group.clone(), member), self.now_ms());
-        last.is_none().then_some(Action::Member(group))
+    /// Takes the notes that count as soon as a request has reached its broker.
+    pub(crate) fn on_arrival(&mut self, simulation: &mut Simulation, peer: Peer<'_>, notes: &mut RequestNotes) {
+        self.missing_topics.extend(notes.missing_topics.drain(..));
+        if let Some((name, life)) = notes.unique_name.take().zip(peer.life) {
+            self.processes.on_name(name, life);
+        }
+        if let Some((group, member)) = notes.heartbeat.take() {
+            if let Some(life) = peer.life {
+                self.processes.on_member(&group, &member, life);
+            }
+            self.traffic.group = Some(group.clone());
+            let is_first = self.heartbeats.insert((group.clone(), member), self.now_ms()).is_none();
+            notes.arrived.extend(is_first.then_some(Action::Member(group)));
+        }
+        for action in notes.arrived.drain(..) {
+            self.record(simulation, peer, action);
+        }
     }
 
     /// Adds an action to the history and to the session.
-    pub(crate) fn record(&mut self, simulation: &mut Simulation, client: &str, connection: u64, action: Action) {
-        if self.is_full() || !self.follow(connection, &action) {
+    pub(crate) fn record(&mut self, simulation: &mut Simulation, peer: Peer<'_>, action: Action) {
+        if self.is_full() || !self.follow(peer.connection, &action) {
             return;
         }
+        let life = peer.life.or(self.restarts).or(self.lives.get(peer.client).copied());
         let event = Event {
             time_ms: self.now_ms(),
-            client: client.to_owned(),
-            life: self.restarts.or(self.lives.get(client).copied()).unwrap_or(0),
-            connection,
+            client: peer.client.to_owned(),
+            life: life.unwrap_or(0),
+            connection: peer.connection,
             action,
         };
         simulation.record_event(&event);
@@ -189,7 +226,7 @@ impl Observer {
                     traffic.last_commit_ms = Some(now);
                 }
             }
-            Action::Commit { .. } | Action::Refused { .. } | Action::Member(_) => {}
+            Action::Commit { .. } | Action::Refused { .. } | Action::Member(_) | Action::Unstable { .. } => {}
         }
         true
     }

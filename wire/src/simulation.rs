@@ -265,7 +265,7 @@ impl Simulation {
             self.record(&Input::End);
         }
         let failure = self.recorder.as_mut()?.flush().err();
-        if failure.is_some() {
+        if is_last || failure.is_some() {
             self.recorder = None;
         }
         failure

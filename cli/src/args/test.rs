@@ -10,24 +10,28 @@ use crate::args::parse;
 `test` starts a cluster and your program, injects each fault at the moment at which it hurts most, and checks what the program has written and read. The program finds the \
 brokers in KAFKA_BOOTSTRAP_SERVERS, or where an argument has {bootstrap}. `test` writes records to the topics that the program only reads.
 
-The faults: lose-ack, refuse-write, isolate-leader, move-coordinator, pause-member, kill-after-commit, kill-before-commit and \
-kill-during-write.
+The faults: lose-ack, refuse-write, isolate-leader, move-coordinator, pause-member, kill-after-commit, kill-before-commit, \
+kill-during-write, deploy, second-instance, zombie, abort-transaction, abort-input, too-few-replicas and outage.
 
 Examples:
   $ sim test -- ./my-service
   $ sim test --flow orders:shipments --junit sim.xml -- java -jar shipping.jar
   $ sim test --confirmed - --fault isolate-leader -- python3 shop.py {bootstrap}
+  $ sim test --processed 'cmd:sqlite3 shop.db \"select id from orders\"' -- ./billing
 
 `test` restarts a program that exits, and stops it with SIGTERM at the end. It saves the output of the program in out/test-N. \
 Faults that do not apply, such as those at a commit for a pure producer, are listed as `not played`. --junit writes one test \
 case for each fault.
 
-Topics are created on first use. To create one with other settings, add \
+Two instances of the program run at once for some seconds. KAFKA_TEST_INSTANCE, and {instance} in an argument, are 0 for one and \
+1 for the other, so that each can have its own port. If they collide, `test` says so, and goes on with one.
+
+Topics are created when the program asks for them. To create one with other settings, add \
 `--setup 'kafka-topics --create --topic orders --partitions 3'`.
 
-With --flow, a second output after a crash is only a note, because at-least-once delivery allows it. With transactions, or \
-with :once, it is a failure. A short session.timeout.ms makes the test of a consumer quicker, because one fault pauses the \
-program until its session expires.
+With --flow or --processed, a second output after a crash is only a note, because at-least-once delivery allows it. With \
+transactions, :once or --once, it is a failure. A short session.timeout.ms makes the test of a consumer quicker, because two \
+faults wait until a session expires.
 
 The exit code is 0 if no mistake was found, 1 for a mistake, and 3 if the test is inconclusive, for example without traffic.")]
 pub struct Test {
@@ -36,16 +40,29 @@ pub struct Test {
     /// Seed of the cluster.
     #[arg(long, value_name = "N", allow_negative_numbers = true, value_parser = parse::seed, default_value = "0", hide_short_help = true)]
     pub seed: u64,
-    /// Inject only this fault. Repeatable.
+    /// Inject only this fault, several times. Repeatable.
     #[arg(long, value_name = "NAME")]
     pub fault: Vec<String>,
+    /// Length of the faults outage and too-few-replicas. Default: 45s.
+    #[arg(long, value_name = "TIME", value_parser = parse::time, hide_short_help = true)]
+    pub outage: Option<std::time::Duration>,
     /// Each record of IN must lead to one in OUT; with :once to exactly one. Repeatable.
     #[arg(long, value_name = "IN:OUT")]
     pub flow: Vec<String>,
     /// File to which the program adds each value that it has promised to store; - is its standard output.
     #[arg(long, value_name = "FILE")]
     pub confirmed: Option<String>,
-    /// Feed a topic with the lines of a file, in which `n` in braces is a new number. Repeatable.
+    /// File that lists each input that the program has processed; - is its standard output, and cmd:COMMAND prints the list.
+    #[arg(long, value_name = "FILE")]
+    pub processed: Option<String>,
+    /// --processed must list each input exactly once.
+    #[arg(long, requires = "processed", hide_short_help = true)]
+    pub once: bool,
+    /// Accept a kind of finding, such as stored-twice. Repeatable.
+    #[arg(long, value_name = "FINDING", hide_short_help = true)]
+    pub allow: Vec<String>,
+    /// Feed a topic with the lines of a file, in which `n` in braces is a new number. With cmd:COMMAND as the file, your own
+    /// producer writes the records. Repeatable.
     #[arg(long, value_name = "TOPIC=FILE", hide_short_help = true)]
     pub input: Vec<String>,
     /// Commands of `sim ctl` that run first, such as kafka-topics --create. Repeatable.

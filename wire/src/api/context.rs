@@ -12,6 +12,7 @@ use models::terms::ids::{BrokerId, Partition};
 use super::convert::{error_name, text};
 use crate::judge::history::Action;
 use crate::listeners::{Endpoint, Endpoints};
+use crate::network::Refusal;
 use crate::observer::{Notes, partition_name};
 use crate::simulation::{PartitionReplica, Simulation};
 
@@ -25,8 +26,8 @@ pub(crate) struct Origin {
     pub(crate) local_address: IpAddr,
     /// `None` if the server keeps no history.
     pub(crate) notes: Option<Notes>,
-    /// A fault lets the broker refuse this write with a retriable error.
-    pub(crate) is_refused: bool,
+    /// A fault lets the broker refuse this request, if it is a write.
+    pub(crate) refusal: Option<Refusal>,
 }
 
 /// The header of a request, and the endpoint that has received it. It gives no access to the cluster.
@@ -79,6 +80,19 @@ impl RequestContext {
     pub(super) fn note_heartbeat(&self, group: &str, member: &str) {
         if let Some(notes) = &self.origin.notes {
             notes.borrow_mut().heartbeat = Some((group.to_owned(), member.to_owned()));
+        }
+    }
+
+    /// Notes that the client claims a name, which fences any other client with it.
+    pub(super) fn note_unique_name(&self, setting: &str, name: &str) {
+        if let Some(notes) = &self.origin.notes {
+            notes.borrow_mut().unique_name = Some(format!("{setting}={name}"));
+        }
+    }
+
+    pub(super) fn note_missing_topic(&self, topic: &str) {
+        if let Some(notes) = &self.origin.notes {
+            notes.borrow_mut().missing_topics.push(topic.to_owned());
         }
     }
 

@@ -14,11 +14,13 @@ use kafka_protocol::messages::{
     OffsetFetchResponse,
 };
 use models::coordinator::group::{Commit, Committed, Request, Response};
-use models::coordinator::{Partitions, TopicPartition};
+use models::coordinator::{CoordinatorError, Partitions, TopicPartition};
 
 use super::context::{Reply, RequestContext};
 use super::convert::{error_code, text, topic_partitions};
 use super::groups::{GroupResult, forward_to_group, forward_to_groups, sender};
+use crate::judge::history::Action;
+use crate::observer::partition_name;
 use crate::simulation::Simulation;
 
 /// `offset.metadata.max.bytes`
@@ -147,12 +149,16 @@ pub(super) fn fetch(
         });
         // Version 1 has errors only for partitions.
         let listed = partitions.clone().filter(|_| context.version < 2).unwrap_or_default();
+        let name = request.group_id.clone();
         return forward_to_group(
             context,
             simulation,
             &request.group_id,
             asking(partitions),
-            move |_, _, result| of_one_group(group(result, &listed)),
+            move |context, simulation, result| {
+                note_unstable(context, simulation, &name, &result);
+                of_one_group(group(result, &listed))
+            },
         );
     }
     let requests = request.groups.iter().map(|group| {
@@ -165,13 +171,33 @@ pub(super) fn fetch(
         (group.group_id.as_str(), asking(partitions))
     });
     let names: Vec<_> = request.groups.iter().map(|group| group.group_id.clone()).collect();
-    forward_to_groups(context, simulation, requests.collect(), move |_, _, results| {
-        let groups = names
-            .iter()
-            .zip(results)
-            .map(|(name, result)| group(result, &Partitions::new()).with_group_id(name.clone()));
-        OffsetFetchResponse::default().with_groups(groups.collect())
-    })
+    forward_to_groups(
+        context,
+        simulation,
+        requests.collect(),
+        move |context, simulation, results| {
+            let groups = names.iter().zip(results).map(|(name, result)| {
+                note_unstable(context, simulation, name, &result);
+                group(result, &Partitions::new()).with_group_id(name.clone())
+            });
+            OffsetFetchResponse::default().with_groups(groups.collect())
+        },
+    )
+}
+
+/// Notes the offsets that a member does not get because of an open transaction.
+fn note_unstable(context: &RequestContext, simulation: &Simulation, group_id: &str, result: &GroupResult) {
+    let Ok(Response::Fetched(offsets)) = result else {
+        return;
+    };
+    for (partition, found) in offsets.iter() {
+        if matches!(found, Err(CoordinatorError::UnstableOffsetCommit)) {
+            context.note_response(|| Action::Unstable {
+                group: group_id.to_owned(),
+                partition: partition_name(simulation, &partition.topic, partition.partition),
+            });
+        }
+    }
 }
 
 /// Converts the offsets of a group. After an error, the response lists these partitions with it.

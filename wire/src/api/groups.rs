@@ -88,6 +88,9 @@ pub(super) fn forward_to_group<R>(
 }
 
 pub(super) fn client(context: &RequestContext, instance: Option<&StrBytes>) -> Client {
+    if let Some(instance) = instance {
+        context.note_unique_name("group.instance.id", instance);
+    }
     Client {
         id: context.client_id.clone(),
         host: format!("/{HOST}"),

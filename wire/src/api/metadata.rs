@@ -166,7 +166,10 @@ fn requested(
         Some(_) => topic(&cache, name),
         None if !is_topic_name(name) => refused.with_error_code(ResponseError::InvalidTopicException.code()),
         None if may_create => refused.with_error_code(create_on_demand(admin, name)),
-        None => refused.with_error_code(ResponseError::UnknownTopicOrPartition.code()),
+        None => {
+            context.note_missing_topic(name);
+            refused.with_error_code(ResponseError::UnknownTopicOrPartition.code())
+        }
     }
 }
 

@@ -23,11 +23,14 @@ use crate::batch::Batch;
 use crate::judge::history::{Action, Content, Write};
 use crate::listeners::Endpoints;
 use crate::log_queue::LogQueue;
+use crate::network::Refusal;
 use crate::observer::partition_name;
 use crate::replicas::ReplicaManager;
 use crate::simulation::{Call, Simulation};
 use crate::validation::{InvalidBatch, validate};
 
+/// From this version on, a producer knows `TRANSACTION_ABORTABLE` (KIP-890).
+const HAS_ABORTABLE_ERROR: i16 = 11;
 /// From this version on, the leader adds its partition to a transaction (KIP-890).
 const ADDS_PARTITIONS: i16 = 12;
 /// From this version on, a request names topics by their ids.
@@ -167,12 +170,18 @@ fn receive(
 }
 
 fn required_acks(context: &RequestContext, request: &ProduceRequest) -> Result<Acks, ResponseError> {
-    match request.acks {
-        -1 if context.origin.is_refused => Err(ResponseError::NotEnoughReplicas),
-        _ if context.origin.is_refused => Err(ResponseError::NotLeaderOrFollower),
-        0 => Ok(Acks::None),
-        1 => Ok(Acks::Leader),
-        -1 => Ok(Acks::All),
+    match (request.acks, context.origin.refusal) {
+        (-1, Some(Refusal::Retriable | Refusal::TooFewReplicas)) => Err(ResponseError::NotEnoughReplicas),
+        (_, Some(Refusal::Retriable)) => Err(ResponseError::NotLeaderOrFollower),
+        (_, Some(Refusal::Abortable)) if request.transactional_id.is_some() => {
+            Err(match context.version >= HAS_ABORTABLE_ERROR {
+                true => ResponseError::TransactionAbortable,
+                false => ResponseError::InvalidTxnState,
+            })
+        }
+        (0, _) => Ok(Acks::None),
+        (1, _) => Ok(Acks::Leader),
+        (-1, _) => Ok(Acks::All),
         _ => Err(ResponseError::InvalidRequiredAcks),
     }
 }

@@ -84,6 +84,7 @@ pub(super) fn init(
         let id = simulation.new_producer_id(context.broker);
         return Reply::Now(respond(Ok(Producer { id, epoch: 0 })));
     };
+    context.note_unique_name("transactional.id", id);
     let init = Request::Init {
         timeout: span(request.transaction_timeout_ms),
         current: Some(producer(request.producer_id, request.producer_epoch)).filter(|current| current.id >= 0),

@@ -24,6 +24,29 @@ pub struct Evidence<'h> {
     pub healthy_since_ms: Option<u64>,
 }
 
+/// A record of a final log with its partition.
+pub(crate) type Placed<'e> = (&'e Partition, &'e FinalRecord);
+
+impl Evidence<'_> {
+    /// Returns some records of some topics.
+    pub(crate) fn records(
+        &self,
+        is_meant: impl Fn(&str) -> bool,
+        is_wanted: fn(&FinalRecord) -> bool,
+    ) -> Vec<Placed<'_>> {
+        let logs = self.logs.iter().filter(|(partition, _)| is_meant(&partition.topic));
+        let all = logs.flat_map(|(partition, log)| log.records.iter().map(move |record| (partition, record)));
+        all.filter(|(_, record)| is_wanted(record)).collect()
+    }
+
+    /// Returns true if all records that these topics ever had are in the final logs.
+    pub(crate) fn is_whole(&self, is_meant: impl Fn(&str) -> bool) -> bool {
+        let mut logs = self.logs.iter();
+        !self.offline.iter().any(|partition| is_meant(&partition.topic))
+            && logs.all(|(partition, log)| !is_meant(&partition.topic) || log.start == 0)
+    }
+}
+
 /// The log of a leader.
 #[derive(Clone, Debug, Default)]
 pub struct FinalLog {
@@ -94,6 +117,25 @@ pub struct Claims {
     pub confirmed: Option<Vec<(String, u64)>>,
     /// The time from which the program must work. `None` if its clients may come and go.
     pub running_since_ms: Option<u64>,
+}
+
+/// The further statements that only `sim test` takes.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct TrialClaims {
+    pub(crate) processed: Option<Processed>,
+    /// Whether even a program without transactions must ignore the input of an aborted transaction.
+    pub(crate) ignores_aborted: bool,
+}
+
+/// The inputs that a program says it has processed.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Processed {
+    /// Each has the value of an input, a word that only this input has, or its place such as `orders-0@17`.
+    pub(crate) lines: Vec<String>,
+    /// The topics of the inputs.
+    pub(crate) topics: BTreeSet<String>,
+    /// As in a [`Flow`].
+    pub(crate) is_once: bool,
 }
 
 /// Each record of one topic must lead to a record in another one.

@@ -45,6 +45,11 @@ pub enum Action {
     },
     /// The first request of a member of this group.
     Member(String),
+    /// A member has asked for a committed offset, and must wait because an open transaction has a later one.
+    Unstable {
+        group: String,
+        partition: Partition,
+    },
 }
 
 /// One attempt to write a batch.

@@ -15,3 +15,4 @@ mod matching;
 pub mod verdict;
 
 pub use judges::judge;
+pub(crate) use judges::judge_trial;

@@ -4,7 +4,7 @@
 //!
 //! The checks compare the requests of the clients with the final logs. A test is inconclusive if the program has no
 //! traffic, or if a check cannot be decided. It is also inconclusive if a fault that applies to the program could not
-//! be injected.
+//! be injected. `--allow` accepts a finding by its name with hyphens, such as `--allow stored-twice`.
 
 use std::fmt;
 
@@ -47,17 +47,35 @@ pub enum Kind {
     /// In a healthy cluster, a group left records unread for 15 seconds, or 90 during a rebalance. A producer is
     /// stalled if it sent nothing for 45 seconds after a failure.
     Stalled,
-    /// With `--flow`: an input was committed without an output.
+    /// With `--flow` or `--processed`: an input was committed without an output.
     NotProcessed,
-    /// With `--flow`: an input has more outputs than redelivery explains.
+    /// With `--flow` or `--processed`: an input has more outputs than redelivery explains.
     ProcessedTwice,
     /// With `--confirmed`: the program has confirmed a value, but no log has it.
     ConfirmedNotStored,
     /// A property of the cluster itself is violated.
     Violated,
+    /// With `--flow` or `--processed`: an input of an aborted transaction has an output. That is only a note unless the
+    /// program uses transactions, the check demands exactly one output, or `--fault` names `abort-input`.
+    ProcessedAborted,
 }
 
 impl Kind {
+    pub(crate) const ALL: [Self; 12] = [
+        Self::Lost,
+        Self::StoredTwice,
+        Self::Reordered,
+        Self::GivenUp,
+        Self::Skipped,
+        Self::ReadThenTruncated,
+        Self::Stalled,
+        Self::NotProcessed,
+        Self::ProcessedTwice,
+        Self::ConfirmedNotStored,
+        Self::Violated,
+        Self::ProcessedAborted,
+    ];
+
     /// Returns the words that begin its finding.
     pub fn title(self) -> &'static str {
         match self {
@@ -72,6 +90,7 @@ impl Kind {
             Self::ProcessedTwice => "PROCESSED TWICE",
             Self::ConfirmedNotStored => "CONFIRMED BUT NOT STORED",
             Self::Violated => "VIOLATED",
+            Self::ProcessedAborted => "PROCESSED BUT ABORTED",
         }
     }
 }
@@ -90,7 +109,7 @@ pub struct Finding {
     pub records: Vec<String>,
     /// The id of the first record in the session, if a broker has got it.
     pub record_id: Option<u32>,
-    /// The time of the first damage.
+    /// The time of the request at which the first record was hit.
     pub time_ms: u64,
 }
 
@@ -119,6 +138,10 @@ impl Verdict {
             self.findings.len() - 1
         });
         let finding = &mut self.findings[place];
+        // The judges go through one partition after the other, so the first damage may come later.
+        if damage.time_ms < finding.time_ms {
+            (finding.record_id, finding.time_ms) = (damage.id, damage.time_ms);
+        }
         finding.count += 1;
         if finding.records.len() < NAMED_MAX {
             finding.records.push(damage.name);

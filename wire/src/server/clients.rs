@@ -5,18 +5,13 @@
 
 use std::time::Instant;
 
-use models::message::Acks;
-
 use super::Server;
-use crate::batch::Batch;
 use crate::coordinators::Coordinators;
 use crate::evidence;
-use crate::judge::evidence::Claims;
+use crate::judge::evidence::{Claims, TrialClaims};
 use crate::judge::verdict::{Finding, Kind, Verdict};
 use crate::network::Release;
 use crate::observer::{Observer, Traffic};
-use crate::replicas::ReplicaManager;
-use crate::simulation::PartitionReplica;
 
 impl Server {
     /// Returns true if a client is connected, is a member of a group, or may try to connect again.
@@ -52,7 +47,9 @@ impl Server {
             .collect();
         self.has_disconnected_client |= !abandoned.is_empty();
         self.connections.retain(|id, _| !abandoned.contains(id));
-        let is_healthy = self.simulation().is_healthy() && self.network.faults().is_empty() && self.held().is_none();
+        let has_network_fault =
+            !self.network.faults().is_empty() || self.network.refusal.is_some() || self.held().is_some();
+        let is_healthy = self.simulation().is_healthy() && !has_network_fault;
         self.has_disconnected_client &= !is_healthy;
         let all = &mut self.components;
         if all.observer.is_on {
@@ -92,41 +89,11 @@ impl Server {
         }
     }
 
-    /// Writes a record with `acks=all` to one of the partitions of a topic. Returns false if that has no leader that serves.
-    pub(crate) fn feed(&mut self, topic: &str, choice: usize, key: String, value: String) -> bool {
-        let all = &mut self.components;
-        let simulation = &all.simulation;
-        let metadata = simulation.controller_metadata();
-        let count = simulation.partitions(metadata, topic).count().max(1);
-        let leader = simulation
-            .partitions(metadata, topic)
-            .nth(choice % count)
-            .and_then(|(_, partition)| {
-                let broker = metadata
-                    .partition(partition)?
-                    .leader
-                    .filter(|id| simulation.is_serving(*id))?;
-                simulation
-                    .is_leader(broker, partition)
-                    .then_some(PartitionReplica { broker, partition })
-            });
-        let batch = Batch::of_records(
-            [(Some(key.into()), Some(value.into()))].into_iter(),
-            simulation.timestamp(),
-        );
-        let mut replicas = ReplicaManager::new(&mut all.simulation, &mut all.store);
-        let Some((leader, first)) = leader.and_then(|leader| Some((leader, replicas.reserve(1)?))) else {
-            return false;
-        };
-        replicas.append(leader, first, batch, Acks::All, None);
-        all.observer.arrivals.insert(first.0, all.observer.now_ms());
-        true
-    }
-
     /// Judges the clients and the properties of this cluster, and adds the findings about earlier ones.
-    pub(crate) fn verdict(&mut self, claims: &Claims) -> Verdict {
+    pub(crate) fn verdict(&mut self, claims: &Claims, of_trial: &TrialClaims) -> Verdict {
         self.write_log();
-        let mut verdict = evidence::judge(&self.components, self.connections.keys().copied().collect(), claims);
+        let connections = self.connections.keys().copied().collect();
+        let mut verdict = evidence::judge(&self.components, connections, claims, of_trial);
         for violation in &self.violations {
             let (property, reason) = violation.split_once(": ").unwrap_or((violation, ""));
             verdict.findings.push(Finding {

@@ -15,6 +15,8 @@
 //!   against the ports instead.
 
 mod clients;
+mod supervisor;
+mod upstream;
 
 use std::collections::{BTreeMap, VecDeque};
 use std::net::{Ipv4Addr, TcpStream};
@@ -86,6 +88,8 @@ pub(crate) struct Server {
     has_disconnected_client: bool,
     /// The findings about the earlier clusters at these ports.
     earlier_verdict: Verdict,
+    /// The reason why the session is no longer stored.
+    session_failure: Option<String>,
     /// The latest lines of the log.
     recent: VecDeque<String>,
     /// The first violation of each property.
@@ -135,6 +139,7 @@ impl Server {
             ignores_clients: false,
             has_disconnected_client: false,
             earlier_verdict: Verdict::default(),
+            session_failure: None,
             recent: VecDeque::new(),
             violations: Vec::new(),
             leaders_before: BTreeMap::new(),
@@ -216,8 +221,9 @@ impl Server {
         match Socket::serve(stream, self.accepted, self.events.clone()) {
             Ok(socket) => {
                 let endpoint = self.components.endpoints.get(endpoint).clone();
+                let life = self.components.observer.processes.at(&endpoint.listener);
                 self.connections
-                    .insert(self.accepted, Connection::new(self.accepted, endpoint, socket));
+                    .insert(self.accepted, Connection::new(self.accepted, endpoint, socket, life));
             }
             Err(why) => self.components.log.warn(format!("a connection is refused: {why}")),
         }
@@ -328,7 +334,7 @@ impl Server {
         let simulation = open_simulation(&self.options, generation)?;
         self.log("$ .new".to_owned());
         self.save(true);
-        self.earlier_verdict = self.verdict(&Default::default());
+        self.earlier_verdict = self.verdict(&Default::default(), &Default::default());
         self.earlier = self.time();
         self.connections.clear();
         self.network = Network::default();
@@ -388,7 +394,14 @@ impl Server {
     fn save(&mut self, is_last: bool) {
         if let Some(why) = self.components.simulation.save(is_last) {
             self.log(format!("the session is no longer stored: {why}"));
+            self.session_failure = Some(why);
         }
+    }
+
+    /// Completes the file of the session. Returns the reason if that lacks a part.
+    pub(crate) fn end_session(&mut self) -> Option<String> {
+        self.save(true);
+        self.session_failure.clone()
     }
 
     /// Adds a line to the log, behind those of earlier steps.

@@ -3,11 +3,14 @@
 //! # Faults of `sim test`
 //!
 //! Each fault waits up to 12 seconds for a request to hit. The cluster is then repaired, and the program must recover.
-//! All times are real.
+//! A single `--fault` strikes five times, or as often as fits into a minute. A fault before a
+//! commit also hits a consumer that commits nothing, at any moment.
+//!
+//! The test removes a dead process from its group at once, unless it is a static member. With `--fault`, it leaves the
+//! victim of `kill-after-commit` there, too. Without `--fault`, the test of a program that commits offsets also skips
+//! most of a dead broker's session, so a failover takes 2 seconds. All other times are real.
 
 use std::str::FromStr;
-
-use crate::Aim;
 
 /// A fault of `sim test`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -16,7 +19,8 @@ pub enum Fault {
     LoseAck,
     /// One write gets a retriable error while later ones wait behind it.
     RefuseWrite,
-    /// The leader loses contact with its followers during a write, and dies 2 seconds later.
+    /// The leader loses contact with its followers during a write, and dies 2 seconds later. If the program only reads, it is
+    /// a leader of its input.
     IsolateLeader,
     /// A coordinator dies between a commit and its response.
     MoveCoordinator,
@@ -28,11 +32,27 @@ pub enum Fault {
     KillBeforeCommit,
     /// The network delays a write, and the program is killed before it arrives.
     KillDuringWrite,
+    /// The program gets SIGTERM between two commits, while the network delays its writes. A new process starts when it has
+    /// ended, or after 10 seconds and SIGKILL.
+    Deploy,
+    /// A second instance joins the group, works for 2 seconds, and gets SIGTERM.
+    SecondInstance,
+    /// The program is paused before a commit, and wakes when a second instance has taken over its partitions.
+    Zombie,
+    /// A write of a transaction gets an error that demands an abort. The member keeps its partitions.
+    AbortTransaction,
+    /// The input gets three records whose transactions are aborted.
+    AbortInput,
+    /// Writes with `acks=all` get `NOT_ENOUGH_REPLICAS` for 45 seconds, while reads and commits go on. For a program that
+    /// commits offsets it is 35 seconds, unless you give `--fault` or `--outage`.
+    TooFewReplicas,
+    /// All brokers die during a write, and start again after 45 seconds, or after the time of `--outage`.
+    Outage,
 }
 
 impl Fault {
     /// In the order in which they are played.
-    pub const ALL: [Self; 8] = [
+    pub const ALL: [Self; 15] = [
         Self::LoseAck,
         Self::RefuseWrite,
         Self::IsolateLeader,
@@ -41,6 +61,13 @@ impl Fault {
         Self::KillAfterCommit,
         Self::KillBeforeCommit,
         Self::KillDuringWrite,
+        Self::Deploy,
+        Self::SecondInstance,
+        Self::Zombie,
+        Self::AbortTransaction,
+        Self::AbortInput,
+        Self::TooFewReplicas,
+        Self::Outage,
     ];
 
     /// Returns its name for `--fault`.
@@ -54,15 +81,13 @@ impl Fault {
             Self::KillAfterCommit => "kill-after-commit",
             Self::KillBeforeCommit => "kill-before-commit",
             Self::KillDuringWrite => "kill-during-write",
-        }
-    }
-
-    pub(crate) fn aim(self) -> Aim {
-        match self {
-            Self::LoseAck => Aim::Acknowledgement,
-            Self::RefuseWrite | Self::IsolateLeader | Self::KillDuringWrite => Aim::Write,
-            Self::PauseMember | Self::KillBeforeCommit => Aim::Commit,
-            Self::MoveCoordinator | Self::KillAfterCommit => Aim::CommitResponse,
+            Self::Deploy => "deploy",
+            Self::SecondInstance => "second-instance",
+            Self::Zombie => "zombie",
+            Self::AbortTransaction => "abort-transaction",
+            Self::AbortInput => "abort-input",
+            Self::TooFewReplicas => "too-few-replicas",
+            Self::Outage => "outage",
         }
     }
 }

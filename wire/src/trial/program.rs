@@ -1,148 +1,131 @@
-//! Starts, pauses and kills the program with all its children, and reads its confirmations.
+//! The instances of the program under test. Most of the time only one runs.
 //!
 //! The program finds the brokers in `KAFKA_BOOTSTRAP_SERVERS`, `KAFKA_BROKERS`, `BOOTSTRAP_SERVERS` and
-//! `SPRING_KAFKA_BOOTSTRAP_SERVERS`. After the last fault it receives SIGTERM, and 5 seconds later SIGKILL. An existing
-//! file of `--confirmed` is first renamed to `FILE.1`.
+//! `SPRING_KAFKA_BOOTSTRAP_SERVERS`. `KAFKA_TEST_INSTANCE` is 0 or 1, and differs between two instances that run at once.
 
-use std::fs::File;
-use std::io::{self, Read, Seek, SeekFrom};
 use std::path::{Path, PathBuf};
-use std::process::{Child, Command, ExitStatus, Stdio};
+use std::process::Command;
 
-/// The variables of the environment that get the addresses of the brokers.
-pub const VARIABLES: [&str; 4] = [
-    "KAFKA_BOOTSTRAP_SERVERS",
-    "KAFKA_BROKERS",
-    "BOOTSTRAP_SERVERS",
-    "SPRING_KAFKA_BOOTSTRAP_SERVERS",
-];
+use crate::trial::process::{Process, Signal};
+use crate::trial::settings::{INSTANCE_LISTENERS, Trial};
+use crate::{Cluster, Error};
 
-/// The place where the program writes each value that it has promised to store, one in each line.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Confirmations {
-    StandardOutput,
-    File(PathBuf),
-}
+/// One of the two places for an instance. Each has its listener, and its files for the output.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) struct Slot(usize);
 
-#[derive(Clone, Copy)]
-pub(crate) enum Signal {
-    Terminate,
-    Kill,
-    Pause,
-    Resume,
-}
+impl Slot {
+    pub(super) const ALL: [Self; 2] = [Self(0), Self(1)];
 
-/// The program under test. Its processes end when this value is dropped.
-pub(crate) struct Program {
-    command: Command,
-    child: Option<Child>,
-    /// The file with the confirmations, and the number of its bytes that were read.
-    tail: Option<(PathBuf, u64)>,
-    pub(crate) confirmed: Vec<(String, u64)>,
-}
-
-impl Program {
-    /// Prepares the command. Its output goes to `output`, and its errors to `errors`.
-    pub(crate) fn new(
-        words: &[String],
-        bootstrap: &str,
-        output: &Path,
-        errors: &Path,
-        confirmations: Option<&Confirmations>,
-    ) -> io::Result<Self> {
-        let words: Vec<String> = words
-            .iter()
-            .map(|word| word.replace("{bootstrap}", bootstrap))
-            .collect();
-        let (name, arguments) = words.split_first().ok_or(io::ErrorKind::InvalidInput)?;
-        let mut command = Command::new(name);
-        command.args(arguments).envs(VARIABLES.map(|name| (name, bootstrap)));
-        command
-            .stdin(Stdio::null())
-            .stdout(File::create(output)?)
-            .stderr(File::create(errors)?);
-        #[cfg(unix)]
-        std::os::unix::process::CommandExt::process_group(&mut command, 0);
-        let tail = match confirmations {
-            Some(Confirmations::StandardOutput) => Some(output.to_owned()),
-            // The lines of an earlier run are no promises of this one.
-            Some(Confirmations::File(path)) => crate::set_aside(path).map(|_| Some(path.clone()))?,
-            None => None,
-        };
-        Ok(Self {
-            command,
-            child: None,
-            tail: tail.map(|path| (path, 0)),
-            confirmed: Vec::new(),
-        })
+    pub(super) fn other(self) -> Self {
+        Self(1 - self.0)
     }
 
-    pub(crate) fn start(&mut self) -> io::Result<()> {
-        self.kill();
-        self.child = Some(self.command.spawn()?);
-        Ok(())
+    pub(super) fn output(self, folder: &Path) -> PathBuf {
+        folder.join(["stdout.txt", "stdout-1.txt"][self.0])
     }
 
-    /// Returns the exit status, if the program has ended by itself.
-    pub(crate) fn exit_status(&mut self) -> Option<ExitStatus> {
-        self.child.as_mut()?.try_wait().ok()?
+    pub(super) fn errors(self, folder: &Path) -> PathBuf {
+        folder.join(["stderr.txt", "stderr-1.txt"][self.0])
     }
+}
 
-    pub(crate) fn kill(&mut self) {
-        self.signal(Signal::Kill);
-        if let Some(mut child) = self.child.take() {
-            let _ = child.kill().and_then(|()| child.wait());
+/// One start of the program.
+pub(super) struct Instance {
+    pub(super) process: Process,
+    /// Its number in the history.
+    pub(super) life: u32,
+    pub(super) started_ms: u64,
+    /// The time at which it has ended by itself.
+    pub(super) ended_ms: Option<u64>,
+    /// Whether it starts again after that.
+    pub(super) is_supervised: bool,
+}
+
+/// The program under test.
+pub(super) struct Program<'t> {
+    trial: &'t Trial,
+    instances: [Option<Instance>; 2],
+    /// The instance that the faults hit.
+    pub(super) main: Slot,
+    starts: u32,
+}
+
+impl<'t> Program<'t> {
+    pub(super) fn new(trial: &'t Trial) -> Self {
+        Self {
+            trial,
+            instances: [None, None],
+            main: Slot(0),
+            starts: 0,
         }
     }
 
-    /// Sends a signal to the group of processes. Returns false if the system has no signals.
-    pub(crate) fn signal(&self, signal: Signal) -> bool {
-        self.child.as_ref().is_some_and(|child| send(child, signal))
-    }
-
-    /// Reads the whole lines that the program has added to its confirmations.
-    pub(crate) fn read_confirmations(&mut self, now_ms: u64) {
-        let Some((path, offset)) = &mut self.tail else { return };
-        let mut bytes = Vec::new();
-        // The program may create the file later, and may empty it at each start.
-        let _ = File::open(path).and_then(|mut file| {
-            if file.metadata()?.len() < *offset {
-                *offset = 0;
-            }
-            file.seek(SeekFrom::Start(*offset))?;
-            file.read_to_end(&mut bytes)
+    /// Starts an instance in a free slot, and returns its life. Only the main one is supervised.
+    pub(super) fn start(&mut self, cluster: &Cluster, slot: Slot, now_ms: u64) -> Result<u32, Error> {
+        debug_assert!(self.instances[slot.0].is_none(), "the last instance was killed");
+        self.starts += 1;
+        let (life, listener) = (self.starts, INSTANCE_LISTENERS[slot.0]);
+        let bootstrap = cluster.call(move |server| {
+            server.observer().processes.assign(listener, life);
+            server.endpoints().addresses_of(listener)
+        })?;
+        let number = slot.0.to_string();
+        let filled = |word: &String| word.replace("{bootstrap}", &bootstrap).replace("{instance}", &number);
+        let words: Vec<String> = self.trial.command.iter().map(filled).collect();
+        let (name, arguments) = words
+            .split_first()
+            .ok_or_else(|| Error("there is no program".to_owned()))?;
+        let mut command = Command::new(name);
+        command.args(arguments).env("KAFKA_TEST_INSTANCE", &number);
+        let folder = &self.trial.folder;
+        let process = Process::start(command, &bootstrap, &slot.output(folder), &slot.errors(folder));
+        self.instances[slot.0] = Some(Instance {
+            process: process.map_err(|why| Error(format!("cannot start `{name}`: {why}")))?,
+            life,
+            started_ms: now_ms,
+            ended_ms: None,
+            is_supervised: slot == self.main,
         });
-        let whole = bytes.iter().rposition(|byte| *byte == b'\n').map_or(0, |last| last + 1);
-        *offset += whole as u64;
-        let text = String::from_utf8_lossy(&bytes[..whole]);
-        let lines = text.lines().map(|line| line.trim_start_matches('\u{feff}').trim());
-        self.confirmed.extend(
-            lines
-                .filter(|line| !line.is_empty())
-                .map(|line| (line.to_owned(), now_ms)),
-        );
+        Ok(life)
     }
-}
 
-impl Drop for Program {
-    fn drop(&mut self) {
-        self.kill();
+    pub(super) fn instance(&mut self, slot: Slot) -> Option<&mut Instance> {
+        self.instances[slot.0].as_mut()
     }
-}
 
-#[cfg(unix)]
-fn send(child: &Child, signal: Signal) -> bool {
-    use nix::sys::signal::Signal::{SIGCONT, SIGKILL, SIGSTOP, SIGTERM};
-    let signal = match signal {
-        Signal::Terminate => SIGTERM,
-        Signal::Kill => SIGKILL,
-        Signal::Pause => SIGSTOP,
-        Signal::Resume => SIGCONT,
-    };
-    nix::sys::signal::killpg(nix::unistd::Pid::from_raw(child.id().cast_signed()), signal).is_ok()
-}
+    pub(super) fn life(&self, slot: Slot) -> Option<u32> {
+        self.instances[slot.0].as_ref().map(|instance| instance.life)
+    }
 
-#[cfg(not(unix))]
-fn send(_: &Child, _: Signal) -> bool {
-    false
+    pub(super) fn started_ms(&self) -> Option<u64> {
+        self.instances[self.main.0].as_ref().map(|instance| instance.started_ms)
+    }
+
+    /// Kills an instance with all its children, and returns its life.
+    pub(super) fn kill(&mut self, slot: Slot) -> Option<u32> {
+        self.instances[slot.0].take().map(|instance| instance.life)
+    }
+
+    /// Sends SIGTERM, and ends the supervision. Returns false if there is nothing to wait for.
+    pub(super) fn terminate(&mut self, slot: Slot) -> bool {
+        self.set_supervised(slot, false);
+        self.signal(slot, Signal::Terminate)
+    }
+
+    pub(super) fn set_supervised(&mut self, slot: Slot, is_supervised: bool) {
+        if let Some(instance) = self.instance(slot) {
+            instance.is_supervised = is_supervised;
+        }
+    }
+
+    /// Returns false if the instance is gone, or if the system has no signals.
+    pub(super) fn signal(&self, slot: Slot, signal: Signal) -> bool {
+        let instance = self.instances[slot.0].as_ref();
+        instance.is_some_and(|instance| instance.process.signal(signal))
+    }
+
+    pub(super) fn is_gone(&mut self, slot: Slot) -> bool {
+        self.instance(slot).is_none_or(|instance| instance.process.is_gone())
+    }
 }

@@ -1,140 +1,114 @@
-//! Plays the faults one after the other. After each one it repairs the cluster, and waits until the program works again.
+//! Plays the faults one after the other. After each one it waits until the program works again.
 //!
 //! # Limits of `sim test`
 //!
-//! - `--flow` expects an output for each input, so it reports a program that filters. An output belongs to the input
-//!   with the same value, or else to the only input with which it shares a word.
+//! - `--flow` expects an output for each input, so a program that filters needs `--processed`. An output belongs to the
+//!   input with the same value, or else to the only input with which it shares a word.
 //! - The order of records without a key is not checked.
-//! - Only one instance of the program runs, so no second member takes over while the first is paused.
+//! - At most two instances of the program run. The test notices a collision only if the second one ends or hangs before
+//!   it joins, empties the file of a list, or has the `transactional.id` or the `group.instance.id` of the first.
 //! - A fetch does not name its group, so consumers in one process that share a `client.id` count as one.
 //! - A test with more than 2,000,000 events and records is inconclusive. `--memory` does not count this history.
-//! - The `repeat` command injects the same fault, but hits another record.
+//! - `--confirmed` and `--processed` take 1,000,000 lines and 64 MiB each. A command of `--processed` may take 30 seconds.
+//! - The `repeat` command injects the same fault, but hits other records.
+//! - The program and its children end with `sim`, unless they leave their process group.
 
-use std::path::PathBuf;
-use std::time::Duration;
-
-use crate::judge::evidence::{Claims, Flow};
-use crate::judge::verdict::{Kind, Verdict, seconds};
+use crate::judge::verdict::{Kind, Verdict};
 use crate::trial::faults::Fault;
-use crate::trial::feeder::{Feeder, Input};
-use crate::trial::outcome::{Outcome, Played};
-use crate::trial::program::{Confirmations, Program, Signal};
-use crate::{Aim, Cluster, Error, Release, Traffic};
+use crate::trial::outcome::{CALM_MS, Fate, Outcome, Played};
+use crate::trial::program::Slot;
+use crate::trial::runner::{AIM_MAX_MS, QUIET_MS, RECOVERY_MAX_MS, Runner};
+use crate::trial::settings::Trial;
+use crate::trial::unchecked::unchecked;
+use crate::{Cluster, Error, Release, Traffic};
 
-/// The interval at which the runner looks at the cluster and the program.
-const TICK: Duration = Duration::from_millis(10);
-/// The limits of the waits: for the first request, for the message of a fault, and for the program or the cluster to recover.
-const START_MAX_MS: u64 = 60_000;
-const AIM_MAX_MS: u64 = 12_000;
-const RECOVERY_MAX_MS: u64 = 120_000;
-/// The time for which the program works without a fault, before and after each one.
-const CALM_MS: u64 = 1_500;
-/// The time without traffic after which a program without input has finished. It is above the interval of automatic commits.
-const QUIET_MS: u64 = 6_000;
-/// The time between the end of the program and its next start, and between SIGTERM and SIGKILL.
-const RESTART_DELAY_MS: u64 = 500;
-const SHUTDOWN_MAX_MS: u64 = 5_000;
-/// The number of failures of the program after which a trial without traffic ends.
-const FAILED_STARTS_MAX: usize = 3;
+/// A fault that the user has chosen alone strikes so often, because it hits a mistake only by chance. None begins after the time.
+const STRIKES_MAX: usize = 5;
+const STRIKES_MAX_MS: u64 = 60_000;
+/// The time in which a request that is on its way gets its response.
+const DELIVERY_MS: u64 = 250;
+/// The time after the last commit in which a program completes its transaction or its outputs.
+const COMPLETION_MS: u64 = 1_500;
 
-/// A program, and the faults for it.
-#[derive(Clone, Debug, Default)]
-pub struct Trial {
-    /// `{bootstrap}` in a word stands for the addresses of the brokers.
-    pub command: Vec<String>,
-    /// If this is empty, each fault is played whose message the program sends.
-    pub faults: Vec<Fault>,
-    pub flows: Vec<Flow>,
-    pub confirmations: Option<Confirmations>,
-    pub inputs: Vec<Input>,
-    /// The files for the standard output and the standard error of the program.
-    pub output: PathBuf,
-    pub errors: PathBuf,
-}
-
-/// A trial in progress.
-struct Runner<'t> {
-    cluster: &'t Cluster,
-    trial: &'t Trial,
-    program: Program,
-    feeder: Feeder,
-    /// Returns true if the user has asked to stop.
-    is_interrupted: &'t dyn Fn() -> bool,
-    traffic: Traffic,
-    started_ms: u64,
-    /// The time that the program took for its first request.
-    startup_ms: u64,
-    /// The time at which the program has ended by itself.
-    ended_ms: Option<u64>,
-    exits: Vec<String>,
-    is_supervised: bool,
-}
-
-/// Runs a trial on a cluster that checks. `progress` gets each fault when it begins.
+/// Runs a trial on a cluster that checks, and that has the [listeners](super::listeners). `progress` gets each fault when it begins.
+///
+/// A trial that cannot go on has a verdict about the part that it has played, with a doubt that says why.
 ///
 /// # Errors
-/// If the program cannot start, the cluster has ended, or the user interrupts the trial.
+/// If the program cannot start, or the cluster has ended.
 pub fn run(
     cluster: &Cluster,
     trial: &Trial,
     is_interrupted: &dyn Fn() -> bool,
     progress: impl FnMut(Fault),
 ) -> Result<Outcome, Error> {
-    let program = Program::new(
-        &trial.command,
-        cluster.bootstrap(),
-        &trial.output,
-        &trial.errors,
-        trial.confirmations.as_ref(),
-    );
-    let mut runner = Runner {
-        cluster,
-        trial,
-        program: program.map_err(|why| Error(format!("cannot prepare the files of the program: {why}")))?,
-        feeder: Feeder::new(trial.inputs.clone()),
-        is_interrupted,
-        traffic: cluster.traffic()?,
-        started_ms: 0,
-        startup_ms: 0,
-        ended_ms: None,
-        exits: Vec::new(),
-        is_supervised: true,
-    };
-    if runner.await_traffic()? {
-        return runner.play_all(progress);
+    let mut runner = Runner::new(cluster, trial, is_interrupted)?;
+    let begin_ms = runner.traffic.now_ms;
+    runner.note_session_time()?;
+    runner.start(runner.program.main)?;
+    let (mut outcome, mut doubts) = (Outcome::default(), Vec::new());
+    let rehearsed = runner.rehearse();
+    let is_rehearsed = rehearsed.is_ok();
+    let played = rehearsed.and_then(|()| runner.play_all(&mut outcome.faults, &mut doubts, progress));
+    doubts.splice(0..0, played.err().map(|why| why.0));
+    let mut verdict = runner.finish(&mut doubts)?;
+    if !is_rehearsed {
+        // The doubt says why inputs and outputs do not match.
+        verdict.findings.retain(|finding| finding.kind != Kind::NotProcessed);
     }
-    let mut verdict = runner.finish()?;
-    verdict
-        .doubts
-        .insert(0, "the program has not written or read a record".to_owned());
-    Ok(Outcome {
-        faults: Vec::new(),
-        verdict,
-    })
+    outcome.session_failure = cluster.call(|server| server.end_session())?;
+    if outcome.session_failure.is_some() && runner.listings().next().is_some() {
+        doubts.push("the disk may have been full, so the lists of the program may lack lines".to_owned());
+    }
+    verdict.doubts.retain(|doubt| !doubts.contains(doubt));
+    verdict.doubts.splice(0..0, doubts);
+    outcome.set_verdict(verdict, &trial.allowed);
+    outcome.unchecked = unchecked(&runner, &outcome.faults);
+    outcome.duration_ms = runner.traffic.now_ms - begin_ms;
+    outcome.session_times_ms = runner.session_times_ms;
+    Ok(outcome)
 }
 
 impl Runner<'_> {
-    fn play_all(&mut self, mut progress: impl FnMut(Fault)) -> Result<Outcome, Error> {
+    fn play_all(
+        &mut self,
+        faults: &mut Vec<Played>,
+        doubts: &mut Vec<String>,
+        mut progress: impl FnMut(Fault),
+    ) -> Result<(), Error> {
         let chosen = &self.trial.faults;
-        let (mut faults, mut doubts, mut is_working) = (Vec::new(), Vec::new(), true);
+        let mut is_working = true;
         for fault in if chosen.is_empty() { &Fault::ALL[..] } else { chosen } {
-            let begin_ms = self.traffic.now_ms;
-            let mut skipped = self.lacks_message(*fault).filter(|_| chosen.is_empty());
-            if skipped.is_none() {
-                if is_working {
-                    progress(*fault);
-                    skipped = (!self.play(*fault)?).then_some("its message has not come");
-                    is_working = skipped.is_some() || self.recover()?;
-                } else {
-                    skipped = Some("the program does not work");
-                }
-                doubts.extend(skipped.map(|why| format!("{} was not played: {why}", fault.name())));
-            }
+            let now_ms = self.traffic.now_ms;
             faults.push(Played {
                 fault: *fault,
-                begin_ms,
-                skipped: skipped.map(str::to_owned),
+                begin_ms: now_ms,
+                end_ms: now_ms,
+                strikes: 0,
+                outage_ms: self.outage_ms(*fault),
+                skipped: None,
             });
+            let played = faults.last_mut().expect("it was just added");
+            if !chosen.is_empty() {
+                self.wait(AIM_MAX_MS, |runner| Ok(runner.exemption(*fault).is_none()))?;
+            }
+            let fate = match self.exemption(*fault) {
+                Some(reason) if chosen.is_empty() => Fate::Impossible(reason.to_owned()),
+                Some(reason) => Fate::Missed(reason),
+                None if !is_working => Fate::Missed("the program does not work"),
+                None => {
+                    progress(*fault);
+                    self.play(played, &mut is_working)?
+                }
+            };
+            match fate {
+                Fate::Played => {}
+                Fate::Impossible(reason) => played.skipped = Some(reason),
+                Fate::Missed(reason) => {
+                    doubts.push(format!("{} was not played: {reason}", fault.name()));
+                    played.skipped = Some(reason.to_owned());
+                }
+            }
         }
         if !(is_working && self.drain()?) {
             doubts.push("the program has not caught up after the last fault".to_owned());
@@ -142,202 +116,32 @@ impl Runner<'_> {
         if faults.iter().all(|played| played.skipped.is_some()) {
             doubts.push("no fault was played".to_owned());
         }
-        let mut verdict = self.finish()?;
-        verdict.doubts.splice(0..0, doubts);
-        Ok(Outcome { faults, verdict })
-    }
-
-    /// Waits until a condition holds, and returns false after the limit. Meanwhile it feeds the program, and starts it again if it ends.
-    fn wait(&mut self, limit_ms: u64, mut holds: impl FnMut(&mut Self) -> Result<bool, Error>) -> Result<bool, Error> {
-        let end_ms = self.cluster.traffic()?.now_ms + limit_ms;
-        loop {
-            if (self.is_interrupted)() {
-                return Err(Error("interrupted".to_owned()));
-            }
-            self.traffic = self.cluster.traffic()?;
-            self.feeder.feed(self.cluster, &self.traffic)?;
-            self.program.read_confirmations(self.traffic.now_ms);
-            self.supervise()?;
-            if holds(self)? {
-                return Ok(true);
-            }
-            if self.traffic.now_ms >= end_ms {
-                return Ok(false);
-            }
-            std::thread::park_timeout(TICK);
-        }
-    }
-
-    fn pass(&mut self, time_ms: u64) -> Result<(), Error> {
-        self.wait(time_ms, |_| Ok(false)).map(drop)
-    }
-
-    /// Kills a broker, and starts it again when the controller has noticed that.
-    fn replace_broker(&mut self, broker: u32) -> Result<(), Error> {
-        let name = self.cluster.name(broker);
-        self.cluster.run(&format!("docker kill {name}\n.heal"))?;
-        self.wait_for(&format!("kafka{broker} is fenced"))?;
-        self.cluster.run(&format!("docker start {name}"))?;
-        self.wait_for("all is in sync")
-    }
-
-    /// Suspends the program until its group has removed a member.
-    fn pause_beyond_session(&mut self) -> Result<(), Error> {
-        let members =
-            |cluster: &Cluster| Ok::<usize, Error>(cluster.status()?.groups.iter().map(|group| group.members).sum());
-        let before = members(self.cluster)?;
-        if before > 0 && self.program.signal(Signal::Pause) {
-            self.wait(RECOVERY_MAX_MS, |runner| Ok(members(runner.cluster)? < before))?;
-            self.program.signal(Signal::Resume);
-        }
         Ok(())
     }
 
-    /// Kills the program, drops the held message, and starts the program again.
-    fn kill_program(&mut self) -> Result<(), Error> {
-        self.program.kill();
-        self.cluster.release(Release::Drop)?;
-        // The brokers still read the requests that the dead process has sent.
-        self.pass(RESTART_DELAY_MS)?;
-        self.start()
-    }
-
-    fn wait_for(&mut self, condition: &str) -> Result<(), Error> {
-        let at_once = format!("{condition} within 0s");
-        match self.wait(RECOVERY_MAX_MS, |runner| {
-            Ok(runner.cluster.wait_until(&at_once).is_ok())
-        })? {
-            true => Ok(()),
-            false => Err(Error(format!("the cluster has not recovered; not true: {condition}"))),
-        }
-    }
-
-    fn start(&mut self) -> Result<(), Error> {
-        self.cluster.note_restart()?;
-        (self.started_ms, self.ended_ms) = (self.traffic.now_ms, None);
-        let name = &self.trial.command[0];
-        self.program
-            .start()
-            .map_err(|why| Error(format!("cannot start `{name}`: {why}")))
-    }
-
-    /// Starts a program again that has ended by itself, as a supervisor would.
-    fn supervise(&mut self) -> Result<(), Error> {
-        let now_ms = self.traffic.now_ms;
-        let Some(status) = self.program.exit_status().filter(|_| self.is_supervised) else {
-            return Ok(());
-        };
-        if self.ended_ms.is_none() {
-            self.exits.push(format!("{status} at {}", seconds(now_ms)));
-        }
-        match now_ms >= *self.ended_ms.get_or_insert(now_ms) + RESTART_DELAY_MS {
-            true => self.start(),
-            false => Ok(()),
-        }
-    }
-
-    /// Starts the program, and returns true as soon as it has written or read a record.
-    fn await_traffic(&mut self) -> Result<bool, Error> {
-        self.start()?;
-        let has_traffic = |traffic: &Traffic| traffic.last_write_ms.or(traffic.last_read_ms).is_some();
-        self.wait(START_MAX_MS, |runner| {
-            Ok(has_traffic(&runner.traffic) || runner.exits.len() >= FAILED_STARTS_MAX)
-        })?;
-        self.startup_ms = self.traffic.now_ms - self.started_ms;
-        if has_traffic(&self.traffic) {
-            self.pass(CALM_MS)?;
-            // The first commit or output of a consumer shows which faults can hit it.
-            self.wait(QUIET_MS, |runner| {
-                Ok(runner.traffic.last_read_ms.is_none() || runner.traffic.last_commit_ms.is_some())
-            })?;
-        }
-        Ok(has_traffic(&self.traffic))
-    }
-
-    /// Returns the reason why a fault does not concern this program.
-    fn lacks_message(&self, fault: Fault) -> Option<&'static str> {
-        match fault.aim() {
-            Aim::Write | Aim::Acknowledgement => self
-                .traffic
-                .written_topics
-                .is_empty()
-                .then_some("the program writes nothing"),
-            Aim::Commit | Aim::CommitResponse => self
-                .traffic
-                .last_commit_ms
-                .is_none()
-                .then_some("the program commits no offsets"),
-        }
-    }
-
-    /// Returns false if the message of the fault does not come.
-    fn play(&mut self, fault: Fault) -> Result<bool, Error> {
-        self.cluster.aim_at(fault.aim())?;
-        self.wait(AIM_MAX_MS, |runner| Ok(runner.cluster.held()?.is_some()))?;
-        let held = self.cluster.held()?;
-        if let Some(broker) = held {
-            self.strike(fault, broker)?;
-        }
-        self.cluster.release(Release::Deliver)?;
-        Ok(held.is_some())
-    }
-
-    /// Plays a fault while its message is held at this broker.
-    fn strike(&mut self, fault: Fault, broker: u32) -> Result<(), Error> {
-        let cluster = self.cluster;
-        match fault {
-            Fault::LoseAck => {
-                // The short timeouts of a program expire in this time.
-                self.pass(3_000)?;
-                cluster.release(Release::Drop)
+    /// Lets a fault strike, and the program recover. Returns the fate of the first strike.
+    fn play(&mut self, played: &mut Played, is_working: &mut bool) -> Result<Fate, Error> {
+        let strikes_max = if self.trial.faults.len() == 1 { STRIKES_MAX } else { 1 };
+        while *is_working && played.strikes < strikes_max && self.traffic.now_ms < played.begin_ms + STRIKES_MAX_MS {
+            // A strike that the end of the trial cuts short has its findings, too.
+            played.strikes += 1;
+            let fate = self.strike(played.fault)?;
+            if !matches!(fate, Fate::Missed(_)) {
+                *is_working = self.recover()?;
             }
-            Fault::RefuseWrite => {
-                // Later writes queue up behind the held one, and can overtake its retry.
-                self.pass(500)?;
-                cluster.release(Release::Refuse)
-            }
-            Fault::IsolateLeader => {
-                for other in cluster.status()?.brokers.iter().filter(|other| other.id != broker) {
-                    cluster.run(&format!(".cut {} {}", cluster.name(broker), cluster.name(other.id)))?;
-                }
-                cluster.release(Release::Deliver)?;
-                self.pass(2_000)?;
-                self.replace_broker(broker)
-            }
-            Fault::MoveCoordinator => self.replace_broker(broker),
-            Fault::PauseMember => {
-                self.pause_beyond_session()?;
-                cluster.release(Release::Deliver)
-            }
-            Fault::KillAfterCommit | Fault::KillBeforeCommit => self.kill_program(),
-            Fault::KillDuringWrite => {
-                // An automatic commit comes every 5 s, whether the output is acknowledged or not.
-                let before = cluster.traffic()?;
-                let limit_ms = if before.group.is_some() { 6_000 } else { 500 };
-                self.wait(limit_ms, |runner| {
-                    Ok(runner.cluster.traffic()?.last_commit_ms > before.last_commit_ms)
-                })?;
-                self.kill_program()
+            played.end_ms = self.traffic.now_ms;
+            if fate != Fate::Played {
+                played.strikes -= 1;
+                return Ok(if played.strikes == 0 { fate } else { Fate::Played });
             }
         }
-    }
-
-    fn claims(&self) -> Claims {
-        Claims {
-            flows: self.trial.flows.clone(),
-            confirmed: self
-                .trial
-                .confirmations
-                .as_ref()
-                .map(|_| self.program.confirmed.clone()),
-            running_since_ms: Some(self.started_ms + self.startup_ms),
-        }
+        Ok(Fate::Played)
     }
 
     /// Waits until the program does again what it did before. Returns false if it has stalled.
     fn recover(&mut self) -> Result<bool, Error> {
         // A commit or a write that the fault has held is no sign of life.
-        self.pass(RESTART_DELAY_MS)?;
+        self.pass(DELIVERY_MS)?;
         let since = self.traffic.now_ms;
         let works = |traffic: &Traffic| {
             let kinds = [traffic.last_write_ms, traffic.last_commit_ms.or(traffic.last_read_ms)];
@@ -349,8 +153,11 @@ impl Runner<'_> {
                 return Ok(works(&runner.traffic));
             }
             next_check_ms = runner.traffic.now_ms + 1_000;
-            let verdict = runner.cluster.verdict(&runner.claims())?;
-            Ok(verdict.findings.iter().any(|finding| finding.kind == Kind::Stalled))
+            Ok(runner
+                .verdict()?
+                .findings
+                .iter()
+                .any(|finding| finding.kind == Kind::Stalled))
         })?;
         let is_working = works(&self.traffic);
         self.pass(CALM_MS)?;
@@ -363,26 +170,46 @@ impl Runner<'_> {
         let since = self.traffic.now_ms;
         self.wait(RECOVERY_MAX_MS, |runner| {
             let traffic = &runner.traffic;
-            let has_own_input = !traffic.read_topics.is_disjoint(&traffic.written_topics);
-            let last = traffic.last_read_ms.max(traffic.last_commit_ms);
-            Ok(last.is_none_or(|last| traffic.now_ms >= QUIET_MS + if has_own_input { since } else { last }))
+            let Some(last) = traffic.last_read_ms.max(traffic.last_commit_ms) else {
+                return Ok(true);
+            };
+            let end_ms = match traffic.read_topics.is_disjoint(&traffic.written_topics) {
+                false => since + QUIET_MS,
+                true if runner.feeder.is_all_committed() => last + COMPLETION_MS,
+                true => last + QUIET_MS,
+            };
+            Ok(traffic.now_ms >= end_ms)
         })
     }
 
-    /// Ends the program, and judges it.
-    fn finish(&mut self) -> Result<Verdict, Error> {
+    /// Ends the program, and judges it. Adds a doubt for each step of this that fails.
+    fn finish(&mut self, doubts: &mut Vec<String>) -> Result<Verdict, Error> {
         // A stall shows only while the program runs.
-        let mut stalls = self.cluster.verdict(&self.claims())?.findings;
+        let mut stalls = self.verdict()?.findings;
         stalls.retain(|finding| finding.kind == Kind::Stalled);
-        (self.is_supervised, self.feeder.is_on) = (false, false);
-        if self.program.signal(Signal::Terminate) {
-            self.wait(SHUTDOWN_MAX_MS, |runner| Ok(runner.program.exit_status().is_some()))?;
+        self.feeder.is_on = false;
+        self.cluster.release(Release::Deliver)?;
+        let has_whole_lists = self.listings().all(|listing| !listing.is_broken);
+        let ended = match has_whole_lists {
+            true => self.shut_down(self.program.main),
+            false => Ok(()),
+        };
+        for slot in Slot::ALL {
+            self.program.kill(slot);
         }
-        self.program.kill();
-        self.pass(RESTART_DELAY_MS)?;
-        let mut verdict = self.cluster.verdict(&self.claims())?;
+        // The program may have listed more since the last look, and its last requests may be on their way.
+        self.is_interrupted = &|| false;
+        let read = self.pass(DELIVERY_MS);
+        let queried = self.processed.as_mut().map_or(Ok(()), |listing| listing.query());
+        for why in [ended, read, queried].into_iter().filter_map(Result::err) {
+            if !doubts.contains(&why.0) {
+                doubts.push(why.0);
+            }
+        }
+        let mut verdict = self.verdict()?;
         verdict.findings.retain(|finding| finding.kind != Kind::Stalled);
         verdict.findings.extend(stalls);
+        verdict.notes.append(&mut self.notes);
         if let Some(first) = self.exits.first() {
             let count = self.exits.len();
             verdict.notes.push(format!(

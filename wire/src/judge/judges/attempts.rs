@@ -37,7 +37,7 @@ pub(super) fn attempts(history: &[Event]) -> BTreeMap<u32, Attempt<'_>> {
                     attempt.response = Some(&event.action);
                 }
             }
-            Action::Read(_) | Action::Commit { .. } | Action::Member(_) => {}
+            Action::Read(_) | Action::Commit { .. } | Action::Member(_) | Action::Unstable { .. } => {}
         }
     }
     attempts

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use sim_core::words::prose_list;
 
 use super::attempts::{Attempt, damage};
+use super::explained::Explained;
 use crate::judge::evidence::{Claims, Evidence, FinalRecord};
 use crate::judge::history::{Action, Delivery, Event, Partition};
 use crate::judge::verdict::{Damage, Kind, Verdict, seconds};
@@ -28,9 +29,20 @@ pub(super) struct Group<'h> {
 /// The reads and commits of a group in one partition.
 #[derive(Default)]
 pub(super) struct Progress<'h> {
-    pub(super) reads: Vec<(u64, &'h Delivery)>,
+    pub(super) reads: Vec<Read<'h>>,
     /// The commits that have raised the offset, with their times.
     pub(super) commits: Vec<(u64, i64)>,
+    /// The times at which an open transaction has kept a member from getting the committed offset.
+    pub(super) unstable: Vec<u64>,
+}
+
+/// A fetch of one partition.
+#[derive(Clone, Copy)]
+pub(super) struct Read<'h> {
+    pub(super) event: &'h Event,
+    pub(super) delivery: &'h Delivery,
+    /// The time since which its process has read the partition without a jump.
+    pub(super) since_ms: u64,
 }
 
 impl Group<'_> {
@@ -63,14 +75,22 @@ pub(super) fn progress(history: &[Event]) -> BTreeMap<&String, Group<'_>> {
             group.connections.insert(event.connection);
         }
     }
+    for read in reads(history) {
+        for name in memberships
+            .get(&(&read.event.client, read.event.life))
+            .into_iter()
+            .flatten()
+        {
+            let progress = groups
+                .entry(name)
+                .or_default()
+                .partitions
+                .entry(&read.delivery.partition);
+            progress.or_default().reads.push(read);
+        }
+    }
     for event in history {
         match &event.action {
-            Action::Read(delivery) => {
-                for name in memberships.get(&(&event.client, event.life)).into_iter().flatten() {
-                    let progress = groups.entry(name).or_default().partitions.entry(&delivery.partition);
-                    progress.or_default().reads.push((event.time_ms, delivery));
-                }
-            }
             Action::Commit {
                 group,
                 partition,
@@ -84,16 +104,53 @@ pub(super) fn progress(history: &[Event]) -> BTreeMap<&String, Group<'_>> {
                     commits.push((event.time_ms, *offset));
                 }
             }
-            Action::Write(_) | Action::Acknowledged { .. } | Action::Refused { .. } | Action::Member(_) => {}
+            Action::Unstable { group, partition } => {
+                let progress = groups.entry(group).or_default().partitions.entry(partition);
+                progress.or_default().unstable.push(event.time_ms);
+            }
+            Action::Write(_)
+            | Action::Acknowledged { .. }
+            | Action::Refused { .. }
+            | Action::Read(_)
+            | Action::Member(_) => {}
         }
     }
     groups
+}
+
+/// Returns the reads of all clients by partition, for a program that has no group.
+pub(super) fn all_reads(history: &[Event]) -> BTreeMap<&Partition, Progress<'_>> {
+    let mut partitions: BTreeMap<&Partition, Progress<'_>> = BTreeMap::new();
+    for read in reads(history) {
+        partitions.entry(&read.delivery.partition).or_default().reads.push(read);
+    }
+    partitions
+}
+
+fn reads(history: &[Event]) -> impl Iterator<Item = Read<'_>> {
+    let mut last: BTreeMap<(&String, u32, &Partition), Read<'_>> = BTreeMap::new();
+    history.iter().filter_map(move |event| {
+        let Action::Read(delivery) = &event.action else {
+            return None;
+        };
+        let reader = (&event.client, event.life, &delivery.partition);
+        let continued = last.get(&reader).filter(|last| last.delivery.until == delivery.from);
+        let since_ms = continued.map_or(event.time_ms, |last| last.since_ms);
+        let read = Read {
+            event,
+            delivery,
+            since_ms,
+        };
+        last.insert(reader, read);
+        Some(read)
+    })
 }
 
 /// Finds the records that a consumer has got, and that the log no longer has.
 pub(super) fn read_then_truncated(
     evidence: &Evidence<'_>,
     attempts: &BTreeMap<u32, Attempt<'_>>,
+    explained: &Explained<'_>,
     verdict: &mut Verdict,
 ) {
     let mut reported = BTreeSet::new();
@@ -108,6 +165,7 @@ pub(super) fn read_then_truncated(
             let base = i64::from(*base);
             let Some(attempt) = attempts.get(first) else { continue };
             if base < log.start
+                || explained.lost_ids.contains(first)
                 || log.at(base).is_some_and(|record| record.id == *first)
                 || !reported.insert((&event.client, first))
             {
@@ -133,21 +191,26 @@ pub(super) fn read_then_truncated(
 }
 
 /// Finds the records between the first and the last fetch of a group that none of its members has got.
-pub(super) fn skipped(evidence: &Evidence<'_>, groups: &BTreeMap<&String, Group<'_>>, verdict: &mut Verdict) {
-    let cause = "the group has gone on behind them without a fetch: auto.offset.reset=latest without a committed offset, a seek, \
-                 or the commit of a wrong offset";
+pub(super) fn skipped(
+    evidence: &Evidence<'_>,
+    groups: &BTreeMap<&String, Group<'_>>,
+    explained: &mut Explained<'_>,
+    verdict: &mut Verdict,
+) {
+    let cause = "the group has gone on behind them without a fetch. The reason may be auto.offset.reset=latest without a committed \
+                 offset, a seek, or the commit of a wrong offset";
     for (name, group) in groups {
         for (partition, progress) in &group.partitions {
-            let (Some(log), Some((_, first))) = (evidence.logs.get(partition), progress.reads.first()) else {
+            let (Some(log), Some(first)) = (evidence.logs.get(partition), progress.reads.first()) else {
                 continue;
             };
             let mut reads: Vec<_> = progress
                 .reads
                 .iter()
-                .map(|(time, read)| (read.from, read.until, *time))
+                .map(|read| (read.delivery.from, read.delivery.until, read.event.time_ms))
                 .collect();
             reads.sort_unstable();
-            let mut covered = first.from;
+            let mut covered = first.delivery.from;
             for (from, until, time_ms) in reads {
                 let gap = &log.records[log.records.partition_point(|record| record.offset < covered)..];
                 for record in gap
@@ -161,6 +224,7 @@ pub(super) fn skipped(evidence: &Evidence<'_>, groups: &BTreeMap<&String, Group<
                         cause,
                         damage(partition, record, time_ms),
                     );
+                    explained.skipped.insert(record.id);
                 }
                 covered = covered.max(until);
             }
@@ -179,8 +243,11 @@ fn backlog<'r>(
     progress: &Progress<'_>,
     committed: Option<i64>,
 ) -> (Vec<&'r FinalRecord>, u64, u64) {
-    let reads = progress.reads.iter().filter(|(_, read)| read.until > read.from);
-    let delivered = progress.reads.iter().map(|(_, read)| read.until).max().unwrap_or(0);
+    let reads = progress
+        .reads
+        .iter()
+        .filter(|read| read.delivery.until > read.delivery.from);
+    let delivered = progress.reads.iter().map(|read| read.delivery.until).max().unwrap_or(0);
     let position = committed.unwrap_or(delivered);
     let mut waiting: Vec<_> = records.filter(|record| record.offset >= position).collect();
     let steps = progress.commits.windows(2);
@@ -192,7 +259,7 @@ fn backlog<'r>(
     }
     let last_progress = match committed {
         Some(_) => progress.commits.last().map(|(time, _)| *time),
-        None => reads.map(|(time, _)| *time).max(),
+        None => reads.map(|read| read.event.time_ms).max(),
     };
     (waiting, last_progress.unwrap_or(0), usual_pause)
 }
@@ -207,15 +274,13 @@ pub(super) fn stalled(
     let Some(healthy_since) = evidence.healthy_since_ms else {
         return;
     };
+    let expected_since = healthy_since.max(claims.running_since_ms.unwrap_or(0));
     for (name, group) in groups {
         let Some(state) = evidence.groups.get(*name) else {
             continue;
         };
-        for (partition, progress) in group
-            .partitions
-            .iter()
-            .filter(|(_, progress)| !progress.reads.is_empty())
-        {
+        let (mut lags, mut damages) = (Vec::new(), Vec::new());
+        for (partition, progress) in &group.partitions {
             // A program may go on under another group id.
             let is_read = |(name, group): (&&String, &Group<'_>)| {
                 group.partitions.contains_key(partition)
@@ -223,38 +288,34 @@ pub(super) fn stalled(
             };
             // A consumer whose thread has ended loses its membership, but keeps its connections.
             let is_there = state.members > 0 || !group.connections.is_disjoint(&evidence.connections);
-            let is_expected =
-                (is_there || claims.running_since_ms.is_some()) && (state.members > 0 || !groups.iter().any(is_read));
+            let is_expected = !progress.reads.is_empty()
+                && (is_there || claims.running_since_ms.is_some())
+                && (state.members > 0 || !groups.iter().any(is_read));
             let Some(log) = evidence.logs.get(partition).filter(|_| is_expected) else {
                 continue;
             };
             let (waiting, last_progress, usual_pause) =
                 backlog(log.visible(), progress, state.committed.get(partition).copied());
             let Some(oldest) = waiting.first() else { continue };
-            let since = healthy_since
+            // No member can begin to read before the transaction of a dead process has timed out.
+            let last_unstable = group.partitions.values().filter_map(|one| one.unstable.last()).max();
+            let since = expected_since
                 .max(last_progress)
                 .max(oldest.time_ms)
-                .max(claims.running_since_ms.unwrap_or(0));
+                .max(last_unstable.copied().unwrap_or(0));
             let patience = PATIENCE_MS.max(3 * usual_pause);
             let is_calm = state
                 .calm_since_ms
                 .is_some_and(|calm| evidence.now_ms >= calm.max(since) + patience);
-            if !is_calm && evidence.now_ms < since + REBALANCE_PATIENCE_MS.max(patience) {
-                continue;
+            if is_calm || evidence.now_ms >= since + REBALANCE_PATIENCE_MS.max(patience) {
+                lags.push(format!("in {partition} is {}", waiting.len()));
+                damages.extend(waiting.into_iter().map(|record| damage(partition, record, since)));
             }
-            let cause = format!(
-                "its lag in {partition} is {}, and the cluster is healthy. {}",
-                waiting.len(),
-                last_request(evidence, group)
-            );
-            for record in waiting {
-                verdict.add(
-                    Kind::Stalled,
-                    &group.subject(name),
-                    &cause,
-                    damage(partition, record, since),
-                );
-            }
+        }
+        let (lags, request) = (prose_list(lags, "and"), last_request(evidence, group));
+        let cause = format!("its lag {lags}, and the cluster is healthy. {request}");
+        for damage in damages {
+            verdict.add(Kind::Stalled, &group.subject(name), &cause, damage);
         }
     }
 }

@@ -1,22 +1,32 @@
 //! Runs all judges.
 
 mod attempts;
+mod confirmations;
 mod consumers;
+mod explained;
 mod flows;
+mod outputs;
+mod processing;
 mod producers;
 #[cfg(test)]
 mod tests;
 
 use sim_core::words::prose_list;
 
-use crate::judge::evidence::{Claims, Evidence};
+use crate::judge::evidence::{Claims, Evidence, TrialClaims};
 use crate::judge::history::Action;
 use crate::judge::verdict::Verdict;
 use attempts::attempts;
+use explained::Explained;
 
 /// Returns the findings of all judges.
 pub fn judge(evidence: &Evidence<'_>, claims: &Claims) -> Verdict {
-    let mut verdict = Verdict::default();
+    judge_trial(evidence, claims, &TrialClaims::default())
+}
+
+/// Like [`judge`], with the further claims of `sim test`.
+pub(crate) fn judge_trial(evidence: &Evidence<'_>, claims: &Claims, of_trial: &TrialClaims) -> Verdict {
+    let (mut verdict, mut explained) = (Verdict::default(), Explained::default());
     let attempts = attempts(evidence.history);
     verdict.written = attempts.values().map(|attempt| attempt.write.records.len()).sum();
     for event in evidence.history {
@@ -25,23 +35,32 @@ pub fn judge(evidence: &Evidence<'_>, claims: &Claims) -> Verdict {
         }
     }
     let groups = consumers::progress(evidence.history);
-    producers::lost(evidence, &attempts, &mut verdict);
-    consumers::read_then_truncated(evidence, &attempts, &mut verdict);
+    producers::lost(evidence, &attempts, &mut explained, &mut verdict);
+    consumers::read_then_truncated(evidence, &attempts, &explained, &mut verdict);
     // The other judges would take each missing event for a mistake.
     if evidence.is_history_cut {
         let doubt = "the history of the clients has reached its limit, so only the losses before that are judged";
         verdict.doubts.push(doubt.to_owned());
         return verdict;
     }
-    producers::retries(evidence, claims, &attempts, &mut verdict);
+    producers::retries(evidence, claims, &attempts, &mut explained, &mut verdict);
     producers::stalled(evidence, claims, &attempts, &mut verdict);
-    consumers::skipped(evidence, &groups, &mut verdict);
+    consumers::skipped(evidence, &groups, &mut explained, &mut verdict);
     consumers::stalled(evidence, claims, &groups, &mut verdict);
+    let context = processing::Context {
+        evidence,
+        groups: &groups,
+        explained: &explained,
+        ignores_aborted: of_trial.ignores_aborted,
+    };
     for flow in &claims.flows {
-        flows::processing(evidence, flow, &groups, &mut verdict);
+        flows::flow(&context, flow, &mut verdict);
+    }
+    if let Some(processed) = &of_trial.processed {
+        flows::processed(&context, processed, &mut verdict);
     }
     if let Some(confirmed) = &claims.confirmed {
-        flows::confirmed(evidence, confirmed, &mut verdict);
+        confirmations::confirmed(evidence, confirmed, &explained, &mut verdict);
     }
     if !evidence.offline.is_empty() {
         let names = prose_list(&evidence.offline, "and");

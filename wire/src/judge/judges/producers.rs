@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::attempts::Attempt;
 use super::consumers::PATIENCE_MS;
+use super::explained::Explained;
 use crate::judge::evidence::{Claims, Evidence, FinalLog, RecordState};
 use crate::judge::history::{Action, Content, Partition};
 use crate::judge::verdict::{Damage, Kind, Verdict, seconds};
@@ -17,8 +18,9 @@ struct Copies<'h> {
     content: &'h Content,
     id: u32,
     acknowledgements: usize,
-    /// The offsets at which consumers can read it.
+    /// The offsets at which consumers can read it, and the id of each of these copies.
     offsets: Vec<i64>,
+    stored_ids: Vec<u32>,
     is_in_log: bool,
 }
 
@@ -27,14 +29,19 @@ impl Copies<'_> {
         Damage {
             name: format!("{} ({}{place})", self.content.label, self.first.write.partition),
             id: Some(self.id),
-            // The first attempt may have been in flight before its fault began.
-            time_ms: self.last.event.time_ms,
+            // A retry may come so late that the next fault has begun.
+            time_ms: self.first.event.time_ms,
         }
     }
 }
 
 /// Finds the records whose clients have got an acknowledgement, or have asked for none, and that the log lacks.
-pub(super) fn lost(evidence: &Evidence<'_>, attempts: &Attempts<'_>, verdict: &mut Verdict) {
+pub(super) fn lost<'h>(
+    evidence: &Evidence<'_>,
+    attempts: &Attempts<'h>,
+    explained: &mut Explained<'h>,
+    verdict: &mut Verdict,
+) {
     let mut stored: BTreeMap<&Partition, BTreeSet<u64>> = BTreeMap::new();
     for attempt in attempts.values() {
         let write = attempt.write;
@@ -70,6 +77,8 @@ pub(super) fn lost(evidence: &Evidence<'_>, attempts: &Attempts<'_>, verdict: &m
                 time_ms: attempt.event.time_ms,
             };
             verdict.add(Kind::Lost, &attempt.subject(), &cause, damage);
+            explained.lost.push((&write.partition.topic, &content.label));
+            explained.lost_ids.insert(write.first + at);
         }
     }
 }
@@ -101,6 +110,7 @@ fn copies<'h>(evidence: &Evidence<'_>, attempts: &'h Attempts<'h>) -> Vec<Copies
                     id,
                     acknowledgements: 0,
                     offsets: Vec::new(),
+                    stored_ids: Vec::new(),
                     is_in_log: false,
                 });
             }
@@ -110,6 +120,7 @@ fn copies<'h>(evidence: &Evidence<'_>, attempts: &'h Attempts<'h>) -> Vec<Copies
             if let Some(record) = stored.get(&id) {
                 known.is_in_log |= record.state != RecordState::Aborted;
                 known.offsets.extend(record.is_visible().then_some(record.offset));
+                known.stored_ids.extend(record.is_visible().then_some(id));
             }
         }
     }
@@ -117,9 +128,15 @@ fn copies<'h>(evidence: &Evidence<'_>, attempts: &'h Attempts<'h>) -> Vec<Copies
 }
 
 /// Runs the judges of retries.
-pub(super) fn retries(evidence: &Evidence<'_>, claims: &Claims, attempts: &Attempts<'_>, verdict: &mut Verdict) {
+pub(super) fn retries(
+    evidence: &Evidence<'_>,
+    claims: &Claims,
+    attempts: &Attempts<'_>,
+    explained: &mut Explained<'_>,
+    verdict: &mut Verdict,
+) {
     let all = copies(evidence, attempts);
-    stored_twice(&all, verdict);
+    stored_twice(&all, explained, verdict);
     reordered(&all, verdict);
     // A program that says what it has confirmed may report a failure to its caller.
     if claims.confirmed.is_none() {
@@ -127,7 +144,7 @@ pub(super) fn retries(evidence: &Evidence<'_>, claims: &Claims, attempts: &Attem
     }
 }
 
-fn stored_twice(all: &[Copies<'_>], verdict: &mut Verdict) {
+fn stored_twice(all: &[Copies<'_>], explained: &mut Explained<'_>, verdict: &mut Verdict) {
     // Then a second copy behind a failed attempt is no coincidence. A consumer repeats its output after a rebalance, which a flow judges.
     let are_values_unique = verdict.read == 0 && all.iter().filter(|one| one.offsets.len() > 1).count() * 4 < all.len();
     for copies in all {
@@ -149,6 +166,7 @@ fn stored_twice(all: &[Copies<'_>], verdict: &mut Verdict) {
                 cause,
                 copies.damage(&format!("@{one} and @{other}")),
             );
+            explained.second_copies.extend(&copies.stored_ids[1..]);
         }
     }
 }

@@ -1,9 +1,11 @@
 //! Gives each judge a short history with its mistake, and one without.
 
-use super::judge;
-use crate::judge::evidence::{Claims, Evidence, FinalGroup, FinalLog, FinalRecord, RecordState};
+use super::judge_trial;
+use crate::judge::evidence::{
+    Claims, Evidence, FinalGroup, FinalLog, FinalRecord, Processed, RecordState, TrialClaims,
+};
 use crate::judge::history::{Action, Content, Delivery, Event, Partition, Write};
-use crate::judge::verdict::Kind;
+use crate::judge::verdict::{Finding, Kind};
 
 fn partition(topic: &str) -> Partition {
     Partition {
@@ -59,7 +61,10 @@ fn log(records: &[(u32, &str)]) -> FinalLog {
         digest: content(value).digest,
         key: "key".to_owned(),
         value: (*value).to_owned(),
-        state: RecordState::Plain,
+        state: match value.starts_with("aborted") {
+            true => RecordState::Aborted,
+            false => RecordState::Plain,
+        },
         time_ms: 0,
     };
     FinalLog {
@@ -68,8 +73,25 @@ fn log(records: &[(u32, &str)]) -> FinalLog {
     }
 }
 
-/// Judges these actions a minute later. The logs are those of the topics `in` and `out`.
 fn kinds(actions: &[Action], input: &[(u32, &str)], output: &[(u32, &str)], claims: &Claims) -> Vec<Kind> {
+    let findings = findings(actions, input, output, (claims, &TrialClaims::default()));
+    findings.iter().map(|finding| finding.kind).collect()
+}
+
+fn flow(text: &str) -> Claims {
+    Claims {
+        flows: vec![text.parse().expect("it is a flow")],
+        ..Claims::default()
+    }
+}
+
+/// Judges these actions a minute later. The logs are those of the topics `in` and `out`.
+fn findings(
+    actions: &[Action],
+    input: &[(u32, &str)],
+    output: &[(u32, &str)],
+    (claims, of_trial): (&Claims, &TrialClaims),
+) -> Vec<Finding> {
     let event = |(time_ms, action): (u64, &Action)| Event {
         time_ms,
         client: "c".to_owned(),
@@ -77,7 +99,15 @@ fn kinds(actions: &[Action], input: &[(u32, &str)], output: &[(u32, &str)], clai
         connection: 1,
         action: action.clone(),
     };
-    let history: Vec<Event> = (0..).zip(actions).map(event).collect();
+    let mut history: Vec<Event> = (0..).zip(actions).map(event).collect();
+    // A member with a name that is a number stands for a switch to the process with this number.
+    let mut life = 0;
+    for event in &mut history {
+        if let Action::Member(name) = &mut event.action {
+            life = std::mem::replace(name, "g".to_owned()).parse().unwrap();
+        }
+        event.life = life;
+    }
     let mut group = FinalGroup {
         members: 1,
         calm_since_ms: Some(0),
@@ -96,11 +126,7 @@ fn kinds(actions: &[Action], input: &[(u32, &str)], output: &[(u32, &str)], clai
         healthy_since_ms: Some(0),
         ..Evidence::default()
     };
-    judge(&evidence, claims)
-        .findings
-        .iter()
-        .map(|finding| finding.kind)
-        .collect()
+    judge_trial(&evidence, claims, of_trial).findings
 }
 
 #[test]
@@ -145,13 +171,7 @@ fn the_judges_of_consumers_find_their_mistakes() {
 #[test]
 fn a_flow_needs_an_output_for_each_input_and_allows_those_of_a_redelivery() {
     let two = [(1, "o-11"), (2, "o-12")];
-    let check = |flow: &str, actions: &[Action], output: &[(u32, &str)]| {
-        let claims = Claims {
-            flows: vec![flow.parse().expect("it is a flow")],
-            ..Claims::default()
-        };
-        kinds(actions, &two, output, &claims)
-    };
+    let check = |text: &str, actions: &[Action], output: &[(u32, &str)]| kinds(actions, &two, output, &flow(text));
     let outputs = [(5, "sent o-11"), (6, "sent o-12"), (7, "sent o-12")];
     let (plain, redelivered) = ([read(0, 2), commit(2)], [read(0, 2), read(1, 2), commit(2)]);
     assert_eq!(check("in:out", &plain, &outputs[..2]), []);
@@ -177,4 +197,116 @@ fn each_confirmation_needs_its_record() {
     };
     assert_eq!(check(&["o-1"]), []);
     assert_eq!(check(&["o-1", "o-2"]), [Kind::ConfirmedNotStored]);
+}
+
+#[test]
+fn a_list_names_each_processed_input_by_its_value_a_word_or_its_place() {
+    let check = |actions: &[Action], lines: &[&str], is_once| {
+        let of_trial = TrialClaims {
+            processed: Some(Processed {
+                lines: lines.iter().map(ToString::to_string).collect(),
+                topics: ["in".to_owned()].into(),
+                is_once,
+            }),
+            ..TrialClaims::default()
+        };
+        let findings = findings(
+            actions,
+            &[(1, "o-11"), (2, "o-12")],
+            &[],
+            (&Claims::default(), &of_trial),
+        );
+        findings.iter().map(|finding| finding.kind).collect::<Vec<_>>()
+    };
+    let (plain, redelivered) = ([read(0, 2), commit(2)], [read(0, 2), read(1, 2), commit(2)]);
+    for whole in [["o-11", "o-12"], ["11|paid", "12|paid"], ["in-0@0", "in-0@1"]] {
+        assert_eq!(check(&plain, &whole, true), []);
+        assert_eq!(check(&plain, &whole[..1], false), [Kind::NotProcessed]);
+    }
+    assert_eq!(check(&redelivered, &["11", "12", "12"], false), []);
+    assert_eq!(check(&redelivered, &["11", "12", "12"], true), [Kind::ProcessedTwice]);
+    // Without commits, only a later output shows that the program has moved on.
+    assert_eq!(check(&plain[..1], &["11"], false), []);
+    assert_eq!(check(&plain[..1], &["12"], false), [Kind::NotProcessed]);
+}
+
+#[test]
+fn an_output_for_an_aborted_input_breaks_the_promise_of_exactly_once() {
+    let (input, actions) = ([(1, "o-11"), (2, "aborted-12")], [read(0, 2), commit(2)]);
+    let outputs = [(5, "sent 11"), (6, "sent 12")];
+    assert_eq!(kinds(&actions, &input, &outputs[..1], &flow("in:out:once")), []);
+    assert_eq!(
+        kinds(&actions, &input, &outputs, &flow("in:out:once")),
+        [Kind::ProcessedAborted]
+    );
+    assert_eq!(kinds(&actions, &input, &outputs, &flow("in:out")), []);
+}
+
+#[test]
+fn a_reset_after_an_unstable_offset_names_the_defect_of_the_client() {
+    let unstable = Action::Unstable {
+        group: "g".to_owned(),
+        partition: partition("in"),
+    };
+    let names_defect = |actions: &[Action]| {
+        let (input, outputs) = ([(1, "o-11"), (2, "o-12")], [(5, "11"), (6, "12"), (7, "12")]);
+        let findings = findings(actions, &input, &outputs, (&flow("in:out"), &TrialClaims::default()));
+        assert_eq!((findings.len(), findings[0].kind), (1, Kind::ProcessedTwice));
+        findings[0].cause.contains("librdkafka")
+    };
+    assert!(names_defect(&[read(0, 2), commit(2), unstable, read(1, 2)]));
+    assert!(!names_defect(&[read(0, 2), commit(2), read(1, 2)]));
+}
+
+#[test]
+fn a_record_that_one_judge_has_reported_gives_no_second_finding() {
+    let confirmed = Claims {
+        confirmed: Some(vec![("a".to_owned(), 0), ("b".to_owned(), 0)]),
+        ..Claims::default()
+    };
+    assert_eq!(
+        kinds(&[write(1, "a"), ack(1, 0), read(0, 1)], &[(2, "b")], &[], &confirmed),
+        [Kind::Lost]
+    );
+
+    let three = [(1, "o-11"), (2, "o-12"), (3, "o-13")];
+    let skipping = [read(0, 1), read(2, 3), commit(3)];
+    assert_eq!(
+        kinds(&skipping, &three, &[(5, "11"), (6, "13")], &flow("in:out")),
+        [Kind::Skipped]
+    );
+
+    let output = |first, value| match write(first, value) {
+        Action::Write(write) => Action::Write(Write {
+            partition: partition("out"),
+            ..write
+        }),
+        other => other,
+    };
+    let retried = [read(0, 2), output(6, "12"), output(7, "12"), ack(7, 2), commit(2)];
+    let stored = [(5, "11"), (6, "12"), (7, "12")];
+    assert_eq!(
+        kinds(&retried, &three[..2], &stored, &flow("in:out")),
+        [Kind::StoredTwice]
+    );
+    let lost = [read(0, 2), output(6, "12"), ack(6, 1), commit(2)];
+    assert_eq!(kinds(&lost, &three[..2], &stored[..1], &flow("in:out")), [Kind::Lost]);
+}
+
+#[test]
+fn a_former_member_may_read_on_behind_the_commit_of_its_successor() {
+    let process = |life: u32| Action::Member(life.to_string());
+    let (input, outputs) = ([(1, "o-11"), (2, "o-12")], [(5, "11"), (6, "12"), (7, "12")]);
+    let taken_over = [process(1), read(0, 1), commit(1), process(2), read(1, 2), commit(2)];
+    let check = |text, life| {
+        kinds(
+            &[&taken_over[..], &[process(life), read(1, 2)]].concat(),
+            &input,
+            &outputs,
+            &flow(text),
+        )
+    };
+    assert_eq!(check("in:out", 1), []);
+    assert_eq!(check("in:out:once", 1), [Kind::ProcessedTwice]);
+    assert_eq!(check("in:out", 3), [Kind::ProcessedTwice]);
 }

@@ -1,0 +1,87 @@
+//! Turns the flags of `sim test` into a trial.
+
+use sim_text::input::diagnostic::Kind;
+use wire::judge::evidence::Flow;
+use wire::trial::{Input, ListSource, Trial, Values, finding_kind};
+
+use crate::args::Test;
+use crate::exit::CallError;
+use crate::input;
+
+/// Maximum size of a file of `--input` in bytes.
+const INPUT_BYTES_MAX: u64 = 16 << 20;
+/// Begins a command in the place of a file.
+const COMMAND_PREFIX: &str = "cmd:";
+
+/// Parses the values of `--flow`.
+pub fn flows(given: &[String]) -> Result<Vec<Flow>, CallError> {
+    let parse = |text: &String| {
+        text.parse()
+            .map_err(|why| CallError::usage(format!("--flow {text}: {why}")))
+    };
+    given.iter().map(parse).collect()
+}
+
+/// Returns the trial without its folder.
+pub(super) fn trial(args: &Test) -> Result<Trial, CallError> {
+    let fault = |name: &String| {
+        name.parse()
+            .map_err(|why| CallError::usage(format!("--fault {name}: {why}")))
+    };
+    let kind = |name: &String| finding_kind(name).map_err(|why| CallError::usage(format!("--allow {name}: {why}")));
+    let confirmed = args.confirmed.as_deref().map(file_or_output);
+    let processed = args
+        .processed
+        .as_deref()
+        .map(|given| match given.strip_prefix(COMMAND_PREFIX) {
+            Some(line) => ListSource::Command(line.to_owned()),
+            None => file_or_output(given),
+        });
+    if confirmed.is_some() && confirmed == processed {
+        let refusal = CallError::usage("--confirmed and --processed cannot read the same lines");
+        return Err(refusal.help("let the program write one of the lists to a file of its own"));
+    }
+    Ok(Trial {
+        command: args.program.clone(),
+        faults: args.fault.iter().map(fault).collect::<Result<_, _>>()?,
+        outage: args.outage,
+        flows: flows(&args.flow)?,
+        confirmed,
+        processed,
+        is_once: args.once,
+        inputs: args.input.iter().map(|given| input(given)).collect::<Result<_, _>>()?,
+        allowed: args.allow.iter().map(kind).collect::<Result<_, _>>()?,
+        ..Trial::default()
+    })
+}
+
+fn file_or_output(given: &str) -> ListSource {
+    match given {
+        "-" => ListSource::StandardOutput,
+        file => ListSource::File(file.into()),
+    }
+}
+
+fn input(given: &str) -> Result<Input, CallError> {
+    let (topic, source) = given
+        .split_once('=')
+        .ok_or_else(|| CallError::usage("--input needs TOPIC=FILE or TOPIC=cmd:COMMAND"))?;
+    let values = match source.strip_prefix(COMMAND_PREFIX) {
+        Some(line) => Values::Producer(line.to_owned()),
+        None => Values::Lines(lines_of(source)?),
+    };
+    Ok(Input {
+        topic: topic.to_owned(),
+        values,
+    })
+}
+
+fn lines_of(file: &str) -> Result<Vec<String>, CallError> {
+    let text = input::text(file, Kind::Io, INPUT_BYTES_MAX)?;
+    let lines = text.lines().filter(|line| !line.trim().is_empty());
+    let lines: Vec<String> = lines.map(str::to_owned).collect();
+    match lines.is_empty() {
+        true => Err(CallError::io(format!("{file} has no values"))),
+        false => Ok(lines),
+    }
+}

@@ -1,0 +1,76 @@
+//! The judge of the values that a program has confirmed.
+
+use std::collections::BTreeMap;
+
+use super::explained::Explained;
+use crate::judge::evidence::{Evidence, FinalRecord};
+use crate::judge::history::label;
+use crate::judge::matching::Index;
+use crate::judge::verdict::{Damage, Kind, Verdict};
+
+/// Finds the values that the program has promised more often than the logs have them.
+pub(super) fn confirmed(
+    evidence: &Evidence<'_>,
+    confirmed: &[(String, u64)],
+    explained: &Explained<'_>,
+    verdict: &mut Verdict,
+) {
+    let index = Index::new(confirmed.iter().map(|(value, _)| ("", value.as_str())));
+    let mut stored: BTreeMap<usize, usize> = BTreeMap::new();
+    let records = evidence.records(|_| true, FinalRecord::is_visible);
+    // If the lines are whole values, a shared word must not hide a missing record.
+    let exact: BTreeMap<&str, usize> = confirmed
+        .iter()
+        .enumerate()
+        .rev()
+        .map(|(place, (value, _))| (value.as_str(), place))
+        .collect();
+    let has_whole_values = records
+        .iter()
+        .any(|(_, record)| exact.contains_key(record.value.trim()));
+    for (_, record) in &records {
+        let place = match has_whole_values {
+            true => exact.get(record.value.trim()).copied(),
+            false => index.find(&record.key, &record.value),
+        };
+        place
+            .into_iter()
+            .for_each(|place| *stored.entry(place).or_default() += 1);
+    }
+    let doubt = match () {
+        () if confirmed.is_empty() => "the program has confirmed nothing",
+        () if stored.is_empty() && !records.is_empty() => {
+            "no line is the value of a record, or has a unique word in common with one"
+        }
+        () if !evidence.is_whole(|_| true) => "a log is offline, or has deleted records",
+        () => "",
+    };
+    if !doubt.is_empty() {
+        return verdict
+            .doubts
+            .push(format!("the confirmations cannot be judged: {doubt}"));
+    }
+    let cause = "the program has confirmed them, but no log has them. Probably it confirms a record without a successful delivery report";
+    let mut lost: BTreeMap<&str, usize> = BTreeMap::new();
+    for (_, start) in &explained.lost {
+        match has_whole_values {
+            true => *lost.entry(start).or_default() += 1,
+            false => stored.extend(index.find("", start).map(|place| (place, usize::MAX))),
+        }
+    }
+    for (value, time_ms) in confirmed {
+        let name = label(value.as_bytes());
+        let copies = [stored.get_mut(&exact[value.as_str()]), lost.get_mut(name.as_str())];
+        match copies.into_iter().flatten().find(|left| **left > 0) {
+            Some(left) => *left -= 1,
+            None => {
+                let damage = Damage {
+                    name,
+                    id: None,
+                    time_ms: *time_ms,
+                };
+                verdict.add(Kind::ConfirmedNotStored, "the program", cause, damage);
+            }
+        }
+    }
+}

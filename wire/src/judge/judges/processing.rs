@@ -1,0 +1,209 @@
+//! The judge of processing: each input has its output, and no more outputs than its deliveries explain.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use sim_core::words::counted;
+
+use super::attempts::damage;
+use super::consumers::{Group, Progress, Read, all_reads};
+use super::explained::Explained;
+use super::outputs::Outputs;
+use crate::judge::evidence::{Evidence, FinalRecord};
+use crate::judge::history::Partition;
+use crate::judge::verdict::{Kind, Verdict};
+
+/// A client that resets its position does so within this time of the response that has misled it.
+const RESET_DELAY_MAX_MS: u64 = 5_000;
+
+const OWN_RETRY: &str =
+    "the program has written more outputs than Kafka has delivered inputs, perhaps by its own retry";
+const NOT_ATOMIC: &str = "they were delivered again, and their outputs were not atomic with their offsets. The reason may be a commit outside of the \
+     transaction, or a former member that nothing fences";
+const READ_AGAIN: &str = "the program has read them again after their commit. The reason may be another group.id at each start, a seek, \
+     or a later commit of a lower offset";
+const RESET_WHILE_UNSTABLE: &str = "the client has gone back behind the committed offset just after UNSTABLE_OFFSET_COMMIT. That is probably no mistake of \
+     the program, because librdkafka 2.16 has such a defect: see docs/findings/librdkafka-unstable-offset.md";
+const READS_UNCOMMITTED: &str = "their transaction was aborted, but the program has processed them. Probably it lacks isolation.level=read_committed";
+
+/// The evidence, and the results of the earlier judges.
+pub(super) struct Context<'c> {
+    pub(super) evidence: &'c Evidence<'c>,
+    pub(super) groups: &'c BTreeMap<&'c String, Group<'c>>,
+    pub(super) explained: &'c Explained<'c>,
+    /// See [`TrialClaims`](crate::judge::evidence::TrialClaims).
+    pub(super) ignores_aborted: bool,
+}
+
+/// The user's statement about one input topic.
+pub(super) struct Promise<'p> {
+    pub(super) input: &'p str,
+    /// Ends the cause for an input without an output.
+    pub(super) missing: String,
+    pub(super) is_once: bool,
+    /// The flag that sets `is_once`.
+    pub(super) once_flag: String,
+    /// The places of the inputs whose output was written, and is reported as lost.
+    pub(super) with_lost_output: BTreeSet<usize>,
+}
+
+/// A group that reads a partition, or the whole program if it has no group.
+struct Reader<'r> {
+    subject: String,
+    progress: &'r Progress<'r>,
+    /// The offset before which it has finished with each record.
+    position: Option<i64>,
+}
+
+/// Finds the inputs that a reader has passed without an output, those with too many outputs, and aborted ones with an output.
+pub(super) fn judge_inputs(context: &Context<'_>, promise: &Promise<'_>, outputs: &Outputs<'_>, verdict: &mut Verdict) {
+    let without_group = all_reads(context.evidence.history);
+    let readers = readers(context, outputs, &without_group);
+    let missing = format!("the program has moved on behind them, but {}", promise.missing);
+    let (mut repeated, mut unfinished, mut aborted) = (0, 0, 0);
+    for (place, (partition, record)) in outputs.inputs.iter().enumerate() {
+        let readers = &readers[partition][..];
+        let mut add = |kind, reader: &Reader<'_>, cause: &str, time_ms: Option<u64>| {
+            let damage = damage(partition, record, time_ms.unwrap_or(record.time_ms));
+            verdict.add(kind, &reader.subject, cause, damage);
+        };
+        match (record.is_visible(), outputs.times_processed(place), readers.last()) {
+            (true, 0, _)
+                if promise.with_lost_output.contains(&place) || context.explained.skipped.contains(&record.id) => {}
+            (true, 0, _) => match readers.iter().find(|reader| reader.has_passed(record)) {
+                Some(reader) => {
+                    let committed_ms = reader.progress.committed_at(record.offset);
+                    let time_ms = committed_ms.or_else(|| last_delivery_ms(readers, record));
+                    add(Kind::NotProcessed, reader, &missing, time_ms);
+                }
+                None => unfinished += 1,
+            },
+            (true, times @ 2.., Some(reader)) => match cause_of_repetition(readers, record, times, promise.is_once) {
+                Some(cause) => add(Kind::ProcessedTwice, reader, cause, last_delivery_ms(readers, record)),
+                None => repeated += 1,
+            },
+            (false, 1.., Some(reader)) if promise.is_once || context.ignores_aborted => {
+                add(Kind::ProcessedAborted, reader, READS_UNCOMMITTED, None);
+            }
+            (false, 1.., _) => aborted += 1,
+            (true, 1.., _) | (false, 0, _) => {}
+        }
+    }
+    let Promise { input, once_flag, .. } = promise;
+    let notes = [
+        (
+            repeated,
+            format!("had no commit at a fault, and led to a second output. {once_flag} forbids that"),
+        ),
+        (
+            aborted,
+            "were aborted, and led to an output. If its producer uses transactions, set isolation.level=read_committed"
+                .to_owned(),
+        ),
+        (
+            unfinished,
+            "had no commit and no output at the end, and were not judged".to_owned(),
+        ),
+    ];
+    for (count, text) in notes.into_iter().filter(|(count, _)| *count > 0) {
+        verdict
+            .notes
+            .push(format!("{} of {input} {text}", counted(count, "record")));
+    }
+}
+
+/// Returns the readers of each partition of the input.
+fn readers<'r>(
+    context: &Context<'r>,
+    outputs: &Outputs<'r>,
+    without_group: &'r BTreeMap<&'r Partition, Progress<'r>>,
+) -> BTreeMap<&'r Partition, Vec<Reader<'r>>> {
+    let mut last_processed: BTreeMap<&Partition, Option<i64>> = BTreeMap::new();
+    for (place, (partition, record)) in outputs.inputs.iter().enumerate() {
+        let last = last_processed.entry(partition).or_default();
+        *last = (*last).max((outputs.times_processed(place) > 0).then_some(record.offset));
+    }
+    let of_partition = |(partition, last_processed): (&'r Partition, Option<i64>)| {
+        let of_groups = context.groups.iter().filter_map(|(name, group)| {
+            let state = context.evidence.groups.get(*name);
+            // A program that keeps its offsets in its own database commits none, so only its outputs show its position.
+            let has_commits = group.partitions.values().any(|progress| !progress.commits.is_empty());
+            Some(Reader {
+                subject: group.subject(name),
+                progress: group.partitions.get(partition)?,
+                position: match has_commits {
+                    true => state.and_then(|state| state.committed.get(partition).copied()),
+                    false => last_processed,
+                },
+            })
+        });
+        let mut readers: Vec<Reader<'r>> = of_groups.collect();
+        if let Some(progress) = without_group.get(partition).filter(|_| readers.is_empty()) {
+            readers.push(Reader {
+                subject: "the program".to_owned(),
+                progress,
+                position: last_processed,
+            });
+        }
+        (partition, readers)
+    };
+    last_processed.into_iter().map(of_partition).collect()
+}
+
+impl Reader<'_> {
+    /// Returns true if it has begun before a record, and is now behind it.
+    fn has_passed(&self, record: &FinalRecord) -> bool {
+        self.position.is_some_and(|position| position > record.offset)
+            && self
+                .progress
+                .reads
+                .iter()
+                .any(|read| read.delivery.from <= record.offset)
+    }
+}
+
+/// Returns the fetches by which the readers have got a record, in their order. One that counts for several groups comes once.
+fn deliveries<'r>(readers: &[Reader<'r>], input: &FinalRecord) -> Vec<Read<'r>> {
+    let reads = readers.iter().flat_map(|reader| &reader.progress.reads);
+    let reads = reads.filter(|read| (read.delivery.from..read.delivery.until).contains(&input.offset));
+    let distinct: BTreeMap<_, _> = reads
+        .map(|read| ((read.event.time_ms, read.event.connection), *read))
+        .collect();
+    distinct.into_values().collect()
+}
+
+fn last_delivery_ms(readers: &[Reader<'_>], input: &FinalRecord) -> Option<u64> {
+    deliveries(readers, input).last().map(|read| read.event.time_ms)
+}
+
+/// Returns the mistake behind an input that was processed several times. Returns `None` if its deliveries explain that.
+fn cause_of_repetition(
+    readers: &[Reader<'_>],
+    input: &FinalRecord,
+    times: usize,
+    is_once: bool,
+) -> Option<&'static str> {
+    let deliveries = deliveries(readers, input);
+    if deliveries.len() < times {
+        return Some(OWN_RETRY);
+    }
+    let commits = readers
+        .iter()
+        .filter_map(|reader| reader.progress.committed_at(input.offset));
+    let committed_ms = commits.min().unwrap_or(u64::MAX);
+    // A former member reads on until it learns that it has lost the partition. Only a jump behind the commit is a mistake.
+    let (in_time, behind_commit): (Vec<&Read<'_>>, Vec<_>) =
+        deliveries.iter().partition(|read| read.since_ms <= committed_ms);
+    if in_time.len() >= times {
+        return is_once.then_some(NOT_ATOMIC);
+    }
+    let mut unstable = readers.iter().flat_map(|reader| &reader.progress.unstable);
+    let follows_unstable = unstable.any(|time_ms| {
+        let soon_after = *time_ms..time_ms + RESET_DELAY_MAX_MS;
+        behind_commit.iter().any(|read| soon_after.contains(&read.since_ms))
+    });
+    Some(if follows_unstable {
+        RESET_WHILE_UNSTABLE
+    } else {
+        READ_AGAIN
+    })
+}
