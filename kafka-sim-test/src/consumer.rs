@@ -11,20 +11,18 @@ use kafka_protocol::messages::{FetchRequest, FetchResponse, RequestHeader, Respo
 use kafka_protocol::protocol::{Decodable, Encodable, HeaderVersion, Request, StrBytes};
 use kafka_protocol::records::RecordBatchDecoder;
 
-use crate::script::TOPIC;
-
 /// The last version of `Fetch` that names topics.
 const VERSION: i16 = 12;
 const TIMEOUT: Duration = Duration::from_secs(30);
 
-/// Returns all values below the high watermark of the leader at this address.
-pub(crate) fn read_partition(leader: &str) -> Result<Vec<String>, Box<dyn Error>> {
+/// Returns all values of partition 0 below the high watermark of the leader at this address.
+pub(crate) fn read_partition(leader: &str, topic: &str) -> Result<Vec<String>, Box<dyn Error>> {
     let mut stream = TcpStream::connect(leader)?;
     stream.set_read_timeout(Some(TIMEOUT))?;
     let mut values = Vec::new();
     let mut offset = 0;
     loop {
-        let response = fetch(&mut stream, offset)?;
+        let response = fetch(&mut stream, topic, offset)?;
         let mut partitions = response.responses.into_iter().flat_map(|topic| topic.partitions);
         let partition = partitions.next().ok_or("the response has no partition")?;
         if partition.error_code != 0 {
@@ -41,12 +39,12 @@ pub(crate) fn read_partition(leader: &str) -> Result<Vec<String>, Box<dyn Error>
     }
 }
 
-fn fetch(stream: &mut TcpStream, offset: i64) -> Result<FetchResponse, Box<dyn Error>> {
+fn fetch(stream: &mut TcpStream, topic: &str, offset: i64) -> Result<FetchResponse, Box<dyn Error>> {
     let partition = FetchPartition::default()
         .with_fetch_offset(offset)
         .with_partition_max_bytes(1 << 20);
     let topic = FetchTopic::default()
-        .with_topic(StrBytes::from_static_str(TOPIC).into())
+        .with_topic(StrBytes::from_string(topic.to_owned()).into())
         .with_partitions(vec![partition]);
     let header = RequestHeader::default()
         .with_request_api_key(FetchRequest::KEY)

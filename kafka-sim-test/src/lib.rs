@@ -8,31 +8,36 @@
 //! });
 //! ```
 //!
-//! The cluster has three brokers, and one partition of the topic [`TOPIC`] with three replicas and `min.insync.replicas=2`.
-//! Each script ends by repairing the cluster. A failure ends with a `sim` command that explains the loss.
+//! By default the cluster has three brokers, and one partition of the topic [`TOPIC`] with three replicas and `min.insync.replicas=2`.
+//! Each script ends by repairing the cluster. A failure prints its script as a plain test, and a `sim` command that explains the loss.
 //! The prelude includes that of proptest, so a test needs no other dependency.
 //!
 //! | module | job |
 //! |---|---|
-//! | `model`, `live` | the two drivers: [`Model`] under virtual time, and [`Live`] with a real client |
+//! | `model`, `live` | the two drivers: [`Model`] under virtual time, and `Live` with a real client (feature `live`, on by default) |
+//! | `setup` | the cluster, as the user has described it |
 //! | `consumer` | reads the partition of a live cluster |
 //! | `outcome` | the input of a property, and the report of a failure |
 //! | `player` | turns a script into commands for a driver, and repairs the cluster |
 //! | `strategy`, `script` | generates scripts; their types |
 
+#[cfg(feature = "live")]
 mod consumer;
+#[cfg(feature = "live")]
 mod live;
 mod model;
 mod outcome;
 mod player;
 mod script;
+mod setup;
 mod strategy;
 
+#[cfg(feature = "live")]
 pub use live::Live;
 pub use model::Model;
 pub use outcome::Outcome;
 pub use script::{Action, Change, Moment, Operation, Role, Script, TOPIC};
-pub use strategy::{actions, scripts, scripts_of};
+pub use strategy::{actions, lossy_actions, lossy_scripts, scripts, scripts_of};
 
 /// The items of this crate, and the prelude of proptest.
 pub mod prelude {
@@ -40,6 +45,8 @@ pub mod prelude {
     pub use proptest::prelude::*;
     pub use proptest::test_runner::RngSeed;
 
-    pub use crate::{Action, Change, Live, Model, Moment, Operation, Outcome, Role, Script, TOPIC};
-    pub use crate::{actions, scripts, scripts_of};
+    #[cfg(feature = "live")]
+    pub use crate::Live;
+    pub use crate::{Action, Change, Model, Moment, Operation, Outcome, Role, Script, TOPIC};
+    pub use crate::{actions, lossy_actions, lossy_scripts, scripts, scripts_of};
 }

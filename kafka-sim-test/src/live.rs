@@ -4,14 +4,14 @@ use std::path::{Path, PathBuf};
 
 use proptest::test_runner::TestCaseResult;
 use sim_core::Span;
-use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::schema::Scenario;
 use wire::{Cluster, Options};
 
 use crate::consumer::read_partition;
 use crate::outcome::{Outcome, not_played, out_path};
-use crate::player::{Driver, Snapshot, play, scenario};
+use crate::player::{Driver, Snapshot, play};
 use crate::script::Script;
+use crate::setup::Setup;
 
 /// Timeouts in milliseconds. They are short because a connected client may see an outage in real time, at any speed.
 const TIMEOUTS: [(&str, &str); 4] = [
@@ -30,7 +30,7 @@ const SPEED: u32 = 5;
 /// `broker.heartbeat.interval.ms=50`, `replica.lag.time.max.ms=600` and `replica.fetch.wait.max.ms=100`. Give the client short
 /// timeouts, too. It has its own clock, so two runs of a script can differ.
 pub struct Live<C> {
-    scenario: Scenario,
+    setup: Setup,
     connect: C,
 }
 
@@ -44,24 +44,34 @@ where
     /// The writer sends its argument to [`TOPIC`](crate::TOPIC) as the whole value of a record, without compression. It returns true
     /// if the application would treat the write as successful.
     pub fn new(connect: C) -> Self {
-        let live = Self {
-            scenario: scenario(None),
-            connect,
-        };
+        Self::of(Setup::new(), connect)
+    }
+
+    /// Like [`Live::new`], for the cluster in a scenario file, with the short timeouts. The writer sends to partition 0 of its first topic.
+    pub fn from_file(path: impl AsRef<Path>, connect: C) -> Self {
+        Self::of(Setup::of_file(path.as_ref()), connect)
+    }
+
+    fn of(setup: Setup, connect: C) -> Self {
+        let live = Self { setup, connect };
         TIMEOUTS.iter().fold(live, |live, (name, value)| live.set(name, value))
     }
 
-    /// Uses the rules of a preset with KRaft, such as `kraft-3.9`.
-    pub fn preset(mut self, name: &str) -> Self {
-        name.clone_into(&mut self.scenario.preset);
+    /// Sets the number of brokers. Each has a replica. Default: 3.
+    pub fn replicas(mut self, count: u32) -> Self {
+        self.setup.set_replicas(count);
         self
     }
 
-    /// Changes a setting of the brokers. The waits of a script do not grow with longer timeouts.
+    /// Uses the rules of a release or a preset with KRaft, such as `3.9`.
+    pub fn preset(mut self, name: &str) -> Self {
+        self.setup.set_release(name);
+        self
+    }
+
+    /// Changes a setting of the topic or of the brokers, as [`Model::set`](crate::Model::set) does. The waits of a script do not grow with longer timeouts.
     pub fn set(mut self, name: &str, value: &str) -> Self {
-        self.scenario
-            .settings
-            .insert(name.to_owned(), ConfigValue::of_text(value));
+        self.setup.set(name, value);
         self
     }
 
@@ -70,13 +80,14 @@ where
     /// # Errors
     /// If the property is false: the error has the story, and the path of a session. Also if the cluster does not start.
     pub fn check(&self, script: &Script, property: impl FnOnce(&Outcome) -> bool) -> TestCaseResult {
+        let scenario = self.setup.scenario().map_err(not_played)?;
         let recording = out_path("running.session").map_err(not_played)?;
-        let result = match self.outcome(script, &recording) {
+        let result = match self.outcome(scenario, script, &recording) {
             Ok(outcome) if property(&outcome) => Ok(()),
             Ok(outcome) => {
                 let has_cause = !outcome.lost.is_empty() || !outcome.violations.is_empty();
                 let verb = if has_cause { "explain" } else { "replay" };
-                Err(outcome.failure(verb, keep_session(&recording)))
+                Err(outcome.failure(("your_live_driver()", script), verb, keep_session(&recording)))
             }
             Err(why) => Err(not_played(why)),
         };
@@ -85,9 +96,9 @@ where
         result
     }
 
-    fn outcome(&self, script: &Script, recording: &Path) -> Result<Outcome, String> {
+    fn outcome(&self, scenario: &Scenario, script: &Script, recording: &Path) -> Result<Outcome, String> {
         let options = Options {
-            scenario: self.scenario.clone(),
+            scenario: scenario.clone(),
             speed: SPEED,
             check: true,
             session: Some(recording.to_owned()),
@@ -96,19 +107,19 @@ where
         let cluster = Cluster::start_with(options).map_err(|why| why.0)?;
         cluster.wait_until("all is in sync").map_err(|why| why.0)?;
         let writer = Some((self.connect)(cluster.bootstrap()));
-        let played = play(
-            &mut LiveDriver {
-                cluster: &cluster,
-                writer,
-            },
-            script,
-        )?;
+        let topic = &scenario.topics[0].name;
+        let mut driver = LiveDriver {
+            cluster: &cluster,
+            partition: format!("{topic}-0"),
+            writer,
+        };
+        let played = play(&mut driver, scenario, script)?;
 
+        let leader = driver.snapshot()?.leader;
         let status = cluster.status().map_err(|why| why.0)?;
-        let leader = status.partitions.first().and_then(|partition| partition.leader);
         let stored = match status.brokers.iter().find(|broker| Some(broker.id) == leader) {
             Some(broker) => {
-                read_partition(&broker.addresses[0]).map_err(|why| format!("cannot read the topic: {why}"))?
+                read_partition(&broker.addresses[0], topic).map_err(|why| format!("cannot read the topic: {why}"))?
             }
             None => Vec::new(),
         };
@@ -126,6 +137,7 @@ fn keep_session(recording: &Path) -> Result<PathBuf, String> {
 
 struct LiveDriver<'c, W> {
     cluster: &'c Cluster,
+    partition: String,
     writer: Option<W>,
 }
 
@@ -135,7 +147,10 @@ impl<W: FnMut(&str) -> bool> Driver for LiveDriver<'_, W> {
 
     fn snapshot(&self) -> Result<Snapshot, String> {
         let status = self.cluster.status().map_err(|why| why.0)?;
-        let partition = status.partitions.first().ok_or("the cluster has no partition")?;
+        let found = status.partitions.iter().find(|one| one.name == self.partition);
+        let partition = found.ok_or_else(|| format!("the cluster has no partition {}", self.partition))?;
+        let mut replicas = partition.replicas.clone();
+        replicas.sort_unstable();
         let brokers = |state: &str| {
             let in_state = status.brokers.iter().filter(|broker| broker.state == state);
             in_state.map(|broker| broker.id).collect()
@@ -143,10 +158,12 @@ impl<W: FnMut(&str) -> bool> Driver for LiveDriver<'_, W> {
         Ok(Snapshot {
             time: Span::from_ms(status.time_ms),
             leader: partition.leader,
+            replicas,
             isr: partition.isr.clone(),
             offsets: partition.end.into_iter().collect(),
             down: brokers("down"),
             paused: brokers("paused"),
+            serving: brokers("up"),
         })
     }
 

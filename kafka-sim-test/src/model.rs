@@ -1,8 +1,8 @@
 //! Drives the model alone, under virtual time. A run is a function of the script and the seed.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
-use models::broker::Stage;
+use models::broker::{Life, Stage};
 use models::config::TimeModel;
 use models::message::Acks;
 use models::terms::ids::BrokerId;
@@ -10,14 +10,14 @@ use proptest::test_runner::TestCaseResult;
 use sim_cluster::external::with_relay;
 use sim_cluster::{Cluster, state};
 use sim_core::{Instant, Span};
-use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::schema::Scenario;
 use sim_formats::trace::{Run, TraceFile};
 use sim_tools::command::ProduceResult;
 
 use crate::outcome::{Outcome, not_played, out_path};
-use crate::player::{BROKERS, Driver, Snapshot, play, scenario};
-use crate::script::{Script, TOPIC};
+use crate::player::{Driver, Snapshot, play};
+use crate::script::Script;
+use crate::setup::Setup;
 
 /// The `retries` of the simulated producer.
 const RETRIES: u8 = 2;
@@ -25,38 +25,52 @@ const RETRIES: u8 = 2;
 /// Plays scripts on a simulated cluster with a simulated producer, which is not idempotent.
 #[derive(Clone, Debug)]
 pub struct Model {
-    scenario: Scenario,
+    setup: Setup,
     acks: Acks,
     seed: u64,
+    /// The calls that have made this value, for the report of a failure.
+    expression: String,
 }
 
 impl Model {
     /// Returns a model with the rules of the newest release.
     pub fn newest() -> Self {
-        Self::of(scenario(None))
+        Self::of(Setup::new(), "Model::newest()".to_owned())
     }
 
-    /// Returns a model with the rules of a preset, such as `kraft-3.9`. `sim list presets` has the names.
+    /// Returns a model with the rules of a release or of a preset, such as `3.9` or `zk-2.8`. `sim list presets` has the names.
     pub fn preset(name: &str) -> Self {
-        Self::of(scenario(Some(name)))
+        let mut setup = Setup::new();
+        setup.set_release(name);
+        Self::of(setup, format!("Model::preset({name:?})"))
+    }
+
+    /// Returns a model of the cluster in a scenario file. Scripts replace its clients and its faults, and write to its first topic.
+    pub fn from_file(path: impl AsRef<Path>) -> Self {
+        let path = path.as_ref();
+        Self::of(Setup::of_file(path), format!("Model::from_file({path:?})"))
+    }
+
+    /// Sets the number of brokers. Each has a replica. Default: 3.
+    pub fn replicas(mut self, count: u32) -> Self {
+        self.setup.set_replicas(count);
+        self.called(format!("replicas({count})"))
     }
 
     /// Sets the `acks` of all writes. Default: `all`.
     pub fn acks(self, acks: Acks) -> Self {
-        Self { acks, ..self }
+        Self { acks, ..self }.called(format!("acks(Acks::{acks:?})"))
     }
 
     /// Sets the seed of the cluster's own choices, such as latencies. Default: 0.
     pub fn seed(self, seed: u64) -> Self {
-        Self { seed, ..self }
+        Self { seed, ..self }.called(format!("seed({seed})"))
     }
 
-    /// Changes a setting of the brokers.
+    /// Changes a setting of the topic or of the brokers. [`Model::check`] refuses one that is unknown or not modelled.
     pub fn set(mut self, name: &str, value: &str) -> Self {
-        self.scenario
-            .settings
-            .insert(name.to_owned(), ConfigValue::of_text(value));
-        self
+        self.setup.set(name, value);
+        self.called(format!("set({name:?}, {value:?})"))
     }
 
     /// Plays a script on a new cluster, and checks a property of its outcome.
@@ -64,17 +78,19 @@ impl Model {
     /// # Errors
     /// If the property is false: the error has the story, and the path of a trace. Also if the cluster cannot be simulated.
     pub fn check(&self, script: &Script, property: impl FnOnce(&Outcome) -> bool) -> TestCaseResult {
-        // The properties of records apply only if the scenario can have writes. A relay declares that, and sends none itself.
-        let cluster = Cluster::owning(with_relay(&self.scenario), self.seed);
+        let scenario = self.setup.scenario().map_err(not_played)?;
+        let topic = &scenario.topics[0].name;
+        let cluster = Cluster::owning(with_writes(scenario), self.seed);
         let cluster = cluster.map_err(|problem| not_played(problem.message.to_string()))?;
         let mut driver = ModelDriver {
             cluster,
+            topic,
             acks: self.acks,
         };
-        let played = play(&mut driver, script).map_err(not_played)?;
+        let played = play(&mut driver, scenario, script).map_err(not_played)?;
 
         let cluster = driver.cluster;
-        let stored = cluster.consume(TOPIC).into_iter().map(|(_, _, value)| value);
+        let stored = cluster.consume(topic).into_iter().map(|(_, _, value)| value);
         let violations = cluster.violations().iter();
         let violations = violations.map(|(_, one)| format!("{}: {}", one.property, one.failure.reason));
         let outcome = Outcome::new(played, stored.collect(), &cluster.losses(), violations.collect());
@@ -87,15 +103,21 @@ impl Model {
         } else {
             "explain"
         };
-        Err(outcome.failure(verb, self.save_trace(&cluster)))
+        Err(outcome.failure((&self.expression, script), verb, self.save_trace(&cluster)))
     }
 
-    fn of(scenario: Scenario) -> Self {
+    fn of(setup: Setup, expression: String) -> Self {
         Self {
-            scenario,
+            setup,
             acks: Acks::All,
             seed: 0,
+            expression,
         }
+    }
+
+    fn called(mut self, call: String) -> Self {
+        self.expression = format!("{}.{call}", self.expression);
+        self
     }
 
     /// Saves the steps up to the first violation, or all steps if there is none.
@@ -118,31 +140,46 @@ impl Model {
     }
 }
 
-struct ModelDriver {
+/// Adds a relay, which sends no record itself. The properties of records apply only if a scenario can have writes.
+fn with_writes(scenario: &Scenario) -> Scenario {
+    let mut scenario = scenario.clone();
+    // A relay brings the topic of the groups. No script uses that, and its 50 partitions would slow down each step.
+    scenario.set_on_nodes("offsets.topic.num.partitions", "1");
+    with_relay(&scenario)
+}
+
+struct ModelDriver<'t> {
     cluster: Cluster<'static>,
+    topic: &'t str,
     acks: Acks,
 }
 
-impl Driver for ModelDriver {
+impl Driver for ModelDriver<'_> {
     /// Longer than the default session of a broker, which is 18 s with ZooKeeper.
     const WAIT_MAX: Span = Span::from_s(20);
 
     fn snapshot(&self) -> Result<Snapshot, String> {
         let world = self.cluster.world();
-        let first = models::authority(world).partitions().next();
-        let (partition, metadata) = first.ok_or("the cluster has no partition")?;
-        let life = |id: &u32| state::life(world, BrokerId(*id));
-        let logs = BROKERS.map(|id| state::log(world, BrokerId(id), partition));
+        let name = format!("{}-0", self.topic);
+        let mut partitions = models::authority(world).partitions();
+        let found = partitions.find(|(partition, _)| world.config().partition_name(*partition) == name);
+        let (partition, metadata) = found.ok_or_else(|| format!("the cluster has no partition {name}"))?;
+        let mut replicas: Vec<u32> = metadata.replicas.iter().map(|id| id.0).collect();
+        replicas.sort_unstable();
+        let logs = replicas.iter().map(|id| state::log(world, BrokerId(*id), partition));
+        let those = |holds: fn(&Life) -> bool| {
+            let brokers = replicas.iter().copied();
+            brokers.filter(|id| holds(state::life(world, BrokerId(*id)))).collect()
+        };
         Ok(Snapshot {
             time: self.cluster.now().saturating_since(Instant::ZERO),
             leader: metadata.leader.map(|id| id.0),
             isr: metadata.isr.iter().map(|id| id.0).collect(),
-            offsets: logs
-                .iter()
-                .flat_map(|log| [log.end().0, log.high_watermark().0])
-                .collect(),
-            down: BROKERS.into_iter().filter(|id| life(id).stage == Stage::Down).collect(),
-            paused: BROKERS.into_iter().filter(|id| life(id).timers.is_frozen()).collect(),
+            offsets: logs.flat_map(|log| [log.end().0, log.high_watermark().0]).collect(),
+            down: those(|life| life.stage == Stage::Down),
+            paused: those(|life| life.timers.is_frozen()),
+            serving: those(|life| life.stage == Stage::Serving && !life.timers.is_frozen()),
+            replicas,
         })
     }
 
@@ -164,13 +201,13 @@ impl Driver for ModelDriver {
     }
 
     fn write(&mut self, value: &str) -> Result<bool, String> {
-        let result = self.cluster.send((TOPIC, 0), value, self.acks, RETRIES);
+        let result = self.cluster.send((self.topic, 0), value, self.acks, RETRIES);
         Ok(matches!(result.map_err(|why| why.0)?, ProduceResult::At(..)))
     }
 
     fn recover(&mut self) -> Result<bool, String> {
         self.settle()?;
         let snapshot = self.snapshot()?;
-        Ok(snapshot.down.is_empty() && snapshot.isr.len() == BROKERS.len())
+        Ok(snapshot.down.is_empty() && snapshot.isr.len() == snapshot.replicas.len())
     }
 }

@@ -6,6 +6,7 @@ use proptest::test_runner::TestCaseError;
 use sim_cluster::losses::Loss;
 
 use crate::player::Played;
+use crate::script::Script;
 
 /// The result of a script, after the repair of the cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -42,7 +43,13 @@ impl Outcome {
     }
 
     /// Returns the failure of a property. `saved` is the file that `sim VERB` shows, or the reason why there is none.
-    pub(crate) fn failure(&self, verb: &str, saved: Result<PathBuf, String>) -> TestCaseError {
+    /// `driver` is the Rust expression of the driver.
+    pub(crate) fn failure(
+        &self,
+        (driver, script): (&str, &Script),
+        verb: &str,
+        saved: Result<PathBuf, String>,
+    ) -> TestCaseError {
         let mut lines = vec!["the property does not hold for this script".to_owned(), String::new()];
         lines.extend(self.story.iter().map(|line| format!("  {line}")));
         lines.push(String::new());
@@ -50,11 +57,30 @@ impl Outcome {
         lines.push(format!("  stored        [{}]", self.stored.join(", ")));
         lines.push(format!("  lost          [{}]", self.lost.join(", ")));
         lines.extend(self.violations.iter().map(|one| format!("  violated      {one}")));
+        lines.push(String::new());
+        lines.extend(self.plain_test(driver, script).iter().map(|line| format!("  {line}")));
+        lines.push(String::new());
         lines.push(match saved {
             Ok(path) => format!("  see it        sim {verb} {}\n", path.display()),
             Err(why) => format!("  not saved     {why}\n"),
         });
         TestCaseError::fail(lines.join("\n"))
+    }
+
+    /// Returns the lines of a test that plays this script without proptest, and so needs no seed.
+    fn plain_test(&self, driver: &str, script: &Script) -> Vec<String> {
+        // The text of the user's closure is unknown here.
+        let property = match (self.lost.is_empty(), self.violations.is_empty()) {
+            (false, _) => "|outcome| outcome.lost.is_empty()",
+            (true, false) => "|outcome| outcome.violations.is_empty()",
+            (true, true) => "your_property",
+        };
+        let mut body = script.to_rust();
+        body.push(format!("let driver = {driver};"));
+        body.push(format!("driver.check(&script, {property}).unwrap();"));
+        let head = ["#[test]", "fn regression() {"].map(str::to_owned).into_iter();
+        let body = body.iter().map(|line| format!("    {line}"));
+        head.chain(body).chain(["}".to_owned()]).collect()
     }
 }
 

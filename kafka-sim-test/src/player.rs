@@ -1,11 +1,12 @@
 //! Plays a script on a driver: waits for each moment, resolves roles to brokers, and repairs the cluster at the end.
 
 use sim_core::Span;
-use sim_formats::scenario::schema::{Control, Scenario, Topic};
+use sim_formats::scenario::schema::Scenario;
+use sim_tools::command::Nodes;
+use sim_tools::deployment::Process;
+use sim_tools::ids::NodeId;
 
-use crate::script::{Action, Change, Moment, Role, Script, TOPIC};
-
-pub(crate) const BROKERS: [u32; 3] = [1, 2, 3];
+use crate::script::{Action, Change, Moment, Role, Script};
 
 /// A broker in a controlled shutdown may end only after the first attempt to start it.
 const REPAIRS_MAX: usize = 3;
@@ -14,11 +15,15 @@ const REPAIRS_MAX: usize = 3;
 pub(crate) struct Snapshot {
     pub(crate) time: Span,
     pub(crate) leader: Option<u32>,
+    /// In ascending order.
+    pub(crate) replicas: Vec<u32>,
     pub(crate) isr: Vec<u32>,
     /// Offsets that change when a log changes.
     pub(crate) offsets: Vec<u32>,
     pub(crate) down: Vec<u32>,
     pub(crate) paused: Vec<u32>,
+    /// The brokers that have started, and are neither paused nor in a shutdown.
+    pub(crate) serving: Vec<u32>,
 }
 
 /// A cluster that can play a script. An error means that the script could not be played.
@@ -48,24 +53,8 @@ pub(crate) struct Played {
     pub(crate) story: Vec<String>,
 }
 
-/// Returns the cluster of all scripts, with the rules of a preset or of the newest release.
-pub(crate) fn scenario(preset: Option<&str>) -> Scenario {
-    let mut scenario = Scenario::new("script", Control::kraft([103]), BROKERS);
-    scenario.topics = vec![Topic::new(TOPIC, [BROKERS]).with("min.insync.replicas", 2)];
-    if let Some(preset) = preset {
-        preset.clone_into(&mut scenario.preset);
-        if preset.starts_with("zk-") {
-            scenario.control = Control::ZooKeeper {
-                ensemble: 1,
-                protocol: None,
-                session: None,
-            };
-        }
-    }
-    scenario
-}
-
-pub(crate) fn play(driver: &mut impl Driver, script: &Script) -> Result<Played, String> {
+/// Plays a script on partition 0 of the first topic of the scenario.
+pub(crate) fn play(driver: &mut impl Driver, scenario: &Scenario, script: &Script) -> Result<Played, String> {
     let mut played = Played::default();
     for operation in &script.0 {
         wait(driver, operation.moment)?;
@@ -73,7 +62,10 @@ pub(crate) fn play(driver: &mut impl Driver, script: &Script) -> Result<Played, 
         let result = if operation.action == Action::Write {
             write(driver, &mut played)?
         } else {
-            run(driver, &commands(operation.action, &snapshot))?
+            match run(driver, &commands(operation.action, &snapshot, scenario)) {
+                Err(_) if is_untimely_stop(operation.action, &snapshot) => "skipped".to_owned(),
+                result => result?,
+            }
         };
         let line = format!("{:?} {}: {result}", operation.action, operation.moment);
         played.story.push(line);
@@ -83,7 +75,7 @@ pub(crate) fn play(driver: &mut impl Driver, script: &Script) -> Result<Played, 
     driver.settle()?;
     for _ in 0..REPAIRS_MAX {
         let snapshot = driver.snapshot()?;
-        let repair = [Action::Heal, Action::Start].map(|action| commands(action, &snapshot));
+        let repair = [Action::Heal, Action::Start].map(|action| commands(action, &snapshot, scenario));
         played.story.push(format!("Repair: {}", run(driver, &repair.concat())?));
         if driver.recover()? {
             return Ok(played);
@@ -141,8 +133,12 @@ fn run(driver: &mut impl Driver, commands: &[String]) -> Result<String, String> 
 }
 
 /// Returns the shell commands of an action. There are none if it does not apply in this state.
-fn commands(action: Action, snapshot: &Snapshot) -> Vec<String> {
-    let each = |verb: &str, brokers: &[u32]| brokers.iter().map(|id| format!("{verb} kafka{id}")).collect::<Vec<_>>();
+fn commands(action: Action, snapshot: &Snapshot, scenario: &Scenario) -> Vec<String> {
+    let nodes = Nodes::of(scenario);
+    let each = |verb: &str, brokers: &[u32]| {
+        let names = brokers.iter().map(|id| nodes.name(Process::Node(NodeId(*id))));
+        names.map(|name| format!("{verb} {name}")).collect::<Vec<_>>()
+    };
     let running = |role| broker(role, snapshot);
     let unpaused = |role| running(role).filter(|id| !snapshot.paused.contains(id));
     match action {
@@ -154,15 +150,29 @@ fn commands(action: Action, snapshot: &Snapshot) -> Vec<String> {
         Action::Start => each("docker start", &snapshot.down),
         Action::Heal => [vec![".heal".to_owned()], each("docker unpause", &snapshot.paused)].concat(),
         Action::ElectPreferred => vec![format!(
-            "kafka-leader-election --election-type preferred --topic {TOPIC} --partition 0"
+            "kafka-leader-election --election-type preferred --topic {} --partition 0",
+            scenario.topics[0].name
         )],
+        Action::PowerLoss(role) => each(".power", running(role).as_slice()),
+        Action::LoseDisk(role) => ["docker kill", ".disk wipe"]
+            .map(|verb| each(verb, running(role).as_slice()))
+            .concat(),
     }
+}
+
+/// Returns true for the stop of a broker that is starting or stopping. The cluster refuses that in most of these stages.
+fn is_untimely_stop(action: Action, snapshot: &Snapshot) -> bool {
+    matches!(action, Action::Stop(role) if broker(role, snapshot).is_some_and(|id| !snapshot.serving.contains(&id)))
 }
 
 /// Returns the broker with a role, if its process runs.
 fn broker(role: Role, snapshot: &Snapshot) -> Option<u32> {
     let is_running = |id: &u32| !snapshot.down.contains(id);
-    let others = BROKERS.into_iter().filter(|id| Some(*id) != snapshot.leader);
+    let others = snapshot
+        .replicas
+        .iter()
+        .copied()
+        .filter(|id| Some(*id) != snapshot.leader);
     let mut followers = others.filter(is_running);
     match role {
         Role::Leader => snapshot.leader.filter(is_running),

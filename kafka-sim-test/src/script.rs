@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-/// The topic to which all writes go. It has one partition.
+/// The topic to which all writes go, unless a scenario file has another first topic. They go to its partition 0.
 pub const TOPIC: &str = "orders";
 
 /// Operations in order. After the last one, a driver lets the cluster settle and then repairs all faults.
@@ -51,7 +51,7 @@ pub enum Action {
     /// Writes the next value (`v1`, `v2` and so on), and waits for the result.
     Write,
     Kill(Role),
-    /// Starts a controlled shutdown.
+    /// Starts a controlled shutdown. It is skipped if the broker is already stopping, or cannot handle the signal yet.
     Stop(Role),
     Pause(Role),
     /// Cuts a broker off from all other nodes of the cluster.
@@ -61,6 +61,32 @@ pub enum Action {
     /// Restores all links, and resumes all paused brokers.
     Heal,
     ElectPreferred,
+    /// The host of a broker loses power, and with it a random part of the records that are not flushed.
+    PowerLoss(Role),
+    /// A broker is killed, and gets an empty disk.
+    LoseDisk(Role),
+}
+
+impl Script {
+    /// Returns the script with these operations. The report of a failure prints a call of this function.
+    pub fn of(operations: impl IntoIterator<Item = (Moment, Action)>) -> Self {
+        let operations = operations
+            .into_iter()
+            .map(|(moment, action)| Operation { moment, action });
+        Self(operations.collect())
+    }
+
+    /// Returns the lines of Rust that make this script.
+    pub(crate) fn to_rust(&self) -> Vec<String> {
+        let operations = self.0.iter().map(|Operation { moment, action }| {
+            // The only argument of an action is a role, and the first one of a moment is a change.
+            let moment = format!("{moment:?}").replace('(', "(Change::");
+            let action = format!("{action:?}").replace('(', "(Role::");
+            format!("    (Moment::{moment}, Action::{action}),")
+        });
+        let first = ["let script = Script::of([".to_owned()].into_iter();
+        first.chain(operations).chain(["]);".to_owned()]).collect()
+    }
 }
 
 /// One operation on each line, because proptest prints the minimal input with `Debug`.

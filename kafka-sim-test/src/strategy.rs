@@ -11,6 +11,21 @@ pub fn scripts() -> impl Strategy<Value = Script> {
     scripts_of(actions())
 }
 
+/// Generates scripts in which brokers also lose power and disks. Kafka keeps each write only while fewer than `min.insync.replicas`
+/// replicas lose records, so these scripts can lose some under any release.
+pub fn lossy_scripts() -> impl Strategy<Value = Script> {
+    scripts_of(lossy_actions())
+}
+
+/// Generates the [`actions`], and in one case of three a loss of power or of a disk.
+pub fn lossy_actions() -> impl Strategy<Value = Action> {
+    prop_oneof![
+        6 => actions(),
+        2 => roles().prop_map(Action::PowerLoss),
+        1 => roles().prop_map(Action::LoseDisk),
+    ]
+}
+
 /// Generates scripts with these actions around their writes.
 pub fn scripts_of(actions: impl Strategy<Value = Action> + 'static) -> impl Strategy<Value = Script> {
     let actions = actions.boxed();
@@ -26,7 +41,7 @@ pub fn scripts_of(actions: impl Strategy<Value = Action> + 'static) -> impl Stra
     vec(round, 1..=3).prop_map(|rounds| Script(rounds.concat()))
 }
 
-/// Generates all kinds of actions. Most of them are faults of the leader.
+/// Generates the actions that leave each disk intact. Most of them are faults of the leader.
 pub fn actions() -> impl Strategy<Value = Action> {
     prop_oneof![
         1 => Just(Action::Write),

@@ -1,7 +1,11 @@
 //! Checks that short proptests find known losses, shrink them, and pass where Kafka keeps its promise.
 
+#[path = "scripts/manual.rs"]
+mod manual;
 #[path = "scripts/producer.rs"]
 mod producer;
+#[path = "scripts/settings.rs"]
+mod settings;
 
 use std::cell::Cell;
 
@@ -54,12 +58,29 @@ fn the_loss_under_hw_truncation_is_found_and_shrunk() {
         .unwrap();
 }
 
-proptest! {
-    #![proptest_config(config(0, 128))]
+#[test]
+fn a_script_can_stop_a_broker_that_stops_or_starts() {
+    let stop = Action::Stop(Role::Follower);
+    for actions in [[stop, stop, stop], [Action::Kill(Role::Follower), Action::Start, stop]] {
+        let script = Script::of(actions.map(|action| (Moment::AtOnce, action)));
+        Model::newest()
+            .check(&script, |outcome| outcome.lost.is_empty())
+            .unwrap();
+    }
+}
 
-    #[test]
-    fn the_newest_release_keeps_acknowledged_records(script in scripts()) {
-        Model::newest().check(&script, |outcome| outcome.lost.is_empty())?;
+#[test]
+fn each_lossy_script_can_be_played_and_some_lose_records() {
+    proptest!(ProptestConfig::with_cases(64), |(script in lossy_scripts())| {
+        Model::newest().check(&script, |_| true)?;
+    });
+    for action in [Action::PowerLoss(Role::Leader), Action::LoseDisk(Role::Leader)] {
+        let script = Script::of([(Moment::AtOnce, Action::Write), (Moment::AtOnce, action)]);
+        let loses = |model: Model| model.check(&script, |outcome| outcome.lost.is_empty()).is_err();
+        let alone = |seed| Model::newest().replicas(1).set("min.insync.replicas", "1").seed(seed);
+        // A power loss may spare the record.
+        assert!((0..8).any(|seed| loses(alone(seed))), "{action:?}");
+        assert!(!loses(Model::newest()), "{action:?}");
     }
 }
 
@@ -68,14 +89,6 @@ fn a_preset_with_zookeeper_plays_scripts() {
     proptest!(config(0, 8), |(script in scripts())| {
         Model::preset("zk-3.9").check(&script, |outcome| outcome.lost.is_empty())?;
     });
-}
-
-#[test]
-fn an_unknown_preset_fails_the_test() {
-    let error = Model::preset("kraft-0.1")
-        .check(&Script(Vec::new()), |_| true)
-        .unwrap_err();
-    assert!(error.to_string().contains("kraft-0.1"), "{error}");
 }
 
 fn check_producer(acks: &str, script: &Script, property: impl FnOnce(&Outcome) -> bool) -> TestCaseResult {

@@ -1,0 +1,110 @@
+//! The examples of `docs/library.md` that are tests themselves, so that rustdoc cannot run them.
+
+use kafka_sim_test::prelude::*;
+
+const MANUAL: &str = include_str!("../../../docs/library.md");
+
+fn without_spaces(text: &str) -> String {
+    text.split_whitespace().collect()
+}
+
+#[test]
+fn each_example_that_rustdoc_ignores_stands_in_this_file() {
+    let source = without_spaces(include_str!("manual.rs"));
+    let blocks = MANUAL.split("```rust,ignore\n").skip(1);
+    let examples: Vec<&str> = blocks.filter_map(|block| block.split("```").next()).collect();
+    assert!(!examples.is_empty());
+    for example in examples {
+        assert!(source.contains(&without_spaces(example)), "{example}");
+    }
+}
+
+mod with_the_model {
+    use kafka_sim_test::prelude::*;
+
+    proptest! {
+        #[test]
+        fn acknowledged_records_survive(script in scripts()) {
+            Model::newest().check(&script, |outcome| outcome.lost.is_empty())?;
+        }
+    }
+
+    #[test]
+    fn regression() {
+        let script = Script::of([
+            (Moment::AtOnce, Action::Write),
+            (Moment::AtOnce, Action::Kill(Role::Leader)),
+            (Moment::Next(Change::Leader, 1), Action::Kill(Role::Leader)),
+        ]);
+        let driver = Model::newest();
+        driver.check(&script, |outcome| outcome.lost.is_empty()).unwrap();
+    }
+
+    proptest! {
+        #![proptest_config(ProptestConfig::with_cases(32))]
+        #[test]
+        fn each_stored_record_was_written(script in lossy_scripts()) {
+            let cluster = Model::preset("3.9").replicas(5).set("min.insync.replicas", "3");
+            cluster.check(&script, |outcome| outcome.stored.iter().all(|value| outcome.written.contains(value)))?;
+        }
+    }
+}
+
+#[test]
+fn a_failure_prints_the_test_of_the_manual() {
+    let script = Script::of([
+        (Moment::AtOnce, Action::Write),
+        (Moment::AtOnce, Action::Kill(Role::Leader)),
+        (Moment::Next(Change::Leader, 1), Action::Kill(Role::Leader)),
+    ]);
+    let checked = Model::preset("hw-truncation").check(&script, |outcome| outcome.lost.is_empty());
+    let report = checked.unwrap_err().to_string();
+    let test = &report[report.find("#[test]").unwrap()..report.find("see it").unwrap()];
+    let mended = test.replace(r#"preset("hw-truncation")"#, "newest()");
+    assert!(without_spaces(MANUAL).contains(&without_spaces(&mended)), "{report}");
+}
+
+mod with_a_client {
+    use kafka_sim_test::prelude::*;
+
+    use crate::producer::Producer;
+
+    proptest! {
+        #![proptest_config(ProptestConfig::with_cases(4))]
+        #[test]
+        fn my_producer_loses_nothing(script in scripts()) {
+            let live = Live::new(|bootstrap| {
+                let producer = Producer::connect(bootstrap, "acks=all");
+                move |value: &str| producer.send(TOPIC, value).is_ok()
+            });
+            live.check(&script, |outcome| outcome.lost.is_empty())?;
+        }
+    }
+
+    #[test]
+    fn an_order_survives_a_failover() -> Result<(), wire::Error> {
+        let cluster = wire::Cluster::start();
+        cluster.run("kafka-topics --create --topic orders --replica-assignment 1:2:3")?;
+        cluster.wait_until("orders-0 is in sync")?;
+        let producer = Producer::connect(cluster.bootstrap(), "acks=all");
+        assert!(producer.send("orders", "paid").is_ok());
+        cluster.run("docker stop kafka1")?;
+        cluster.wait_until("orders-0 has another leader")?;
+        assert!(cluster.lost()?.is_empty());
+        Ok(())
+    }
+}
+
+mod with_generated_clusters {
+    use proptest::prelude::*;
+    use scenarios::arbitrary::{Size, scenarios};
+    use scenarios::testing::check_seeds;
+
+    proptest! {
+        #![proptest_config(ProptestConfig::with_cases(16))]
+        #[test]
+        fn no_small_cluster_loses_a_record(scenario in scenarios(Size::default())) {
+            check_seeds(&scenario, 0..4);
+        }
+    }
+}

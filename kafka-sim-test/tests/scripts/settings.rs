@@ -1,0 +1,68 @@
+//! Checks that a script gets the cluster that its user has described, or a refusal.
+
+use kafka_sim_test::prelude::*;
+
+/// Returns true if a write succeeds after two followers have stopped.
+fn is_writable_without_two(model: &Model) -> bool {
+    let stop = Action::Stop(Role::Follower);
+    let script = Script::of([stop, stop, Action::Write].map(|action| (Moment::Settled, action)));
+    let mut is_acknowledged = false;
+    let remember = |outcome: &Outcome| {
+        is_acknowledged = outcome.acknowledged == ["v1"] && outcome.stored == ["v1"];
+        true
+    };
+    model.check(&script, remember).unwrap();
+    is_acknowledged
+}
+
+fn refusal(model: Model) -> String {
+    model.check(&Script::of([]), |_| true).unwrap_err().to_string()
+}
+
+#[test]
+fn a_setting_of_the_topic_and_the_number_of_replicas_take_effect() {
+    assert!(!is_writable_without_two(&Model::newest()));
+    assert!(is_writable_without_two(
+        &Model::newest().set("min.insync.replicas", "1")
+    ));
+    assert!(is_writable_without_two(&Model::newest().replicas(4)));
+    assert!(is_writable_without_two(&Model::preset("2.8").replicas(4)));
+}
+
+#[test]
+fn a_scenario_file_gives_the_cluster_and_the_topic() {
+    let path = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("five.ron");
+    let text = r#"(
+        name: "five",
+        control: Kraft(controllers: [101]),
+        brokers: [11, 12, 13, 14, 15],
+        topics: [(name: "payments", assignment: [[15, 12, 13, 14], [11, 12, 13, 14]], config: {"min.insync.replicas": 2})],
+        faults: (kill: 1),
+    )"#;
+    std::fs::write(&path, text).unwrap();
+    assert!(is_writable_without_two(&Model::from_file(&path)));
+    assert!(!is_writable_without_two(
+        &Model::from_file(&path).set("min.insync.replicas", "3")
+    ));
+}
+
+#[test]
+fn a_cluster_that_cannot_be_played_is_refused_with_the_reason() {
+    let cases = [
+        (
+            Model::newest().set("min.insync.replica", "1"),
+            "did you mean `min.insync.replicas`?",
+        ),
+        (Model::newest().set("min.insync.replicas", "two"), "min.insync.replicas"),
+        (Model::newest().replicas(0), "1 to 9 replicas"),
+        (Model::preset("kraft-0.1"), "0.1"),
+        (Model::from_file("missing.ron"), "missing.ron"),
+    ];
+    for (model, reason) in cases {
+        let refusal = refusal(model);
+        assert!(
+            refusal.contains("could not be played") && refusal.contains(reason),
+            "{refusal}"
+        );
+    }
+}
