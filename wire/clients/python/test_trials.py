@@ -14,7 +14,8 @@ MANUAL = Path(os.environ["PACKAGES"]).parent / "docs" / "testing-your-program.md
 SERVICE = shlex.join([sys.executable, str(Path(__file__).parent / "tests" / "service.py")])
 PYTHON = shlex.quote(sys.executable)
 FLOW = "--input orders=orders.jsonl --flow orders:shipments"
-TABLE = shlex.quote(f"""cmd:{PYTHON} -c "import sqlite3; [print(*row) for row in sqlite3.connect('shop.db').execute('select * from invoices')]\"""")
+QUERY = "import sqlite3; [print(*row) for row in sqlite3.connect('shop.db').execute('select * from invoices')]"
+TABLE = shlex.quote(f"cmd:{PYTHON} -c {shlex.quote(QUERY)}")
 BILLING = f"--input orders=orders.jsonl --processed {TABLE} --once"
 UPSTREAM = shlex.quote(f"orders=cmd:{SERVICE} upstream")
 

@@ -19,8 +19,8 @@ const OWN_RETRY: &str =
     "the program has written more outputs than Kafka has delivered inputs, perhaps by its own retry";
 const NOT_ATOMIC: &str = "they were delivered again, and their outputs were not atomic with their offsets. The reason may be a commit outside of the \
      transaction, or a former member that nothing fences";
-const READ_AGAIN: &str = "the program has read them again after their commit. The reason may be another group.id at each start, a seek, \
-     or a later commit of a lower offset";
+const READ_AGAIN: &str =
+    "the program has read them again after their commit. The reason may be another group.id at each start, or a seek";
 const RESET_WHILE_UNSTABLE: &str = "the client has gone back behind the committed offset just after UNSTABLE_OFFSET_COMMIT. That is probably no mistake of \
      the program, because librdkafka 2.16 has such a defect: see docs/findings/librdkafka-unstable-offset.md";
 const READS_UNCOMMITTED: &str = "their transaction was aborted, but the program has processed them. Probably it lacks isolation.level=read_committed";
@@ -186,13 +186,15 @@ fn cause_of_repetition(
     if deliveries.len() < times {
         return Some(OWN_RETRY);
     }
-    let commits = readers
-        .iter()
-        .filter_map(|reader| reader.progress.committed_at(input.offset));
-    let committed_ms = commits.min().unwrap_or(u64::MAX);
-    // A former member reads on until it learns that it has lost the partition. Only a jump behind the commit is a mistake.
-    let (in_time, behind_commit): (Vec<&Read<'_>>, Vec<_>) =
-        deliveries.iter().partition(|read| read.since_ms <= committed_ms);
+    // A former member reads on until it learns that it has lost the partition, and a late commit can set the offset back. Both are
+    // part of at-least-once delivery. A jump behind the offset that the group has at that moment is not.
+    let is_in_time = |read: &&Read<'_>| {
+        let committed = readers
+            .iter()
+            .filter_map(|reader| reader.progress.committed_before(read.since_ms));
+        committed.max().is_none_or(|committed| committed <= input.offset)
+    };
+    let (in_time, behind_commit): (Vec<&Read<'_>>, Vec<_>) = deliveries.iter().partition(is_in_time);
     if in_time.len() >= times {
         return is_once.then_some(NOT_ATOMIC);
     }

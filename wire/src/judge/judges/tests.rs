@@ -164,6 +164,14 @@ fn the_judges_of_consumers_find_their_mistakes() {
     assert_eq!(check(&[read(0, 3), commit(3)]), []);
     assert_eq!(check(&[read(0, 1), read(2, 3), commit(3)]), [Kind::Skipped]);
     assert_eq!(check(&[read(0, 3), commit(1)]), [Kind::Stalled]);
+    let Action::Write(plain) = write(9, "z") else {
+        unreachable!("it is a write")
+    };
+    let transactional = Action::Write(Write {
+        is_transactional: true,
+        ..plain
+    });
+    assert_eq!(check(&[read(0, 3), commit(1), transactional]), []);
     let truncated = kinds(&[write(1, "a"), read(0, 1)], &[(2, "b")], &[], &Claims::default());
     assert_eq!(truncated, [Kind::ReadThenTruncated]);
 }
@@ -178,6 +186,8 @@ fn a_flow_needs_an_output_for_each_input_and_allows_those_of_a_redelivery() {
     assert_eq!(check("in:out", &plain, &outputs[..1]), [Kind::NotProcessed]);
     assert_eq!(check("in:out", &plain, &outputs), [Kind::ProcessedTwice]);
     assert_eq!(check("in:out", &redelivered, &outputs), []);
+    let set_back = [read(0, 2), commit(2), commit(1), read(1, 2), commit(2)];
+    assert_eq!(check("in:out", &set_back, &outputs), []);
     assert_eq!(check("in:out:once", &redelivered, &outputs), [Kind::ProcessedTwice]);
 }
 
