@@ -26,7 +26,7 @@ case for each fault.
 Two instances of the program run at once for some seconds. KAFKA_TEST_INSTANCE, and {instance} in an argument, are 0 for one and \
 1 for the other, so that each can have its own port. If they collide, `test` says so, and goes on with one.
 
-Topics are created when the program asks for them. To create one with other settings, add \
+In a file of --input, `n` in braces is a new number for each record. Topics are created when the program asks for them. To create one with other settings, add \
 `--setup 'kafka-topics --create --topic orders --partitions 3'`.
 
 With --flow or --processed, a second output after a crash is only a note, because at-least-once delivery allows it. With \
@@ -52,7 +52,7 @@ pub struct Test {
     /// File to which the program adds each value that it has promised to store; - is its standard output.
     #[arg(long, value_name = "FILE")]
     pub confirmed: Option<String>,
-    /// File that lists each input that the program has processed; - is its standard output, and cmd:COMMAND prints the list.
+    /// File that lists each processed input; - is the standard output of the program, and cmd:COMMAND prints the list.
     #[arg(long, value_name = "FILE")]
     pub processed: Option<String>,
     /// --processed must list each input exactly once.
@@ -61,8 +61,7 @@ pub struct Test {
     /// Accept a kind of finding, such as stored-twice. Repeatable.
     #[arg(long, value_name = "FINDING", hide_short_help = true)]
     pub allow: Vec<String>,
-    /// Feed a topic with the lines of a file, in which `n` in braces is a new number. With cmd:COMMAND as the file, your own
-    /// producer writes the records. Repeatable.
+    /// Feed a topic with the lines of a file, or with the records that cmd:COMMAND produces. Repeatable.
     #[arg(long, value_name = "TOPIC=FILE", hide_short_help = true)]
     pub input: Vec<String>,
     /// Commands of `sim ctl` that run first, such as kafka-topics --create. Repeatable.

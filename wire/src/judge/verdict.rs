@@ -44,7 +44,7 @@ pub enum Kind {
     Skipped,
     /// A consumer received a record that is no longer in the log.
     ReadThenTruncated,
-    /// In a healthy cluster, a group left records unread for 15 seconds, or 90 during a rebalance or with transactions. A producer is
+    /// In a healthy cluster, a group left records unread for 15 seconds, or 90 during a rebalance. A producer is
     /// stalled if it sent nothing for 45 seconds after a failure.
     Stalled,
     /// With `--flow` or `--processed`: an input was committed without an output.

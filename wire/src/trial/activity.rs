@@ -27,6 +27,7 @@ pub(super) struct Activity {
 
 #[derive(Clone, Copy, Default)]
 pub(super) struct ProcessActivity {
+    pub(super) first_event_ms: Option<u64>,
     pub(super) is_member: bool,
     /// The time of its first fetch that has got records.
     pub(super) first_read_ms: Option<u64>,
@@ -37,6 +38,7 @@ impl Activity {
     pub(super) fn follow(&mut self, event: Event) {
         self.events += 1;
         let process = self.by_life.entry(event.life).or_default();
+        process.first_event_ms.get_or_insert(event.time_ms);
         match event.action {
             Action::Member(_) => (process.is_member, self.has_group) = (true, true),
             Action::Read(read) => {

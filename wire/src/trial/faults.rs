@@ -7,8 +7,8 @@
 //! commit also hits a consumer that commits nothing, at any moment.
 //!
 //! The test removes a dead process from its group at once, unless it is a static member. With `--fault`, it leaves the
-//! victim of `kill-after-commit` there, too. Without `--fault`, the test of a program that commits offsets also skips
-//! most of a dead broker's session, so a failover takes 2 seconds. All other times are real.
+//! victim of `kill-after-commit` there, too. Without `--fault`, the test of a program that commits offsets without
+//! transactions also skips most of a dead broker's session, so a failover takes 2 seconds. All other times are real.
 
 use std::str::FromStr;
 

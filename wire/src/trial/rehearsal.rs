@@ -7,11 +7,9 @@ use sim_core::words::prose_list;
 use crate::Error;
 use crate::judge::verdict::Kind;
 use crate::trial::process::last_error;
-use crate::trial::runner::{QUIET_MS, Runner};
+use crate::trial::runner::{QUIET_MS, Runner, START_MAX_MS};
 use crate::trial::settings::create_topic;
 
-/// The longest wait for the first record.
-const START_MAX_MS: u64 = 60_000;
 /// The number of failures of the program after which a trial without traffic ends.
 const FAILED_STARTS_MAX: usize = 3;
 /// The time in which a program may create a topic that it has not found.

@@ -19,7 +19,8 @@ use crate::{Cluster, Error, Traffic};
 const TICK: Duration = Duration::from_millis(10);
 /// The virtual time that one tick may skip.
 const SKIP: Span = Span::from_ms(250);
-/// The limits of the waits: for the message of a fault, and for the program or the cluster to recover.
+/// The limits of the waits: for the first record, for the message of a fault, and for the program or the cluster to recover.
+pub(super) const START_MAX_MS: u64 = 60_000;
 pub(super) const AIM_MAX_MS: u64 = 12_000;
 pub(super) const RECOVERY_MAX_MS: u64 = 120_000;
 /// The time without traffic after which a program without input has finished. It is above the interval of automatic commits.
@@ -211,7 +212,7 @@ impl<'t> Runner<'t> {
                 .as_ref()
                 .filter(is_whole)
                 .map(|listing| listing.lines.clone()),
-            running_since_ms: self.program.started_ms().map(|started_ms| started_ms + self.startup_ms),
+            running_since_ms: self.running_since_ms(),
         };
         let mut topics = self.inputs_without_flow();
         if topics.is_empty() {
@@ -226,6 +227,17 @@ impl<'t> Runner<'t> {
             ignores_aborted: self.activity.has_transactions || self.trial.faults.contains(&Fault::AbortInput),
         };
         self.cluster.call(move |server| server.verdict(&claims, &of_trial))
+    }
+
+    /// Returns the time from which the main instance must work. On a busy machine, a start may take much longer than the first one.
+    fn running_since_ms(&self) -> Option<u64> {
+        let started_ms = self.program.started_ms()?;
+        let first_event_ms = self.activity.of(self.program.life(self.program.main)?).first_event_ms;
+        Some(
+            first_event_ms
+                .unwrap_or(started_ms + START_MAX_MS)
+                .max(started_ms + self.startup_ms),
+        )
     }
 
     /// Reads the new events of the history, and the new lines of the lists.

@@ -140,11 +140,12 @@ impl Runner<'_> {
     fn replace_broker(&mut self, broker: u32) -> Result<Fate, Error> {
         let name = self.cluster.name(broker);
         self.cluster.run(&format!("docker kill {name}\n.heal"))?;
+        // librdkafka's transactions can hang in any failover, and did so more often in a short one than in one as real clusters have it.
+        let skips_time = self.skips_waits() && !self.activity.has_transactions;
         self.pass(SHORT_FAILOVER_MS)?;
-        self.wait_for(&format!("kafka{broker} is fenced"), self.skips_waits())?;
+        self.wait_for(&format!("kafka{broker} is fenced"), skips_time)?;
         self.cluster.run(&format!("docker start {name}"))?;
-        self.wait_for("all is in sync", self.skips_waits())
-            .map(|()| Fate::Played)
+        self.wait_for("all is in sync", skips_time).map(|()| Fate::Played)
     }
 
     fn outage(&mut self, length_ms: u64) -> Result<Fate, Error> {

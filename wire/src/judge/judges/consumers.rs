@@ -12,9 +12,10 @@ use crate::judge::verdict::{Damage, Kind, Verdict, seconds};
 
 /// The time for which a calm group may leave records unread.
 pub(super) const PATIENCE_MS: u64 = 15_000;
-/// The same for a group in a rebalance, which waits for the sessions of dead members. It also holds for a program with
-/// transactions, because their calls may block until `transaction.timeout.ms`, which is 60 s by default.
-const LONG_PATIENCE_MS: u64 = 90_000;
+/// The same for a group in a rebalance, which waits for the sessions of dead members.
+const REBALANCE_PATIENCE_MS: u64 = 90_000;
+/// The longest time from a request for the committed offset to the first fetch.
+const HANDOVER_MS: u64 = 3_000;
 
 /// The reads and commits of a group.
 #[derive(Default)]
@@ -34,7 +35,7 @@ pub(super) struct Progress<'h> {
     /// The commits that have raised the offset, with their times.
     pub(super) commits: Vec<(u64, i64)>,
     /// All commits that have succeeded, also those of a lower offset.
-    all_commits: Vec<(u64, i64)>,
+    all_commits: Vec<(&'h Event, i64)>,
     /// The times at which an open transaction has kept a member from getting the committed offset.
     pub(super) unstable: Vec<u64>,
 }
@@ -56,12 +57,15 @@ impl Group<'_> {
 }
 
 impl Progress<'_> {
-    /// Returns the offset of the last commit before a time.
-    pub(super) fn committed_before(&self, time_ms: u64) -> Option<i64> {
+    /// Returns the offset of the last commit that a reader must have known when it began.
+    pub(super) fn committed_before(&self, read: &Read<'_>) -> Option<i64> {
         let count = self
             .all_commits
-            .partition_point(|(committed_ms, _)| *committed_ms < time_ms);
-        self.all_commits[..count].last().map(|(_, offset)| *offset)
+            .partition_point(|(commit, _)| commit.time_ms < read.since_ms);
+        // The former owner may still commit between the new one's request for the offset and its first fetch.
+        let is_known = |commit: &Event| commit.life == read.event.life || commit.time_ms + HANDOVER_MS < read.since_ms;
+        let known = self.all_commits[..count].iter().rfind(|(commit, _)| is_known(commit));
+        known.map(|(_, offset)| *offset)
     }
 
     /// Returns the time of the first commit behind an offset.
@@ -113,7 +117,7 @@ pub(super) fn progress(history: &[Event]) -> BTreeMap<&String, Group<'_>> {
                 let Progress {
                     commits, all_commits, ..
                 } = group.partitions.entry(partition).or_default();
-                all_commits.extend(error.is_none().then_some((event.time_ms, *offset)));
+                all_commits.extend(error.is_none().then_some((event, *offset)));
                 if error.is_none() && commits.last().is_none_or(|(_, last)| offset > last) {
                     commits.push((event.time_ms, *offset));
                 }
@@ -289,11 +293,6 @@ pub(super) fn stalled(
         return;
     };
     let expected_since = healthy_since.max(claims.running_since_ms.unwrap_or(0));
-    let mut actions = evidence.history.iter().map(|event| &event.action);
-    let usual_patience = match actions.any(|action| matches!(action, Action::Write(write) if write.is_transactional)) {
-        true => LONG_PATIENCE_MS,
-        false => PATIENCE_MS,
-    };
     for (name, group) in groups {
         let Some(state) = evidence.groups.get(*name) else {
             continue;
@@ -322,11 +321,11 @@ pub(super) fn stalled(
                 .max(last_progress)
                 .max(oldest.time_ms)
                 .max(last_unstable.copied().unwrap_or(0));
-            let patience = usual_patience.max(3 * usual_pause);
+            let patience = PATIENCE_MS.max(3 * usual_pause);
             let is_calm = state
                 .calm_since_ms
                 .is_some_and(|calm| evidence.now_ms >= calm.max(since) + patience);
-            if is_calm || evidence.now_ms >= since + LONG_PATIENCE_MS.max(patience) {
+            if is_calm || evidence.now_ms >= since + REBALANCE_PATIENCE_MS.max(patience) {
                 lags.push(format!("in {partition} is {}", waiting.len()));
                 damages.extend(waiting.into_iter().map(|record| damage(partition, record, since)));
             }

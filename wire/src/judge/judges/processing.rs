@@ -191,7 +191,7 @@ fn cause_of_repetition(
     let is_in_time = |read: &&Read<'_>| {
         let committed = readers
             .iter()
-            .filter_map(|reader| reader.progress.committed_before(read.since_ms));
+            .filter_map(|reader| reader.progress.committed_before(read));
         committed.max().is_none_or(|committed| committed <= input.offset)
     };
     let (in_time, behind_commit): (Vec<&Read<'_>>, Vec<_>) = deliveries.iter().partition(is_in_time);

@@ -100,13 +100,14 @@ fn findings(
         action: action.clone(),
     };
     let mut history: Vec<Event> = (0..).zip(actions).map(event).collect();
-    // A member with a name that is a number stands for a switch to the process with this number.
-    let mut life = 0;
+    // A member with a name that is a number stands for a switch to the process with this number, two seconds later.
+    let (mut life, mut delay_ms) = (0, 0);
     for event in &mut history {
         if let Action::Member(name) = &mut event.action {
             life = std::mem::replace(name, "g".to_owned()).parse().unwrap();
+            delay_ms += 2_000;
         }
-        event.life = life;
+        (event.life, event.time_ms) = (life, event.time_ms + delay_ms);
     }
     let mut group = FinalGroup {
         members: 1,
@@ -164,14 +165,6 @@ fn the_judges_of_consumers_find_their_mistakes() {
     assert_eq!(check(&[read(0, 3), commit(3)]), []);
     assert_eq!(check(&[read(0, 1), read(2, 3), commit(3)]), [Kind::Skipped]);
     assert_eq!(check(&[read(0, 3), commit(1)]), [Kind::Stalled]);
-    let Action::Write(plain) = write(9, "z") else {
-        unreachable!("it is a write")
-    };
-    let transactional = Action::Write(Write {
-        is_transactional: true,
-        ..plain
-    });
-    assert_eq!(check(&[read(0, 3), commit(1), transactional]), []);
     let truncated = kinds(&[write(1, "a"), read(0, 1)], &[(2, "b")], &[], &Claims::default());
     assert_eq!(truncated, [Kind::ReadThenTruncated]);
 }
@@ -308,15 +301,17 @@ fn a_former_member_may_read_on_behind_the_commit_of_its_successor() {
     let process = |life: u32| Action::Member(life.to_string());
     let (input, outputs) = ([(1, "o-11"), (2, "o-12")], [(5, "11"), (6, "12"), (7, "12")]);
     let taken_over = [process(1), read(0, 1), commit(1), process(2), read(1, 2), commit(2)];
-    let check = |text, life| {
+    let check = |text, next: &[Action]| {
         kinds(
-            &[&taken_over[..], &[process(life), read(1, 2)]].concat(),
+            &[&taken_over[..], next, &[read(1, 2)]].concat(),
             &input,
             &outputs,
             &flow(text),
         )
     };
-    assert_eq!(check("in:out", 1), []);
-    assert_eq!(check("in:out:once", 1), [Kind::ProcessedTwice]);
-    assert_eq!(check("in:out", 3), [Kind::ProcessedTwice]);
+    let (former_member, new_member, late_member) = ([process(1), process(1)], [process(3)], [process(3), process(3)]);
+    assert_eq!(check("in:out", &former_member), []);
+    assert_eq!(check("in:out:once", &former_member), [Kind::ProcessedTwice]);
+    assert_eq!(check("in:out", &new_member), []);
+    assert_eq!(check("in:out", &late_member), [Kind::ProcessedTwice]);
 }
