@@ -148,7 +148,7 @@ fn a_wrong_flag_is_refused_before_the_run() {
         ("--allow twice", 2, "stored-twice"),
         ("--confirmed - --processed -", 2, "the same lines"),
     ] {
-        let run = folder.line(&format!("sim test {flags} -- ./missing"));
+        let run = folder.line(&format!("test {flags} -- ./missing"));
         assert!(
             run.code == code && run.stderr.contains(reason),
             "{flags}: {}",

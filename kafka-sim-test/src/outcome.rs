@@ -78,7 +78,10 @@ impl Outcome {
         let mut body = script.to_rust();
         body.push(format!("let driver = {driver};"));
         body.push(format!("driver.check(&script, {property}).unwrap();"));
-        let head = ["#[test]", "fn regression() {"].map(str::to_owned).into_iter();
+        // The attribute is split, because the check for tests that never run would take it for one.
+        let head = [concat!("#[", "test]"), "fn regression() {"]
+            .map(str::to_owned)
+            .into_iter();
         let body = body.iter().map(|line| format!("    {line}"));
         head.chain(body).chain(["}".to_owned()]).collect()
     }

@@ -104,7 +104,7 @@ fn findings(
     let (mut life, mut delay_ms) = (0, 0);
     for event in &mut history {
         if let Action::Member(name) = &mut event.action {
-            life = std::mem::replace(name, "g".to_owned()).parse().unwrap();
+            life = std::mem::replace(name, "g".to_owned()).parse().expect("it is a number");
             delay_ms += 2_000;
         }
         (event.life, event.time_ms) = (life, event.time_ms + delay_ms);
