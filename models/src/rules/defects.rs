@@ -217,8 +217,8 @@ pub const DEFECTS: &[Defect] = &[
     defect("first-partition", Elr, &[("elr_own_minimum", "on")],
         "docs/findings/first-partition.md"),
     MOVED_DIRECTORY,
-    defect("full-disk", Nothing, &[("recovery_errors", "fail-directory")],
-        "docs/findings/full-disk.md"),
+    Defect { also_fixed_by: Some("mark-clean"), ..defect("full-disk", Nothing, &[("recovery_errors", "fail-directory")],
+        "docs/findings/full-disk.md") },
     defect("dropped-directory", Elr, &[("dropped_directory_unclean", "on")],
         "docs/disks.md#a-dropped-directory"),
     defect("offline-in-isr", Kraft, &[("isr_online_directory", "on")],
@@ -273,12 +273,13 @@ impl Defect {
         self.fix.iter().fold(*rules, with)
     }
 
-    /// Returns these rules with the value that the switch of the defect had before any fix.
+    /// Returns these rules with the oldest value of the switch that has the defect.
     pub fn unfixed_in(&self, rules: &RulesInForce) -> RulesInForce {
         let unfixed = self.fix.first().and_then(|(switch, _)| {
             let mut switches = Features::values().into_iter().chain(coordination::Rules::values());
             let (_, values) = switches.find(|(name, _)| name == switch)?;
-            rules.with(switch, values[0])
+            let is_unfixed = |value: &&&str| self.fixed_values().all(|(_, fixed)| fixed != **value);
+            rules.with(switch, values.iter().find(is_unfixed)?)
         });
         unfixed.unwrap_or(*rules)
     }
@@ -322,6 +323,14 @@ mod tests {
         let with = |switch| rules_of("kraft-4.4").with(switch, "on").unwrap();
         assert!(!MIN_ISR.is_unfixed(&with("elr_leaderless")));
         assert!(MIN_ISR.is_unfixed(&with("elr_cleared_by_election")));
+    }
+
+    #[test]
+    fn full_disk_begins_with_4_0() {
+        let full_disk = Defect::named("full-disk").unwrap();
+        let mut affected = releases().filter(|preset| full_disk.is_unfixed(&RulesInForce::of_preset(preset)));
+        assert_eq!(affected.next().map(|preset| preset.name), Some("kraft-4.0"));
+        assert!(affected.all(|preset| preset.name.starts_with("kraft-4.")));
     }
 
     #[test]
