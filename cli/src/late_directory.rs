@@ -10,7 +10,7 @@ use models::terms::disks::{DiskEvent, LogCommand};
 use sim_cluster::Outage;
 use sim_core::trace::Decision;
 use sim_core::{Action, Span};
-use sim_diagnosis::known;
+use sim_diagnosis::known::{self, Known};
 use sim_formats::build::ClusterSetup;
 use sim_formats::scenario::schema::Scenario;
 
@@ -31,40 +31,54 @@ pub struct TimedRun<'r> {
     pub outages: &'r [Outage],
 }
 
-/// Returns the lines that name the bug and its way out, or none. `repeat` returns the outages of the same run in another scenario.
-pub fn lines(run: &TimedRun<'_>, repeat: impl FnOnce(Scenario) -> Option<Vec<Outage>>) -> Vec<String> {
+/// An outage that the bug has prolonged.
+pub struct ProlongedOutage {
+    pub bug: &'static Known,
+    topic: String,
+    partition: String,
+    /// The switches that shorten it, as `--set` takes them.
+    fix: Vec<String>,
+}
+
+/// Returns the first outage that the fix shortens. `repeat` returns the outages of the same run in another scenario.
+pub fn find(run: &TimedRun<'_>, repeat: impl FnOnce(Scenario) -> Option<Vec<Outage>>) -> Option<ProlongedOutage> {
     if run.outages.is_empty() || !run.decisions.iter().any(changes_a_directory) {
-        return Vec::new();
+        return None;
     }
-    let Some(bug) = known::all().iter().find(|known| known.name == NAME) else {
-        return Vec::new();
-    };
+    let bug = known::all().iter().find(|known| known.name == NAME)?;
     let (fix, mut fixed) = (bug.missing_fixes(run.scenario), run.scenario.clone());
     if fix.is_empty() || fix.iter().any(|word| overrides::set(&mut fixed, word).is_err()) {
-        return Vec::new();
+        return None;
     }
-    let with_fix = repeat(fixed).unwrap_or_default();
+    let with_fix = repeat(fixed)?;
     let is_prolonged = |outage: &&Outage| with_fix.iter().any(|other| ends_earlier(other, outage));
-    let Some(outage) = run.outages.iter().find(is_prolonged) else {
-        return Vec::new();
-    };
+    let outage = run.outages.iter().find(is_prolonged)?;
     let name = sim_cluster::view::name(run.built, outage.partition);
-    vec![
-        format!(
-            "{name} stayed without a leader because of Kafka's bug {NAME}: {}",
-            bug.title
-        ),
-        format!(
-            "an election ends that, but can choose a replica that lacks records: \
-             kafka-leader-election --election-type unclean --topic {} --partition {}",
-            name.topic, name.partition
-        ),
-        format!(
-            "the outage is shorter with --set {}; see {}",
-            fix.join(" --set "),
-            bug.page
-        ),
-    ]
+    Some(ProlongedOutage {
+        bug,
+        topic: name.topic.to_string(),
+        partition: name.partition.to_string(),
+        fix,
+    })
+}
+
+impl ProlongedOutage {
+    /// Returns the lines that name the bug and its way out.
+    pub fn lines(&self) -> [String; 3] {
+        let (topic, partition) = (&self.topic, &self.partition);
+        let Known { title, page, .. } = self.bug;
+        [
+            format!("{topic}-{partition} stayed without a leader because of Kafka's bug {NAME}: {title}"),
+            format!(
+                "an election ends that, but can choose a replica that lacks records: \
+                 kafka-leader-election --election-type unclean --topic {topic} --partition {partition}"
+            ),
+            format!(
+                "the outage is shorter with --set {}; see {page}",
+                self.fix.join(" --set ")
+            ),
+        ]
+    }
 }
 
 /// Returns true if a step can give a replica another log directory.

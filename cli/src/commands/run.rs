@@ -26,7 +26,7 @@ use crate::args::parse::Table;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::expected::ExpectedVerdict;
 use crate::file_kind::{self, File};
-use crate::late_directory::{self, TimedRun};
+use crate::late_directory::{self, ProlongedOutage, TimedRun};
 use crate::process::crash;
 use crate::process::output::Output;
 use crate::process::output::{Format, counted};
@@ -81,7 +81,7 @@ pub fn run(call: &mut Call<'_>, args: &Run) -> CommandResult {
         differences: differences.unwrap_or_default(),
         played: &played,
         show: &show,
-        known_bug: known_bug(call.out, args, &scenario, &played, until),
+        prolonged: prolonged_outage(args, &scenario, &played, until),
     };
     let exit = if ran.differences.is_empty() {
         exit_code(&played, until)
@@ -122,11 +122,11 @@ fn play(out: &mut Output, args: &Run, scenario: &Scenario, until: Until) -> Resu
     played.map_err(|problem| input::with_position(*problem, &args.scenario))
 }
 
-/// Returns the lines about a known bug that has prolonged an outage. Only the text for people has them.
-fn known_bug(out: &Output, args: &Run, scenario: &Scenario, played: &Played, until: Until) -> Vec<String> {
+/// Returns an outage that a known bug has prolonged.
+fn prolonged_outage(args: &Run, scenario: &Scenario, played: &Played, until: Until) -> Option<ProlongedOutage> {
     // A run that stops early may end before the election that it would have had.
-    if out.format != Format::Human || until != Until::Quiet || args.stop_at_violation {
-        return Vec::new();
+    if until != Until::Quiet || args.stop_at_violation {
+        return None;
     }
     let run = TimedRun {
         scenario,
@@ -135,7 +135,7 @@ fn known_bug(out: &Output, args: &Run, scenario: &Scenario, played: &Played, unt
         outages: &played.outages,
     };
     let options = Options { seed: args.seed, until };
-    late_directory::lines(&run, |fixed| {
+    late_directory::find(&run, |fixed| {
         Some(play_and(AfterViolation::GoOn, &fixed, &options, None).ok()?.outages)
     })
 }
@@ -256,8 +256,7 @@ struct PlayReport<'p> {
     history: Option<History>,
     /// The cells that differ from those of `--expect-file`.
     differences: Vec<String>,
-    /// The lines about a known bug that has prolonged an outage.
-    known_bug: Vec<String>,
+    prolonged: Option<ProlongedOutage>,
 }
 
 impl Report for PlayReport<'_> {
@@ -278,7 +277,7 @@ impl Report for PlayReport<'_> {
             out.text(text.strip_suffix(&verdict).unwrap_or(text));
         }
         out.text(played.outages());
-        for (at, line) in self.known_bug.iter().enumerate() {
+        for (at, line) in self.prolonged.iter().flat_map(ProlongedOutage::lines).enumerate() {
             writeln!(out, "{:<12}{line}", if at == 0 { "known" } else { "" });
         }
         out.text(verdict);
@@ -313,6 +312,7 @@ impl Report for PlayReport<'_> {
     ///   Kafka should have kept them. `harms` lists faults of files, each with `brokers`, `event`, `kind` (`limit` or `defect`) and `rule`.
     /// - `irregularities`: The `records` in the log of a `broker` for a `partition`, each with its `value` and `offsets`. Their `kind` is
     ///   `duplicate`, `out-of-order` or `replicas-differ`. `allowed` says whether Kafka permits that, and `reason` says why.
+    /// - `known`: The known bug that has prolonged an outage, with its `name`, `kind`, `title` and `page`.
     /// - `stopped`: The run ended before its script did.
     /// - `differences`: The fields that differ from `--expect-file`.
     /// - `history`: See `docs/json.md#history`.
@@ -339,6 +339,7 @@ impl Report for PlayReport<'_> {
             "faults": played.faults,
             "losses": played.losses,
             "irregularities": played.irregularities,
+            "known": self.prolonged.as_ref().map(|outage| outage.bug),
             "stopped": cut_short(played),
             "violations": violations,
             "history": self.history.as_ref().map(History::json),
@@ -353,19 +354,20 @@ impl Report for PlayReport<'_> {
         let tables = (!self.args.show.is_empty()).then_some("tables");
         let keys = tables
             .into_iter()
-            .chain(["stopped", "losses", "irregularities", "history", "differences"]);
+            .chain(["stopped", "losses", "irregularities", "known", "history", "differences"]);
         let rest = keys.filter_map(|key| Some(json!({ key: whole.get(key)? })));
         Some(events.into_iter().chain(rest).collect())
     }
 }
 
 /// The keys that the JSON has only with a value.
-const OPTIONAL: [&str; 9] = [
+const OPTIONAL: [&str; 10] = [
     "not_applicable",
     "not_counted",
     "faults",
     "losses",
     "irregularities",
+    "known",
     "stopped",
     "violations",
     "history",

@@ -15,7 +15,7 @@ use super::history::{History, Undo};
 use super::lines::Source;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::input::{self};
-use crate::late_directory::{self, TimedRun};
+use crate::late_directory::{self, ProlongedOutage, TimedRun};
 use crate::process::interrupt;
 use crate::process::output::{Output, counted};
 
@@ -96,8 +96,9 @@ impl Session {
             let lines = self.history.finish();
             lines.iter().for_each(|line| out.verbatim(format!("{line}\n")));
             self.last_lines.extend(lines);
-            self.known_bug()
+            self.prolonged_outage()
                 .iter()
+                .flat_map(ProlongedOutage::lines)
                 .for_each(|line| out.verbatim(format!("# {line}\n")));
         }
         if source.is_notes() {
@@ -126,8 +127,8 @@ impl Session {
         Ok(exit)
     }
 
-    /// Returns the lines about a known bug that has prolonged an outage.
-    fn known_bug(&self) -> Vec<String> {
+    /// Returns an outage that a known bug has prolonged.
+    fn prolonged_outage(&self) -> Option<ProlongedOutage> {
         let (start, cluster) = (&self.start, self.history.terminal().cluster());
         let run = TimedRun {
             scenario: &start.scenario,
@@ -135,7 +136,7 @@ impl Session {
             decisions: cluster.decisions(),
             outages: &cluster.guide().lasting_outages(),
         };
-        late_directory::lines(&run, |fixed| {
+        late_directory::find(&run, |fixed| {
             let mut again = History::open(fixed, start.seed, start.pause, file).ok()?;
             if let Some(folder) = &start.folder {
                 again.look_in(folder);
