@@ -5,6 +5,8 @@ mod responses;
 use models::rules::defects::Defect;
 use models::rules::{NEWEST, NEWEST_WITH_ZOOKEEPER};
 use page::Simulator;
+use scenarios::bugs::embedded_card;
+use scenarios::findings::Finding;
 use serde_json::{Value, json};
 
 use responses::{ask, entry, list};
@@ -125,7 +127,10 @@ fn the_list_separates_history_risks_and_findings() {
     let rows = ask(&mut Simulator::default(), &json!({"bugs": null}));
     let row = |name: &str| list(&rows).iter().find(|row| row["name"] == name).unwrap();
     let groups = [
-        ("history", &["kip-101", "emptied-elr", "kafka-14808", "kafka-20961"][..]),
+        (
+            "history",
+            &["kip-101", "emptied-elr", "kafka-14808", "kafka-20961", "quorum-epoch"][..],
+        ),
         ("accepted", &["acks-one", "last-known-leader", "copied-gap"]),
         ("finding", &["moved-elr", "moved-directory", "late-directory"]),
         ("weakened", &["kip-320-fetch"]),
@@ -136,9 +141,29 @@ fn the_list_separates_history_risks_and_findings() {
             .for_each(|name| assert_eq!(row(name)["group"], group, "{name}"));
     }
     assert_eq!(row("kip-101")["releases"], json!(["zk-0.8.1", "zk-0.10"]));
-    assert_eq!(row("late-directory")["isComplete"], false);
+    assert_eq!(row("quorum-epoch")["tickets"], json!(["KAFKA-20488"]));
+    assert_eq!(row("late-proposal")["isComplete"], false);
     // `#bug=all` is the address of the list.
     assert!(list(&rows).iter().all(|row| row["name"] != "all"));
+}
+
+#[test]
+fn findings_are_listed_by_rank_with_their_releases_even_without_a_trace() {
+    let rows = ask(&mut Simulator::default(), &json!({"bugs": null}));
+    let first = &list(&rows)[0];
+    assert_eq!((&first["name"], &first["rank"]), (&json!("full-disk"), &json!(1)));
+    let releases = json!(["kraft-4.0", "kraft-4.1", "kraft-4.2", "kraft-4.3", "kraft-4.4"]);
+    assert_eq!(first["releases"], releases);
+    let (story, _) = open("full-disk");
+    assert_eq!(story["affected"], "4.0 to 4.4 with KRaft");
+    assert_eq!(story["seen"], *Finding::named("full-disk").unwrap().seen);
+
+    let untraced = list(&rows)
+        .iter()
+        .find(|row| row["name"] == "deleted-divergence")
+        .unwrap();
+    assert_eq!(untraced["hasTrace"], false);
+    assert_eq!(untraced["description"], "docs/findings/deleted-divergence.md");
 }
 
 #[test]
@@ -152,7 +177,8 @@ fn an_earlier_name_opens_and_an_unknown_one_is_refused() {
 fn no_page_names_a_release_or_a_fix_wrongly() {
     let rows = ask(&mut Simulator::default(), &json!({"bugs": null}));
     let is_full = std::env::var_os("FULL_TESTS").is_some_and(|value| value == "1");
-    for row in list(&rows).iter().step_by(if is_full { 1 } else { SAMPLE_EVERY }) {
+    let traced = list(&rows).iter().filter(|row| row["hasTrace"] == true);
+    for row in traced.step_by(if is_full { 1 } else { SAMPLE_EVERY }) {
         let name = row["name"].as_str().unwrap();
         let (story, sides) = open(name);
         assert_eq!(sides[0].mood, "bad", "{name}");
@@ -161,7 +187,7 @@ fn no_page_names_a_release_or_a_fix_wrongly() {
             assert!(list(&row["releases"]).contains(&story["preset"]), "{name}: {sides:?}");
         }
         let Some(fixed) = sides.get(1) else {
-            let is_unfixed = Defect::named(name).is_none() && row["isComplete"] == false;
+            let is_unfixed = Defect::named(name).is_none() && embedded_card(name).is_none();
             assert!(
                 is_unfixed || row["group"] == "accepted" || name == "moved-isr",
                 "{name}"

@@ -5,6 +5,7 @@
 //! | `arbitrary` | proptest strategies for scenarios (feature `proptest`) |
 //! | [`bugs`] | the catalogue of real bugs: cards, budgets, trials |
 //! | [`builtin`] | scenarios that are embedded in the program |
+//! | [`findings`] | the bugs that the newest releases still have, ranked |
 //! | [`lab`] | lessons: scenarios, steps in two languages, expected tables |
 //! | [`small_models`] | the bounds and guards of each small model of `sim spec` |
 //! | [`testing`] | seeds and traces as ordinary tests: `sim_test!`, `replay_all!` |
@@ -16,6 +17,7 @@
 pub mod arbitrary;
 pub mod bugs;
 pub mod builtin;
+pub mod findings;
 pub mod lab;
 pub mod small_models;
 pub mod testing;

@@ -1,4 +1,5 @@
 // The list of bugs and findings, and the page of each one: its story beside its pictures.
+import { descriptionLink } from "./model-line.js";
 import { tag } from "./patch.js";
 import { drawPath, leavePath, pathBrowser } from "./path.js";
 import { fail, slowly, writeAddress } from "./session.js";
@@ -16,6 +17,9 @@ import { label, worded } from "./texts.js";
  * @property {string | null} affected
  * @property {string[]} releases
  * @property {boolean} isComplete
+ * @property {number | null} rank
+ * @property {boolean} hasTrace
+ * @property {string} description
  */
 /** @typedef {{ number: number, text: string, notes: string[] }} KeyStep */
 /**
@@ -23,7 +27,8 @@ import { label, worded } from "./texts.js";
  * @property {string | null} summary
  * @property {Words} status
  * @property {string | null} reason
- * @property {string} description
+ * @property {string | null} conditions
+ * @property {string | null} seen
  * @property {string} property
  * @property {string} violation
  * @property {KeyStep[]} steps
@@ -133,6 +138,8 @@ function facts(bug) {
   const fact = (/** @type {string} */ key, /** @type {unknown} */ value) => tag("div", {}, tag("dt", {}, label(key)), tag("dd", {}, value));
   return tag("dl", { class: "bug-facts" },
     fact("bug-releases", affectedText(bug)),
+    bug.conditions && fact("bug-conditions", tag("span", { lang: "en" }, withCode(bug.conditions))),
+    bug.seen && fact("bug-seen", tag("span", { lang: "en" }, withCode(bug.seen))),
     bug.tickets.length > 0 && fact("bug-tickets", bug.tickets.flatMap(ticket)),
     fact("bug-status", [worded(bug.status), bug.reason && tag("span", { lang: "en" }, " ", withCode(`Reason: ${bug.reason}.`))]));
 }
@@ -161,7 +168,7 @@ function storyText(bug) {
     facts(bug),
     tag("h3", {}, label("bug-steps")),
     stepList(bug),
-    tag("p", { class: "bug-more" }, label("bug-description"), " ", tag("code", {}, bug.description)),
+    tag("p", { class: "bug-more" }, label("bug-description"), " ", descriptionLink(bug.description)),
     tag("div", { class: "bug-controls" },
       tag("p", { "aria-live": "polite" }, caption ?? label("computing")),
       isEnd ? tag("div", { class: "go" },
@@ -177,9 +184,15 @@ function storyText(bug) {
  * @param {Row[]} members
  */
 function section(heading, about, members) {
-  const item = (/** @type {Row} */ row) => tag("li", {},
-    bugLink(row.name, tag("span", { lang: "en" }, withCode(row.title))),
-    tag("small", {}, tag("code", {}, row.name), " · ", row.affected === null ? row.releases.map(releaseName).join(", ") : affectedText(row)));
+  const item = (/** @type {Row} */ row) => {
+    const title = tag("span", { lang: "en" }, withCode(row.title));
+    return tag("li", {},
+      row.hasTrace ? bugLink(row.name, title) : tag("div", {}, title),
+      tag("small", {},
+        row.rank !== null && [tag("b", {}, label("bug-rank", row.rank)), " · "],
+        tag("code", {}, row.name), " · ", row.affected === null ? row.releases.map(releaseName).join(", ") : affectedText(row),
+        !row.hasTrace && [" · ", label("bug-no-trace"), " ", descriptionLink(row.description)]));
+  };
   return members.length > 0 && tag("section", { id: heading },
     tag("h3", {}, `${label(heading)} (${members.length})`), tag("p", {}, label(about)), tag("ul", {}, members.map(item)));
 }

@@ -1,9 +1,10 @@
-//! Joins the catalogue of bugs, the known defects and the embedded traces into one list.
+//! Joins the catalogue of bugs, the known defects, the findings and the embedded traces into one list.
 
 use models::rules::releases;
 use scenarios::bugs::card::{Card, Kind};
 use scenarios::bugs::{embedded_card, embedded_opening};
 use scenarios::builtin::{current_name, traces};
+use scenarios::findings::{self, Finding};
 use serde::Serialize;
 use sim_diagnosis::known::{self, Known, KnownKind};
 use sim_formats::trace::TraceFile;
@@ -24,12 +25,14 @@ pub(crate) enum Group {
     Weakened,
 }
 
-/// A bug or a finding that has a trace. It has a card, an entry among the known defects, or both.
+/// A bug or a finding. It has a card, an entry among the known defects, or both.
 pub(super) struct Entry {
     pub(super) name: &'static str,
     pub(super) card: Option<Card>,
     pub(super) known: Option<&'static Known>,
-    trace: &'static str,
+    pub(super) finding: Option<&'static Finding>,
+    /// Some findings have none, because the model cannot show them.
+    trace: Option<&'static str>,
 }
 
 /// A row of the list.
@@ -40,74 +43,99 @@ pub(crate) struct Row {
     title: String,
     tickets: Vec<String>,
     group: Group,
-    /// The affected releases in the words of the card.
+    /// The affected releases in words.
     affected: Option<String>,
     /// The presets of the releases that are known to have it.
-    pub(super) releases: Vec<&'static str>,
-    /// Whether the other releases are known not to have it. Without a card, there is only the release of the trace.
+    releases: Vec<&'static str>,
+    /// Whether the other releases are known not to have it.
     is_complete: bool,
+    /// Its place among the findings that matter most.
+    rank: Option<usize>,
+    /// Whether it has a page. Otherwise the list refers to its description.
+    has_trace: bool,
+    /// The path of the whole description in the repository.
+    description: String,
 }
 
 impl Entry {
+    /// Returns the findings, the most important one first, and then the other bugs.
     pub(super) fn all() -> impl Iterator<Item = Self> {
-        traces().filter_map(|(name, trace)| Self::new(name, trace))
+        let found = findings::all().iter().map(|finding| finding.name.as_str());
+        let traced = traces().map(|(name, _)| name);
+        let others = traced.filter(|name| Finding::named(name).is_none());
+        found.chain(others).filter_map(Self::new)
     }
 
+    /// Returns the entry with this name, if it has a trace.
     pub(super) fn named(name: &str) -> Option<Self> {
-        let (name, trace) = traces().find(|(own, _)| *own == name || *own == current_name(name))?;
-        Self::new(name, trace)
+        let (name, _) = traces().find(|(own, _)| *own == name || *own == current_name(name))?;
+        Self::new(name)
     }
 
-    fn new(name: &'static str, trace: &'static str) -> Option<Self> {
+    fn new(name: &'static str) -> Option<Self> {
         let card = embedded_card(name);
         let known = known::all().iter().find(|known| known.name == name);
-        (card.is_some() || known.is_some()).then_some(Self {
+        (card.is_some() || known.is_some()).then(|| Self {
             name,
             card,
             known,
-            trace,
+            finding: Finding::named(name),
+            trace: traces().find_map(|(own, trace)| (own == name).then_some(trace)),
         })
     }
 
     pub(super) fn trace(&self) -> Result<TraceFile, Words> {
-        TraceFile::parse(self.name, self.trace).map_err(|problem| verbatim(&problem.message))
+        TraceFile::parse(self.name, self.trace.unwrap_or_default()).map_err(|problem| verbatim(&problem.message))
     }
 
     pub(super) fn group(&self) -> Group {
-        let has_ticket = self.name.starts_with("kafka-");
         match (self.card.as_ref().map(|card| &card.kind), self.known) {
             (Some(Kind::Mutation), _) => Group::Weakened,
             (Some(Kind::Accepted(_)), _) => Group::Accepted,
             (_, Some(known)) if known.kind != KnownKind::Defect => Group::Accepted,
-            (_, Some(known)) if !has_ticket && !known.is_historic() => Group::Finding,
+            _ if self.finding.is_some_and(|finding| finding.own_ticket().is_none()) => Group::Finding,
             (Some(Kind::Entry) | None, _) => Group::History,
         }
     }
 
     pub(super) fn row(&self) -> Row {
-        let presets = releases().map(|preset| preset.name);
-        let (title, tickets, releases) = match &self.card {
-            Some(card) => {
-                let is_named = |preset: &&str| card.releases.iter().any(|range| range.contains(preset));
-                (&*card.title, card.tickets.clone(), presets.filter(is_named).collect())
-            }
+        let (title, tickets) = match &self.card {
+            Some(card) => (&*card.title, card.tickets.clone()),
             None => {
-                let traced = self.trace().map(|trace| trace.header.preset).unwrap_or_default();
-                let ticket = self.name.starts_with("kafka-").then(|| self.name.to_uppercase());
-                let title = self.known.map_or(self.name, |known| &known.title);
-                let releases = presets.filter(|preset| *preset == traced).collect();
-                (title, Vec::from_iter(ticket), releases)
+                let ticket = self.finding.and_then(Finding::own_ticket).map(str::to_owned);
+                (
+                    self.known.map_or(self.name, |known| &known.title),
+                    Vec::from_iter(ticket),
+                )
             }
         };
+        let of_card = self.card.as_ref().map(|card| card.affected.clone());
+        let of_finding = || self.finding.map(Finding::releases_text);
         Row {
             name: self.name,
             title: sentence_case(title),
             tickets,
             group: self.group(),
-            affected: self.card.as_ref().map(|card| card.affected.clone()),
-            releases,
-            is_complete: self.card.is_some(),
+            affected: of_card.or_else(of_finding),
+            releases: self.releases(),
+            is_complete: self.card.is_some() || self.finding.is_some_and(Finding::has_all_releases),
+            rank: self.finding.and_then(|finding| finding.rank),
+            has_trace: self.trace.is_some(),
+            description: self.description(),
         }
+    }
+
+    /// Returns the presets of the releases that are known to have it. Without a card, the release of its trace is one of them.
+    pub(super) fn releases(&self) -> Vec<&'static str> {
+        let presets = releases().map(|preset| preset.name);
+        if let Some(card) = &self.card {
+            let is_named = |preset: &&str| card.releases.iter().any(|range| range.contains(preset));
+            return presets.filter(is_named).collect();
+        }
+        let traced = self.trace().map(|trace| trace.header.preset).unwrap_or_default();
+        let of_finding = self.finding.map(Finding::presets).unwrap_or_default();
+        let has_it = |preset: &&str| *preset == traced || of_finding.contains(preset);
+        presets.filter(has_it).collect()
     }
 
     /// Returns the sentences below the title. The story of a finding only refers to its page, so a finding has its long title.
@@ -120,7 +148,7 @@ impl Entry {
     }
 
     /// Returns the path of its whole description in the repository.
-    pub(super) fn description(&self) -> String {
+    fn description(&self) -> String {
         match self
             .known
             .filter(|_| self.card.is_none() || self.group() == Group::Finding)

@@ -60,7 +60,7 @@ impl Fix {
             changes: changes.into_iter().filter(is_new).collect(),
             preset,
         };
-        let is_open = entry.row().releases.contains(&newest);
+        let is_open = entry.releases().contains(&newest);
         let mut candidates = match entry.group() {
             _ if !changes.keys().all(|key| is_switch(key)) => vec![fix(Origin::Setting, changes, None)],
             Group::Weakened => vec![fix(Origin::Rule, changes, Some(newest))],

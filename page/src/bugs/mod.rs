@@ -2,7 +2,7 @@
 //!
 //! | module | job |
 //! |---|---|
-//! | `entry` | joins the catalogue, the known defects and the traces |
+//! | `entry` | joins the catalogue, the known defects, the findings and the traces |
 //! | `fix` | chooses the fix, and says whether Kafka has made it |
 //! | `runs` | plays the trace under a release that had the bug, and with the fix |
 //! | `steps` | selects the few steps that tell the story |
@@ -40,8 +40,9 @@ pub(crate) struct Story {
     status: Words,
     /// Why Kafka accepts the risk.
     reason: Option<String>,
-    /// The path of the whole description in the repository.
-    description: String,
+    /// What a finding needs, and how often it was seen on real Kafka.
+    conditions: Option<&'static str>,
+    seen: Option<&'static str>,
     property: String,
     violation: String,
     steps: Vec<KeyStep>,
@@ -60,7 +61,7 @@ pub(crate) struct BugPage {
     conclusions: Vec<Conclusion>,
 }
 
-/// Returns a row for each bug and finding that has a trace.
+/// Returns a row for each bug that has a trace, and for each finding.
 pub(crate) fn list() -> Vec<Row> {
     Entry::all().map(|entry| entry.row()).collect()
 }
@@ -128,7 +129,8 @@ fn story(entry: &Entry, comparison: &Comparison) -> Story {
         summary: entry.summary(),
         status: status(entry, fix.as_ref()),
         reason,
-        description: entry.description(),
+        conditions: entry.finding.map(|finding| finding.conditions.as_str()),
+        seen: entry.finding.map(|finding| finding.seen.as_str()),
         property: comparison.violated.property.clone(),
         violation: comparison.violated.reason.clone(),
         steps: comparison.steps.clone(),
@@ -193,7 +195,7 @@ fn heading(entry: &Entry, comparison: &Comparison) -> (Words, Words) {
         Group::Weakened => (say!("A weakened rule", "약화한 규칙"), say!("in {en}", "{ko}")),
         _ if plane(&scenario.preset).is_none() => (
             say!("Old rules", "옛 규칙"),
-            say!("in a new release: the preset {en}", "새 릴리스에 적용: 프리셋 {ko}"),
+            say!("in a new release: {en}", "새 릴리스에 적용: {ko}"),
         ),
         Group::History | Group::Accepted | Group::Finding => (
             match count {

@@ -2,7 +2,6 @@
 
 use checker::causality::{AlternativeRules, Causality, Finding, Judge, Outcome, explain, under};
 use checker::narrate::ReplayedTrace;
-use checker::properties::{self, Losses};
 use checker::quiescence::{Alone, Order, let_alone};
 use models::Kafka;
 use models::rules::{plane, releases};
@@ -77,7 +76,7 @@ pub(super) fn is_altered(entry: &Entry, scenario: &Scenario) -> bool {
     let differences = differences(scenario);
     // A scenario can have a part of the fix already.
     let is_turned_off = |(switch, fixed)| differences.get(switch).is_some_and(|value| value != fixed);
-    !entry.row().releases.contains(&scenario.preset.as_str()) || safeguard(entry).iter().any(is_turned_off)
+    !entry.releases().contains(&scenario.preset.as_str()) || safeguard(entry).iter().any(is_turned_off)
 }
 
 /// Returns the scenario under each affected release with its control plane, the newest first.
@@ -102,7 +101,7 @@ fn play(entry: &Entry, trace: &TraceFile, scenario: Scenario) -> Option<Comparis
         property: violated.property.clone(),
         about: violated.about.clone(),
     };
-    let mut explanation = explain(&replayed, &Causality::of(&replayed), &finding, violated.step);
+    let explanation = explain(&replayed, &Causality::of(&replayed), &finding, violated.step);
     let judge = Judge::named(&finding.property)?;
     let rerun = |setup: &ClusterSetup, of: &ReplayedTrace<'_>| under(of, &explanation, &rules_of(setup), &judge);
     if scenario != trace.scenario {
@@ -128,11 +127,6 @@ fn play(entry: &Entry, trace: &TraceFile, scenario: Scenario) -> Option<Comparis
         .flatten()
         .filter(|whole| whole.last() > replayed.last() && rerun(&built, whole).outcome == Outcome::Same);
     let steps = key_steps(&replayed, violated.step);
-    // Other properties fail while a replica can still serve the record, so it must not be drawn as lost.
-    let property = properties::find(&finding.property);
-    explanation
-        .loss
-        .take_if(|_| property.is_none_or(|own| own.losses != Losses::OfLeader));
     let broken = match &continued {
         Some(whole) => trace_footage(&built, whole, partition.as_deref(), None),
         None => trace_footage(&built, &replayed, partition.as_deref(), Some(&explanation)),

@@ -6,6 +6,7 @@ use std::ops::Range;
 use checker::causality::Explanation;
 use checker::losses::Reason;
 use checker::narrate::ReplayedTrace;
+use checker::properties::{self, Losses};
 use checker::steps::ReplicaRole;
 use models::terms::actions::Event;
 use models::terms::ids::{BrokerId, LeaderEpoch, Offset};
@@ -386,8 +387,12 @@ pub fn trace_footage(
     explanation: Option<&Explanation>,
 ) -> Footage {
     let mut stream = trace_stream(setup, replayed, Some(partition.unwrap_or_default()));
+    // Other properties fail while a replica can still serve the record, so it must not be drawn as lost.
+    let is_about_loss = |explanation: &&Explanation| {
+        properties::find(&explanation.finding.property).is_some_and(|property| property.losses == Losses::OfLeader)
+    };
     // A trace can end with the election that loses a record, before the elected broker has learned of it.
-    if let Some(loss) = explanation.and_then(|explanation| explanation.loss.as_ref()) {
+    if let Some(loss) = explanation.filter(is_about_loss).and_then(|own| own.loss.as_ref()) {
         let record = shortened(&setup.record(loss.record));
         let is_this_loss = |fact: &Fact| matches!(fact, Fact::Lost { record: lost, .. } if *lost == record);
         let is_shown = stream.steps.iter().flat_map(|step| &step.facts).any(is_this_loss);

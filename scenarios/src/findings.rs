@@ -1,0 +1,195 @@
+//! The bugs that the newest releases still have, ranked, with their releases and their evidence. `findings.ron` has the data.
+
+use std::sync::LazyLock;
+
+use models::rules::defects::Defect;
+use models::rules::{ControlPlane, FeatureRelease, RulesInForce};
+use serde::Deserialize;
+use sim_diagnosis::known;
+use sim_formats::preset::releases_of;
+
+use crate::bugs::embedded_card;
+
+static FINDINGS: LazyLock<Vec<Finding>> = LazyLock::new(|| {
+    let mut all: Vec<Finding> = ron::from_str(include_str!("../findings.ron")).expect("a test reads the same file");
+    all.sort_by_key(|finding| (finding.rank.unwrap_or(usize::MAX), finding.harm, finding.needs));
+    all
+});
+
+/// The major and the minor number of a release.
+type Version = (u32, u32);
+
+/// What is known about a finding beyond its title, its page and its fix in the model.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct Finding {
+    pub name: String,
+    /// Its place among those that matter most.
+    pub rank: Option<usize>,
+    pub harm: Harm,
+    pub needs: Needs,
+    #[serde(default)]
+    releases: Affected,
+    pub conditions: String,
+    /// How often and how it was seen on real Kafka, or else where it was seen.
+    pub seen: String,
+    pub found_by: String,
+    /// Where a fix was tried.
+    pub fix: Option<String>,
+    /// A ticket or a KIP whose text describes the same bug, or a remark on a related one.
+    pub ticket: Option<String>,
+    pub unlisted: Option<Unlisted>,
+}
+
+/// The title and the page of a finding that `sim list defects` does not have.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct Unlisted {
+    pub because: String,
+    pub title: String,
+    pub page: String,
+}
+
+/// What a finding costs, the worst first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
+pub enum Harm {
+    Stored,
+    Newest,
+    Outage,
+    Minor,
+}
+
+/// How ordinary its conditions are, the most ordinary first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
+pub enum Needs {
+    Ordinary,
+    Feature,
+    Race,
+}
+
+/// The releases that have a finding.
+#[derive(Clone, Debug, Default, Deserialize)]
+enum Affected {
+    /// Those whose rules in the model have it.
+    #[default]
+    ByRules,
+    /// The same from this release on, because the model also gives the rule to earlier ones, which lack the feature.
+    Since(u32, u32),
+    /// This release, and perhaps others, which nobody has checked.
+    AtLeast(String),
+    Exactly(Vec<String>),
+    WithZooKeeper,
+    /// A version of a client, with any broker.
+    Client(String),
+}
+
+/// Returns all findings, the most important one first.
+pub fn all() -> &'static [Finding] {
+    &FINDINGS
+}
+
+impl Finding {
+    pub fn named(name: &str) -> Option<&'static Self> {
+        all().iter().find(|finding| finding.name == name)
+    }
+
+    /// Returns its title, and the path of its description in the repository.
+    pub fn title_and_page(&self) -> Option<(&str, &str)> {
+        let listed = known::all().iter().find(|known| known.name == self.name);
+        let listed = listed.map(|known| (&*known.title, &*known.page));
+        listed.or_else(|| self.unlisted.as_ref().map(|own| (&*own.title, &*own.page)))
+    }
+
+    /// Returns the ticket in Kafka's tracker that is about this very bug.
+    pub fn own_ticket(&self) -> Option<&str> {
+        let first_word = self.ticket.as_deref()?.split([',', ' ']).next()?;
+        first_word.starts_with("KAFKA-").then_some(first_word)
+    }
+
+    /// Returns the affected releases in words, such as `4.1 to 4.4 with KRaft`.
+    pub fn releases_text(&self) -> String {
+        match &self.releases {
+            Affected::ByRules | Affected::Since(..) => {
+                let planes = [(ControlPlane::Kraft, "KRaft"), (ControlPlane::ZooKeeper, "ZooKeeper")];
+                let texts = planes.into_iter().filter_map(|(plane, word)| {
+                    let ranges = self.ranges(plane);
+                    (!ranges.is_empty()).then(|| format!("{} with {word}", ranges.join(" and ")))
+                });
+                texts.collect::<Vec<String>>().join("; ")
+            }
+            Affected::AtLeast(preset) => format!("{}; others not checked", number_of(preset)),
+            Affected::Exactly(presets) => Vec::from_iter(presets.iter().map(|own| number_of(own))).join(" and "),
+            Affected::WithZooKeeper => "with ZooKeeper".to_owned(),
+            Affected::Client(version) => version.clone(),
+        }
+    }
+
+    /// Returns the presets of the releases that are known to have it.
+    pub fn presets(&self) -> Vec<&'static str> {
+        // An entry in the catalogue can narrow the releases whose rules have the bug.
+        let ranges = embedded_card(&self.name).map(|card| card.releases).unwrap_or_default();
+        let has_it = |release: &&FeatureRelease| {
+            let name = release.preset.name;
+            match &self.releases {
+                Affected::ByRules | Affected::Since(..) => {
+                    let is_catalogued = ranges.is_empty() || ranges.iter().any(|range| range.contains(name));
+                    let rules = RulesInForce::of_preset(&release.preset);
+                    let is_unfixed = Defect::named(&self.name).is_some_and(|defect| defect.is_unfixed(&rules));
+                    release.version >= self.since() && is_catalogued && is_unfixed
+                }
+                Affected::AtLeast(preset) => preset == name,
+                Affected::Exactly(presets) => presets.iter().any(|preset| preset == name),
+                Affected::WithZooKeeper => release.control_plane == ControlPlane::ZooKeeper,
+                Affected::Client(_) => false,
+            }
+        };
+        let planes = [ControlPlane::ZooKeeper, ControlPlane::Kraft];
+        let affected = planes.into_iter().flat_map(FeatureRelease::all).filter(has_it);
+        affected.map(|release| release.preset.name).collect()
+    }
+
+    /// Whether the releases that it does not affect are known to be free of it.
+    pub fn has_all_releases(&self) -> bool {
+        !matches!(self.releases, Affected::AtLeast(_) | Affected::Client(_))
+    }
+
+    fn since(&self) -> Version {
+        match self.releases {
+            Affected::Since(major, minor) => (major, minor),
+            _ => (0, 0),
+        }
+    }
+
+    /// Returns ranges such as `3.6 to 4.4`.
+    fn ranges(&self, plane: ControlPlane) -> Vec<String> {
+        let presets = self.presets();
+        let has_it = |release: &FeatureRelease| presets.contains(&release.preset.name);
+        let runs = FeatureRelease::all(plane).chunk_by(|row, next| has_it(row) == has_it(next));
+        let ranges = runs.filter(|run| has_it(&run[0])).map(|run| {
+            let (first, last) = (first_version(&run[0]).max(self.since()), run[run.len() - 1].version);
+            match first == last {
+                true => format!("{}.{}", last.0, last.1),
+                false => format!("{}.{} to {}.{}", first.0, first.1, last.0, last.1),
+            }
+        });
+        ranges.collect()
+    }
+}
+
+/// Returns `4.4` for `kraft-4.4`.
+fn number_of(preset: &str) -> &str {
+    preset.split_once('-').map_or(preset, |(_, number)| number)
+}
+
+/// Returns the oldest release that a row stands for. With ZooKeeper, most rows stand for several.
+fn first_version(row: &FeatureRelease) -> Version {
+    if row.control_plane == ControlPlane::Kraft {
+        return row.version;
+    }
+    let range = releases_of(row.preset.name).expect("the preset is that of a release");
+    let mut numbers = range.split(['.', ' ']).map_while(|number| number.parse().ok());
+    let (major, minor) = (numbers.next(), numbers.next());
+    major.zip(minor).expect("a range begins with a version")
+}
