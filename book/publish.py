@@ -12,13 +12,9 @@ import sys
 from pathlib import Path
 
 # The links are added here, because a page or a book that is opened alone has nothing to link to.
-PAGE_ANCHOR = '<header id="toolbar">'
-PAGE_LINK = (
-    '<nav aria-label="Site" style="padding: 3px 18px; text-align: right; background: var(--paper)">'
-    '<a href="manual/index.html" style="color: inherit">Manual</a> · '
-    '<a href="manual/tutorial.html" style="color: inherit">Tutorial</a> · '
-    '<a href="manual/findings.html" style="color: inherit">Findings in Kafka</a></nav>\n'
-)
+PAGE_ANCHOR = "<title>"
+# The page draws its links to the manual if it finds this element.
+PAGE_LINK = '<link rel="help" href="manual/index.html">\n'
 BOOK_ANCHOR = '<div class="right-buttons">'
 # In the repository, a link whose text is an address of the web UI can only lead to the manual's page about that UI.
 ADDRESS_LINK = re.compile(r'<a href="(?:\.\./)*page\.html[^"]*">(<code>(#(?:bug|lab|lesson)=[^<"]+)</code>)')
@@ -31,7 +27,7 @@ def main() -> int:
     page, book, site = (Path(argument) for argument in sys.argv[1:])
     front_page = page.read_text(encoding="utf-8")
     if PAGE_ANCHOR not in front_page:
-        sys.exit(f"{page} has no {PAGE_ANCHOR} to put the links before")
+        sys.exit(f"{page} has no {PAGE_ANCHOR} to put the link before")
     if BOOK_ANCHOR not in (book / "index.html").read_text(encoding="utf-8"):
         sys.exit(f"{book}/index.html has no {BOOK_ANCHOR} to put the link into")
     if site.exists():

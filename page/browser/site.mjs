@@ -51,6 +51,8 @@ async function walk(tab, home) {
   await tab.getByRole("link", { name: /^#bug=/ }).first().click();
   await tab.waitForURL((address) => address.pathname === `${PATH}index.html` && address.hash.startsWith("#bug="));
   await tab.locator("svg:visible").first().waitFor();
+  await tab.locator(".bug-more a").click();
+  await tab.waitForURL(`${home}manual/findings/full-disk.html`);
 }
 
 const wrong = [];

@@ -27,7 +27,7 @@ enum Kind {
     Text,
     English,
     Korean,
-    /// The frame around the label of a message.
+    /// The frame around the label of a message, or around the release of a broker.
     Label,
     /// A part of an arrow or of a cut link, or the mark of a cut.
     Line,
@@ -126,7 +126,7 @@ fn shapes_of(film: &Value, item: &Value) -> Vec<Shape> {
             ("text", Some("en")) => (Kind::English, vec![text_bounds(tag, text)]),
             ("text", Some(_)) => (Kind::Korean, vec![text_bounds(tag, text)]),
             ("text", None) => (Kind::Text, vec![text_bounds(tag, text)]),
-            ("rect", _) if key.starts_with("label") => {
+            ("rect", _) if key.starts_with("label") || key.starts_with("program") => {
                 let [left, top, width, height] = ["x", "y", "width", "height"].map(|name| length(tag, name));
                 (Kind::Label, vec![[left, top, left + width, top + height]])
             }
@@ -242,7 +242,8 @@ fn no_label_of_a_bug_covers_anything() {
     } else {
         12
     };
-    expect_no_collisions(list(&bugs).iter().step_by(distance).map(|bug| {
+    let traced = list(&bugs).iter().filter(|bug| bug["hasTrace"] == true);
+    expect_no_collisions(traced.step_by(distance).map(|bug| {
         let request = json!({"excerpt": {"source": {"bug": bug["name"]}, "at": u32::MAX, "size": "wide"}});
         (bug["name"].to_string(), ask(&mut simulator, &request)["film"].take())
     }));

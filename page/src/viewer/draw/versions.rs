@@ -37,7 +37,7 @@ pub fn draw(frame: &Frame<'_>, items: &mut Items) {
         };
         let font = Font::new(11, tone).bold().centred();
         let width = font.width_of(&text) + 14;
-        let shapes = items.add(format_args!("program{id}"), 56, row.top - 6);
+        let shapes = items.add(format_args!("program{id}"), 56, row.top - 3);
         shapes.framed(Rect::new(0, -8, width, 16), 8, Tone::Card, tone, "");
         shapes.words(width / 2, 4, &text, font);
     }
