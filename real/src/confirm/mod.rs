@@ -82,6 +82,8 @@ pub fn findings() -> impl Iterator<Item = (&'static str, &'static str)> {
         "quorum-epoch" ".plan.ron",
         "copy-without-leader" ".plan.ron",
         "full-disk" ".plan.ron",
+        "forgotten-proposal" ".plan.ron",
+        "unregistered-follower" ".plan.ron",
     ])
 }
 
