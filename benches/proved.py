@@ -209,7 +209,7 @@ No cell covers [`unregistered-follower`](findings/unregistered-follower.md), who
 
 The first sign of a cell is the verdict on safety, and the second that on liveness. For example, ✓✗ means that no committed record is lost,
 but that something can get stuck, such as a write that gets no response.
-A letter names the [known defect](findings.md) behind a ✗, and the two signs after it are the verdicts with the fix of that defect.
+A letter names the [known bug](findings.md) behind a ✗, and the two signs after it are the verdicts with the fix of that bug.
 
 | Sign | Meaning |
 |---|---|
@@ -221,7 +221,7 @@ Some pairs are weaker than they look: only a stopped broker can be wiped, so `wi
 
 ## Why 4.4 has so many violations
 
-Two known defects cause all of them, and a search ends at the first violation that it meets.
+Two known bugs cause all of them, and a search ends at the first violation that it meets.
 
 - **Liveness fails even for two kills**, because of
   [`refused-expansion`](findings.md#a-refused-member-of-the-isr-holds-the-high-watermark-back).

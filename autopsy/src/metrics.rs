@@ -109,7 +109,7 @@ pub fn text(history: &History) -> String {
         (
             "wrong_decisions_total",
             "counter",
-            "Changes that no rule allows or that have a known defect",
+            "Changes that no rule allows or that have a known bug",
             log.wrong as i64,
         ),
         (

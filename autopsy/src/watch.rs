@@ -24,7 +24,7 @@ pub struct Danger {
     pub partition: String,
     /// The state of the partition. `Healthy` at the end of its dangers.
     pub verdict: Verdict,
-    /// The known defect, for a decision that has one.
+    /// The known bug, for a decision that has one.
     pub defect: Option<&'static str>,
     /// The fewest brokers that have to fail before committed records can be lost.
     pub faults_to_loss: usize,

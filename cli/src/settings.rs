@@ -69,7 +69,7 @@ settings! {
     max_states "max-states" "1000000000" "maximum number of states of a search; if it is set, check uses the explicit engine" |text| parse::size(text).map(|_| ());
     max_tries "max-tries" "20000" "maximum number of candidates when shrinking" |text| parse::count(text).map(|_| ());
     out "out" "out" "folder for traces" |_| Ok(());
-    preset "preset" "" "preset that replaces the scenario's own" preset;
+    preset "preset" "" "release that replaces the scenario's own" preset;
     reduce "reduce" "auto" "reductions of the state space: auto, eager, coarse, none" reduce;
     runs "runs" "1000" "number of seeds of a sampler; a script with random faults has 200, and the explorer 63" |text| parse::count(text).map(|_| ());
     sampler "sampler" "auto" "sampling strategy; auto is explorer, or swarm with a number of runs" sampler;

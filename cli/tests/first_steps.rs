@@ -57,6 +57,8 @@ fn a_run_names_late_directory_and_an_election_that_ends_it() {
             "{fixed}"
         );
     }
+    let json = folder.line("run wiped.ron --format json").stdout;
+    assert!(json.contains(r#""known":{"name":"late-directory""#), "{json}");
     let answer = folder.line("run wiped.ron").stdout;
     let (_, rest) = answer.split_once("lacks records: ").unwrap();
     let election = rest.lines().next().unwrap();
@@ -97,16 +99,25 @@ fn the_first_scenario_ends_with_a_leader_and_meets_no_bug() {
     assert!(!answer.contains("so far") && !answer.contains("bug"), "{answer}");
 }
 
-#[test]
-fn the_commands_of_the_manual_name_no_path_of_the_repository() {
+/// Returns the paths of the manual's pages, without those for contributors.
+fn pages_for_users() -> Vec<String> {
     let summary = document("docs/SUMMARY.md");
     let (for_users, _) = summary.split_once("# Contributors").unwrap();
     let pages = for_users.split("](").skip(1).filter_map(|rest| rest.split(')').next());
-    // The pages of findings also name the files of our experiments, which are evidence and no examples.
-    for page in pages.filter(|page| !page.starts_with("findings")) {
-        let text = document(&format!("docs/{page}"));
+    pages
+        .filter(|page| !page.is_empty())
+        .map(|page| format!("docs/{page}"))
+        .collect()
+}
+
+#[test]
+fn the_commands_of_the_manual_name_no_path_of_the_repository() {
+    for page in pages_for_users() {
+        let text = document(&page);
         let lines = text.lines().map(|line| line.trim_start_matches("$ "));
-        for line in lines.filter(|line| line.starts_with("sim ")) {
+        // The pages of findings also name the files of our experiments, which are evidence and no examples.
+        let is_evidence = |line: &str| page.starts_with("docs/findings/") && line.contains("# in a clone: ");
+        for line in lines.filter(|line| line.starts_with("sim ") && !is_evidence(line)) {
             let is_ours =
                 |word: &str| word.contains('/') && !word.starts_with(['/', '.']) && root().join(word).exists();
             let path = line.split(' ').find(|word| !word.starts_with("out/") && is_ours(word));
@@ -181,19 +192,15 @@ fn synonyms(text: &str) -> Vec<String> {
 }
 
 #[test]
-fn the_help_and_the_first_pages_use_no_synonyms() {
+fn the_help_and_the_manual_use_no_synonyms() {
     assert_eq!(
         synonyms("Presets, `preset`, --preset and [a defect](presets.md)."),
         ["presets", "defect"]
     );
-    for page in [
-        "README",
-        "docs/install",
-        "docs/tutorial",
-        "docs/first-scenario",
-        "docs/checking",
-    ] {
-        assert_eq!(synonyms(&document(&format!("{page}.md"))), [""; 0], "{page}");
+    // The reference of the commands also lists the values of flags, such as `presets`. Its prose is that of the help.
+    let pages = pages_for_users().into_iter().filter(|page| page != "docs/commands.md");
+    for page in pages.chain(["README.md".to_owned()]) {
+        assert_eq!(synonyms(&document(&page)), [""; 0], "{page}");
     }
     for (name, command) in commands() {
         let (_, mut texts) = sim_cli::args::help::examples_and_details(&command);

@@ -42,7 +42,8 @@ macro_rules! rows {
 fn the_manual_has_the_current_releases_and_switches() {
     let mut text = release_table("kraft", "KRaft", Planes::Kraft);
     text += &release_table("zk", "ZooKeeper", Planes::ZooKeeper);
-    text += "\n## Other presets\n\n| preset | rules of replication, with the KRaft controller of 3.9 |\n|---|---|\n";
+    text +=
+        "\n## Rules of single KIPs\n\n| name | rules of replication, with the KRaft controller of 3.9 |\n|---|---|\n";
     for other in PRESETS.iter().filter(|other| plane(other.name).is_none()) {
         text += &format!("| `{}` | {} |\n", other.name, other.about);
     }
@@ -84,7 +85,7 @@ fn tables(release: &Preset) -> [(&'static str, Vec<Row>); 4] {
 /// Returns a row for each preset whose name starts with `prefix`, with its changes that have an effect under that control plane.
 fn release_table(prefix: &str, title: &str, planes: Planes) -> String {
     let mut text = format!("\n## Releases with {title}\n\n");
-    text += "| preset | releases | switches that differ from the row above |\n|---|---|---|\n";
+    text += "| name | releases | switches that differ from the row above |\n|---|---|---|\n";
     let mut earlier: Vec<Row> = Vec::new();
     for release in releases().filter(|release| plane(release.name) == Some(prefix)) {
         let rows: Vec<Row> = tables(release).into_iter().flat_map(|(_, rows)| rows).collect();

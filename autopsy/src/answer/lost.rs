@@ -28,7 +28,7 @@ pub struct LostRecords {
     /// The time before which they were written.
     pub written_before: Option<Time>,
     pub cause: Cause,
-    /// The defect of Kafka, if the cause is one.
+    /// The bug of Kafka, if the cause is one.
     pub defect: Option<&'static str>,
     /// The offset of the election in the metadata log.
     pub record: Option<i64>,
@@ -46,7 +46,7 @@ pub struct Decision {
     pub record: Option<i64>,
     /// The time of the record.
     pub time: Time,
-    /// The known defect that it fits.
+    /// The known bug that it fits.
     pub defect: Option<&'static str>,
     /// The fewest brokers that have to fail now before committed records of the partition can be lost.
     pub faults_to_loss: usize,

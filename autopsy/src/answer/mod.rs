@@ -97,7 +97,7 @@ pub struct Answer {
     pub quorum: Option<Quorum>,
     /// The brokers and controllers.
     pub nodes: Vec<Node>,
-    /// The preset whose rules have judged, if the files show the release.
+    /// The release whose rules have judged, if the files show the release.
     pub preset: Option<&'static str>,
     /// The time at which the files end.
     pub time: Option<Time>,
@@ -127,7 +127,7 @@ pub struct Answer {
     pub removed: Vec<String>,
     /// A sentence for each unclean election that the logs show to have lost nothing.
     pub harmless: Vec<String>,
-    /// The decisions of the controller that no rule allows, or that have a known defect.
+    /// The decisions of the controller that no rule allows, or that have a known bug.
     pub decisions: Vec<Decision>,
     /// The events that led here, at most ten.
     pub story: Vec<StoryLine>,

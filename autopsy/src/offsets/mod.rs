@@ -37,11 +37,11 @@ pub enum Cause {
     EmptyDisk,
     /// The last eligible replica came back with a shorter log, as after a power loss.
     ShorterLog,
-    /// The defect `moved-elr`.
+    /// The bug `moved-elr`.
     MovedElr,
-    /// The defect `moved-directory`.
+    /// The bug `moved-directory`.
     MovedDirectory,
-    /// The defect `missed-deposition`.
+    /// The bug `missed-deposition`.
     MissedDeposition,
     /// A clean election: the records had not reached the new leader.
     CleanElection,

@@ -264,7 +264,7 @@ impl Report for CompareReport<'_> {
     /// The answer of `sim compare`.
     ///
     /// - `input`, `kind`: The file, and whether it is a `trace`, a `trace with a clock` or a `script`.
-    /// - `rules`, `presets`: The name and the preset of each side. With `--presets`, the scenario's switches have no effect.
+    /// - `rules`, `presets`: The name and the release of each side. With `--presets`, the scenario's switches have no effect.
     /// - `differences`, `first_difference`: Each `step` at which the sides differ, and the first of them. `cells` has a text for each
     ///   side, or null after its end. For a script, the times and the order of events are not compared.
     /// - `verdicts`: The result of each side.

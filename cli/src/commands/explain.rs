@@ -188,7 +188,7 @@ impl Report for ExplainReport<'_> {
     /// - `sections`: The parts of the explanation, each with `name` and `text`.
     /// - `causes`: The confirmed causes (see `docs/checking.md`). Their `evidence` is `all-states`, `sampled` or `weak`.
     /// - `refuted`: The rejected causes, each with `rule` and `value`.
-    /// - `known`: The known defect or accepted risk that explains the trace, or null.
+    /// - `known`: The known bug or accepted risk that explains the trace, or null.
     ///
     /// Each cause also has the fields of [`Cause`](sim_diagnosis::cause::Cause).
     fn json(&self) -> Value {

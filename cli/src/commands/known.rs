@@ -86,7 +86,7 @@ impl SavedViolation {
     ///
     /// `sim explore`, `sim check` and `sim sweep` list `violations`, the unknown ones first. Each has these keys.
     ///
-    /// - `known`: The known defect or accepted risk that explains it (see `docs/checking.md`). Its `kind` is `defect` or `accepted`.
+    /// - `known`: The known bug or accepted risk that explains it (see `docs/checking.md`). Its `kind` is `defect` or `accepted`.
     /// - `property`, `reason`: The violated property, and how it is violated.
     /// - `steps`, `trace`: The length of its trace, and the path of that file.
     /// - `switches`: Any fixes that were turned on to reach the violation.

@@ -53,7 +53,7 @@ pub fn print_wrapped(out: &mut Output, heading: &str, text: &str) {
 ///
 /// - `kind`: `fault`, `command` or `mechanism` if it never happened, succeeded or was used. `unjudged` for states in which liveness
 ///   was not judged. `bug` for a bug of the release that needs a switch. `without-fault`, `without-setting` or `without-property` if the
-///   search gave that up to get past a known defect. `omitted` for a property that the scenario omits without naming a known defect.
+///   search gave that up to get past a known bug. `omitted` for a property that the scenario omits without naming a known bug.
 /// - `name`, `text`: Its subject, and the sentence that the text has.
 pub fn gap_json(gap: &Gap) -> serde_json::Value {
     let (kind, name) = gap.kind_and_name();

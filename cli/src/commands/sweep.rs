@@ -229,7 +229,7 @@ impl Report for SweepReport<'_> {
     /// The answer of `sim sweep`.
     ///
     /// - `verdict`: `breaks`, `violated`, `inconclusive` or `none-found`.
-    /// - `rules`, `change`: The preset, and the changed switches.
+    /// - `rules`, `change`: The release, and the changed switches.
     /// - `cells`, `searched`, `decided`, `affected`: How many scenarios exist, ran, were covered completely, and read a changed
     ///   switch.
     /// - `violations`: See `docs/json.md#violations`. Each also has its number of `cells`, and an `effect`: `breaks`, `stays`,

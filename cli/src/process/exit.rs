@@ -41,7 +41,7 @@ impl Exit {
         (Exit::Inconclusive, "inconclusive: a limit was reached before a verdict"),
         (Exit::UnusableInput, "unusable input: scenario, trace, recording, file"),
         (Exit::ReplayMismatch, "the trace does not replay on this build"),
-        (Exit::Defect, "a defect in sim itself"),
+        (Exit::Defect, "a bug in sim itself"),
         (Exit::Interrupted, "interrupted"),
     ];
 

@@ -29,7 +29,7 @@ pub struct SpecReport {
     pub depth: usize,
     /// States on each level.
     pub levels: Vec<u64>,
-    /// Result of each invariant, by name.
+    /// Result of each property, by name.
     pub invariants: IndexMap<&'static str, Invariant>,
     /// Reason why the count is incomplete, if it is.
     #[serde(skip_serializing_if = "Option::is_none")]

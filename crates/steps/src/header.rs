@@ -32,7 +32,7 @@ pub const PHRASES: &[Phrase] = &[
     Phrase {
         template: "kafka {word}",
         example: "kafka 3.3",
-        remark: "A release or a preset. Default: the newest release.",
+        remark: "A release, or a name that `--preset` takes. Default: the newest release.",
         apply: |header, words| header.release = words.word("word").map(|word| word.to_lowercase()),
     },
     Phrase {
@@ -86,7 +86,7 @@ pub const PHRASES: &[Phrase] = &[
     Phrase {
         template: "with fix of {word}",
         example: "with the fix of moved-elr",
-        remark: "Kafka's classes get our fix of this known defect. Repeat it for another one.",
+        remark: "Kafka's classes get our fix of this known bug. Repeat it for another one.",
         apply: |header, words| header.fixes.extend(words.word("word").map(|name| name.to_lowercase())),
     },
 ];

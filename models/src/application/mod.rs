@@ -10,7 +10,7 @@
 //! | `processor` | a member that commits its offsets in transactions |
 //! | `dispatch` | the handler for each input, and the actions of a client |
 //!
-//! Differs from Kafka: a search accepts every kind of client under every preset, even transactions before 0.11, and
+//! Differs from Kafka: a search accepts every kind of client under every release, even transactions before 0.11, and
 //! only warns. The shell refuses a client that the release lacks.
 
 mod dispatch;

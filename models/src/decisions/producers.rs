@@ -105,7 +105,7 @@ pub fn follower_refuses(batches: &[Batch], next: &Batch, rules: &Rules) -> bool 
 /// Returns true if a leader asks the coordinator before it appends a transactional batch with this epoch (KIP-890).
 ///
 /// Differs from Kafka: in a search, a leader refuses a batch of the next transaction until the marker of the previous
-/// one arrives. Kafka asks the coordinator, which refuses it (KAFKA-18654). This can hide a defect in that
+/// one arrives. Kafka asks the coordinator, which refuses it (KAFKA-18654). This can hide a bug in that
 /// verification.
 ///
 /// # Errors

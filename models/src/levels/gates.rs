@@ -38,7 +38,7 @@ impl Follows {
 /// The switches of [`Features`] that an upgrade does not change. `growing_backoff` belongs to the clients.
 ///
 /// Differs from Kafka: during an upgrade, group and transaction coordinators keep all their rules. Controllers keep the timing
-/// of their periodic tasks, and of the sessions of fenced brokers. These rules come from the preset and the first feature levels.
+/// of their periodic tasks, and of the sessions of fenced brokers. These rules come from the first release and the first feature levels.
 const FROM_THE_START: [&str; 3] = ["periodic_tasks", "activation_skips_fenced", "growing_backoff"];
 
 /// A switch of [`Features`] that needs a level.

@@ -18,7 +18,7 @@ use crate::terms::{BrokerId, ClientId, Code, LeaderEpoch, Node, Offset, Timer};
 /// Serves a consumer's fetch up to the high watermark. Kafka: `ReplicaManager.readFromLog`, `Partition.fetchRecords`.
 ///
 /// Differs from Kafka: a consumer's fetch never waits at the broker for new records. In a timed run, the consumer
-/// fetches again as soon as the high watermark moves. Defects that need a waiting fetch, such as KAFKA-9952 and
+/// fetches again as soon as the high watermark moves. Bugs that need a waiting fetch, such as KAFKA-9952 and
 /// KAFKA-14334, cannot occur.
 pub fn on_consumer_fetch(
     at: PartitionSide<'_>,

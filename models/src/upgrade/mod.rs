@@ -12,7 +12,7 @@
 //!
 //! They extend the footprints of the other handlers, which call them. [`crate::levels`] has the pure decisions.
 //!
-//! Differs from Kafka: a node cannot change its release under ZooKeeper. All controllers start with the release of the preset,
+//! Differs from Kafka: a node cannot change its release under ZooKeeper. All controllers start with the scenario's release,
 //! and the output of tools keeps that release's format. Brokers do not report the directories of existing replicas after 3.7-IV2.
 
 mod broker;

@@ -73,7 +73,7 @@ pub(super) fn json(audited: &AuditReport<'_>) -> Value {
 /// - `partitions`, `replicas`, `in_sync`, `min_insync_replicas`: Its partitions and their common state.
 /// - `answers`: The number of faults that does each kind of harm.
 /// - `changes`: The proposals of `--fixes`, best first. Each `change` has its own `answers`, and says what it `gives` and `costs`.
-///   `beware` lists the defects that it can trigger.
+///   `beware` lists the bugs that it can trigger.
 fn group(audited: &AuditReport<'_>, answered: &GroupResult) -> Value {
     let condition = &answered.group.condition;
     let changes = each(&answered.changes, |changed| {

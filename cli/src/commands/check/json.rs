@@ -25,8 +25,8 @@ use crate::report::{each, sparse};
 /// - `accepted_loss`: Its `verdict` says whether a loss that Kafka accepts exists: `found`, `none` or `undecided`. It is null without
 ///   acknowledgements, or if `no-acked-loss` is checked. Its `premise` says why Kafka accepts the loss.
 /// - `promised_loss`: A record is lost without an excuse, but no selected property is about it. It has `reason`, `steps`, `trace` and
-///   the `known` defect.
-/// - `harmed`: The acknowledged records that silent damage or a defect of the disks has cost in the trace, as `losses` in `sim.run/1`.
+///   the `known` bug.
+/// - `harmed`: The acknowledged records that silent damage or a bug of the disks has cost in the trace, as `losses` in `sim.run/1`.
 /// - `gaps`: See `docs/json.md#gaps`.
 /// - `witnesses`: The coverage goals, each with its `name`, whether it was `reached`, and its `depth`.
 /// - `hollow`: True if a required coverage goal was not reached, or if the main question was never exercised.
@@ -39,7 +39,7 @@ use crate::report::{each, sparse};
 /// - `expected_omissions`: The expected number of states that were missed through hash collisions.
 /// - `property`, `steps`, `trace`: The violated property, the length of its trace, and the path of that file.
 /// - `circle`: How many steps at the end of the trace can repeat for ever.
-/// - `known`: The search past known defects.
+/// - `known`: The search past known bugs.
 pub fn answer(searched: &CheckReport<'_>) -> Value {
     let (answer, verdicts, found) = (&searched.answer, &searched.verdicts, searched.found.as_ref());
     let (report, symbolic, scenario) = (&answer.report, answer.symbolic.as_ref(), &searched.subject.scenario);

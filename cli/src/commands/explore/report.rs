@@ -81,7 +81,7 @@ impl Report for ExploreReport<'_> {
     ///
     /// The answer of `sim explore`.
     ///
-    /// - `scenario`, `results`: The name of the scenario, and a result for each preset.
+    /// - `scenario`, `results`: The name of the scenario, and a result for each release.
     /// - `runs`, `events`: The totals of all results.
     /// - `timing`: With `--timing`, the `milliseconds` of the search.
     fn json(&self) -> Value {
@@ -481,7 +481,7 @@ fn suggest_exhaustive_search(args: &Explore, rows: &[Row]) -> Option<(&'static s
 ///
 /// Each of `results` has these keys.
 ///
-/// - `rule_set`: The preset.
+/// - `rule_set`: The release.
 /// - `verdict`: `violated`, `none-found`, `inconclusive` or `not-applicable`. The last has exit code 3, and means that no property
 ///   applies.
 /// - `hollow`: The reason for `inconclusive`.
@@ -490,11 +490,11 @@ fn suggest_exhaustive_search(args: &Explore, rows: &[Row]) -> Option<(&'static s
 /// - `property`, `seed`, `trace`: The violated property, the seed of its run, and the path of its trace.
 /// - `steps`, `steps_before`: The length of the trace after and before shrinking.
 /// - `file`, `play_seed`: The saved script, and the seed with which `sim run` repeats its violation.
-/// - `known`, `violations`: The known defect that explains the violation, and all `docs/json.md#violations`.
+/// - `known`, `violations`: The known bug that explains the violation, and all `docs/json.md#violations`.
 /// - `not_applicable`: The properties that do not apply to the scenario.
 /// - `not_counted`, `losing_runs`, `losing_seed`: Records can be or were lost without violating a checked property.
 /// - `losses`: The lost records of the run that has lost the most, as in `sim.run/1`.
-/// - `harmed`: In the same form, those that silent damage or a defect of the disks has cost in the trace of the violation.
+/// - `harmed`: In the same form, those that silent damage or a bug of the disks has cost in the trace of the violation.
 /// - `unclean_elections`: The partitions of a script whose losses Kafka allows.
 /// - `search`: The exhaustive check that follows if the runs miss a catalogued bug, with `distinct_states` and `complete`. Its
 ///   violation has no `seed`.

@@ -88,7 +88,7 @@ impl Report for Steps<'_> {
     /// - `trace`, `scenario`, `preset`: The file, the name of its scenario, and its release.
     /// - `violated`: The violation, or null.
     /// - `differs`: The first `step` that this build does not repeat, as it was `recorded` and as it is `now`.
-    /// - `harmed`: The acknowledged records that silent damage or a defect of the disks has cost, as `losses` in `sim.run/1`.
+    /// - `harmed`: The acknowledged records that silent damage or a bug of the disks has cost, as `losses` in `sim.run/1`.
     /// - `history`: See `docs/json.md#history`.
     /// - `stream`: See `docs/json.md#the-stream-of-steps`.
     ///

@@ -84,7 +84,7 @@ impl Report for StepsReport<'_> {
     /// - `file`: The file.
     /// - `lines`: Each has its `number`, which is null for an expectation, its `text`, and the `steps` at which it happens.
     /// - `steps`: Each `step` of the run with its `text`. It is `inserted` unless a line names it.
-    /// - `harmed`: The acknowledged records that silent damage or a defect of the disks has cost, as `losses` in `sim.run/1`.
+    /// - `harmed`: The acknowledged records that silent damage or a bug of the disks has cost, as `losses` in `sim.run/1`.
     /// - `kafka`: The version of Kafka, if its own classes have taken the steps. `sim replay` then gives this answer, too.
     /// - `model`: Whether the model has their violation, as in `sim.explore/1`. Only `sim replay` asks that.
     fn json(&self) -> Value {

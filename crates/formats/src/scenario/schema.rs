@@ -42,8 +42,8 @@ pub struct Scenario {
     /// One sentence that `sim list` prints. Example: `about: (en: "The leader fails", ko: "리더가 죽는다")`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub about: Option<About>,
-    /// The release of Kafka (see `docs/presets.md`). Presets called `zk-` need `control: ZooKeeper(...)`, and the others KRaft. With
-    /// `--preset`, a built-in scenario takes the control plane of the preset. There, a bare version such as `3.5` keeps the control
+    /// The release of Kafka (see `docs/presets.md#releases-and-switches`). Names that begin with `zk-` need `control: ZooKeeper(...)`, and the others KRaft. With
+    /// `--preset`, a built-in scenario takes the control plane of the release. There, a bare version such as `3.5` keeps the control
     /// plane of your files, or else means KRaft from 3.3 on. Default: the newest release. Example: `preset: "kraft-3.9"`.
     #[serde(default = "newest_preset")]
     pub preset: String,
@@ -99,7 +99,7 @@ pub struct Scenario {
     /// Whether virtual time passes. Default: `On` with a script, otherwise `Off`. Example: `clock: Off`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub clock: Option<Clock>,
-    /// Overrides single switches of the release (see `docs/presets.md`). Default: those of the preset. Example:
+    /// Overrides single switches of the release (see `docs/presets.md#switches`). Default: those of the release. Example:
     /// `switches: {"elr": "off"}`.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub switches: BTreeMap<String, ConfigValue>,
@@ -219,7 +219,7 @@ pub enum Control {
         /// The protocol between the servers. Default: one tree stands for the whole ensemble.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         protocol: Option<Protocol>,
-        /// Session timeout of the brokers. Default: that of the preset.
+        /// Session timeout of the brokers. Default: that of the release.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         session: Option<TimeSpan>,
     },
@@ -246,7 +246,7 @@ pub enum RackAwareness {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum UncleanDefault {
-    /// That of the preset's release: on before 0.11, and off since then (KIP-106).
+    /// That of the release: on before 0.11, and off since then (KIP-106).
     #[default]
     OfRelease,
     /// Off in every release.
@@ -293,7 +293,7 @@ pub struct Bounds {
 pub struct Omission {
     /// Name of the property.
     pub property: String,
-    /// The reason, with the name of the known defect or accepted risk that violates the property. Without such a name, the verdict of
+    /// The reason, with the name of the known bug or accepted risk that violates the property. Without such a name, the verdict of
     /// a search lists the omission as a gap.
     pub reason: String,
 }

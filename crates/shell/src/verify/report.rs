@@ -128,7 +128,7 @@ impl Verification {
     /// - `refusals`: Each refused `command`, with its `line` and the `reason`.
     /// - `agree`, `compared`, `not_compared`: The numbers of outputs.
     /// - `outputs`: Each has the `result` `agrees`, `differs` or `not-compared`, with its `reasons` or `differences`.
-    /// - `releases`: The counts under other presets.
+    /// - `releases`: The counts under other releases.
     pub fn to_json(&self) -> Value {
         let counts = self.counts();
         let refusals = self.commands().filter_map(|(command, ending)| match ending {

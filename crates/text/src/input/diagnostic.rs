@@ -28,7 +28,7 @@ pub enum Kind {
     Lab,
     /// A file that cannot be read or written.
     Io,
-    /// A defect in the program itself.
+    /// A bug in the program itself.
     Internal,
 }
 

@@ -47,7 +47,7 @@ impl Rules {
     /// Rules of the ZooKeeper versions that Kafka shipped, from 3.3.4 (Kafka 0.8.1) to 3.8.4 (Kafka 3.9). ZOOKEEPER-4643 is fixed in
     /// 3.8.5.
     ///
-    /// Differs from Kafka: ZooKeeper servers behave like 3.8.4 in every preset, although older ones lose more data
+    /// Differs from Kafka: ZooKeeper servers behave like 3.8.4 under every release, although older ones lose more data
     /// (ZOOKEEPER-2845, -3104, -3911 and -4646).
     pub const SHIPPED: Rules = Rules {
         epoch_after_history: Switch::Off,

@@ -130,7 +130,7 @@ impl ConsumerGroup {
     /// A `joining` member leads only if it is alone. Kafka: `GroupMetadataManager.convertToClassicGroup`.
     ///
     /// Differs from Kafka: when a group is converted back to the classic protocol, the rebalance timeouts of its
-    /// members end. Kafka leaves them running, which is a defect.
+    /// members end. Kafka leaves them running, which is a bug.
     pub(super) fn downgrade(&self, joining: Option<&String>, out: &mut Outbox<'_>) -> Option<ClassicGroup> {
         if !matches!(
             out.context.config.migration,

@@ -252,9 +252,9 @@ impl Report for ClassesReport<'_> {
     /// # JSON: sim.explore/1
     ///
     /// With `--kafka`, there is one result. The `trace` of a violation is a file of steps, and `run` is the number of the run that has
-    /// found it. Its `switches` are `fix:NAME` for each known defect that had to be fixed. A gap can have the kind `exception` or `guess`.
+    /// found it. Its `switches` are `fix:NAME` for each known bug that had to be fixed. A gap can have the kind `exception` or `guess`.
     /// Its `model` says whether the model has the violation, too: the `outcome` is `found`, `impossible` or `not-found`, `known` is the
-    /// name of the defect that explains it there, and `text` has the answer in words.
+    /// name of the bug that explains it there, and `text` has the answer in words.
     ///
     /// - `kafka`: The version whose classes have run.
     /// - `digest`: A hash of all events of all runs. It does not depend on `--jobs`.

@@ -163,11 +163,11 @@ pub enum Client {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         epoch: Option<u16>,
     },
-    /// Has the behaviour and the defaults of the Java client of the preset's release, or of librdkafka. With a script, its
+    /// Has the behaviour and the defaults of the Java client of the release, or of librdkafka. With a script, its
     /// application sends every 100 ms. In a search it sends at any time, and each draw of the partitioner is explored. Each timeout
     /// of a request or of a delivery then counts against the fault budget `expiry`.
     ///
-    /// Without idempotence, retries change the order of records. `sim check scenarios/worlds/reordering.ron` finds such a trace. The
+    /// Without idempotence, retries change the order of records. `sim check reordering` finds such a trace. The
     /// check holds with one request in flight, or with idempotence. Example:
     /// `KafkaProducer(id: "p", topic: "t", records: 2, burst: 2)`.
     KafkaProducer {
