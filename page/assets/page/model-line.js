@@ -7,7 +7,7 @@ const MANUAL = document.querySelector('link[rel="help"]')?.getAttribute("href");
 
 export function drawModelLine() {
   const links = [tag("a", { href: MANUAL }, label("read-manual")), " · ", tag("a", { href: "manual/findings.html" }, label("read-findings"))];
-  fill("model", label("is-model"), " ", MANUAL ? links : label("manual-in-sources"));
+  fill("model", tag("span", {}, label("about-sim"), " "), label("is-model"), " ", MANUAL ? links : label("manual-in-sources"));
 }
 
 /**

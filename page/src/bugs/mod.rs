@@ -119,8 +119,8 @@ fn story(entry: &Entry, comparison: &Comparison) -> Story {
             "이 단계들 뒤에 브로커가 돌아와도 파티션에는 리더가 생기지 않습니다."
         )),
         (false, Some(_)) => Some(say!(
-            "The second run takes the same steps where they are possible, and goes on until the brokers are back.",
-            "두 번째 실행은 가능한 한 같은 단계를 밟고, 브로커가 돌아올 때까지 이어집니다."
+            "The second run takes the same steps where they are possible, and then starts the brokers that are down.",
+            "두 번째 실행은 가능한 한 같은 단계를 밟은 뒤, 꺼져 있는 브로커를 시작합니다."
         )),
         (false, None) => None,
     };
