@@ -54,6 +54,7 @@ pub struct Unlisted {
 
 /// What a finding costs, the worst first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
+#[non_exhaustive]
 pub enum Harm {
     Stored,
     Newest,
@@ -63,6 +64,7 @@ pub enum Harm {
 
 /// How ordinary its conditions are, the most ordinary first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
+#[non_exhaustive]
 pub enum Needs {
     Ordinary,
     Feature,
@@ -175,6 +177,27 @@ impl Finding {
             }
         });
         ranges.collect()
+    }
+}
+
+impl Harm {
+    pub fn text(self) -> &'static str {
+        match self {
+            Self::Stored => "Old records or whole topics are lost or unreadable",
+            Self::Newest => "The newest records are lost, or a transaction is broken",
+            Self::Outage => "A partition, a replica or a client is stuck",
+            Self::Minor => "Delays, duplicates and intended behaviour",
+        }
+    }
+}
+
+impl Needs {
+    pub fn word(self) -> &'static str {
+        match self {
+            Self::Ordinary => "ordinary",
+            Self::Feature => "feature",
+            Self::Race => "race",
+        }
     }
 }
 

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use models::rules::defects::DEFECTS;
 use models::rules::{ControlPlane, FeatureRelease, RulesInForce};
-use scenarios::findings::{self, Finding, Harm, Needs};
+use scenarios::findings::{self, Finding};
 use sim_diagnosis::known::{self, KnownKind};
 
 /// The lines of the page between which all text is generated.
@@ -13,12 +13,9 @@ const START: &str = "<!-- The test `documented_findings` writes this table from 
 const END: &str = "\n<!-- End of the generated table. -->\n";
 
 fn heading(row: &Finding) -> &'static str {
-    match (row.rank, row.harm) {
-        (Some(_), _) => "The five that matter most",
-        (None, Harm::Stored) => "Old records or whole topics are lost or unreadable",
-        (None, Harm::Newest) => "The newest records are lost, or a transaction is broken",
-        (None, Harm::Outage) => "A partition, a replica or a client is stuck",
-        (None, Harm::Minor) => "Delays, duplicates and intended behaviour",
+    match row.rank {
+        Some(_) => "The five that matter most",
+        None => row.harm.text(),
     }
 }
 
@@ -44,15 +41,10 @@ fn line(row: &Finding) -> Result<String, String> {
         Some(in_manual) => in_manual.trim_start_matches("findings.md").to_owned(),
         None => format!("../{page}"),
     };
-    let needs = match row.needs {
-        Needs::Ordinary => "ordinary",
-        Needs::Feature => "feature",
-        Needs::Race => "race",
-    };
     let cells = [
         format!("[`{}`]({link}): {title}", row.name),
         row.releases_text(),
-        format!("*{needs}:* {}", row.conditions),
+        format!("*{}:* {}", row.needs.word(), row.conditions),
         format!("{}. Found by {}", row.seen, row.found_by),
         row.fix.as_deref().unwrap_or("not tried").to_owned(),
         row.ticket.as_deref().unwrap_or("none found").to_owned(),
