@@ -198,7 +198,9 @@ fn the_help_and_the_manual_use_no_synonyms() {
         ["presets", "defect"]
     );
     // The reference of the commands also lists the values of flags, such as `presets`. Its prose is that of the help.
-    let pages = pages_for_users().into_iter().filter(|page| page != "docs/commands.md");
+    // The changelog is for those who know the older words.
+    let is_exempt = |page: &String| page == "docs/commands.md" || page.ends_with("CHANGELOG.md");
+    let pages = pages_for_users().into_iter().filter(|page| !is_exempt(page));
     for page in pages.chain(["README.md".to_owned()]) {
         assert_eq!(synonyms(&document(&page)), [""; 0], "{page}");
     }

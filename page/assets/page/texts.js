@@ -51,7 +51,7 @@ const TEXTS = {
   "about-sim": ["The simulator sim finds and explains how Kafka loses data.", "시뮬레이터 sim은 Kafka가 데이터를 잃는 과정을 찾아 설명합니다."],
   "is-model": ["This is a model of Kafka, so a real cluster can differ.", "Kafka의 모델이므로 실제 클러스터와 다를 수 있습니다."],
   "read-manual": ["Read the manual", "매뉴얼 읽기"],
-  "read-findings": ["Bugs that it has found in today's Kafka", "현재 Kafka에서 찾은 버그"],
+  "read-findings": ["Bugs found in today's Kafka", "현재 Kafka에서 찾은 버그"],
   "manual-in-sources": ["The manual is the folder docs/ of its sources.", "매뉴얼은 소스의 docs/ 폴더에 있습니다."],
   "play-steps": ["Play", "재생"],
   "stop-steps": ["Pause", "멈춤"],
