@@ -91,4 +91,18 @@ await withBrowser(file, async (open, start) => {
   assert.equal(await other.textContent("#notices"), "");
   await (await open(`${pathToFileURL(file)}#s=${packed}&v=1`)).getByText(`made with revision ${nextRevision} `).waitFor();
   await (await open(`${pathToFileURL(file)}#s=${packed}&v=2`)).getByText("made by a later version").waitFor();
+
+  // With a slow simulator, a cluster that plays is always waiting for a picture. Next must work all the same.
+  const slow = await open("about:blank");
+  await slow.addInitScript(() => {
+    const post = Worker.prototype.postMessage;
+    Worker.prototype.postMessage = function (message) {
+      setTimeout(() => post.call(this, message), 300);
+    };
+  });
+  await slow.goto(pathToFileURL(file).href);
+  await slow.click("#free");
+  await slow.locator("#protocol-stage .picture").waitFor();
+  await slow.click("#protocol-text .next");
+  await slow.locator("#protocol-stage:not(.hurried)").waitFor();
 });

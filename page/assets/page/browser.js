@@ -28,6 +28,11 @@ export class Browser {
    * @type {((position: number) => void) | undefined}
    */
   onMove;
+  /**
+   * Is called if a step has to wait for a picture.
+   * @type {(() => void) | undefined}
+   */
+  onWait;
 
   /**
    * @param {import("../viewer/stage.js").Stage} stage
@@ -138,8 +143,11 @@ export class Browser {
   }
 
   /** @param {number} direction */
-  step(direction) {
+  async step(direction) {
     this.pause();
+    // A cluster that plays loads one picture after the other, and a click must not get lost meanwhile.
+    if (this.isLoading) this.onWait?.();
+    while (this.isLoading) await new Promise(requestAnimationFrame);
     return this.move(direction);
   }
 

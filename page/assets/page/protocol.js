@@ -19,6 +19,7 @@ browser.onMove = (/** @type {number} */ position) => {
   seek(position / 1_000);
   [followed, showsMessages] = [state.time, true];
 };
+browser.onWait = () => update({ isPlaying: false });
 browser.stage.onSeek = (/** @type {number} */ position) => seek(position / 1_000);
 
 /**
