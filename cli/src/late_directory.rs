@@ -13,6 +13,7 @@ use sim_core::{Action, Span};
 use sim_diagnosis::known::{self, Known};
 use sim_formats::build::ClusterSetup;
 use sim_formats::scenario::schema::Scenario;
+use sim_tools::ids::TopicPartition;
 
 use crate::overrides;
 
@@ -34,8 +35,7 @@ pub struct TimedRun<'r> {
 /// An outage that the bug has prolonged.
 pub struct ProlongedOutage {
     pub bug: &'static Known,
-    topic: String,
-    partition: String,
+    name: TopicPartition,
     /// The switches that shorten it, as `--set` takes them.
     fix: Vec<String>,
 }
@@ -54,21 +54,17 @@ pub fn find(run: &TimedRun<'_>, repeat: impl FnOnce(Scenario) -> Option<Vec<Outa
     let is_prolonged = |outage: &&Outage| with_fix.iter().any(|other| ends_earlier(other, outage));
     let outage = run.outages.iter().find(is_prolonged)?;
     let name = sim_cluster::view::name(run.built, outage.partition);
-    Some(ProlongedOutage {
-        bug,
-        topic: name.topic.to_string(),
-        partition: name.partition.to_string(),
-        fix,
-    })
+    Some(ProlongedOutage { bug, name, fix })
 }
 
 impl ProlongedOutage {
     /// Returns the lines that name the bug and its way out.
     pub fn lines(&self) -> [String; 3] {
-        let (topic, partition) = (&self.topic, &self.partition);
+        let name = &self.name;
+        let (topic, partition) = (&name.topic, name.partition);
         let Known { title, page, .. } = self.bug;
         [
-            format!("{topic}-{partition} stayed without a leader because of Kafka's bug {NAME}: {title}"),
+            format!("{name} stayed without a leader because of Kafka's bug {NAME}: {title}"),
             format!(
                 "an election ends that, but can choose a replica that lacks records: \
                  kafka-leader-election --election-type unclean --topic {topic} --partition {partition}"

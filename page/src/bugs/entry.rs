@@ -85,7 +85,10 @@ impl Entry {
     }
 
     pub(super) fn trace(&self) -> Result<TraceFile, Words> {
-        TraceFile::parse(self.name, self.trace.unwrap_or_default()).map_err(|problem| verbatim(&problem.message))
+        let text = self
+            .trace
+            .ok_or_else(|| verbatim(format!("{} has no trace", self.name)))?;
+        TraceFile::parse(self.name, text).map_err(|problem| verbatim(&problem.message))
     }
 
     pub(super) fn group(&self) -> Group {

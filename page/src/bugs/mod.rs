@@ -61,7 +61,7 @@ pub(crate) struct BugPage {
     conclusions: Vec<Conclusion>,
 }
 
-/// Returns a row for each bug that has a trace, and for each finding.
+/// Returns a row for each bug that has a trace, and for each finding that `sim list defects` has.
 pub(crate) fn list() -> Vec<Row> {
     Entry::all().map(|entry| entry.row()).collect()
 }
