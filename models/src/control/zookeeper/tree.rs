@@ -163,11 +163,10 @@ impl ZooKeeperSide<'_> {
                 self.tree.watch(id, Watch::Controller);
                 return reply(cx, id, ZkResponse::NotElected);
             }
-            // The broker was elected before, but the response was lost. Kafka: `KafkaController.elect` stops if there is a controller,
-            // even if it is this broker (KAFKA-13407).
+            // The broker was elected before, but the response was lost.
             //
-            // Differs from Kafka: without `protocol: Zab`, a broker that missed the response to its election becomes
-            // the controller when it asks again. In Kafka it never starts as the controller (KAFKA-13407).
+            // Differs from Kafka: with `protocol: Zab`, a broker that missed the response to its election never starts as the
+            // controller, unless `elected_controller_starts` is on. Kafka 3.9.1 repeats the write, recognises its own election, and starts.
             Some(_) if cx.config().ensemble.is_some() && !cx.config().rules(id).elected_controller_starts().is_on() => {
                 return reply(cx, id, ZkResponse::NotElected);
             }
