@@ -52,7 +52,7 @@ impl<'a> ReplicaManager<'a> {
 
     /// Passes a request for records or offsets to a broker.
     pub(crate) fn read(&mut self, replica: PartitionReplica, request: Relayed) -> Pending<Msg> {
-        debug_assert!(!matches!(request, Relayed::Produce { .. }), "an append has bytes");
+        assert!(!matches!(request, Relayed::Produce { .. }), "an append has bytes");
         self.simulation.send_request(replica, request)
     }
 

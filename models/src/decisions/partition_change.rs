@@ -145,7 +145,7 @@ impl PartitionChangeBuilder<'_> {
             }
             // The leader comes from the ELR.
             Choice::Clean if isr.is_empty() => {
-                debug_assert!(elr.contains(&leader));
+                assert!(elr.contains(&leader));
                 isr.push(leader);
                 elr.retain(|id| *id != leader);
                 // Kafka fills the ELR before it elects, which is safe as long as a lower minimum clears the ELR.
@@ -156,7 +156,7 @@ impl PartitionChangeBuilder<'_> {
             }
             Choice::Clean => {}
         }
-        debug_assert!(isr.contains(&leader), "a new leader is in the ISR");
+        assert!(isr.contains(&leader), "a new leader is in the ISR");
         choice
     }
 

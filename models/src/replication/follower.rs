@@ -183,7 +183,7 @@ impl PartitionSide<'_> {
         self.log.set_high_watermark(leader_high_watermark);
         // This comes second, because the log start offset must not pass the high watermark.
         self.log.delete_below(leader_log_start_offset);
-        debug_assert!((self.log.start()..=self.log.end()).contains(&self.log.high_watermark()));
+        assert!((self.log.start()..=self.log.end()).contains(&self.log.high_watermark()));
         self.schedule_log_tasks(cx);
         // No leader has reached the epoch of a damaged batch, so the next response begins with it again.
         match batches

@@ -251,7 +251,7 @@ impl PartitionSide<'_> {
             .copied()
             .filter(|id| leading.isr.contains(id) && is_behind(id))
             .collect();
-        debug_assert!(!out_of_sync.contains(&self.me), "a leader never removes itself");
+        assert!(!out_of_sync.contains(&self.me), "a leader never removes itself");
         // `min.insync.replicas` does not limit this. An ISR below it refuses writes with `acks=all` instead.
         if may_propose(self.replica) && !out_of_sync.is_empty() {
             let isr = shrunk(order, &leading.isr, &out_of_sync);
@@ -326,7 +326,7 @@ impl PartitionSide<'_> {
     fn propose_isr(&mut self, cx: &mut Context<'_>, isr: Brokers) {
         let has_broker_epochs = self.rules(cx).isr_broker_epoch().is_on();
         let local_broker_epoch = self.local_broker_epoch();
-        debug_assert!(may_propose(self.replica), "a leader has one proposal at a time");
+        assert!(may_propose(self.replica), "a leader has one proposal at a time");
         if let Role::Leader(leading) = &mut self.replica.role {
             // By these epochs, the controller refuses a member that has restarted since its fetch and may have lost its
             // log (KIP-903). Kafka: `Partition.addBrokerEpochToIsr`.

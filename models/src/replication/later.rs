@@ -24,7 +24,7 @@ impl PartitionSide<'_> {
     /// Leaves the rest of a thread's work to a later step.
     pub(super) fn continue_later(&mut self, cx: &mut Context<'_>, thread: Thread, peer: BrokerId, next: NextStep) {
         // The partial-order reduction handles only whole steps, so it relies on this to leave such worlds alone.
-        debug_assert!(cx.config().splits_steps(), "a step is split without an open `Race`");
+        assert!(cx.config().splits_steps(), "a step is split without an open `Race`");
         // A thread finishes one piece of work before it begins the next.
         self.resume(cx, thread, peer);
         let continuations = &mut self.replica.continuations;

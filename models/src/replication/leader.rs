@@ -205,7 +205,7 @@ pub fn on_fetch(mut at: PartitionSide<'_>, cx: &mut Context<'_>, follower: Broke
     if let Err(result) = at.validate_fetch(cx, follower, fetch) {
         return at.refuse_fetch(cx, follower, fetch, result);
     }
-    debug_assert!((at.log.start()..=at.log.end()).contains(&fetch.from));
+    assert!((at.log.start()..=at.log.end()).contains(&fetch.from));
     // Read before this fetch is counted, so the response can carry an older value than the leader has afterwards. A
     // follower's high watermark therefore lags, and a truncation to it can remove committed records (KIP-101).
     let high_watermark_to_send = at.log.high_watermark();
@@ -341,7 +341,7 @@ fn check_diverging_epoch(log: &Log, last_fetched_epoch: LeaderEpoch, fetch_offse
             end: log.end(),
         });
     };
-    debug_assert!(epoch <= last_fetched_epoch);
+    assert!(epoch <= last_fetched_epoch);
     // Either the leader never had the follower's last epoch, or the follower has more records of it.
     if epoch < last_fetched_epoch || end < fetch_offset {
         return Err(FetchResult::Diverging { epoch, end });
@@ -579,7 +579,7 @@ impl PartitionSide<'_> {
             return;
         }
         self.log.set_high_watermark(new_high_watermark);
-        debug_assert!(old_high_watermark < self.log.high_watermark() && self.log.high_watermark() <= self.log.end());
+        assert!(old_high_watermark < self.log.high_watermark() && self.log.high_watermark() <= self.log.end());
         self.announce_committed(cx, old_high_watermark, new_high_watermark, maximal_isr);
         self.schedule_log_tasks(cx);
         self.complete_delayed_produces(cx, min_isr);

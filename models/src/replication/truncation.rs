@@ -126,7 +126,7 @@ pub(super) fn offset_truncation_state(
         // The follower never had the leader's epoch, and the leader has none of the follower's later ones, so those go.
         // Whether the leader has the epoch before them takes another request.
         Some((follower_epoch, follower_end_offset)) => {
-            debug_assert!(follower_epoch < leader_epoch);
+            assert!(follower_epoch < leader_epoch);
             (follower_end_offset, Completion::Incomplete)
         }
         // The follower has no epoch to compare, so it relies on the leader's offset, as before KIP-279.
@@ -251,8 +251,8 @@ impl PartitionSide<'_> {
         }
         self.log.truncate(offset);
         // The log ends earlier if the offset is inside a batch.
-        debug_assert!(self.log.end() <= offset);
-        debug_assert!(self.log.high_watermark() <= self.log.end());
+        assert!(self.log.end() <= offset);
+        assert!(self.log.high_watermark() <= self.log.end());
         cx.announce(Fact::Truncated {
             partition: self.partition,
             to: offset,

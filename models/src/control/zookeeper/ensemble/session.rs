@@ -59,7 +59,7 @@ pub fn on_request(mut at: SessionSide<'_>, cx: &mut Context<'_>, msg: &Msg) {
 pub fn on_message(mut at: SessionSide<'_>, cx: &mut Context<'_>, from: ServerId, msg: &ZabMsg) {
     match msg {
         ZabMsg::Tree(tree) => {
-            debug_assert_eq!(
+            assert_eq!(
                 at.session.client.place.server(),
                 Some(NodeId(from.0)),
                 "a server accepts only the connection that the client has opened"
