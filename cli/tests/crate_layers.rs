@@ -21,7 +21,7 @@ const LAYERS: &[&[&str]] = &[
     &["crates/classes"],
     &["wire", "real", "scenarios"],
     &["page", "kafka-sim-test", "crates/live"],
-    &["cli", "benches", "book/reference"],
+    &["cli", "benches", "book/reference", "unit-tests"],
 ];
 
 /// The crates in `crates/` with a single importer, and the reason why each is not a module of that importer.
