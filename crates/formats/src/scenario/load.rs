@@ -7,7 +7,7 @@ use std::path::Path as FilePath;
 use sim_text::encoding;
 use sim_text::input::diagnostic::{Diagnostic, Kind, MarkStyle, Place, Severity, reason};
 use sim_text::input::messages as say;
-use sim_text::input::outline::Outline;
+use sim_text::input::outline::{Outline, outer_fields};
 use sim_text::input::path::Path;
 use sim_text::input::quote::quoted;
 use sim_text::input::source::Source;
@@ -28,6 +28,9 @@ pub const FILE_BYTES_MAX: usize = 1 << 20;
 /// sorted yet.
 const FINDINGS_MAX: usize = 4 * PROBLEMS_MAX;
 
+/// A text in parentheses with one of these fields is meant as a scenario.
+const MAIN_FIELDS: [&str; 7] = ["name", "preset", "control", "brokers", "topics", "clients", "script"];
+
 /// A valid scenario.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Loaded {
@@ -45,6 +48,12 @@ pub fn load_file(path: &FilePath, names: &Names<'_>) -> Result<Loaded, Vec<Diagn
     match File::open(path).and_then(|opened| opened.take(limit).read_to_end(&mut bytes)) {
         Ok(_) => load(&file, &bytes, names),
         Err(why) => {
+            // Windows reports a folder as a missing permission.
+            let why = if path.is_dir() {
+                std::io::ErrorKind::IsADirectory.into()
+            } else {
+                why
+            };
             let message = say::FILE_UNREADABLE.with(&[("file", &file), ("why", &reason(&why))]);
             Err(vec![
                 Diagnostic::error(Kind::Io, message).help(&say::HELP_WHERE_SCENARIOS),
@@ -54,13 +63,36 @@ pub fn load_file(path: &FilePath, names: &Names<'_>) -> Result<Loaded, Vec<Diagn
 }
 
 /// Parses and validates the bytes of a scenario file. On failure, returns all errors and warnings in the order of the file.
+///
+/// No error quotes a file that is no scenario, because steps or a lab from a stranger can name any file of this machine.
 pub fn load(file: &str, bytes: &[u8], names: &Names<'_>) -> Result<Loaded, Vec<Diagnostic>> {
     if bytes.len() > FILE_BYTES_MAX {
         let problem = Diagnostic::error(Kind::Scenario, &say::FILE_TOO_LARGE).in_file(file);
         return Err(vec![problem.note(&say::NOTE_NOTHING_READ)]);
     }
     let decoded = encoding::decode(file, Kind::Scenario, bytes).map_err(|problem| vec![*problem])?;
-    let text = &*encoding::ron(file, Kind::Scenario, &decoded).map_err(|problem| vec![*problem])?;
+    load_text(file, &decoded, names).map_err(|problems| {
+        // The errors about an empty file and about a trace have nothing of the text.
+        if problems.iter().all(|problem| problem.source.is_empty()) || is_meant_as_scenario(&decoded) {
+            return problems;
+        }
+        let problem = Diagnostic::error(Kind::Scenario, &say::FILE_EMPTY).in_file(file);
+        vec![problem.help("a scenario begins with `(`, and has the fields `name`, `control` and `brokers`")]
+    })
+}
+
+/// Returns true if a text has the beginning of a scenario, or else its control plane, because the mistake can be in that beginning.
+fn is_meant_as_scenario(text: &str) -> bool {
+    let code = text.lines().filter(|line| !line.trim_start().starts_with("//"));
+    let code: String = code.flat_map(str::split_whitespace).collect();
+    let has_field = outer_fields(text).iter().any(|field| MAIN_FIELDS.contains(field));
+    let has_control = code.contains("control:Kraft") || code.contains("control:ZooKeeper");
+    has_control
+        || code.trim_start_matches("Scenario").starts_with('(') && (has_field || !code.contains(char::is_alphanumeric))
+}
+
+fn load_text(file: &str, decoded: &str, names: &Names<'_>) -> Result<Loaded, Vec<Diagnostic>> {
+    let text = &*encoding::ron(file, Kind::Scenario, decoded).map_err(|problem| vec![*problem])?;
     let source = Source { file, text };
     let outline = Outline::of(text);
     if outline.has_fields(text, &["format", "scenario", "steps"]) {
