@@ -1,17 +1,15 @@
 //! Finds doc comments that only repeat the name below them.
 
-use std::collections::BTreeSet;
-
-use crate::repository::{contains_word, files, read};
+use crate::repository::{SOURCES, contains_word};
 
 /// Words that add nothing to a name.
 const FILLERS: &str = "a an the of its it this their is are returns";
 
 #[test]
 fn no_comment_only_repeats_the_name_below_it() {
-    let sources = files("rs").into_iter().filter(|path| !path.starts_with("compat/"));
-    let echoes = sources.flat_map(|path| {
-        let lines = echoes(&read(&path)).into_iter();
+    let sources = SOURCES.iter().filter(|(path, _)| !path.starts_with("compat/"));
+    let echoes = sources.flat_map(|(path, text)| {
+        let lines = echoes(text).into_iter();
         lines.map(move |line| format!("{path}:{line}"))
     });
     let echoes: Vec<String> = echoes.collect();
@@ -30,20 +28,21 @@ fn echoes(text: &str) -> Vec<usize> {
     const KEYWORDS: [&str; 9] = ["pub", "in", "fn", "const", "static", "struct", "enum", "type", "trait"];
     // The doc comments of arguments are their help texts.
     let has_help = |line: &str| {
-        line.contains("derive(")
+        contains_word(line, "derive(")
             && ["Args", "Parser", "Subcommand", "ValueEnum"]
                 .iter()
                 .any(|name| contains_word(line, name))
     };
-    if text.lines().any(has_help) {
+    let lines: Vec<&str> = text.lines().map(str::trim_ascii).collect();
+    if lines.iter().copied().any(has_help) {
         return Vec::new();
     }
-    let lines: Vec<&str> = text.lines().map(str::trim).collect();
+    let fillers = stems(FILLERS);
     let is_echo = |at: &usize| {
         let said = lines[*at]
             .strip_prefix("/// ")
             .filter(|said| !said.contains('`') && !lines[at - 1].starts_with("///"));
-        let below = lines[at + 1..].iter().find(|line| !line.starts_with("#["));
+        let below = said.and_then(|_| lines[at + 1..].iter().find(|line| !line.starts_with("#[")));
         let (Some(said), Some(below)) = (said, below.filter(|line| !line.starts_with("//"))) else {
             return false;
         };
@@ -54,17 +53,19 @@ fn echoes(text: &str) -> Vec<usize> {
         let mut names = below.split(|sign: char| !sign.is_alphanumeric() && sign != '_');
         let name = names.find(|word| !word.is_empty() && !KEYWORDS.contains(word));
         let has_body = below.contains("fn ") || below.contains('=');
-        let (said, known) = (
-            &stems(said) - &stems(FILLERS),
-            stems(if has_body { name.unwrap_or_default() } else { below }),
-        );
-        !said.is_empty() && said.is_subset(&known)
+        let known = stems(if has_body { name.unwrap_or_default() } else { below });
+        let mut said = said
+            .split(' ')
+            .flat_map(stems)
+            .filter(|stem| !fillers.contains(stem))
+            .peekable();
+        said.peek().is_some() && said.all(|stem| known.contains(&stem))
     };
     (1..lines.len()).filter(is_echo).map(|at| at + 1).collect()
 }
 
 /// Returns the words of a text or of a name in lower case, without the ending of a plural.
-fn stems(text: &str) -> BTreeSet<String> {
+fn stems(text: &str) -> Vec<String> {
     let mut spaced = String::new();
     for letter in text.chars() {
         if letter.is_ascii_uppercase()

@@ -3,9 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
+use std::sync::LazyLock;
 
 use crate::folder::root;
-use crate::repository::files;
+use crate::repository::{files, positions};
 
 /// Names from the root of the crate to a module.
 type Module = Vec<String>;
@@ -15,8 +16,8 @@ type Module = Vec<String>;
 struct Source {
     /// Imported names with their paths as written. Includes re-exports.
     imports: BTreeMap<String, Vec<String>>,
-    /// Paths in the code, with single names as paths of length one.
-    paths: BTreeSet<Vec<String>>,
+    /// Paths in the code, with imported names as paths of length one.
+    paths: Vec<Vec<String>>,
 }
 
 #[derive(Default)]
@@ -24,6 +25,10 @@ struct Sources(BTreeMap<Module, Source>);
 
 /// The modules that each module needs.
 type Graph = BTreeMap<String, BTreeSet<String>>;
+
+/// The folder of each crate, and the imports between its files.
+static GRAPHS: LazyLock<Vec<(String, Graph)>> =
+    LazyLock::new(|| crates().iter().map(|name| (name.clone(), graph_of(name))).collect());
 
 /// The only circle that is allowed. The methods of the trait `Model` take offers, a stage and a context, and each of these types
 /// is generic over a model. A stage lends the slots of a world, so the parts of `World` belong to the circle, too.
@@ -54,7 +59,7 @@ fn layers_have_no_import_circles() {
 fn crates() -> Vec<String> {
     let manifests = files("toml");
     let folders = manifests.iter().filter_map(|path| path.strip_suffix("/Cargo.toml"));
-    let product = folders.filter(|folder| !folder.starts_with("compat/"));
+    let product = folders.filter(|folder| !folder.starts_with("compat/") && root().join(folder).join("src").is_dir());
     product.map(String::from).collect()
 }
 
@@ -63,10 +68,10 @@ fn layer(file: &str) -> &str {
 }
 
 /// Returns the imports between the units that the files of a crate belong to.
-fn grouped(name: &str, unit: fn(&str) -> &str) -> Graph {
+fn grouped(files: &Graph, unit: fn(&str) -> &str) -> Graph {
     let mut units = Graph::new();
-    for (file, needs) in graph_of(name) {
-        let importer = unit(&file);
+    for (file, needs) in files {
+        let importer = unit(file);
         let imported = needs
             .iter()
             .map(|needed| unit(needed))
@@ -89,8 +94,8 @@ fn graph_of(name: &str) -> Graph {
 #[track_caller]
 fn assert_no_circles(what: &str, unit: fn(&str) -> &str) {
     let mut text = String::new();
-    for name in crates() {
-        let graph = grouped(&name, unit);
+    for (name, files) in GRAPHS.iter() {
+        let graph = grouped(files, unit);
         for circle in circles(&graph) {
             if name == "sim-core" && circle.iter().eq(AROUND_MODEL) {
                 continue;
@@ -243,18 +248,21 @@ impl Source {
     /// Splits a text into imports and other paths. Ignores comments, and the tests at the end.
     fn new(text: &str) -> Self {
         // A file of tests may be declared at the top, and the imports below that declaration count.
-        let text = text.replace("#[cfg(test)]\nmod tests;", "");
-        let text = text.split("#[cfg(test)]\nmod ").next().unwrap_or(&text);
-        let code: Vec<&str> = text.lines().filter_map(|line| line.split("//").next()).collect();
+        let mut tests = positions(text, "#[cfg(test)]\nmod ").into_iter();
+        let end = tests.find(|at| !text[*at..].starts_with("#[cfg(test)]\nmod tests;"));
+        let code = without_comments(&text[..end.unwrap_or(text.len())]);
         let mut source = Self::default();
-        for statement in code.join("\n").split(';') {
-            let import = statement.rsplit_once("use ").filter(|(_, tree)| is_import(tree));
-            let (code, tree) = import.unwrap_or((statement, ""));
-            source.read_paths(code);
-            if !tree.is_empty() {
-                source.add_import(&[], tree.trim());
+        let mut outside_imports = String::new();
+        for statement in code.split(';') {
+            let tree = |at: usize| &statement[at + "use ".len()..];
+            let import = positions(statement, "use ").pop().filter(|at| is_import(tree(*at)));
+            outside_imports += &statement[..import.unwrap_or(statement.len())];
+            outside_imports += ";";
+            if let Some(at) = import {
+                source.add_import(&[], tree(at).trim());
             }
         }
+        source.read_paths(&outside_imports);
         source
     }
 
@@ -287,13 +295,49 @@ impl Source {
         self.imports.insert(name.unwrap_or_default(), path);
     }
 
-    /// Adds the paths in a line of code.
-    fn read_paths(&mut self, line: &str) {
-        for path in line.split(|c: char| !c.is_alphanumeric() && c != '_' && c != ':') {
-            let names = path.split("::").map(|name| name.trim_matches(':').to_string());
-            self.paths.insert(names.collect());
+    /// Adds the paths in code that ends with a `;`. A single name can only lead to another file if it is imported.
+    fn read_paths(&mut self, code: &str) {
+        let mut is_initial = [false; 256];
+        for initial in self.imports.keys().filter_map(|name| name.bytes().next()) {
+            is_initial[usize::from(initial)] = true;
+        }
+        let bytes = code.as_bytes();
+        let mut paths = BTreeSet::new();
+        let mut end = 0;
+        while end < bytes.len() {
+            let start = end;
+            let mut has_parts = false;
+            while matches!(bytes[end], b'a'..=b'z' | b'A'..=b'Z' | b'0'..=b'9' | b'_' | b':' | 128..) {
+                has_parts |= bytes[end] == b':' && bytes[end + 1] == b':';
+                end += 1;
+            }
+            if has_parts
+                || is_initial[bytes[start] as usize]
+                    && self.imports.contains_key(code[start..end].trim_end_matches(':'))
+            {
+                paths.insert(&code[start..end]);
+            }
+            end += 1;
+        }
+        let names = |path: &str| {
+            path.split("::")
+                .map(|name| name.trim_matches(':').to_string())
+                .collect()
+        };
+        self.paths = paths.into_iter().map(names).collect();
+    }
+}
+
+fn without_comments(text: &str) -> String {
+    let mut code = String::new();
+    let mut done = 0;
+    for at in positions(text, "//") {
+        if at >= done {
+            code += &text[done..at];
+            done = text[at..].find('\n').map_or(text.len(), |length| at + length);
         }
     }
+    code + &text[done..]
 }
 
 /// Returns true for the text between `use` and `;`, such as `a::{b, c as d}`.
@@ -308,6 +352,18 @@ fn join(one: &[String], other: &[String]) -> Module {
 
 /// Returns the sets of files that need each other, directly or through other files.
 fn circles(graph: &Graph) -> BTreeSet<BTreeSet<String>> {
+    // A file that needs none of the remaining files is in no circle. Usually, no file remains.
+    let mut graph = graph.clone();
+    loop {
+        let remaining: BTreeSet<String> = graph.keys().cloned().collect();
+        graph.retain(|_, needs| {
+            needs.retain(|needed| remaining.contains(needed));
+            !needs.is_empty()
+        });
+        if graph.len() == remaining.len() {
+            break;
+        }
+    }
     let reached = |from: &String| {
         let (mut reached, mut open) = (BTreeSet::new(), vec![from]);
         while let Some(file) = open.pop() {

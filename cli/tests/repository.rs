@@ -2,11 +2,16 @@
 
 use std::fs;
 use std::path::Path;
+use std::sync::LazyLock;
 
 use crate::folder::root;
 
 /// Folders without handwritten files. Hidden folders are also skipped.
 pub const NOT_OURS: [&str; 2] = ["target", "out"];
+
+/// The path and the text of each Rust file.
+pub static SOURCES: LazyLock<Vec<(String, String)>> =
+    LazyLock::new(|| files("rs").iter().map(|path| (path.clone(), read(path))).collect());
 
 /// Returns the text of a file of the repository.
 pub fn read(path: &str) -> String {
@@ -36,10 +41,25 @@ pub fn files(extension: &str) -> Vec<String> {
     found
 }
 
+/// Returns each position at which `part` starts. Tests are not optimised, and there this loop is much faster than the searches of `str`.
+pub fn positions(text: &str, part: &str) -> Vec<usize> {
+    let (text, part) = (text.as_bytes(), part.as_bytes());
+    let (end, last) = (text.len(), part.len() - 1);
+    let mut found = Vec::new();
+    let mut at = 0;
+    while at + last < end {
+        if text[at] == part[0] && text[at + last] == part[last] && text[at..].starts_with(part) {
+            found.push(at);
+        }
+        at += 1;
+    }
+    found
+}
+
 /// Returns true if the text has the word, and not only as a part of a longer name.
 pub fn contains_word(text: &str, word: &str) -> bool {
     let is_name = |c: char| c.is_alphanumeric() || c == '_';
-    text.match_indices(word).any(|(at, _)| {
+    positions(text, word).into_iter().any(|at| {
         let (before, after) = (&text[..at], &text[at + word.len()..]);
         let joins_before = word.starts_with(is_name) && before.ends_with(is_name);
         let joins_after = word.ends_with(is_name) && after.starts_with(is_name);

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use crate::folder::root;
-use crate::repository::{NOT_OURS, contains_word, files, read};
+use crate::repository::{NOT_OURS, SOURCES, contains_word, files, positions, read};
 
 /// Maximum lines of a file, and of a function from its first to its last line.
 const FILE_LINES_MAX: usize = 900;
@@ -17,6 +17,9 @@ const LONG_FUNCTIONS: &[(&str, &str, &str)] = &[];
 
 /// The crates that determine a run.
 const CORE: [&str; 2] = ["sim-core", "models"];
+
+/// Marks a test of the slow tier. No other test may be ignored.
+const SLOW: &str = r#"#[ignore = "slow"]"#;
 
 /// Where a word is banned.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -69,8 +72,8 @@ const BANS: &[(Reach, &[&str], &str)] = &[
 fn sources_keep_the_style() {
     let mut violations = Vec::new();
     let mut long = BTreeSet::new();
-    for path in files("rs") {
-        violations.extend(source_violations(&path, &read(&path), &mut long));
+    for (path, text) in SOURCES.iter() {
+        violations.extend(source_violations(path, text, &mut long));
     }
     violations.extend(CORE.iter().filter_map(|name| {
         let path = format!("{name}/src/lib.rs");
@@ -89,11 +92,11 @@ fn sources_keep_the_style() {
 fn the_workspace_uses_the_paths_of_the_folders_of_models() {
     const SHORT: &str = "actions cluster controller faults features ids kafka_controller kraft ledger log quorum raft slots zab zookeeper";
     let mut violations = Vec::new();
-    for path in files("rs").iter().filter(|path| !path.starts_with("compat/")) {
-        let text = read(path);
-        let used = SHORT
-            .split(' ')
-            .filter(|name| text.contains(&format!("models::{name}::")));
+    for (path, text) in SOURCES.iter().filter(|(path, _)| !path.starts_with("compat/")) {
+        let used = positions(text, "models::")
+            .into_iter()
+            .filter_map(|at| text[at..].split("::").nth(1))
+            .filter(|name| SHORT.split(' ').any(|short| short == *name));
         violations.extend(used.map(|name| format!("{path}:1: `models::{name}` is for users: see models/src/lib.rs")));
     }
     check(&violations);
@@ -132,7 +135,7 @@ fn each_dependency_has_its_line_in_the_decisions() {
 /// A library without tests saves a test program with `test = false` or `doctest = false`. Cargo would skip a later test silently.
 #[test]
 fn no_library_turns_off_tests_that_it_has() {
-    let sources = files("rs");
+    let unit_tests = read("unit-tests/Cargo.toml");
     let mut violations = Vec::new();
     for path in files("toml") {
         let manifest = read(&path);
@@ -140,19 +143,18 @@ fn no_library_turns_off_tests_that_it_has() {
             continue;
         };
         let library: Vec<&str> = rest.lines().take_while(|line| !line.starts_with('[')).collect();
-        for source in sources
-            .iter()
-            .filter(|source| source.starts_with(&format!("{folder}src/")))
-        {
-            let text = read(source);
-            let has_example = ["/// ```", "//! ```"].iter().any(|fence| {
-                let languages = text.lines().filter_map(|line| line.trim_start().strip_prefix(fence));
-                languages
-                    .step_by(2)
-                    .any(|language| ["", "rust", "no_run"].contains(&language))
-            });
+        let folder = format!("{folder}src/");
+        let is_tested_elsewhere = unit_tests.contains(&format!("path = \"../{folder}lib.rs\""));
+        for (source, text) in SOURCES.iter().filter(|(source, _)| source.starts_with(&folder)) {
+            let has_example = contains_word(text, "```")
+                && ["/// ```", "//! ```"].iter().any(|fence| {
+                    let languages = text.lines().filter_map(|line| line.trim_start().strip_prefix(fence));
+                    languages
+                        .step_by(2)
+                        .any(|language| ["", "rust", "no_run"].contains(&language))
+                });
             for (setting, is_needed) in [
-                ("test = false", text.contains("#[test]")),
+                ("test = false", !is_tested_elsewhere && contains_word(text, "#[test]")),
                 ("doctest = false", has_example),
             ] {
                 if is_needed && library.contains(&setting) {
@@ -188,6 +190,8 @@ fn each_rule_catches_what_it_names() {
         ("sim-core/tests/a.rs", "let x = Instant::now();", "`Instant::now`"),
         ("cli/src/a.rs", "    x.unwrap();", "`.unwrap()`"),
         ("cli/tests/a.rs", "#[ignore]", "`#[ignore`"),
+        ("cli/tests/a.rs", "#[ignore = \"flaky\"]", "`#[ignore`"),
+        ("cli/tests/a.rs", "#[ignore] // #[ignore = \"slow\"]", "`#[ignore`"),
         ("cli/tests/a.rs", "fn a<'a>(x: &'a str) { todo!() }", "`todo!`"),
         ("cli/tests/a.rs", "let x = ('\"', '\\'', dbg!(1));", "`dbg!`"),
         ("cli/src/a.rs", "/* a /* b */ c */ dbg!(\"\\\"\", r#\"\"\"#);", "`dbg!`"),
@@ -202,6 +206,7 @@ fn each_rule_catches_what_it_names() {
             "// No HashMap, no f64.\nlet x = \"f64\"; let f64_bits = r#\"\n f32\"#;",
         ),
         ("cli/tests/a.rs", "x.unwrap();"),
+        ("cli/tests/a.rs", "    #[ignore = \"slow\"]"),
         (
             "cli/src/a.rs",
             "#[cfg(test)]\nmod tests {\n    fn a() {\n        x.unwrap();\n    }\n}",
@@ -285,12 +290,16 @@ fn source_violations(path: &str, text: &str, long: &mut BTreeSet<(String, String
         }
     }
     let tests = test_lines(path, &lines);
+    let bans = bans_to_check(path, text);
     for (at, line) in lines.iter().enumerate() {
-        if contains_word(&line.comment, "TODO") {
+        if !line.comment.is_empty() && contains_word(&line.comment, "TODO") {
             report(at, "TODO in a comment: do it, or file it where work is kept".into());
         }
-        for (word, why) in banned(path, line, tests[at]) {
-            report(at, format!("`{word}`: {why}"));
+        for (reach, word, why) in &bans {
+            let applies = *reach != Reach::OutsideTests || !tests[at];
+            if applies && contains_word(&line.code, word) && text.lines().nth(at).map(str::trim) != Some(SLOW) {
+                report(at, format!("`{word}`: {why}"));
+            }
         }
         let Some(name) = function_name(&line.code) else {
             continue;
@@ -312,17 +321,12 @@ fn source_violations(path: &str, text: &str, long: &mut BTreeSet<(String, String
     violations
 }
 
-/// Returns the banned words in a line, each with the reason.
-fn banned(path: &str, line: &Line, is_test: bool) -> Vec<(&'static str, &'static str)> {
+/// Returns the bans of a file whose words occur anywhere in its text, so that its lines are searched only for those.
+fn bans_to_check(path: &str, text: &str) -> Vec<(Reach, &'static str, &'static str)> {
     let in_core = CORE.iter().any(|name| path.starts_with(&format!("{name}/")));
-    let applies = |reach: Reach| match reach {
-        Reach::Everywhere => true,
-        Reach::OutsideTests => !is_test,
-        Reach::Core => in_core,
-    };
-    let bans = BANS.iter().filter(|(reach, _, _)| applies(*reach));
-    bans.flat_map(|(_, words, why)| words.iter().map(|word| (*word, *why)))
-        .filter(|(word, _)| contains_word(&line.code, word))
+    let bans = BANS.iter().filter(|(reach, _, _)| in_core || *reach != Reach::Core);
+    bans.flat_map(|(reach, words, why)| words.iter().map(|word| (*reach, *word, *why)))
+        .filter(|(_, word, _)| contains_word(text, word))
         .collect()
 }
 
@@ -333,7 +337,7 @@ fn test_lines(path: &str, lines: &[Line]) -> Vec<bool> {
         .any(|part| ["tests", "benches", "examples"].contains(&part));
     let mut tests = vec![is_test_file; lines.len()];
     for at in 0..lines.len() {
-        if lines[at].code.trim() == "#[cfg(test)]" {
+        if lines[at].code.trim_ascii() == "#[cfg(test)]" {
             let item = (at..lines.len()).find(|at| !lines[*at].code.trim_start().starts_with("#["));
             let end = item_end(lines, item.unwrap_or(at));
             tests[at..=end].fill(true);
@@ -344,7 +348,8 @@ fn test_lines(path: &str, lines: &[Line]) -> Vec<bool> {
 
 /// Returns the name of the function that starts in this line, if there is one.
 fn function_name(code: &str) -> Option<&str> {
-    let (before, after) = code.trim_start().split_once("fn ")?;
+    let at = *positions(code, "fn ").first()?;
+    let (before, after) = (&code[..at], &code[at + "fn ".len()..]);
     let qualifies = |word: &str| ["pub", "const", "async", "unsafe", "extern", "\"\""].contains(&word);
     let is_function = before
         .split_whitespace()
@@ -354,17 +359,17 @@ fn function_name(code: &str) -> Option<&str> {
 
 /// Returns the last line of the item that starts in line `start`. Uses the indentation of rustfmt.
 fn item_end(lines: &[Line], start: usize) -> usize {
-    let indent = |code: &str| code.len() - code.trim_start().len();
+    let indent = |code: &str| code.len() - code.trim_ascii_start().len();
     let mut is_open = false;
     for (at, line) in lines.iter().enumerate().skip(start) {
-        let code = line.code.trim_end();
-        let closes = indent(code) == indent(&lines[start].code) && code.trim_start().starts_with('}');
+        let code = line.code.trim_ascii_end();
+        let closes = code.trim_ascii_start().starts_with("}") && indent(code) == indent(&lines[start].code);
         let is_one_line = at == start && code.ends_with('}');
         let is_declaration = !is_open && code.ends_with(';');
         if closes || is_one_line || is_declaration {
             return at;
         }
-        is_open |= code.ends_with('{');
+        is_open = is_open || code.ends_with('{');
     }
     lines.len() - 1
 }
@@ -469,7 +474,7 @@ fn split(text: &str) -> Vec<Line> {
     text.lines().map(split_line).collect()
 }
 
-/// Consumes one character of code, or the start of a string or comment. Returns the rest of the line.
+/// Consumes the start of a string or comment, or code up to the next possible start. Returns the rest of the line.
 fn take_code<'a>(rest: &'a str, line: &mut Line, inside: &mut Inside) -> &'a str {
     if let Some(comment) = rest.strip_prefix("//") {
         line.comment.push_str(comment);
@@ -501,8 +506,19 @@ fn take_code<'a>(rest: &'a str, line: &mut Line, inside: &mut Inside) -> &'a str
     if rest.starts_with('\'') && rest.chars().nth(2) == Some('\'') {
         return skip_chars(rest, 3);
     }
-    line.code.extend(rest.chars().next());
-    skip_chars(rest, 1)
+    let mut tail = &rest.as_bytes()[1..];
+    while let (Inside::Code, [_, after @ ..]) = (&*inside, tail) {
+        if matches!(
+            tail,
+            [b'/' | b'"' | b'\'', ..] | [b'r', b'"' | b'#', ..] | [b'b', b'r', ..]
+        ) {
+            break;
+        }
+        tail = after;
+    }
+    let (code, after) = rest.split_at(rest.len() - tail.len());
+    line.code.push_str(code);
+    after
 }
 
 /// Consumes a comment up to a change of its depth. Returns the rest of the line.
