@@ -41,7 +41,10 @@ fn answer_for(name: &str, bytes: Vec<u8>) -> String {
     let (folder, _) = write(&Files::from([(name.to_owned(), bytes)]));
     let history = History::read(&[folder.path().join(name)], &Options::default());
     let text = history.map_or_else(|why| why.to_string(), |history| Answer::of(&history).text(20));
-    text.replace(folder.path().to_str().unwrap(), "")
+    text.replace(
+        &folder.path().to_str().unwrap().replace(std::path::MAIN_SEPARATOR, "/"),
+        "",
+    )
 }
 
 #[test]

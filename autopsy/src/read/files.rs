@@ -152,6 +152,16 @@ pub(super) fn stand_in(folder: &Path, number: usize, shown: &Path) -> PathBuf {
 /// Returns a path as the user would write it, such as `incident.zip/server.log` for an unpacked file. Answers and errors
 /// must use it, because the temporary folder has a random name.
 pub(crate) fn shown(path: &Path) -> PathBuf {
+    let path = without_stand_in(path);
+    // An answer is the same on each system, and Windows accepts both separators.
+    if cfg!(windows) {
+        path.to_string_lossy().replace('\\', "/").into()
+    } else {
+        path
+    }
+}
+
+fn without_stand_in(path: &Path) -> PathBuf {
     let mut parts = path.iter();
     if !parts.any(|part| part.as_encoded_bytes().starts_with(STAND_IN.as_bytes())) {
         return path.to_owned();

@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 
 use sim_formats::scenario::schema::{Expectation, Scenario};
 use sim_formats::trace::TraceFile;
+use sim_text::input::quote::quoted;
 
 use super::{FailureReason, Subject, check_seeds, replay_folder, try_seeds};
 use crate::builtin::{self, tour};
@@ -52,7 +53,10 @@ fn a_failing_seed_is_told_kept_and_repeated() {
     assert!(told.contains(", none of which can be left out\n\n 1  "), "{told}");
     assert!(told.contains("\n      VIOLATED no-committed-loss\n"), "{told}");
     assert!(
-        told.ends_with(&format!("  trace     {path}\n  repeat    sim replay {path} --diff\n")),
+        told.ends_with(&format!(
+            "  trace     {path}\n  repeat    sim replay {} --diff\n",
+            quoted(&path)
+        )),
         "{told}"
     );
     let replayed = replay_folder(&out);

@@ -129,7 +129,7 @@ fn files_with(
     let names = names.filter(|name| endings.iter().any(|ending| name.ends_with(ending)));
     names
         .filter(|name| read(name).is_some_and(|text| is_meant(&text)))
-        .map(str::to_owned)
+        .map(|name| name.replace(std::path::MAIN_SEPARATOR, "/"))
         .collect()
 }
 
