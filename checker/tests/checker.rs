@@ -34,6 +34,8 @@ mod quorum_voters;
 mod samplers;
 mod search;
 mod side_files;
+#[path = "../../scenarios/tests/slowdown.rs"]
+mod slowdown;
 mod specifications;
 mod steps_at_once;
 mod topics_again;

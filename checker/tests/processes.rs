@@ -19,6 +19,8 @@ use sim_core::trace::Decision;
 use sim_search::engine::{BfsOptions, Checkpointing, Processes, SearchError, SearchReport, SearchVerdict, Stopped};
 use sim_search::search::OnViolation;
 
+use crate::slowdown::with_slowdown;
+
 type Found = SearchReport<Decision<Kafka>>;
 
 /// Returns free addresses of this machine.
@@ -203,70 +205,74 @@ fn silent_callers_and_a_wrong_password_do_not_delay_the_start() {
 
 #[test]
 fn another_program_is_named_as_a_listener_and_as_a_caller() {
-    const REQUEST: &[u8] = b"GET / HTTP/1.1\r\nHost: localhost\r\n\r\n";
-    let addresses = addresses(2);
-    thread::scope(|scope| {
-        let patience = Duration::from_secs(2);
-        let alone = Processes {
-            patience,
-            ..process(&addresses, 0)
-        };
-        let first = scope.spawn(|| as_process(alone));
-        let mut stranger = call(&addresses[0]);
-        stranger.write_all(REQUEST).expect("it is connected");
-        let expected = format!(
-            "process 1 ({}): it has not connected; a caller from {} was refused: it is another program than sim",
-            addresses[1],
-            stranger.local_addr().expect("it is connected")
-        );
-        assert_eq!(first.join().expect("it does not panic"), Err(expected));
-    });
-    let server = TcpListener::bind("127.0.0.1:0").expect("there is a free port");
-    let addresses = [
-        server.local_addr().expect("it listens").to_string(),
-        addresses[1].clone(),
-    ];
-    thread::scope(|scope| {
-        let second = scope.spawn(|| as_process(process(&addresses, 1)));
-        let (mut stream, _) = server.accept().expect("the process calls");
-        stream.write_all(REQUEST).expect("it is connected");
-        let expected = format!("process 0 ({}): it is another program than sim", addresses[0]);
-        assert_eq!(second.join().expect("it does not panic"), Err(expected));
+    with_slowdown(|slowdown| {
+        const REQUEST: &[u8] = b"GET / HTTP/1.1\r\nHost: localhost\r\n\r\n";
+        let addresses = addresses(2);
+        thread::scope(|scope| {
+            let patience = Duration::from_secs(2) * slowdown;
+            let alone = Processes {
+                patience,
+                ..process(&addresses, 0)
+            };
+            let first = scope.spawn(|| as_process(alone));
+            let mut stranger = call(&addresses[0]);
+            stranger.write_all(REQUEST).expect("it is connected");
+            let expected = format!(
+                "process 1 ({}): it has not connected; a caller from {} was refused: it is another program than sim",
+                addresses[1],
+                stranger.local_addr().expect("it is connected")
+            );
+            assert_eq!(first.join().expect("it does not panic"), Err(expected));
+        });
+        let server = TcpListener::bind("127.0.0.1:0").expect("there is a free port");
+        let addresses = [
+            server.local_addr().expect("it listens").to_string(),
+            addresses[1].clone(),
+        ];
+        thread::scope(|scope| {
+            let second = scope.spawn(|| as_process(process(&addresses, 1)));
+            let (mut stream, _) = server.accept().expect("the process calls");
+            stream.write_all(REQUEST).expect("it is connected");
+            let expected = format!("process 0 ({}): it is another program than sim", addresses[0]);
+            assert_eq!(second.join().expect("it does not panic"), Err(expected));
+        });
     });
 }
 
 #[test]
 fn a_process_that_falls_silent_within_a_message_is_named() {
-    let addresses = addresses(2);
-    let relay = TcpListener::bind("127.0.0.1:0").expect("there is a free port");
-    let by_relay = [
-        relay.local_addr().expect("it listens").to_string(),
-        addresses[1].clone(),
-    ];
-    let silence_max = Duration::from_secs(2);
-    thread::scope(|scope| {
-        let first = scope.spawn(|| {
-            as_process(Processes {
-                silence_max,
-                ..process(&addresses, 0)
-            })
+    with_slowdown(|slowdown| {
+        let addresses = addresses(2);
+        let relay = TcpListener::bind("127.0.0.1:0").expect("there is a free port");
+        let by_relay = [
+            relay.local_addr().expect("it listens").to_string(),
+            addresses[1].clone(),
+        ];
+        let silence_max = Duration::from_secs(2) * slowdown;
+        thread::scope(|scope| {
+            let first = scope.spawn(|| {
+                as_process(Processes {
+                    silence_max,
+                    ..process(&addresses, 0)
+                })
+            });
+            let to_first = call(&addresses[0]);
+            let second = scope.spawn(|| {
+                as_process(Processes {
+                    silence_max,
+                    ..process(&by_relay, 1)
+                })
+            });
+            let (to_second, _) = relay.accept().expect("the second process calls");
+            thread::scope(|relays| {
+                // The greeting and the start of the search arrive, and nothing else.
+                relays.spawn(|| io::copy(&mut (&to_second).take(1_000), &mut &to_first));
+                relays.spawn(|| io::copy(&mut &to_first, &mut &to_second));
+            });
+            let why = format!("it has sent nothing for {silence_max:?}: it is paused, or the network has failed");
+            let expected = format!("process 1 ({}): {why}", addresses[1]);
+            assert_eq!(first.join().expect("it does not panic"), Err(expected));
+            assert!(second.join().expect("it does not panic").is_err());
         });
-        let to_first = call(&addresses[0]);
-        let second = scope.spawn(|| {
-            as_process(Processes {
-                silence_max,
-                ..process(&by_relay, 1)
-            })
-        });
-        let (to_second, _) = relay.accept().expect("the second process calls");
-        thread::scope(|relays| {
-            // The greeting and the start of the search arrive, and nothing else.
-            relays.spawn(|| io::copy(&mut (&to_second).take(1_000), &mut &to_first));
-            relays.spawn(|| io::copy(&mut &to_first, &mut &to_second));
-        });
-        let why = "it has sent nothing for 2s: it is paused, or the network has failed";
-        let expected = format!("process 1 ({}): {why}", addresses[1]);
-        assert_eq!(first.join().expect("it does not panic"), Err(expected));
-        assert!(second.join().expect("it does not panic").is_err());
     });
 }

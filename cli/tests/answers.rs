@@ -3,17 +3,20 @@
 use std::fs::{self, File};
 
 use crate::folder::Folder;
+use crate::needs::has;
 
 /// A search that finds a violation immediately.
 const FINDS: &str = "explore tour --preset hw-truncation --seed 294 --runs 1";
 
 #[test]
-#[cfg(target_os = "linux")]
 fn an_answer_that_cannot_be_written_is_an_error() {
+    if !has("/dev/full", fs::exists("/dev/full").unwrap_or(false)) {
+        return;
+    }
     let folder = Folder::new();
     for line in ["list presets", "run 09-crash", "--help"] {
         let words: Vec<&str> = line.split_whitespace().collect();
-        let full = File::options().write(true).open("/dev/full").expect("Linux has it");
+        let full = File::options().write(true).open("/dev/full").expect("it exists");
         let ended = folder
             .command(&words)
             .stdout(full)
@@ -87,6 +90,9 @@ fn an_empty_name_of_the_folder_for_traces_is_the_current_folder() {
 
 #[test]
 fn a_checkpoint_that_another_search_uses_is_refused() {
+    if !has("the file locks of Unix", cfg!(unix)) {
+        return;
+    }
     let folder = Folder::new();
     folder.write("kept/smallest-check.lock", "");
     let lock = File::open(folder.path().join("kept/smallest-check.lock")).expect("it was written");
@@ -94,7 +100,8 @@ fn a_checkpoint_that_another_search_uses_is_refused() {
     let refused = folder.line("check --checkpoint kept");
     assert_eq!((refused.code, refused.stdout.as_str()), (4, ""));
     assert!(refused.stderr.contains("another search uses"), "{}", refused.stderr);
-    drop(lock);
+    // A process that another test is starting may share the open file, so closing it is not enough.
+    lock.unlock().expect("it is locked");
     assert_eq!(folder.line("check --checkpoint kept").code, 0);
     assert!(folder.files().is_empty(), "{:?}", folder.files());
 }

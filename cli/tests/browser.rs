@@ -4,8 +4,10 @@ use std::env;
 use std::fs;
 use std::path::Path;
 use std::process::{Command, Stdio};
+use std::sync::LazyLock;
 
 use crate::folder::Folder;
+use crate::needs::has;
 use crate::sample::sample;
 
 const BROWSERS: [&str; 3] = ["chromium", "chromium-browser", "google-chrome"];
@@ -19,6 +21,11 @@ fn open(address: &str) -> Option<(String, Vec<String>)> {
         "--no-sandbox",
         "--disable-gpu",
         "--disable-dev-shm-usage",
+        // The browser behaves the same with and without a network.
+        "--host-resolver-rules=MAP * ~NOTFOUND",
+        "--disable-background-networking",
+        "--disable-component-update",
+        "--no-first-run",
         "--virtual-time-budget=3000",
         "--enable-logging=stderr",
         "--dump-dom",
@@ -29,8 +36,30 @@ fn open(address: &str) -> Option<(String, Vec<String>)> {
         command.output().ok()
     })?;
     let said = String::from_utf8_lossy(&ended.stderr);
-    let console = said.lines().filter(|line| line.contains("CONSOLE")).map(str::to_owned);
-    Some((String::from_utf8_lossy(&ended.stdout).into_owned(), console.collect()))
+    Some((String::from_utf8_lossy(&ended.stdout).into_owned(), console(&said)))
+}
+
+/// Returns the console messages in a browser's log, except those of its own pages, such as `chrome://newtab`.
+fn console(log: &str) -> Vec<String> {
+    // A message can have several lines, and ends with its source.
+    let is_internal = |message: &str| {
+        message
+            .split_once("\", source: ")
+            .is_some_and(|(_, source)| source.starts_with("chrome"))
+    };
+    log.split(":CONSOLE")
+        .skip(1)
+        .filter(|message| !is_internal(message))
+        .map(str::to_owned)
+        .collect()
+}
+
+#[test]
+fn only_the_messages_of_the_browsers_own_pages_are_ignored() {
+    for (source, count) in [("chrome://newtab/", 0), ("file:///chrome/a.html", 1), ("", 1)] {
+        let log = format!("[1:INFO:CONSOLE:7] \"two\nlines\", source: {source} (7)\n");
+        assert_eq!(console(&log).len(), count, "{log}");
+    }
 }
 
 /// Adds a program at the end of a page.
@@ -40,11 +69,9 @@ fn with_program(page: &str, program: &str) -> String {
 
 /// Returns true if a browser starts. One may be installed and still not start, such as in a container without shared memory.
 fn has_browser() -> bool {
-    let starts = open("data:text/html,<p>hello</p>").is_some_and(|(elements, _)| elements.contains("hello"));
-    if !starts {
-        eprintln!("skipped: no browser");
-    }
-    starts
+    static STARTS: LazyLock<bool> =
+        LazyLock::new(|| open("data:text/html,<p>hello</p>").is_some_and(|(elements, _)| elements.contains("hello")));
+    has("Chromium", *STARTS)
 }
 
 #[test]
@@ -116,7 +143,7 @@ fn each_trace_of_the_catalogue_is_walked_by_keyboard() {
     let traces = bugs.map(|bug| bug.expect("the folder can be read").path().join("regression.trace.ron"));
     let mut traces: Vec<String> = traces
         .filter(|trace| trace.exists())
-        .map(|trace| trace.display().to_string())
+        .map(|trace| format!("\"{}\"", trace.display()))
         .collect();
     traces.sort();
     let traces = sample(traces, 15);
@@ -143,11 +170,8 @@ const CHECKER: &str = include_str!("browser/axe.js");
 /// `.ci/run` downloads axe-core, and puts its path into `AXE`.
 #[test]
 fn axe_finds_nothing_wrong_with_a_page() {
-    let Ok(axe) = env::var("AXE") else {
-        eprintln!("skipped: no axe-core");
-        return;
-    };
-    if !has_browser() {
+    let axe = env::var("AXE").unwrap_or_default();
+    if !has("the path of axe-core in AXE", !axe.is_empty()) || !has_browser() {
         return;
     }
     let axe = fs::read_to_string(axe).expect("the file is there");

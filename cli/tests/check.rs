@@ -125,7 +125,6 @@ fn a_search_ends_within_its_memory_and_can_be_stopped() {
 }
 
 #[test]
-#[cfg(unix)]
 fn a_search_that_is_killed_goes_on_from_its_last_checkpoint() {
     let folder = Folder::new();
     // The first search stops at its bound and leaves a checkpoint. Killing the resumed search must keep this checkpoint

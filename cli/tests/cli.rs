@@ -5,6 +5,7 @@ mod autopsy;
 mod browser;
 mod cause;
 mod check;
+mod checkout;
 mod clusters;
 mod comments;
 mod compare;
@@ -49,6 +50,8 @@ mod losses;
 mod merge;
 mod migration;
 mod named_releases;
+#[path = "../../scenarios/tests/needs.rs"]
+mod needs;
 mod nightly;
 mod not_modelled;
 mod old_traces;
@@ -64,12 +67,13 @@ mod repository;
 mod same_bytes;
 #[path = "../../scenarios/tests/sample.rs"]
 mod sample;
-#[cfg(target_os = "linux")]
 mod sandbox;
 mod saved_files;
 mod serve;
 mod shell;
 mod sites;
+#[path = "../../scenarios/tests/slowdown.rs"]
+mod slowdown;
 mod stalls;
 mod steps;
 mod suggestions;

@@ -3,7 +3,9 @@
 use std::io::{BufRead, BufReader, Read};
 use std::process::Stdio;
 
-use crate::folder::{Folder, Ran, ran};
+use crate::folder::{Folder, Ran, ran, signal};
+use crate::needs::has_shell;
+use crate::slowdown::with_slowdown;
 
 /// A small scenario without possible violations.
 const SOUND: &str = r#"(
@@ -186,9 +188,11 @@ fn a_defect_is_101_and_says_how_to_repeat_it() {
     );
 }
 
-#[cfg(unix)]
 #[test]
 fn an_interrupt_is_130_after_what_was_found_is_shown() {
+    if !has_shell(&[]) {
+        return;
+    }
     let folder = Folder::new();
     let mut command = folder.command(&["explore", "tour", "--preset", "kraft-4.3", "--runs", "1000000000", "-v"]);
     let mut child = command
@@ -200,10 +204,7 @@ fn an_interrupt_is_130_after_what_was_found_is_shown() {
     let mut first = String::new();
     stderr.read_line(&mut first).expect("it says what it does");
     assert!(first.starts_with("exploring tour"), "{first}");
-    let kill = std::process::Command::new("kill")
-        .args(["-INT", &child.id().to_string()])
-        .status();
-    assert!(kill.expect("there is a kill command").success());
+    signal("INT", &child);
     let mut rest = String::new();
     stderr.read_to_string(&mut rest).expect("it ends");
     let ran = ran(child.wait_with_output().expect("it ends"));
@@ -211,26 +212,31 @@ fn an_interrupt_is_130_after_what_was_found_is_shown() {
     assert!(ran.stdout.contains("none found"), "{}", ran.stdout);
 }
 
-#[cfg(unix)]
 #[test]
 fn an_interrupt_ends_what_has_nothing_to_show_yet() {
-    let folder = Folder::new();
-    let large = "(name: \"large\", control: Kraft(controllers: [1]), brokers: [1001, 1002, 1003],
+    if !has_shell(&[]) {
+        return;
+    }
+    with_slowdown(|slowdown| {
+        let folder = Folder::new();
+        let large = "(name: \"large\", control: Kraft(controllers: [1]), brokers: [1001, 1002, 1003],
         topics: [(name: \"t\", partitions: 4000, replication: 3)], script: [Wait(\"1h\")])";
-    folder.write("large.ron", large);
-    let mut command = folder.command(&["run", "large.ron", "--watch"]);
-    let mut child = command.stdout(Stdio::piped()).spawn().expect("the program was built");
-    let mut stdout = BufReader::new(child.stdout.take().expect("it is piped"));
-    stdout.read_line(&mut String::new()).expect("it has begun");
-    let asked = std::time::Instant::now();
-    let kill = std::process::Command::new("kill")
-        .args(["-INT", &child.id().to_string()])
-        .status();
-    assert!(kill.expect("there is a kill command").success());
-    stdout.read_to_string(&mut String::new()).expect("it ends");
-    let ended = child.wait().expect("it ends");
-    assert_eq!(ended.code(), Some(130));
-    assert!(asked.elapsed().as_secs() < 3, "{:?}", asked.elapsed());
+        folder.write("large.ron", large);
+        let mut command = folder.command(&["run", "large.ron", "--watch"]);
+        let mut child = command.stdout(Stdio::piped()).spawn().expect("the program was built");
+        let mut stdout = BufReader::new(child.stdout.take().expect("it is piped"));
+        stdout.read_line(&mut String::new()).expect("it has begun");
+        let asked = std::time::Instant::now();
+        signal("INT", &child);
+        stdout.read_to_string(&mut String::new()).expect("it ends");
+        let ended = child.wait().expect("it ends");
+        assert_eq!(ended.code(), Some(130));
+        assert!(
+            asked.elapsed().as_secs() < 3 * u64::from(slowdown),
+            "{:?}",
+            asked.elapsed()
+        );
+    });
 }
 
 #[test]

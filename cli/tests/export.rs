@@ -5,6 +5,7 @@ use std::process::Command;
 use serde_json::Value;
 
 use crate::folder::{Folder, root};
+use crate::needs::{SHELL, has_shell};
 
 const TRACE: &str = "tour-294.trace.ron";
 
@@ -54,8 +55,11 @@ fn a_trace_becomes_a_test_and_a_script() {
         script.contains("docker kill kafka") && script.contains("kafka-console-producer.sh"),
         "{script}"
     );
+    if !has_shell(&[]) {
+        return;
+    }
     folder.write("again.sh", &script);
-    let checked = Command::new("sh")
+    let checked = Command::new(SHELL)
         .arg("-n")
         .arg(folder.path().join("again.sh"))
         .status();

@@ -1,9 +1,11 @@
 //! Helpers for the tests of the `sim` command: a temporary folder for each test, in which the program runs.
 
 use std::path::{Path, PathBuf};
-use std::process::{Command, Output, Stdio};
+use std::process::{Child, Command, Output, Stdio};
 
 use tempfile::TempDir;
+
+use crate::needs::{SHELL, succeeds};
 
 /// The exit code and the output of a call.
 #[derive(Debug)]
@@ -65,15 +67,15 @@ impl Folder {
 
     /// Returns a command that runs the installed program in this folder, without `SIM_*` variables and without stored progress.
     pub fn command(&self, args: &[&str]) -> Command {
-        let mut command = self.path_command(args);
-        #[cfg(unix)]
-        std::os::unix::process::CommandExt::arg0(&mut command, "sim");
-        command
+        self.prepared(installed(), args)
     }
 
     /// Returns the same command with the path of the program.
     pub fn path_command(&self, args: &[&str]) -> Command {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_sim"));
+        self.prepared(Command::new(env!("CARGO_BIN_EXE_sim")), args)
+    }
+
+    fn prepared(&self, mut command: Command, args: &[&str]) -> Command {
         command.env_remove("CARGO");
         command.args(args).current_dir(self.path()).stdin(Stdio::null());
         let ours = std::env::vars()
@@ -104,10 +106,30 @@ impl Folder {
         let words = words(line);
         let mut command = self.path_command(&words.iter().map(String::as_str).collect::<Vec<_>>());
         let mut ran = ran(command.env("CARGO", "cargo").output().expect("the program was built"));
-        // The tests run a debug build.
+        // A debug build suggests its own command.
         ran.stdout = ran.stdout.replace("cargo run -- ", "cargo run --release -- ");
         ran
     }
+}
+
+/// Returns a command that calls the program `sim`, because its suggestions repeat the name by which it was called.
+#[cfg(unix)]
+fn installed() -> Command {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_sim"));
+    std::os::unix::process::CommandExt::arg0(&mut command, "sim");
+    command
+}
+
+#[cfg(not(unix))]
+fn installed() -> Command {
+    let mut command = Command::new("sim");
+    command.env("PATH", Path::new(env!("CARGO_BIN_EXE_sim")).parent().unwrap());
+    command
+}
+
+/// Sends a signal such as `INT`. The test must have checked `has_shell`.
+pub fn signal(name: &str, child: &Child) {
+    assert!(succeeds(SHELL, &["-c", &format!("kill -s {name} {}", child.id())]));
 }
 
 /// Splits a command into words as a shell does.

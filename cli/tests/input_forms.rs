@@ -7,6 +7,7 @@ use sim_tools::tools::BrokerId;
 use sim_tools::tools::pasted::{ElrColumns, Fault, parse, parse_with_coverage};
 
 use crate::folder::{Folder, ran};
+use crate::needs::has;
 
 const KCAT: &str = r#"Metadata for all topics (from broker 2: kafka2:9092/2):
  2 brokers:
@@ -93,10 +94,13 @@ fn a_pipe_gives_the_answer_of_its_file_and_leaves_no_file() {
     let (folder, temporary) = (Folder::new(), Folder::new());
     folder.write("table.txt", TABLE);
     let expected = folder.line("autopsy table.txt");
-    for name in ["-", "/dev/stdin"].into_iter().take(if cfg!(unix) { 2 } else { 1 }) {
+    for name in ["-", "/dev/stdin"]
+        .into_iter()
+        .filter(|name| *name == "-" || has(name, cfg!(unix)))
+    {
         let mut command = folder.command(&["autopsy", name]);
         command
-            .env("TMPDIR", temporary.path())
+            .envs(["TMPDIR", "TMP"].map(|name| (name, temporary.path())))
             .stdin(Stdio::piped())
             .stdout(Stdio::piped());
         let mut child = command.spawn().unwrap();

@@ -3,6 +3,7 @@
 use std::process::Command;
 
 use crate::folder::{Folder, Ran, ran};
+use crate::needs::{SHELL, has_shell};
 
 /// Returns a scenario with three brokers, these clients and this script.
 fn scenario(clients: &str, script: &str) -> String {
@@ -94,7 +95,7 @@ fn a_port_is_a_number_of_16_bits() {
 
 /// Runs a line of a shell, in which `$SIM` is the program.
 fn shell(folder: &Folder, line: &str) -> Ran {
-    let mut command = Command::new("sh");
+    let mut command = Command::new(SHELL);
     command.args(["-c", line]).current_dir(folder.path());
     command.env("SIM", env!("CARGO_BIN_EXE_sim")).env("LC_ALL", "C");
     ran(command.output().expect("the system has a shell"))
@@ -203,9 +204,11 @@ fn cells_of_a_table_are_no_formulas() {
     assert!(!table.contains(",=") && !table.contains(",\"="), "{table}");
 }
 
-#[cfg(unix)]
 #[test]
 fn an_answer_without_a_reader_and_a_full_disk_are_errors() {
+    if !has_shell(&[]) {
+        return;
+    }
     let folder = with_trace("c1");
     let closed = shell(&folder, "\"$SIM\" run a.ron >&-");
     assert_eq!(closed.code, 4, "{}", closed.stderr);
@@ -286,9 +289,11 @@ fn processor_time(folder: &Folder, arguments: &str) -> f64 {
     60.0 * number(minutes) + number(seconds) + 0.02
 }
 
-#[cfg(unix)]
 #[test]
 fn pages_and_exports_take_time_in_proportion_to_the_steps() {
+    if !has_shell(&[]) {
+        return;
+    }
     let folder = Folder::new();
     for (name, records) in [("short", 100), ("long", 800)] {
         let producer = format!(r#"Producer(id: "p", topic: "t", records: {records})"#);
@@ -305,9 +310,11 @@ fn pages_and_exports_take_time_in_proportion_to_the_steps() {
     }
 }
 
-#[cfg(unix)]
 #[test]
 fn a_fault_among_many_partitions_takes_about_as_long_with_zookeeper() {
+    if !has_shell(&[]) {
+        return;
+    }
     let folder = Folder::new();
     folder.write(
         "kill.sh",

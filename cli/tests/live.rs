@@ -5,6 +5,7 @@ use sim_formats::scenario::schema::{Control, NodeId, Scenario};
 use wire::{Cluster, Options};
 
 use crate::folder::Folder;
+use crate::slowdown::with_slowdown;
 
 /// Starts three combined nodes in two racks, with one topic.
 fn cluster() -> Cluster {
@@ -59,39 +60,44 @@ fn all_advisers_read_a_running_cluster_with_its_racks_and_voters() {
 
 #[test]
 fn a_dead_quorum_stands_in_the_first_line_and_in_the_exit_code() {
-    let scenario = Scenario::new("live", Control::kraft([101, 102, 103]), [1]);
-    let cluster = Cluster::start_with(Options {
-        scenario,
-        speed: 50,
-        ..Options::default()
-    })
-    .unwrap();
-    cluster
-        .run("kafka-topics --create --topic orders --replica-assignment 1\nsleep 1")
+    with_slowdown(|slowdown| {
+        let scenario = Scenario::new("live", Control::kraft([101, 102, 103]), [1]);
+        let cluster = Cluster::start_with(Options {
+            scenario,
+            speed: 50,
+            ..Options::default()
+        })
         .unwrap();
-    cluster
-        .run("kill controller 101\nkill controller 102\nkill controller 103")
-        .unwrap();
-    let folder = Folder::new();
-    folder.write("client.properties", "request.timeout.ms=3000\n");
-    let line = format!(
-        "--bootstrap-server {} --command-config client.properties",
-        cluster.bootstrap()
-    );
-    let (text, autopsy) = std::thread::scope(|scope| {
-        let text = scope.spawn(|| folder.line(&format!("plan recover {line}")));
-        let json = folder.line(&format!("autopsy {line} --format json"));
-        (text.join().unwrap(), json)
+        cluster
+            .run("kafka-topics --create --topic orders --replica-assignment 1\nsleep 1")
+            .unwrap();
+        cluster
+            .run("kill controller 101\nkill controller 102\nkill controller 103")
+            .unwrap();
+        let folder = Folder::new();
+        folder.write(
+            "client.properties",
+            format!("request.timeout.ms={}\n", 3_000 * slowdown),
+        );
+        let line = format!(
+            "--bootstrap-server {} --command-config client.properties",
+            cluster.bootstrap()
+        );
+        let (text, autopsy) = std::thread::scope(|scope| {
+            let text = scope.spawn(|| folder.line(&format!("plan recover {line}")));
+            let json = folder.line(&format!("autopsy {line} --format json"));
+            (text.join().unwrap(), json)
+        });
+        assert!(
+            text.code == 1
+                && text.stdout.starts_with("Not known: the state of the controllers")
+                && text.stdout.contains("The quorum has no active controller"),
+            "{text:?}"
+        );
+        let json: Value = serde_json::from_str(&autopsy.stdout).unwrap();
+        assert_eq!(json["gaps"][0]["part"], "quorum");
+        assert!(autopsy.code != 0 && json["exit"] == autopsy.code, "{autopsy:?}");
     });
-    assert!(
-        text.code == 1
-            && text.stdout.starts_with("Not known: the state of the controllers")
-            && text.stdout.contains("The quorum has no active controller"),
-        "{text:?}"
-    );
-    let json: Value = serde_json::from_str(&autopsy.stdout).unwrap();
-    assert_eq!(json["gaps"][0]["part"], "quorum");
-    assert!(autopsy.code != 0 && json["exit"] == autopsy.code, "{autopsy:?}");
 }
 
 #[test]

@@ -153,7 +153,7 @@ fn a_violation_of_a_transaction_in_a_script_has_a_trace_for_all_commands() {
 fn suggestions_name_the_path_of_a_program_that_is_not_installed() {
     let folder = Folder::new();
     let answer = ran(folder.path_command(&[]).output().expect("the program was built")).stdout;
-    let path = env!("CARGO_BIN_EXE_sim");
+    let path = sim_text::input::quote::quoted(env!("CARGO_BIN_EXE_sim"));
     assert!(answer.contains(&format!("$ {path} explore --seed 7")), "{answer}");
     let answer = folder.by_cargo("").stdout;
     assert!(answer.contains("$ cargo run --release -- explore --seed 7"), "{answer}");

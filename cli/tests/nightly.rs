@@ -4,7 +4,8 @@ use std::process::Command;
 
 use serde_json::Value;
 
-use crate::folder::{Folder, Ran, ran, root};
+use crate::folder::{Folder, ran, root};
+use crate::needs::{has, has_shell, succeeds};
 
 /// Runs `sim explore` on a scenario of the repository, and returns its JSON. The exit code must be 0.
 #[track_caller]
@@ -16,16 +17,18 @@ fn explore(scenario: &str, flags: &str) -> Value {
     serde_json::from_str(&ran.stdout).unwrap()
 }
 
-/// Runs `.ci/nightly` with the program of the tests. Returns `None` without Python, which that script would try to install.
-fn nightly(arguments: &[&str]) -> Option<Ran> {
-    if Command::new("python3").arg("--version").output().is_err() {
-        eprintln!("skipped: no Python");
-        return None;
-    }
-    let out = Folder::new();
+/// Returns true if `.ci/nightly` can run. Without Python, that script would try to install it.
+fn has_tools() -> bool {
+    let is_recent = succeeds("python3", &["-c", "import sys; sys.exit(sys.version_info < (3, 10))"]);
+    has("Python 3.10 or newer", is_recent) && has_shell(&["bash", "dirname", "mktemp", "rm", "tee"])
+}
+
+/// Returns a command that runs the hunt of `.ci/nightly` with a planted violation, and with the program of the tests.
+fn planted_hunt(out: &Folder) -> Command {
     let mut command = Command::new(root().join(".ci/nightly"));
-    command.args(arguments).arg("--out").arg(out.path());
-    Some(ran(command.env("SIM", env!("CARGO_BIN_EXE_sim")).output().unwrap()))
+    command.args(["--plant", "mechanisms", "--seed", "416300000", "--out"]);
+    command.arg(out.path()).env("SIM", env!("CARGO_BIN_EXE_sim"));
+    command
 }
 
 #[test]
@@ -54,13 +57,50 @@ fn a_hunt_finds_an_unknown_violation_behind_a_known_defect() {
 
 #[test]
 fn a_planted_violation_fails_the_section_of_the_hunt() {
-    let Some(ran) = nightly(&["--plant", "mechanisms", "--seed", "416300000"]) else {
+    if !has_tools() {
         return;
-    };
+    }
+    let ran = ran(planted_hunt(&Folder::new()).output().unwrap());
     assert_eq!(ran.code, 1, "{}{}", ran.stdout, ran.stderr);
     for words in ["FAILED: an unknown violation of ", "planted faults: 1 of 1 caught"] {
         assert!(ran.stdout.contains(words), "{}", ran.stdout);
     }
+}
+
+#[test]
+fn an_old_python_skips_the_script_and_its_test_unless_tools_are_required() {
+    const TEST: &str = "nightly::a_planted_violation_fails_the_section_of_the_hunt";
+    if !has_tools() {
+        return;
+    }
+    // Python imports this module at its start.
+    let folder = Folder::new();
+    folder.write(
+        "sitecustomize.py",
+        "import sys\nsys.version_info = (3, 9, 18, 'final', 0)\n",
+    );
+    let with_old_python = |command: &mut Command| ran(command.env("PYTHONPATH", folder.path()).output().unwrap());
+
+    let script = with_old_python(&mut planted_hunt(&folder));
+    assert_eq!(script.code, 3, "{script:?}");
+    assert!(
+        script
+            .stdout
+            .lines()
+            .last()
+            .is_some_and(|line| line.starts_with("skipped: ")),
+        "{script:?}"
+    );
+
+    let mut test = Command::new(std::env::current_exe().unwrap());
+    test.args(["--include-ignored", "--exact", TEST]);
+    let skipped = with_old_python(test.env_remove("REQUIRE_TOOLS"));
+    assert_eq!(skipped.code, 0, "{skipped:?}");
+    assert_eq!(
+        skipped.stderr.trim(),
+        format!("skipped: {TEST} needs Python 3.10 or newer")
+    );
+    assert_eq!(with_old_python(test.env("REQUIRE_TOOLS", "1")).code, 101);
 }
 
 #[test]

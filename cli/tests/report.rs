@@ -5,6 +5,7 @@ use std::process::Command;
 use serde_json::Value;
 
 use crate::folder::{Folder, ran, root};
+use crate::needs::{has, succeeds};
 
 const TRACE: &str = "tour-294.trace.ron";
 const DATA: &str = r#"<script type="application/json" id="data">"#;
@@ -84,8 +85,7 @@ fn a_file_that_cannot_be_written_is_refused_first() {
 
 #[test]
 fn the_program_of_a_page_shows_every_step() {
-    if Command::new("node").arg("--version").output().is_err() {
-        eprintln!("skipped: no node");
+    if !has("Node.js", succeeds("node", &["--version"])) {
         return;
     }
     let folder = folder();

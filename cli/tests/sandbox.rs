@@ -1,5 +1,6 @@
 //! Tests that notes write no file of the host, and that each command ends within its budget.
 
+use std::path::MAIN_SEPARATOR;
 use std::process::Command;
 
 use rand_chacha::ChaCha8Rng;
@@ -11,10 +12,16 @@ use sim_tools::ids::NodeId;
 use sim_tools::tools::ToolOutput;
 
 use crate::folder::{Folder, Ran, ran};
+use crate::needs::{SHELL, has, has_shell};
+
+/// Returns true if [`limited`] works. macOS refuses its limit of memory.
+fn has_limits() -> bool {
+    has("`ulimit -v` of Linux", cfg!(target_os = "linux")) && has_shell(&[])
+}
 
 /// Runs a line of a shell with 1 GiB of memory and 10 s of processor time. `$SIM` is the program.
 fn limited(folder: &Folder, line: &str) -> Ran {
-    let mut command = Command::new("sh");
+    let mut command = Command::new(SHELL);
     command.args(["-c", &format!("ulimit -v 1048576; ulimit -t 10; {line}")]);
     command.current_dir(folder.path()).env("LC_ALL", "C");
     command.env("SIM", env!("CARGO_BIN_EXE_sim")).env_remove("SIM_OUT");
@@ -24,7 +31,7 @@ fn limited(folder: &Folder, line: &str) -> Ran {
 fn run_notes(text: &str) -> Ran {
     let folder = Folder::new();
     folder.write("notes.sh", text);
-    limited(&folder, "$SIM run notes.sh")
+    limited(&folder, "\"$SIM\" run notes.sh")
 }
 
 #[test]
@@ -34,7 +41,13 @@ fn notes_save_only_new_files_in_the_output_folder() {
     let notes = "```sh\necho gone > important.txt\nrm -rf important.txt\n.save important.txt\n```\n";
     folder.write("save.md", notes);
     let first = folder.line("run save.md");
-    assert!(first.stderr.contains("saved as out/important.txt"), "{}", first.stderr);
+    assert!(
+        first
+            .stderr
+            .contains(&format!("saved as out{MAIN_SEPARATOR}important.txt")),
+        "{}",
+        first.stderr
+    );
     assert!(folder.read("out/important.txt").starts_with("echo gone"));
     let second = folder.line("run save.md");
     assert!(
@@ -64,12 +77,16 @@ fn notes_save_only_new_files_in_the_output_folder() {
 
 #[test]
 fn standard_input_replaces_no_file_and_follows_no_link() {
+    if !has_limits() {
+        return;
+    }
     let folder = Folder::new();
     folder.write("important.txt", "mine\n");
     folder.write("hooks/keep", "");
-    assert_eq!(limited(&folder, "ln -s target link").code, 0);
+    #[cfg(unix)]
+    assert!(std::os::unix::fs::symlink("target", folder.path().join("link")).is_ok());
     for name in ["important.txt", "link", "hooks/new"] {
-        let ran = limited(&folder, &format!("echo .save {name} | $SIM shell"));
+        let ran = limited(&folder, &format!("echo .save {name} | \"$SIM\" shell"));
         assert_eq!(ran.code, 4, "{name}: {}", ran.stderr);
     }
     assert_eq!(folder.read("important.txt"), "mine\n");
@@ -82,6 +99,9 @@ fn standard_input_replaces_no_file_and_follows_no_link() {
 
 #[test]
 fn loops_with_an_end_reach_it() {
+    if !has_limits() {
+        return;
+    }
     let ran = run_notes(
         "kafka-topics --create --topic t
 i=0; while [ $i -lt 2000 ]; do echo m$i; i=$((i+1)); done | kafka-console-producer --topic t
@@ -104,6 +124,9 @@ printf '%100000s' x | wc -c
 /// Checks that each line is refused with these words, and that the next command runs.
 #[track_caller]
 fn check_refused(lines: &[(&str, &str)]) {
+    if !has_limits() {
+        return;
+    }
     for (line, words) in lines {
         let ran = run_notes(&format!("{line}\necho next\n"));
         let begin: String = line.chars().take(80).collect();

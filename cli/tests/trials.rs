@@ -5,7 +5,8 @@ use std::net::TcpStream;
 use std::process::{Child, Command, Stdio};
 use std::time::Duration;
 
-use crate::folder::{Folder, Ran, ran};
+use crate::folder::{Folder, Ran, ran, signal};
+use crate::needs::{SHELL, has_shell};
 
 const CREATE: &str =
     "kafka-topics --create --topic t --replica-assignment 1:2:3 --config unclean.leader.election.enable=true";
@@ -58,7 +59,7 @@ fn start_trial(folder: &Folder, limits: &str, flags: &[&str]) -> Child {
     .concat();
     let mut command = folder.command(&words);
     if !limits.is_empty() {
-        command = Command::new("sh");
+        command = Command::new(SHELL);
         command.args(["-c", &format!("{limits}; exec \"$@\""), "sh", env!("CARGO_BIN_EXE_sim")]);
         command.args(words).current_dir(folder.path());
     }
@@ -95,7 +96,7 @@ fn a_retry_without_idempotence_is_found_unless_it_is_allowed() {
     ];
     let allowed = start_trial(&folders[1], "", &allowed);
     let on_full_disk =
-        cfg!(unix).then(|| start_trial(&folders[2], "trap '' XFSZ; ulimit -f 16", &["--allow", "STORED TWICE"]));
+        has_shell(&[]).then(|| start_trial(&folders[2], "trap '' XFSZ; ulimit -f 16", &["--allow", "STORED TWICE"]));
 
     let found = end_of(found);
     assert_eq!(found.code, 1, "{}{}", found.stdout, found.stderr);
@@ -157,15 +158,17 @@ fn a_wrong_flag_is_refused_before_the_run() {
     }
 }
 
-#[cfg(unix)]
 #[test]
 fn an_endless_list_reaches_a_limit() {
+    if !has_shell(&["yes", "head", "sleep"]) {
+        return;
+    }
     let run = Folder::new().sim(&[
         "test",
         "--confirmed",
         "-",
         "--",
-        "sh",
+        SHELL,
         "-c",
         "yes order-1 | head -n 1000001; sleep 60",
     ]);
@@ -178,28 +181,24 @@ fn an_endless_list_reaches_a_limit() {
     );
 }
 
-#[cfg(unix)]
 #[test]
 fn the_program_ends_with_sim_and_an_interrupted_test_has_a_verdict() {
-    for (signal, verdict) in [("KILL", ""), ("TERM", "INCONCLUSIVE: the test was interrupted")] {
+    if !has_shell(&["mkfifo", "sleep"]) {
+        return;
+    }
+    for (name, verdict) in [("KILL", ""), ("TERM", "INCONCLUSIVE: the test was interrupted")] {
         let folder = Folder::new();
         let pipe = folder.path().join("pipe");
         assert!(Command::new("mkfifo").arg(&pipe).status().unwrap().success());
         // The pipe has a writer for as long as a process of the program lives.
-        let mut command = folder.command(&["test", "--", "sh", "-c", "sleep 1; exec > pipe; sleep 30; echo alive"]);
+        let mut command = folder.command(&["test", "--", SHELL, "-c", "sleep 1; exec > pipe; sleep 30; echo alive"]);
         let trial = command.stdout(Stdio::piped()).stderr(Stdio::null()).spawn().unwrap();
         let mut output = std::fs::File::open(&pipe).unwrap();
-        Command::new("sh")
-            .args(["-c", &format!("kill -s {signal} {}", trial.id())])
-            .status()
-            .unwrap();
+        signal(name, &trial);
         let answer = String::from_utf8(trial.wait_with_output().unwrap().stdout).unwrap();
         let mut rest = String::new();
         output.read_to_string(&mut rest).unwrap();
-        assert!(
-            rest.is_empty() && answer.starts_with(verdict),
-            "{signal}: {rest}{answer}"
-        );
+        assert!(rest.is_empty() && answer.starts_with(verdict), "{name}: {rest}{answer}");
     }
 }
 
@@ -215,9 +214,11 @@ fn a_program_without_traffic_is_inconclusive() {
     );
 }
 
-#[cfg(unix)]
 #[test]
 fn sigterm_ends_a_server_with_its_verdict_and_a_whole_session() {
+    if !has_shell(&[]) {
+        return;
+    }
     let folder = Folder::new();
     let flags = [
         "serve",
@@ -246,10 +247,7 @@ fn sigterm_ends_a_server_with_its_verdict_and_a_whole_session() {
     ));
     assert!(write(&mut connect(bootstrap.split('=').nth(1).unwrap()), "precious"));
     ctl("docker kill kafka1; docker start kafka2; .wait until t-0 has leader 2");
-    Command::new("sh")
-        .args(["-c", &format!("kill {}", server.id())])
-        .status()
-        .unwrap();
+    signal("TERM", &server);
     let rest: Vec<String> = lines.collect();
     assert_eq!(server.wait().unwrap().code(), Some(1));
     assert!(rest.contains(&"LOST 1 record of client `c`".to_owned()), "{rest:?}");

@@ -3,6 +3,7 @@
 use serde_json::{Value, json};
 
 use crate::folder::{Folder, root};
+use crate::needs::has;
 
 /// Returns a folder with a scenario of `cli/tests/verdicts` as `case.ron`.
 fn folder_with(case: &str) -> Folder {
@@ -191,8 +192,10 @@ fn a_search_at_its_memory_limit_names_the_largest_budget_that_it_has_decided() {
 
 /// Linux reports the largest resident memory of a process until the process has ended.
 #[test]
-#[cfg(target_os = "linux")]
 fn the_memory_limit_holds_for_the_whole_process_with_each_engine() {
+    if !has("/proc", std::path::Path::new("/proc/self/status").exists()) {
+        return;
+    }
     const LIMIT_KIB: u64 = 128 << 10;
     for engine in [
         &[][..],
@@ -209,7 +212,7 @@ fn the_memory_limit_holds_for_the_whole_process_with_each_engine() {
             let status = std::fs::read_to_string(&path).unwrap_or_default();
             let line = status.lines().find_map(|line| line.strip_prefix("VmHWM:"));
             peak = peak.max(line.map_or(0, |line| line.trim().trim_end_matches(" kB").parse().unwrap()));
-            std::thread::yield_now();
+            std::thread::park_timeout(std::time::Duration::from_millis(1));
         }
         assert_eq!(child.wait().unwrap().code(), Some(3), "{engine:?}");
         assert!((LIMIT_KIB / 4..=LIMIT_KIB).contains(&peak), "{engine:?}: {peak} KiB");

@@ -101,3 +101,7 @@ impl fmt::Display for Error {
 }
 
 impl std::error::Error for Error {}
+
+#[cfg(test)]
+#[path = "../../scenarios/tests/needs.rs"]
+mod needs;

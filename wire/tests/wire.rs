@@ -18,6 +18,8 @@ mod records;
 mod responses;
 #[path = "wire/sessions.rs"]
 mod sessions;
+#[path = "../../scenarios/tests/slowdown.rs"]
+mod slowdown;
 #[path = "wire/transactions.rs"]
 mod transactions;
 #[path = "wire/verdicts.rs"]

@@ -16,6 +16,7 @@ use sim_tools::tools::pasted::{self, ElrColumns};
 use wire::{Cluster, Options};
 
 use crate::proxy::{Exchange, Listener, Proxy, one_broker};
+use crate::slowdown::with_slowdown;
 
 fn text(snapshot: &Snapshot, name: &str) -> Option<String> {
     snapshot
@@ -51,62 +52,64 @@ fn withdraw(exchange: &mut Exchange, key: ApiKey) {
 
 #[test]
 fn the_table_is_that_of_kafka_topics_with_eligible_replicas_and_reassignments() {
-    let mut scenario = Scenario::new("live", Control::kraft([101]), [1, 2, 3, 4]);
-    scenario.racks = [(1, "east"), (2, "east"), (3, "west wing")]
-        .map(|(id, rack)| (NodeId(id), rack.to_owned()))
-        .into();
-    let cluster = Cluster::start_with(Options {
-        scenario,
-        speed: 50,
-        ..Options::default()
-    })
-    .unwrap();
-    cluster
-        .run("kafka-topics --create --topic orders --replica-assignment 1:4 --config min.insync.replicas=2")
+    with_slowdown(|slowdown| {
+        let mut scenario = Scenario::new("live", Control::kraft([101]), [1, 2, 3, 4]);
+        scenario.racks = [(1, "east"), (2, "east"), (3, "west wing")]
+            .map(|(id, rack)| (NodeId(id), rack.to_owned()))
+            .into();
+        let cluster = Cluster::start_with(Options {
+            scenario,
+            speed: 50 / slowdown,
+            ..Options::default()
+        })
         .unwrap();
-    cluster
-        .run("kafka-topics --create --topic moves --replica-assignment 2:3 --config retention.ms=5000")
-        .unwrap();
-    let plan = r#"{"version":1,"partitions":[{"topic":"moves","partition":0,"replicas":[2,4]}]}"#;
-    let reassign = "kafka-reassign-partitions --execute --reassignment-json-file plan.json";
-    // The tool refuses a broker that is fenced, so the reassignment begins before the end of the session.
-    cluster
-        .run(&format!(
-            "echo '{plan}' > plan.json\nsleep 1\ndocker kill kafka4\n{reassign}"
-        ))
-        .unwrap();
-    cluster.wait_until("orders-0 has 1 in sync").unwrap();
-    cluster.run("sleep 1").unwrap();
+        cluster
+            .run("kafka-topics --create --topic orders --replica-assignment 1:4 --config min.insync.replicas=2")
+            .unwrap();
+        cluster
+            .run("kafka-topics --create --topic moves --replica-assignment 2:3 --config retention.ms=5000")
+            .unwrap();
+        let plan = r#"{"version":1,"partitions":[{"topic":"moves","partition":0,"replicas":[2,4]}]}"#;
+        let reassign = "kafka-reassign-partitions --execute --reassignment-json-file plan.json";
+        // The tool refuses a broker that is fenced, so the reassignment begins before the end of the session.
+        cluster
+            .run(&format!(
+                "echo '{plan}' > plan.json\nsleep 1\ndocker kill kafka4\n{reassign}"
+            ))
+            .unwrap();
+        cluster.wait_until("orders-0 has 1 in sync").unwrap();
+        cluster.run("sleep 1").unwrap();
 
-    let snapshot = sim_live::read(cluster.bootstrap(), &ClientConfig::default()).unwrap();
-    assert_eq!(gaps(&snapshot), [""; 0]);
-    let table = text(&snapshot, "topics.txt").unwrap();
-    let printed = cluster.run("kafka-topics --describe").unwrap();
-    let rows = |text: &str| {
-        Vec::from_iter(
-            text.lines()
-                .filter(|line| line.contains("Isr:"))
-                .map(|line| line.trim().to_owned()),
-        )
-    };
-    assert_eq!(rows(&table), rows(&printed));
-    for cell in [
-        "Elr: 4",
-        "Adding Replicas: 4\tRemoving Replicas: 3",
-        "retention.ms=5000",
-        "election.enable=false",
-    ] {
-        assert!(table.contains(cell), "{cell}\n{table}");
-    }
-    let brokers = endpoints::parse(&text(&snapshot, "endpoints.txt").unwrap()).unwrap();
-    let racks: Vec<_> = brokers.iter().map(|broker| broker.rack.as_deref().unwrap()).collect();
-    assert_eq!(racks, ["east", "east", "west wing"]);
-    assert_eq!(snapshot.running(), [1, 2, 3].map(NodeId).into());
-    let imported = snapshot.import(&[], None).unwrap().scenario;
-    assert_eq!(
-        (imported.control, imported.racks[&NodeId(3)].as_str()),
-        (Control::kraft([101]), "west wing")
-    );
+        let snapshot = sim_live::read(cluster.bootstrap(), &ClientConfig::default()).unwrap();
+        assert_eq!(gaps(&snapshot), [""; 0]);
+        let table = text(&snapshot, "topics.txt").unwrap();
+        let printed = cluster.run("kafka-topics --describe").unwrap();
+        let rows = |text: &str| {
+            Vec::from_iter(
+                text.lines()
+                    .filter(|line| line.contains("Isr:"))
+                    .map(|line| line.trim().to_owned()),
+            )
+        };
+        assert_eq!(rows(&table), rows(&printed));
+        for cell in [
+            "Elr: 4",
+            "Adding Replicas: 4\tRemoving Replicas: 3",
+            "retention.ms=5000",
+            "election.enable=false",
+        ] {
+            assert!(table.contains(cell), "{cell}\n{table}");
+        }
+        let brokers = endpoints::parse(&text(&snapshot, "endpoints.txt").unwrap()).unwrap();
+        let racks: Vec<_> = brokers.iter().map(|broker| broker.rack.as_deref().unwrap()).collect();
+        assert_eq!(racks, ["east", "east", "west wing"]);
+        assert_eq!(snapshot.running(), [1, 2, 3].map(NodeId).into());
+        let imported = snapshot.import(&[], None).unwrap().scenario;
+        assert_eq!(
+            (imported.control, imported.racks[&NodeId(3)].as_str()),
+            (Control::kraft([101]), "west wing")
+        );
+    });
 }
 
 #[test]
@@ -260,18 +263,20 @@ fn each_refusal_is_a_gap_and_no_empty_text() {
 
 #[test]
 fn a_silent_quorum_is_a_gap_and_the_topics_are_still_read() {
-    let (snapshot, _) = read_changed("request.timeout.ms=3000", |exchange| {
-        exchange.response.take_if(|_| exchange.key == ApiKey::DescribeQuorum);
+    with_slowdown(|slowdown| {
+        let (snapshot, _) = read_changed(&format!("request.timeout.ms={}", 3_000 * slowdown), |exchange| {
+            exchange.response.take_if(|_| exchange.key == ApiKey::DescribeQuorum);
+        });
+        let parts: Vec<Part> = snapshot.gaps.iter().map(|gap| gap.part).collect();
+        assert_eq!(parts, [Part::Quorum, Part::Reassignments]);
+        assert!(snapshot.gaps[0].reason.starts_with("no response in time"));
+        assert_eq!(snapshot.topics().unwrap().len(), 2);
+        assert!(
+            text(&snapshot, "quorum-status.txt")
+                .unwrap()
+                .starts_with("TimeoutException")
+        );
     });
-    let parts: Vec<Part> = snapshot.gaps.iter().map(|gap| gap.part).collect();
-    assert_eq!(parts, [Part::Quorum, Part::Reassignments]);
-    assert!(snapshot.gaps[0].reason.starts_with("no response in time"));
-    assert_eq!(snapshot.topics().unwrap().len(), 2);
-    assert!(
-        text(&snapshot, "quorum-status.txt")
-            .unwrap()
-            .starts_with("TimeoutException")
-    );
 }
 
 #[test]

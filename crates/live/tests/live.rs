@@ -3,4 +3,6 @@
 mod clusters;
 mod proxy;
 mod security;
+#[path = "../../../scenarios/tests/slowdown.rs"]
+mod slowdown;
 mod visibility;

@@ -11,3 +11,8 @@ pub mod encoding;
 pub mod input;
 pub mod terminal;
 pub mod whole_file;
+
+#[cfg(not(unix))]
+#[cfg(test)]
+#[path = "../../../scenarios/tests/needs.rs"]
+pub mod needs;

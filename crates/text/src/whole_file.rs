@@ -58,6 +58,12 @@ mod tests {
         assert!(write(folder.path(), "").is_err());
     }
 
+    #[cfg(not(unix))]
+    #[test]
+    fn links_devices_and_permissions_stay() {
+        let _ = crate::needs::has("the links and devices of Unix", false);
+    }
+
     #[cfg(unix)]
     #[test]
     fn links_devices_and_permissions_stay() {

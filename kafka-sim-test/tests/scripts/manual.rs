@@ -80,6 +80,10 @@ mod with_a_client {
             live.check(&script, |outcome| outcome.lost.is_empty())?;
         }
     }
+}
+
+mod with_a_cluster {
+    use crate::producer::PatientProducer as Producer;
 
     #[test]
     fn an_order_survives_a_failover() -> Result<(), wire::Error> {

@@ -11,14 +11,18 @@ use kafka_protocol::protocol::{Decodable, Encodable, HeaderVersion, Request, Str
 use kafka_protocol::records::{Compression, Record, RecordBatchEncoder, RecordEncodeOptions, TimestampType};
 
 const VERSION: i16 = 9;
-const TIMEOUT: Duration = Duration::from_millis(200);
 
-pub struct Producer {
+/// For scripts, in which a broker may never respond and a write may fail.
+pub type Producer = WithTimeout<200>;
+/// For a write that must succeed, also on a busy machine.
+pub type PatientProducer = WithTimeout<60_000>;
+
+pub struct WithTimeout<const MS: u16> {
     bootstrap: String,
     acks: i16,
 }
 
-impl Producer {
+impl<const MS: u16> WithTimeout<MS> {
     pub fn connect(bootstrap: &str, acks: &str) -> Self {
         let acks = if acks == "acks=all" { -1 } else { 1 };
         Self {
@@ -35,10 +39,11 @@ impl Producer {
             .with_partition_data(vec![data]);
         let request = ProduceRequest::default()
             .with_acks(self.acks)
-            .with_timeout_ms(200)
+            .with_timeout_ms(MS.into())
             .with_topic_data(vec![topic]);
+        let timeout = Duration::from_millis(MS.into());
         let attempt = |broker| {
-            let response = ask(&leader(broker)?, &request)?;
+            let response = ask(&leader(broker, timeout)?, &request, timeout)?;
             let partition = &response.responses[0].partition_responses[0];
             (partition.error_code == 0).then_some(partition.base_offset)
         };
@@ -50,14 +55,14 @@ impl Producer {
 }
 
 /// Returns the address of the leader of the only partition, according to a broker.
-fn leader(broker: &str) -> Option<String> {
-    let metadata = ask(broker, &MetadataRequest::default().with_topics(None))?;
+fn leader(broker: &str, timeout: Duration) -> Option<String> {
+    let metadata = ask(broker, &MetadataRequest::default().with_topics(None), timeout)?;
     let id = metadata.topics.first()?.partitions.first()?.leader_id;
     let leader = metadata.brokers.iter().find(|broker| broker.node_id == id)?;
     Some(format!("{}:{}", leader.host, leader.port))
 }
 
-fn ask<Q: Request>(address: &str, request: &Q) -> Option<Q::Response> {
+fn ask<Q: Request>(address: &str, request: &Q, timeout: Duration) -> Option<Q::Response> {
     let header = RequestHeader::default()
         .with_request_api_key(Q::KEY)
         .with_request_api_version(VERSION);
@@ -66,7 +71,7 @@ fn ask<Q: Request>(address: &str, request: &Q) -> Option<Q::Response> {
     request.encode(&mut frame, VERSION).unwrap();
 
     let mut stream = TcpStream::connect(address).ok()?;
-    stream.set_read_timeout(Some(TIMEOUT)).unwrap();
+    stream.set_read_timeout(Some(timeout)).unwrap();
     stream
         .write_all(&[&(frame.len() as u32).to_be_bytes(), frame.as_slice()].concat())
         .ok()?;

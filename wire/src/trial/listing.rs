@@ -222,9 +222,11 @@ mod tests {
         );
     }
 
-    #[cfg(unix)]
     #[test]
     fn a_command_gives_the_lines_that_are_new_or_its_error() {
+        if !crate::needs::has_shell(&["sh", "cat"]) {
+            return;
+        }
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("table");
         std::fs::write(&path, "a\n").unwrap();

@@ -27,6 +27,22 @@ pub fn quick() -> Options {
     }
 }
 
+/// Like [`quick`], for a test that must act before a timeout of the cluster.
+pub fn slowed(slowdown: u32) -> Options {
+    Options {
+        speed: quick().speed / slowdown,
+        ..quick()
+    }
+}
+
+/// Returns true if a read has timed out. Unix and Windows report that differently.
+pub fn is_timeout(why: &std::io::Error) -> bool {
+    matches!(
+        why.kind(),
+        std::io::ErrorKind::WouldBlock | std::io::ErrorKind::TimedOut
+    )
+}
+
 /// Starts a cluster with one partition `orders-0` on three brokers, two of which must be in sync.
 pub fn with_orders(options: Options) -> Cluster {
     let cluster = Cluster::start_with(options).unwrap();
@@ -161,7 +177,7 @@ impl Client {
     pub fn read(&mut self) -> Option<Bytes> {
         let mut length = [0; 4];
         if let Err(why) = self.0.read_exact(&mut length) {
-            assert_ne!(why.kind(), std::io::ErrorKind::WouldBlock, "no response arrives");
+            assert!(!is_timeout(&why), "no response arrives");
             return None;
         }
         let mut bytes = vec![0; u32::from_be_bytes(length) as usize];

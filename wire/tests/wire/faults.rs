@@ -6,134 +6,153 @@ use kafka_protocol::ResponseError::{NotEnoughReplicas, RequestTimedOut};
 use kafka_protocol::messages::{MetadataRequest, ProduceRequest};
 use wire::{Cluster, Listener, Options};
 
-use crate::client::{Client, address, batch, fetch, has_logged, produce, quick, values, with_orders};
+use crate::client::{Client, address, batch, fetch, has_logged, produce, quick, slowed, values, with_orders};
+use crate::slowdown::with_slowdown;
 
 #[test]
 fn a_killed_broker_refuses_connections_until_it_has_started_again() {
-    let cluster = with_orders(quick());
-    let mut client = Client::to(&cluster, 1);
-    assert_eq!(client.put(&["a"]), Ok(0));
-    assert_eq!(cluster.run("docker kill kafka1").unwrap(), "kafka1\n");
-    assert_eq!(client.read(), None);
-    assert!(TcpStream::connect(address(&cluster, 1)).is_err());
-    cluster.wait_until("orders-0 has another leader").unwrap();
-    assert_eq!(Client::to(&cluster, 2).put(&["b"]), Ok(1));
-    cluster
-        .run("docker start kafka1\n.wait until orders-0 is in sync")
-        .unwrap();
-    cluster
-        .run("kafka-leader-election --election-type preferred --topic orders --partition 0")
-        .unwrap();
-    cluster.wait_until("orders-0 has leader 1").unwrap();
-    let mut client = Client::to(&cluster, 1);
-    assert_eq!(client.put(&["c"]), Ok(2));
-    assert_eq!(client.all(), ["0 a", "1 b", "2 c"]);
+    with_slowdown(|slowdown| {
+        let cluster = with_orders(slowed(slowdown));
+        let mut client = Client::to(&cluster, 1);
+        assert_eq!(client.put(&["a"]), Ok(0));
+        assert_eq!(cluster.run("docker kill kafka1").unwrap(), "kafka1\n");
+        assert_eq!(client.read(), None);
+        assert!(TcpStream::connect(address(&cluster, 1)).is_err());
+        cluster.wait_until("orders-0 has another leader").unwrap();
+        assert_eq!(Client::to(&cluster, 2).put(&["b"]), Ok(1));
+        cluster
+            .run("docker start kafka1\n.wait until orders-0 is in sync")
+            .unwrap();
+        cluster
+            .run("kafka-leader-election --election-type preferred --topic orders --partition 0")
+            .unwrap();
+        cluster.wait_until("orders-0 has leader 1").unwrap();
+        let mut client = Client::to(&cluster, 1);
+        assert_eq!(client.put(&["c"]), Ok(2));
+        assert_eq!(client.all(), ["0 a", "1 b", "2 c"]);
+    });
 }
 
 #[test]
 fn a_leader_without_its_followers_times_out_and_then_refuses() {
-    let cluster = with_orders(Options { speed: 30, ..quick() });
-    let mut client = Client::to(&cluster, 1);
-    cluster.run(".cut kafka1 kafka2\n.cut kafka1 kafka3").unwrap();
-    assert_eq!(
-        client.produce(&produce(batch(&["a"], None)).with_timeout_ms(1)),
-        Err(RequestTimedOut.code())
-    );
-    cluster.wait_until("orders-0 has 1 in sync").unwrap();
-    assert_eq!(client.put(&["b"]), Err(NotEnoughReplicas.code()));
-    cluster.run(".heal\n.settle").unwrap();
-    assert_eq!(client.put(&["c"]), Ok(1));
-    assert_eq!(
-        client.all(),
-        ["0 a", "1 c"],
-        "a timeout does not mean that the record is missing"
-    );
+    with_slowdown(|slowdown| {
+        let cluster = with_orders(Options {
+            speed: 30 / slowdown,
+            ..quick()
+        });
+        let mut client = Client::to(&cluster, 1);
+        cluster.run(".cut kafka1 kafka2\n.cut kafka1 kafka3").unwrap();
+        assert_eq!(
+            client.produce(&produce(batch(&["a"], None)).with_timeout_ms(1)),
+            Err(RequestTimedOut.code())
+        );
+        cluster.wait_until("orders-0 has 1 in sync").unwrap();
+        assert_eq!(client.put(&["b"]), Err(NotEnoughReplicas.code()));
+        cluster.run(".heal\n.settle").unwrap();
+        assert_eq!(client.put(&["c"]), Ok(1));
+        assert_eq!(
+            client.all(),
+            ["0 a", "1 c"],
+            "a timeout does not mean that the record is missing"
+        );
+    });
 }
 
 #[test]
 fn a_power_loss_of_all_hosts_loses_acknowledged_records() {
-    // The seed decides how much each disk keeps.
-    let cluster = with_orders(Options { seed: 1, ..quick() });
-    let mut client = Client::to(&cluster, 1);
-    let written: Vec<String> = (0..20).map(|number| format!("order-{number}")).collect();
-    written.iter().for_each(|value| assert!(client.put(&[value]).is_ok()));
-    assert_eq!(cluster.run(".lost").unwrap(), "");
-    cluster
-        .run(".power all\ndocker start kafka1 kafka2 kafka3\n.advance 30s\n.settle")
-        .unwrap();
-    let leader = cluster.status().unwrap().partitions[0].leader.unwrap();
-    let left = values(&Client::to(&cluster, leader as i32).fetch(&fetch(0, 1 << 20))).len();
-    let lost = cluster.lost().unwrap().into_iter().flat_map(|loss| loss.records);
-    let mut lost: Vec<(u32, String)> = lost.map(|record| (record.offset, record.value)).collect();
-    lost.sort();
-    assert!(left < 20);
-    assert!(lost.iter().map(|(_, value)| value).eq(&written[left..]), "{lost:?}");
-    assert!(cluster.run(".lost").unwrap().contains("power loss"));
+    with_slowdown(|slowdown| {
+        // The seed decides how much each disk keeps.
+        let cluster = with_orders(Options {
+            seed: 1,
+            ..slowed(slowdown)
+        });
+        let mut client = Client::to(&cluster, 1);
+        let written: Vec<String> = (0..20).map(|number| format!("order-{number}")).collect();
+        written.iter().for_each(|value| assert!(client.put(&[value]).is_ok()));
+        assert_eq!(cluster.run(".lost").unwrap(), "");
+        cluster
+            .run(".power all\ndocker start kafka1 kafka2 kafka3\n.advance 30s\n.settle")
+            .unwrap();
+        let leader = cluster.status().unwrap().partitions[0].leader.unwrap();
+        let left = values(&Client::to(&cluster, leader as i32).fetch(&fetch(0, 1 << 20))).len();
+        let lost = cluster.lost().unwrap().into_iter().flat_map(|loss| loss.records);
+        let mut lost: Vec<(u32, String)> = lost.map(|record| (record.offset, record.value)).collect();
+        lost.sort();
+        assert!(left < 20);
+        assert!(lost.iter().map(|(_, value)| value).eq(&written[left..]), "{lost:?}");
+        assert!(cluster.run(".lost").unwrap().contains("power loss"));
+    });
 }
 
 #[test]
 fn a_paused_broker_and_a_cut_link_hold_a_request_until_they_end() {
-    let cluster = with_orders(quick());
-    for (fault, repair) in [
-        (".cut client kafka3", ".heal client kafka3"),
-        ("docker pause kafka3", "docker unpause kafka3"),
-    ] {
-        cluster.run(fault).unwrap();
-        let mut client = Client::to(&cluster, 3);
-        client.send(12, &MetadataRequest::default());
-        cluster.run(".advance 3s").unwrap();
-        client.0.set_nonblocking(true).unwrap();
-        assert!(client.0.peek(&mut [0]).is_err(), "{fault}");
-        client.0.set_nonblocking(false).unwrap();
-        cluster.run(repair).unwrap();
-        assert_eq!(client.receive::<MetadataRequest>(12).brokers.len(), 3);
-    }
+    with_slowdown(|slowdown| {
+        let cluster = with_orders(slowed(slowdown));
+        for (fault, repair) in [
+            (".cut client kafka3", ".heal client kafka3"),
+            ("docker pause kafka3", "docker unpause kafka3"),
+        ] {
+            cluster.run(fault).unwrap();
+            let mut client = Client::to(&cluster, 3);
+            client.send(12, &MetadataRequest::default());
+            cluster.run(".advance 3s").unwrap();
+            client.0.set_nonblocking(true).unwrap();
+            assert!(client.0.peek(&mut [0]).is_err(), "{fault}");
+            client.0.set_nonblocking(false).unwrap();
+            cluster.run(repair).unwrap();
+            assert_eq!(client.receive::<MetadataRequest>(12).brokers.len(), 3);
+        }
+    });
 }
 
 #[test]
 fn a_stalled_disk_holds_records_but_not_metadata_and_a_full_one_ends_its_broker() {
-    let cluster = with_orders(quick());
-    cluster.run(".disk stall kafka1").unwrap();
-    let mut client = Client::to(&cluster, 1);
-    client.send(12, &produce(batch(&["a"], None)).with_acks(1));
-    assert_eq!(
-        Client::to(&cluster, 1)
-            .ask(12, &MetadataRequest::default())
-            .brokers
-            .len(),
-        3
-    );
-    cluster.run("sleep 1").unwrap();
-    client.0.set_nonblocking(true).unwrap();
-    assert!(client.0.peek(&mut [0]).is_err());
-    client.0.set_nonblocking(false).unwrap();
-    cluster.run(".disk resume kafka1").unwrap();
-    assert_eq!(
-        client.receive::<ProduceRequest>(12).responses[0].partition_responses[0].error_code,
-        0
-    );
-    cluster
-        .run(".disk full kafka1\n.wait until orders-0 has another leader")
-        .unwrap();
-    assert_eq!(client.read(), None);
+    with_slowdown(|slowdown| {
+        let cluster = with_orders(slowed(slowdown));
+        cluster.run(".disk stall kafka1").unwrap();
+        let mut client = Client::to(&cluster, 1);
+        client.send(12, &produce(batch(&["a"], None)).with_acks(1));
+        assert_eq!(
+            Client::to(&cluster, 1)
+                .ask(12, &MetadataRequest::default())
+                .brokers
+                .len(),
+            3
+        );
+        cluster.run("sleep 1").unwrap();
+        client.0.set_nonblocking(true).unwrap();
+        assert!(client.0.peek(&mut [0]).is_err());
+        client.0.set_nonblocking(false).unwrap();
+        cluster.run(".disk resume kafka1").unwrap();
+        assert_eq!(
+            client.receive::<ProduceRequest>(12).responses[0].partition_responses[0].error_code,
+            0
+        );
+        cluster
+            .run(".disk full kafka1\n.wait until orders-0 has another leader")
+            .unwrap();
+        assert_eq!(client.read(), None);
+    });
 }
 
 #[test]
 fn a_late_request_stores_a_record_again_unless_its_producer_is_idempotent() {
-    for (producer, copies) in [(None, 2), (Some((7, 0, 0)), 1)] {
-        let cluster = with_orders(quick());
-        cluster.run(".late client kafka1 5s").unwrap();
-        let (mut client, request) = (Client::to(&cluster, 1), produce(batch(&["a"], producer)));
-        client.send::<ProduceRequest>(12, &request);
-        assert_eq!(client.read(), None);
-        let mut client = Client::to(&cluster, 1);
-        assert!(client.produce(&request).is_ok());
-        while cluster.status().unwrap().connections > 1 {
+    with_slowdown(|slowdown| {
+        for (producer, copies) in [(None, 2), (Some((7, 0, 0)), 1)] {
+            let cluster = with_orders(slowed(slowdown));
+            cluster.run(".late client kafka1 5s").unwrap();
+            let (mut client, request) = (Client::to(&cluster, 1), produce(batch(&["a"], producer)));
+            client.send::<ProduceRequest>(12, &request);
+            assert_eq!(client.read(), None);
+            let mut client = Client::to(&cluster, 1);
+            assert!(client.produce(&request).is_ok());
+            while cluster.status().unwrap().connections > 1 {
+                cluster.run(".advance 1s").unwrap();
+            }
             cluster.run(".advance 1s").unwrap();
+            assert_eq!(client.all().len(), copies);
         }
-        cluster.run(".advance 1s").unwrap();
-        assert_eq!(client.all().len(), copies);
-    }
+    });
 }
 
 #[test]
@@ -151,27 +170,35 @@ fn a_new_cluster_is_empty_and_has_the_same_ports() {
 
 #[test]
 fn lines_have_the_syntax_of_a_shell_and_a_restart_waits_for_the_end_of_its_broker() {
-    let cluster = with_orders(quick());
-    cluster.run("victim=kafka1").unwrap();
-    let lines = "docker restart $victim; .settle; kafka-topics --describe | grep -c 'Leader: 2'";
-    assert_eq!(cluster.run(lines).unwrap(), "kafka1\n1\n");
+    with_slowdown(|slowdown| {
+        let cluster = with_orders(slowed(slowdown));
+        cluster.run("victim=kafka1").unwrap();
+        let lines = "docker restart $victim; .settle; kafka-topics --describe | grep -c 'Leader: 2'";
+        assert_eq!(cluster.run(lines).unwrap(), "kafka1\n1\n");
+    });
 }
 
 #[test]
 fn a_plan_runs_its_commands_at_their_times() {
-    let plan = "40s docker start kafka2\n10s docker kill kafka2\n10s docker kill kafka9"
-        .parse()
+    with_slowdown(|slowdown| {
+        let plan = "40s docker start kafka2\n10s docker kill kafka2\n10s docker kill kafka9"
+            .parse()
+            .unwrap();
+        let cluster = Cluster::start_with(Options {
+            plan,
+            ..slowed(slowdown)
+        })
         .unwrap();
-    let cluster = Cluster::start_with(Options { plan, ..quick() }).unwrap();
-    cluster.wait_until("kafka2 is down").unwrap();
-    assert!(cluster.status().unwrap().time_ms >= 10_000);
-    cluster.wait_until("kafka2 is up").unwrap();
-    assert!(cluster.status().unwrap().time_ms >= 40_000);
-    assert!(has_logged(&cluster, "`docker kill kafka9` has failed"));
-    assert_eq!(
-        "soon .new".parse::<wire::Plan>().unwrap_err().0,
-        "line 1: `soon` is no time such as 10s or 200ms"
-    );
+        cluster.wait_until("kafka2 is down").unwrap();
+        assert!(cluster.status().unwrap().time_ms >= 10_000);
+        cluster.wait_until("kafka2 is up").unwrap();
+        assert!(cluster.status().unwrap().time_ms >= 40_000);
+        assert!(has_logged(&cluster, "`docker kill kafka9` has failed"));
+        assert_eq!(
+            "soon .new".parse::<wire::Plan>().unwrap_err().0,
+            "line 1: `soon` is no time such as 10s or 200ms"
+        );
+    });
 }
 
 #[test]

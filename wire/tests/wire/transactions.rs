@@ -15,8 +15,9 @@ use kafka_protocol::messages::{
 use kafka_protocol::records::RecordBatchDecoder;
 use wire::{Cluster, Options};
 
-use crate::client::{Client, ORDERS, batch, fetch, has_logged, produce, quick, text, with_orders};
+use crate::client::{Client, ORDERS, batch, fetch, has_logged, produce, quick, slowed, text, with_orders};
 use crate::groups::{GROUP, coordinator};
+use crate::slowdown::with_slowdown;
 
 pub const ID: &str = "payments";
 
@@ -171,51 +172,58 @@ fn a_second_producer_aborts_the_transaction_of_the_first_one_and_fences_it() {
 
 #[test]
 fn a_new_coordinator_writes_the_markers_of_a_prepared_commit_with_its_offsets() {
-    let cluster = with_coordinator(quick());
-    cluster
-        .run("kafka-topics --create --topic __consumer_offsets --replica-assignment 1:3:2")
-        .unwrap();
-    assert_eq!(coordinator(&cluster, 1), 1);
-    let offset = || {
-        let topic = offset_fetch_request::OffsetFetchRequestTopic::default().with_name(text(ORDERS));
-        let topics = Some(vec![topic.with_partition_indexes(vec![0])]);
-        let request = OffsetFetchRequest::default()
-            .with_group_id(text(GROUP))
-            .with_topics(topics);
-        let mut response = Client::to(&cluster, 1).ask(7, &request.with_require_stable(true));
-        let row = response.topics.remove(0).partitions.remove(0);
-        (row.error_code, row.committed_offset)
-    };
-    let producer = start(&cluster, 60_000);
-    assert_eq!(put(&cluster, 12, producer, ("a", 0)), Ok(0));
-    let committed = Client::to(&cluster, 1).ask(5, &commit_offset(producer, 7));
-    assert_eq!(committed.topics[0].partitions[0].error_code, 0);
-    cluster.run(".cut kafka1 kafka2").unwrap();
-    let ended = Client::to(&cluster, 2).ask(5, &end(producer, true));
-    assert!(ended.error_code != 0 || ended.producer_epoch == producer.1 + 1);
-    await_state(&cluster, 2, "PrepareCommit");
-    assert_eq!(
-        (stable(&cluster, 1).0.as_str(), offset()),
-        ("", (UnstableOffsetCommit.code(), -1))
-    );
-    cluster.run("docker kill kafka2").unwrap();
-    await_state(&cluster, 3, "CompleteCommit");
-    assert_eq!((stable(&cluster, 1).0.as_str(), offset()), ("a COMMIT", (0, 7)));
+    with_slowdown(|slowdown| {
+        let cluster = with_coordinator(slowed(slowdown));
+        cluster
+            .run("kafka-topics --create --topic __consumer_offsets --replica-assignment 1:3:2")
+            .unwrap();
+        assert_eq!(coordinator(&cluster, 1), 1);
+        let offset = || {
+            let topic = offset_fetch_request::OffsetFetchRequestTopic::default().with_name(text(ORDERS));
+            let topics = Some(vec![topic.with_partition_indexes(vec![0])]);
+            let request = OffsetFetchRequest::default()
+                .with_group_id(text(GROUP))
+                .with_topics(topics);
+            let mut response = Client::to(&cluster, 1).ask(7, &request.with_require_stable(true));
+            let row = response.topics.remove(0).partitions.remove(0);
+            (row.error_code, row.committed_offset)
+        };
+        let producer = start(&cluster, 60_000);
+        assert_eq!(put(&cluster, 12, producer, ("a", 0)), Ok(0));
+        let committed = Client::to(&cluster, 1).ask(5, &commit_offset(producer, 7));
+        assert_eq!(committed.topics[0].partitions[0].error_code, 0);
+        cluster.run(".cut kafka1 kafka2").unwrap();
+        let ended = Client::to(&cluster, 2).ask(5, &end(producer, true));
+        assert!(ended.error_code != 0 || ended.producer_epoch == producer.1 + 1);
+        await_state(&cluster, 2, "PrepareCommit");
+        assert_eq!(
+            (stable(&cluster, 1).0.as_str(), offset()),
+            ("", (UnstableOffsetCommit.code(), -1))
+        );
+        cluster.run("docker kill kafka2").unwrap();
+        await_state(&cluster, 3, "CompleteCommit");
+        assert_eq!((stable(&cluster, 1).0.as_str(), offset()), ("a COMMIT", (0, 7)));
+    });
 }
 
 #[test]
 fn the_coordinator_aborts_a_transaction_after_its_timeout() {
-    let mut options = quick();
-    let setting = "transaction.abort.timed.out.transaction.cleanup.interval.ms".to_owned();
-    options
-        .scenario
-        .settings
-        .insert(setting, sim_formats::scenario::config_value::ConfigValue::Int(100));
-    let cluster = with_coordinator(options);
-    assert_eq!(put(&cluster, 12, start(&cluster, 200), ("a", 0)), Ok(0));
-    await_state(&cluster, 2, "CompleteAbort");
-    assert_eq!(stable(&cluster, 1), ("a ABORT".to_owned(), vec![0]));
-    assert!(has_logged(&cluster, "its transaction has timed out"));
+    with_slowdown(|slowdown| {
+        let mut options = quick();
+        let setting = "transaction.abort.timed.out.transaction.cleanup.interval.ms".to_owned();
+        options
+            .scenario
+            .settings
+            .insert(setting, sim_formats::scenario::config_value::ConfigValue::Int(100));
+        let cluster = with_coordinator(options);
+        assert_eq!(
+            put(&cluster, 12, start(&cluster, 200 * slowdown.cast_signed()), ("a", 0)),
+            Ok(0)
+        );
+        await_state(&cluster, 2, "CompleteAbort");
+        assert_eq!(stable(&cluster, 1), ("a ABORT".to_owned(), vec![0]));
+        assert!(has_logged(&cluster, "its transaction has timed out"));
+    });
 }
 
 #[test]

@@ -7,37 +7,44 @@ use wire::judge::evidence::Claims;
 use wire::judge::verdict::Kind;
 use wire::{Aim, Cluster, Options, Release, Session};
 
-use super::client::{Client, batch, fetch, produce, quick, text, with_orders};
+use super::client::{Client, batch, fetch, is_timeout, produce, quick, slowed, text, with_orders};
+use crate::slowdown::with_slowdown;
 
 /// Sends a fetch, and returns true if neither a response nor the end of the connection comes soon.
 fn is_silent(client: &mut Client) -> bool {
     client.send(12, &fetch(0, 1));
     client.0.set_read_timeout(Some(Duration::from_millis(200))).unwrap();
     let result = client.0.read(&mut [0; 1_000]);
-    result.is_err_and(|why| why.kind() == std::io::ErrorKind::WouldBlock)
+    result.is_err_and(|why| is_timeout(&why))
 }
 
 #[test]
 fn an_outage_takes_real_time_while_a_client_is_connected() {
-    let mut options = quick();
-    for (name, value) in [
-        ("broker.session.timeout.ms", "1000"),
-        ("broker.heartbeat.interval.ms", "100"),
-    ] {
-        let value = sim_formats::scenario::config_value::ConfigValue::of_text(value);
-        options.scenario.settings.insert(name.to_owned(), value);
-    }
-    let cluster = Cluster::start_with(options).unwrap();
-    cluster
-        .run("kafka-topics --create --topic orders --replica-assignment 1:2:3\n.settle")
-        .unwrap();
-    let mut client = Client::to(&cluster, 2);
-    client.fetch(&fetch(0, 1));
-    let begin = Instant::now();
-    cluster
-        .run("docker kill leader of orders-0\n.wait until orders-0 has leader 2")
-        .unwrap();
-    assert!(begin.elapsed() > Duration::from_millis(800), "{:?}", begin.elapsed());
+    with_slowdown(|slowdown| {
+        let mut options = quick();
+        for (name, value) in [
+            ("broker.session.timeout.ms", 1_000 * slowdown),
+            ("broker.heartbeat.interval.ms", 100 * slowdown),
+        ] {
+            let value = sim_formats::scenario::config_value::ConfigValue::of_text(&value.to_string());
+            options.scenario.settings.insert(name.to_owned(), value);
+        }
+        let cluster = Cluster::start_with(options).unwrap();
+        cluster
+            .run("kafka-topics --create --topic orders --replica-assignment 1:2:3\n.settle")
+            .unwrap();
+        let mut client = Client::to(&cluster, 2);
+        client.fetch(&fetch(0, 1));
+        let begin = Instant::now();
+        cluster
+            .run("docker kill leader of orders-0\n.wait until orders-0 has leader 2")
+            .unwrap();
+        assert!(
+            begin.elapsed() > Duration::from_millis(800) * slowdown,
+            "{:?}",
+            begin.elapsed()
+        );
+    });
 }
 
 #[test]
@@ -105,30 +112,32 @@ fn a_leader_sends_a_consumer_to_the_follower_in_its_rack() {
 
 #[test]
 fn the_verdict_names_a_retry_after_a_lost_response_and_a_loss_with_acks_1() {
-    let cluster = with_orders(quick());
-    cluster.aim_at(Aim::Acknowledgement).unwrap();
-    let mut first = Client::to(&cluster, 1);
-    first.send(12, &produce(batch(&["twice"], None)));
-    while cluster.held().unwrap().is_none() {}
-    cluster.release(Release::Drop).unwrap();
-    let mut client = Client::to(&cluster, 1);
-    client.put(&["twice"]).unwrap();
-    cluster.run(".cut kafka1 kafka2\n.cut kafka1 kafka3").unwrap();
-    client.produce(&produce(batch(&["gone"], None)).with_acks(1)).unwrap();
-    cluster
+    with_slowdown(|slowdown| {
+        let cluster = with_orders(slowed(slowdown));
+        cluster.aim_at(Aim::Acknowledgement).unwrap();
+        let mut first = Client::to(&cluster, 1);
+        first.send(12, &produce(batch(&["twice"], None)));
+        while cluster.held().unwrap().is_none() {}
+        cluster.release(Release::Drop).unwrap();
+        let mut client = Client::to(&cluster, 1);
+        client.put(&["twice"]).unwrap();
+        cluster.run(".cut kafka1 kafka2\n.cut kafka1 kafka3").unwrap();
+        client.produce(&produce(batch(&["gone"], None)).with_acks(1)).unwrap();
+        cluster
         .run(".reset kafka1 kafka2\n.reset kafka1 kafka3\ndocker kill kafka1\n.wait until orders-0 has another leader")
         .unwrap();
 
-    let findings = cluster.verdict(&Claims::default()).unwrap().findings;
-    let named: Vec<_> = findings
-        .iter()
-        .map(|one| (one.kind, one.subject.as_str(), one.records[0].as_str()))
-        .collect();
-    let expected = [
-        (Kind::Lost, "client `test`", "gone (orders-0@2)"),
-        (Kind::StoredTwice, "client `test`", "twice (orders-0@0 and @1)"),
-    ];
-    assert_eq!(named, expected);
+        let findings = cluster.verdict(&Claims::default()).unwrap().findings;
+        let named: Vec<_> = findings
+            .iter()
+            .map(|one| (one.kind, one.subject.as_str(), one.records[0].as_str()))
+            .collect();
+        let expected = [
+            (Kind::Lost, "client `test`", "gone (orders-0@2)"),
+            (Kind::StoredTwice, "client `test`", "twice (orders-0@0 and @1)"),
+        ];
+        assert_eq!(named, expected);
+    });
 }
 
 #[test]
