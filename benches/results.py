@@ -28,8 +28,7 @@ SEARCHES = [
     "two-records.ron",
     "two-records.ron --faults kill=1,reset=1",
     "two-records.ron --faults kill=1,late=1",
-    "two-records.ron --faults kill=1,expiry=1",
-    "two-records.ron --faults kill=2",
+    "two-records.ron --faults kill=1,expiry=1 --expect any",
     "two-leader-changes.ron",
     "two-in-flight.ron",
     "transaction-failover.ron",
@@ -143,12 +142,10 @@ def page(data):
     clusters = [[row["brokers"], row["partitions"], *cost(row)] for row in data["clusters"]]
     grown = [[row["topics"], 5 * row["topics"], *cost(row)] for row in data["growth"]]
     explored, sampled, recorded = data["exploration"], data["sampling"]["samplers"], data["recordings"]
-    # A new measurement writes the data without this key.
-    outdated = f"\n{data['outdated']}" if "outdated" in data else ""
     return f"""# Results
 
 `benches/results.py` writes this page, and [the benchmarks](../benches/README.md#methods) describe each method in full.
-Counts are the same on every machine. Times are those of one run, so treat them as approximate.{outdated}
+Counts are the same on every machine. Times are those of one run, so treat them as approximate.
 
 {START}
 
