@@ -57,6 +57,21 @@ fn seeds_are_grouped_by_their_defects_with_any_number_of_threads_and_shards() {
 }
 
 #[test]
+fn a_reassignment_loses_a_record_without_a_fault_unless_it_adds_one_replica_or_has_the_fix() {
+    let scenario = include_str!("../../real/findings/plain-move.ron");
+    let folder = Folder::new();
+    folder.write("two.ron", scenario);
+    folder.write("one.ron", scenario.replace("[4, 5, 3]", "[4, 2, 3]"));
+    let lost = answer(&folder, "check two.ron --jobs 1 --expect violates", 0);
+    assert_eq!(lost["property"], "no-committed-loss");
+    assert_eq!(names(&lost["known"]["violations"]), ["forgotten-proposal"]);
+    for safe in ["two.ron --set proposal_kept=on", "one.ron"] {
+        let checked = answer(&folder, &format!("check {safe} --jobs 1"), 0);
+        assert_eq!(checked["verdict"], "holds", "{safe}");
+    }
+}
+
+#[test]
 fn a_late_report_of_a_disk_is_named_and_the_search_goes_on() {
     let folder = folder_with("wiped-disk.ron");
     let line = "explore wiped-disk.ron --sampler explorer --runs 3";

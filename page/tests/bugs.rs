@@ -116,6 +116,15 @@ fn a_withdrawn_fix_is_not_drawn() {
 }
 
 #[test]
+fn a_withdrawn_finding_says_so_and_names_no_release() {
+    let (story, sides) = open("kafka-13407");
+    assert!(story["title"].as_str().unwrap().starts_with("Withdrawn: "));
+    assert!(story["status"]["en"].as_str().unwrap().contains("withdrawn"));
+    assert_eq!(story["releases"], json!([]));
+    assert_eq!([&sides[0].title, &sides[1].title], ["A weakened rule", "Kafka's rule"]);
+}
+
+#[test]
 fn a_record_that_a_replica_can_still_serve_is_not_called_lost() {
     assert_eq!(open("missed-deposition").1[0].verdict, "Violated");
     assert_eq!(open("unreadable-leader").1[0].verdict, "Violated");

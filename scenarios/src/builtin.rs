@@ -255,7 +255,7 @@ pub fn tour() -> Vec<RuleSet> {
         RuleSet {
             name: NEWEST_PRESET,
             scenario: with(NEWEST_PRESET, Expectation::Holds),
-            why: "is sound",
+            why: "has known bugs",
         },
         RuleSet {
             name: "unclean-enabled",

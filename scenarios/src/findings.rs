@@ -85,6 +85,8 @@ enum Affected {
     WithZooKeeper,
     /// A version of a client, with any broker.
     Client(String),
+    /// None, because the finding is a mistake of the model.
+    Withdrawn,
 }
 
 /// Returns all findings, the most important one first.
@@ -125,6 +127,7 @@ impl Finding {
             Affected::Exactly(presets) => Vec::from_iter(presets.iter().map(|own| number_of(own))).join(" and "),
             Affected::WithZooKeeper => "with ZooKeeper".to_owned(),
             Affected::Client(version) => version.clone(),
+            Affected::Withdrawn => "none known".to_owned(),
         }
     }
 
@@ -144,7 +147,7 @@ impl Finding {
                 Affected::AtLeast(preset) => preset == name,
                 Affected::Exactly(presets) => presets.iter().any(|preset| preset == name),
                 Affected::WithZooKeeper => release.control_plane == ControlPlane::ZooKeeper,
-                Affected::Client(_) => false,
+                Affected::Client(_) | Affected::Withdrawn => false,
             }
         };
         let planes = [ControlPlane::ZooKeeper, ControlPlane::Kraft];

@@ -24,10 +24,11 @@ fn check_row(row: &Finding) -> Result<(), String> {
     let name = &row.name;
     let is_known = known::all().iter().any(|known| known.name == *name);
     let has_reason = row.unlisted.as_ref().is_some_and(|own| !own.because.is_empty());
+    let title = row.title_and_page().map_or("", |(title, _)| title);
     match (is_known, has_reason) {
         (false, false) => Err(format!("`{name}` is no known defect, so its row must say why")),
         (true, true) => Err(format!("`{name}` is a known defect, so remove its `unlisted`")),
-        (true, false) if row.presets().is_empty() => {
+        (true, false) if row.presets().is_empty() && !title.starts_with("withdrawn: ") => {
             Err(format!("`{name}` affects no release, so give its `releases`"))
         }
         (true, false) | (false, true) => Ok(()),

@@ -9,7 +9,7 @@ use crate::args::parse;
 #[derive(Args, Debug)]
 #[command(after_long_help = "\
 Without a scenario, `explore` runs the built-in scenario `tour`: one partition on three brokers, under an old release, \
-under 4.4, and with unclean elections. Two of them lose data there. Kafka 4.4 does not, although it has known bugs that need other faults: see \
+under 4.4, and with unclean elections. All three can lose data there, but 4.4 only with a few seeds, such as 73, because of a known bug: see \
 `sim list defects`.
 
 Examples:

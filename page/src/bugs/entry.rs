@@ -91,9 +91,16 @@ impl Entry {
         TraceFile::parse(self.name, text).map_err(|problem| verbatim(&problem.message))
     }
 
+    /// Whether it is a withdrawn finding, which no release has because only the model lacks the rule.
+    pub(super) fn is_mistake_of_model(&self) -> bool {
+        self.finding
+            .is_some_and(|finding| finding.has_all_releases() && finding.presets().is_empty())
+    }
+
     pub(super) fn group(&self) -> Group {
         match (self.card.as_ref().map(|card| &card.kind), self.known) {
             (Some(Kind::Mutation), _) => Group::Weakened,
+            _ if self.is_mistake_of_model() => Group::Weakened,
             (Some(Kind::Accepted(_)), _) => Group::Accepted,
             (_, Some(known)) if known.kind != KnownKind::Defect => Group::Accepted,
             _ if self.finding.is_some_and(|finding| finding.own_ticket().is_none()) => Group::Finding,
@@ -130,6 +137,9 @@ impl Entry {
 
     /// Returns the presets of the releases that are known to have it. Without a card, the release of its trace is one of them.
     pub(super) fn releases(&self) -> Vec<&'static str> {
+        if self.is_mistake_of_model() {
+            return Vec::new();
+        }
         let presets = releases().map(|preset| preset.name);
         if let Some(card) = &self.card {
             let is_named = |preset: &&str| card.releases.iter().any(|range| range.contains(preset));

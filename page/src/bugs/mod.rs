@@ -144,6 +144,10 @@ fn story(entry: &Entry, comparison: &Comparison) -> Story {
 fn status(entry: &Entry, fix: Option<&Fix>) -> Words {
     match (entry.group(), fix.map(|fix| fix.origin)) {
         (Group::Accepted, _) => say!("Kafka accepts this risk.", "Kafka가 감수하는 위험입니다."),
+        (Group::Weakened, _) if entry.is_mistake_of_model() => say!(
+            "We have withdrawn this finding. Kafka has this rule, and only the model lacks it.",
+            "이 발견은 철회했습니다. Kafka에는 이 규칙이 있으며, 모델에만 없습니다."
+        ),
         (Group::Weakened, _) => say!(
             "This shows why Kafka needs one of its rules.",
             "Kafka에 이 규칙이 왜 필요한지 보여 줍니다."

@@ -85,7 +85,8 @@ fn a_topic_whose_brokers_are_down_is_created_and_gets_a_leader_later() {
     );
 }
 
-/// KAFKA-13407: the `/controller` node names a broker that did not receive the response to its election.
+/// The `/controller` node names a broker that did not receive the response to its election.
+/// FIXME: Kafka 3.9.1 starts the controller in this case, so the finding `kafka-13407` is withdrawn.
 #[test]
 fn a_broker_that_was_elected_without_an_answer_does_not_act_as_controller() {
     let mut scenario = scenario("elected-controller-idle-zk");

@@ -144,7 +144,8 @@ pub fn changes(args: &Explore) -> impl FnOnce(&mut Scenario) -> Result<(), CallE
 /// The property that a loss on the tour violates.
 const LOSS: &str = "no-committed-loss";
 
-/// Sets the claim for the tour. Rules that truncate logs to the high watermark lose records; all others hold.
+/// Sets the claim for the tour. Rules that truncate logs to the high watermark must lose records. Under all others,
+/// a loss is a bug to report.
 pub fn expected_on_tour(scenario: &mut Scenario, flag: Option<Expect>) -> (ExpectedVerdict, &'static str) {
     let features = models::rules::preset(&scenario.preset).map(|preset| preset.features);
     let loses = features.is_some_and(|features| features.truncation == Truncation::HighWatermark);
@@ -153,7 +154,11 @@ pub fn expected_on_tour(scenario: &mut Scenario, flag: Option<Expect>) -> (Expec
     } else {
         Expectation::Holds
     };
-    (ExpectedVerdict::of(scenario, flag), "has the rules before KIP-101")
+    let why = match loses {
+        true => "has the rules before KIP-101",
+        false => "has known bugs",
+    };
+    (ExpectedVerdict::of(scenario, flag), why)
 }
 
 /// Refuses fields of a scenario that a search would ignore.
