@@ -8,6 +8,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use rustc_hash::FxBuildHasher;
+use sim_classes::untrusted::is_version;
 
 pub use crate::cache::cache;
 use crate::cache::{publish, stamp, temp_dir_next_to};
@@ -33,15 +34,21 @@ pub struct Kafka {
 impl Kafka {
     /// Finds the Kafka that `--kafka` names: an unpacked release, a folder of jars, a built checkout, or a version such as `4.4.0`.
     ///
+    /// A version never means a folder of that name, because files name versions, and can come with such a folder.
     /// Maven fetches a version that is not in the [`cache`]. Before that, `progress` gets a line for the user.
     ///
     /// # Errors
     /// If there is no such Kafka, or the JDK or Maven is missing.
     pub fn find(name: &str, progress: &mut dyn FnMut(&str)) -> Result<Self, Error> {
         let kafka = match Path::new(name) {
+            folder if is_version(name) => {
+                if folder.is_dir() {
+                    progress(&format!("{name} means the release, and not the folder ./{name}"));
+                }
+                Self::of_version(&full_version(name), progress)?
+            }
             folder if checkout::is_one(folder) => Self::in_folder(&checkout::libs(folder)?)?,
             folder if folder.is_dir() => Self::in_folder(folder)?,
-            _ if is_version(name) => Self::of_version(&full_version(name), progress)?,
             _ => {
                 let error = Error::new(format!("`{name}` is neither a folder nor a version of Kafka"));
                 return Err(error.help("name an unpacked release, a folder of its jars, or a version such as 4.4.0"));
@@ -188,11 +195,6 @@ fn first_error(printed: &str) -> String {
     let details = lines.skip(2).take_while(|line| !line.contains("error"));
     let words = std::iter::once(first).chain(details).flat_map(str::split_whitespace);
     words.collect::<Vec<_>>().join(" ")
-}
-
-fn is_version(name: &str) -> bool {
-    let is_number = |part: &str| !part.is_empty() && part.bytes().all(|digit| digit.is_ascii_digit());
-    (2..=3).contains(&name.split('.').count()) && name.split('.').all(is_number)
 }
 
 /// Completes `4.4` to `4.4.0`.

@@ -76,6 +76,8 @@ pub fn of_trace(name: &str, scenario: &Scenario, replayed: &ReplayedTrace<'_>) -
     });
     let count = |wanted: Fidelity| parts.iter().filter(|part| part.fidelity == wanted).count();
     let (exact, likely, manual) = (count(Fidelity::Exact), count(Fidelity::Likely), count(Fidelity::Manual));
+    // A line break in the name of the file would end the comment.
+    let name = name.replace(char::is_control, " ");
     let mut text = format!(
         "#!/bin/sh\n# The trace {name} on containers kafka1, kafka2, ...: {exact} steps exact, {likely} likely, {manual} manual.\n\
          # Short timeouts make it quick: broker.session.timeout.ms, replica.lag.time.max.ms.\n{HEAD}",

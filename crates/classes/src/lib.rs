@@ -8,6 +8,7 @@
 //! | [`harness`] | the connection to the JVM |
 //! | `order`, [`event`] | the lines that go to it, and those that come back |
 //! | [`setup`] | the cluster of a scenario, and what this mode refuses |
+//! | [`untrusted`] | the versions and settings that a file may give to a JVM |
 //! | [`cluster`], `changes` | the state that the events describe |
 //! | [`disks`] | the faults of files and log directories |
 //! | `clients` | the producers and consumers, which are ours |
@@ -46,5 +47,6 @@ pub mod steps;
 pub mod stream;
 #[cfg(test)]
 mod tests;
+pub mod untrusted;
 
 pub use error::Error;

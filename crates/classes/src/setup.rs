@@ -16,6 +16,7 @@ use sim_formats::scenario::names::switch_value;
 use sim_formats::scenario::schema::{Scenario, Start};
 
 use crate::Error;
+use crate::untrusted::is_harmless;
 
 /// These judge a consumer's own code, and the consumer is ours.
 const OF_OUR_CLIENTS: [&str; 2] = [no_silent_skip::ABOUT.name, reads_catch_up::ABOUT.name];
@@ -236,6 +237,12 @@ fn of_scenario(scenario: &Scenario) -> Vec<String> {
     let named = OF_OUR_CLIENTS.into_iter();
     let named = named.filter(|name| scenario.properties.iter().any(|own| own == name));
     found.extend(named.map(|name| format!("the property `{name}`")));
+    let of_topics = scenario.topics.iter().flat_map(|topic| &topic.config);
+    for (name, value) in scenario.settings.iter().chain(of_topics) {
+        if !is_harmless(name, &value.to_string()) {
+            found.push(format!("the setting `{name}` (it could load code or read a file)"));
+        }
+    }
     if scenario.prelude.is_some() {
         found.push("steps of the model before the search".to_owned());
     }

@@ -56,6 +56,9 @@ impl Cluster {
 
     /// Sends records, and does not wait for their responses.
     pub(crate) fn send(&mut self, produce: &Produce) -> Result<(), Error> {
+        if let Some(why) = super::guard::of_settings(&produce.properties) {
+            return Err(Error::new(why));
+        }
         let given = produce
             .properties
             .iter()

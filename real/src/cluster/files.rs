@@ -4,6 +4,7 @@ use std::path::PathBuf;
 
 use sim_formats::recording::{NodeId, TopicPartition};
 
+use super::guard::stays_inside;
 use super::{Cluster, disk};
 use crate::Error;
 
@@ -66,7 +67,9 @@ impl Cluster {
 
     /// Adds a checkpoint file of a broker to the transcript.
     pub(crate) fn show_checkpoint(&self, broker: NodeId, name: &str) {
-        if let Some(mut entries) = disk::checkpoint(&self.layout.data(broker)[0].join(name)) {
+        if stays_inside(name)
+            && let Some(mut entries) = disk::checkpoint(&self.layout.data(broker)[0].join(name))
+        {
             entries.sort();
             self.transcript
                 .add(format!("@ node {broker} {name}: {}", entries.join("; ")));
@@ -131,6 +134,6 @@ impl Cluster {
             .data(broker)
             .into_iter()
             .map(|data| data.join(partition.to_string()));
-        folders.find(|folder| folder.is_dir())
+        folders.find(|folder| stays_inside(&partition.to_string()) && folder.is_dir())
     }
 }

@@ -74,6 +74,9 @@ impl Layout {
         if let Some(key) = reserved_setting(&head) {
             return Err(Error::new(format!("the cluster sets {key} itself")));
         }
+        if let Some(why) = super::guard::of_settings(&head.settings) {
+            return Err(Error::new(why));
+        }
         if Store::of(&head, Path::new("")).is_ok() && head.version.line() < store::SINCE {
             return Err(Error::new("tiered storage needs Kafka 3.6 or newer"));
         }

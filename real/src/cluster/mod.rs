@@ -5,6 +5,7 @@
 //! | `layout`, `jvm` | the ports, files and processes of the nodes |
 //! | `processes` | starts, stops and pauses nodes, and cuts links |
 //! | `agent`, `tools`, `clients`, `applications` | Kafka's tools and clients in one resident JVM |
+//! | `guard` | refuses settings and arguments that could load code or read a file |
 //! | [`relay`], `classify` | carries all connections, and delays messages on command |
 //! | `requests` | single requests to one node |
 //! | `disk`, `metadata`, `files` | the logs of replicas and the metadata log |
@@ -20,6 +21,7 @@ mod clients;
 mod disk;
 mod faults;
 mod files;
+pub(crate) mod guard;
 mod jvm;
 mod layout;
 mod metadata;
@@ -188,6 +190,9 @@ impl Cluster {
     /// # Errors
     /// If the command cannot be forced on a real cluster, or the user interrupts.
     pub fn execute(&mut self, command: &Command) -> Result<ToolOutput, Error> {
+        if let Some(why) = guard::of_command(command) {
+            return Err(Error::new(why));
+        }
         match command {
             Command::Tool(call) => self.tool(&self.addressed(call)?),
             Command::Process(change) => self.change(change),

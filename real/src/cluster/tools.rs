@@ -73,6 +73,7 @@ pub(crate) fn unsupported(words: &Words) -> Option<String> {
         let is_for_voters = |arg: &&String| ["add-controller", "remove-controller"].contains(&arg.as_str());
         let verb = words.args.iter().find(is_for_voters);
         verb.map(|verb| format!("{verb} needs a dynamic quorum, and the cluster has a static one"))
+            .or_else(|| super::guard::of_tool(words))
     }
 }
 
@@ -114,13 +115,15 @@ impl Cluster {
             return Err(Error::new(why));
         }
         let (mut args, given) = without_address(&words.args);
+        // Each argument is replaced once, or a second input called `input-0` would take the place of the checked one.
+        let mut unchanged: Vec<&mut String> = args.iter_mut().collect();
         for (number, input) in words.inputs.iter().enumerate() {
             if let Input::File { name, content } = input {
                 let file = self
                     .layout
                     .write(format!("input-{number}"), &self.with_folders(content))?;
                 let joined = format!("={name}");
-                for arg in args.iter_mut().filter(|arg| *arg == name || arg.ends_with(&joined)) {
+                for arg in unchanged.extract_if(.., |arg| *arg == name || arg.ends_with(&joined)) {
                     *arg = format!("{}{file}", &arg[..arg.len() - name.len()]);
                 }
             }
@@ -237,7 +240,7 @@ impl Cluster {
 }
 
 /// Returns the arguments without any address, and the first flag of an address with its value.
-fn without_address(args: &[String]) -> (Vec<String>, Option<(&'static str, String)>) {
+pub(super) fn without_address(args: &[String]) -> (Vec<String>, Option<(&'static str, String)>) {
     let (mut kept, mut found, mut rest) = (Vec::new(), None, args.iter());
     while let Some(arg) = rest.next() {
         let (name, joined) = arg

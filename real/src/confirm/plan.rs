@@ -20,7 +20,7 @@ use sim_tools::command::process::ProcessCommand;
 
 use crate::Error;
 use crate::cluster::relay::{Admission, Reply};
-use crate::cluster::{DiskFault, Observable};
+use crate::cluster::{DiskFault, Observable, guard};
 
 // Names of earlier releases.
 #[doc(hidden)]
@@ -190,7 +190,7 @@ impl Plan {
     /// Parses the text that `Display` writes.
     ///
     /// # Errors
-    /// If the text is no plan, or the plan names a broker that it does not have.
+    /// If the text is no plan, or the plan names a broker that it does not have, or it could load code.
     pub fn parse(text: &str) -> Result<Self, Error> {
         let plan: Self = ron::from_str(text).map_err(|why| Error::new(why.to_string()))?;
         plan.check().map(|()| plan)
@@ -204,7 +204,7 @@ impl Plan {
         })
     }
 
-    /// Checks the limits of a plan, and the brokers of its acts.
+    /// Checks the limits of a plan, its settings, and the commands and brokers of its acts.
     pub(super) fn check(&self) -> Result<(), Error> {
         let is_repeated = |(at, id): (usize, &NodeId)| self.brokers[..at].contains(id);
         if !(1..=BROKERS_MAX).contains(&self.brokers.len()) || self.brokers.iter().enumerate().any(is_repeated) {
@@ -214,6 +214,18 @@ impl Plan {
             return Err(Error::new(format!(
                 "a broker needs 1 to {DIRECTORIES_MAX} log directories"
             )));
+        }
+        if let Some(why) = guard::of_settings(&self.settings) {
+            return Err(Error::new(why));
+        }
+        for step in &self.steps {
+            for act in &step.acts {
+                if let Act::Run(command) = act
+                    && let Some(why) = guard::of_command(command)
+                {
+                    return Err(Error::new(format!("step {}: {why}", step.number)));
+                }
+            }
         }
         let stranger = self.steps.iter().find_map(|step| {
             let mut named = step.acts.iter().flat_map(Act::brokers);

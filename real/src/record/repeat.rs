@@ -8,7 +8,7 @@ use sim_tools::command::client::ClientCommand;
 use sim_tools::command::process::{ProcessChange, ProcessCommand};
 
 use super::complete;
-use crate::cluster::{self, Cluster, Runtime};
+use crate::cluster::{self, Cluster, Runtime, guard};
 use crate::{Error, WaitLimit};
 
 /// Returns the name of a recording without its release: `unclean-kraft` for `unclean-kraft-4.3`.
@@ -36,7 +36,10 @@ pub fn obstacle(recording: &Recording, release: (u32, u32)) -> Option<String> {
             Content::Process(command) => cluster::unsupported_change(command, &nodes).map(str::to_owned),
             Content::Command(run) if run.words.program == "kafka-storage" => None,
             Content::Command(run) => cluster::unsupported_tool(&run.words),
-            Content::Client(run) => run.action().and_then(cluster::unsupported_client).map(str::to_owned),
+            Content::Client(run) => {
+                let why = run.action().and_then(cluster::unsupported_client).map(str::to_owned);
+                why.or_else(|| run.commands.iter().find_map(guard::of_command))
+            }
             Content::Relabel { .. } => Some("a disk of another cluster is not made".to_owned()),
             Content::DiskLine(_) => Some("the experiments with damaged disks are not repeated".to_owned()),
             Content::Unparsed { why, .. } => Some(why.clone()),
@@ -48,6 +51,7 @@ pub fn obstacle(recording: &Recording, release: (u32, u32)) -> Option<String> {
     let of_setting = || cluster::reserved_setting(head).map(|key| format!("the cluster sets {key} itself"));
     of_mode
         .or_else(of_setting)
+        .or_else(|| guard::of_settings(&head.settings))
         .or_else(|| recording.blocks.iter().find_map(of_block))
 }
 
