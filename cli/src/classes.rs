@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 use sim_classes::Error;
 use sim_classes::setup::Setup;
 use sim_classes::steps::{InModel, Played};
+use sim_classes::untrusted::is_version;
 use sim_formats::scenario::schema::{Control, Scenario};
 use sim_steps::{Steps, Verdict};
 use sim_text::input::diagnostic::{Diagnostic, Kind};
@@ -104,7 +105,7 @@ pub fn play(
     }
     let change = |scenario: &mut Scenario| overrides::properties(scenario, properties);
     let scenario = steps::cluster((steps, given), &call.settings, change, call.out)?;
-    let kafka = find(call, kafka.or(steps.classes.as_deref()).unwrap_or_default())?;
+    let kafka = find(call, kafka.map_or_else(|| version_of(steps, given), Ok)?)?;
     let setup = setup(call, &sim_classes::steps::scenario_of(steps, &scenario), &kafka)?;
     sim_classes::steps::check(steps, &setup)?;
     let mut harness = prepare(call, &kafka)?.start(Duration::Seconds)?;
@@ -112,6 +113,17 @@ pub fn play(
         played: sim_classes::steps::play(steps, &sim_classes::steps::setup_of(steps, &setup), &mut harness)?,
         version: kafka.version().to_owned(),
     })
+}
+
+/// Returns the version in a header. Any other word could name a folder of jars that came with the file.
+fn version_of<'s>(steps: &'s Steps, given: &str) -> Result<&'s str, CallError> {
+    let name = steps.classes.as_deref().unwrap_or_default();
+    if is_version(name) {
+        return Ok(name);
+    }
+    let problem = Diagnostic::error(Kind::Trace, format!("`{name}` in the header is no release of Kafka"));
+    let help = "a file names only a version such as 4.4.0; --kafka chooses other code, such as your own build";
+    Err(problem.in_file(given).help(help).into())
 }
 
 /// Returns whether the model has a violation of Kafka's classes, as JSON.

@@ -8,6 +8,7 @@ pub mod args;
 mod call;
 mod classes;
 mod commands;
+mod confinement;
 mod evidence;
 mod example_outage;
 mod exit;
@@ -107,6 +108,7 @@ fn call(cli: Cli) -> Exit {
         Ok(exit) => exit,
         Err(refusal) => refuse(&mut out, &refusal),
     };
+    out.problems(confinement::warning().as_slice());
     let exit = finish(&mut out, exit);
     if timed {
         let millis = start.elapsed().as_millis();

@@ -437,7 +437,16 @@ fn read_file(path: &Path, shown: &str) -> Result<File, CallError> {
     }
     let bytes = fs::read(path).map_err(|why| refuse(format!("cannot read the settings: {}", reason(&why))))?;
     let text = encoding::decode(shown, Kind::Io, &bytes)?;
-    let text = encoding::ron(shown, Kind::Io, &text)?;
+    // A link that came with a folder can lead to any file, so no error may quote it.
+    parse_file(&text, shown).map_err(|refusal| match path.is_symlink() {
+        true => refuse("this is a link to a file that has no valid settings".to_owned()).into(),
+        false => refusal,
+    })
+}
+
+fn parse_file(text: &str, shown: &str) -> Result<File, CallError> {
+    let refuse = |message: String| Diagnostic::error(Kind::Io, message).in_file(shown);
+    let text = encoding::ron(shown, Kind::Io, text)?;
     ron_options().from_str(&text).map_err(|error| {
         let names: Vec<String> = SETTINGS.iter().map(|setting| setting.name.replace('-', "_")).collect();
         let start = error.span.start;

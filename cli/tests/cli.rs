@@ -77,6 +77,7 @@ mod slowdown;
 mod stalls;
 mod steps;
 mod suggestions;
+mod tickets;
 mod tidy;
 mod tiered;
 mod trials;

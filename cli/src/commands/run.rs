@@ -47,7 +47,7 @@ pub fn run(call: &mut Call<'_>, args: &Run) -> CommandResult {
     }
     if let Some(steps) = crate::steps::read(&args.scenario)? {
         return match &steps.classes {
-            Some(kafka) => super::steps::classes::run_steps(call, args, &steps, kafka),
+            Some(_) => super::steps::classes::run_steps(call, args, &steps),
             None => super::steps::run::run(call, args, &steps),
         };
     }

@@ -14,7 +14,7 @@ use sim_formats::scenario::syntax::explain_flaw;
 use sim_formats::trace::TraceFile;
 use sim_text::encoding;
 use sim_text::input::diagnostic::{Diagnostic, Kind};
-use sim_text::input::outline::Outline;
+use sim_text::input::outline::{Outline, outer_fields};
 use sim_text::input::source::Source;
 
 use super::card::{Budgets, Card};
@@ -44,9 +44,14 @@ impl FileText {
 
     /// Reads a file from disk.
     pub fn on_disk(path: &Path) -> FileText {
-        let file = path.display().to_string();
+        let file = path.display().to_string().replace(std::path::MAIN_SEPARATOR, "/");
         let bytes = fs::read(path).map_err(|why| unreadable(&file, reason(&why)));
         let text = bytes.and_then(|bytes| encoding::decode(&file, Kind::Scenario, &bytes));
+        // A link in a stranger's folder can lead to any file, which the errors of the parser would quote.
+        let text = text.and_then(|text| match path.is_symlink() && !is_ours(&text) {
+            true => Err(unreadable(&file, "it is a link to another kind of file")),
+            false => Ok(text),
+        });
         FileText { file, text }
     }
 
@@ -58,6 +63,19 @@ impl FileText {
     pub fn placed(&self, problem: Diagnostic) -> Diagnostic {
         placed(problem, &self.file, self.text.as_deref().unwrap_or_default())
     }
+}
+
+/// Returns true if a text has the fields of a scenario, a trace, a card, a lab or a list of budgets.
+fn is_ours(text: &str) -> bool {
+    let fields = outer_fields(text);
+    let kinds = [
+        ["control", "brokers"],
+        ["format", "steps"],
+        ["title", "layer"],
+        ["title", "plays"],
+        ["Replication", "Disk"],
+    ];
+    kinds.iter().any(|kind| kind.iter().all(|field| fields.contains(field)))
 }
 
 fn unreadable(file: &str, why: &str) -> Box<Diagnostic> {

@@ -39,11 +39,17 @@ impl LabFiles {
         }
         let text = file.text().map_err(|problem| vec![*problem])?;
         let text = encoding::ron(&file.file, Kind::Scenario, text).map_err(|problem| vec![*problem])?;
+        // `sim lab check` quotes this file, and `--write` replaces it.
+        let tables = path.join(TABLES_FILE);
+        if tables.is_symlink() {
+            let message = format!("{} is a link, and must be a file of the lab", tables.display());
+            return Err(vec![Diagnostic::error(Kind::Io, message)]);
+        }
         let kept = |text: String| &*Box::leak(text.into_boxed_str());
         Ok(Box::leak(Box::new(LabFiles {
             folder: kept(folder.to_owned()),
             text: kept(text.into_owned()),
-            tables: kept(fs::read_to_string(path.join(TABLES_FILE)).unwrap_or_default()),
+            tables: kept(fs::read_to_string(tables).unwrap_or_default()),
         })))
     }
 

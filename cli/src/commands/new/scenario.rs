@@ -82,11 +82,16 @@ pub fn add(files: &mut Files, file: &str) -> Result<(), CallError> {
                 return Err(refusal.help("`sim help new` lists the files"));
             };
             let folder = Path::new(file).parent().unwrap_or(Path::new(""));
-            let neighbour = |name: &str| self::text(folder.join(name).to_str()?).ok();
+            let neighbour = |name: &str| text_near(folder, &folder.join(name));
             files.add(form, file, &text, &neighbour)?;
         }
     }
     Ok(())
+}
+
+/// Reads a file that an input in `folder` has named, and not the user.
+pub fn text_near(folder: &Path, path: &Path) -> Option<String> {
+    text(path.to_str().filter(|_| crate::confinement::may_read(folder, path))?).ok()
 }
 
 /// Reads a text. Files in Java's format can be in Latin-1.

@@ -61,7 +61,8 @@ fn notes(call: &mut Call<'_>, args: &Record, kafka: &str, file: &str) -> Command
     call.out
         .hint(format_args!("starting {} brokers", scenario.brokers.len()));
     let mut recorder = Recorder::start(&runtime, &scenario, pause, wait_limit(args.wait))?;
-    let mut shell = Shell::new(&scenario, |name| input::text(name, Kind::Io, NOTES_BYTES_MAX).ok());
+    crate::confinement::begin_notes(shell::folder_of(file));
+    let mut shell = Shell::new(&scenario, shell::named_file);
     let mut exit = Exit::Expected;
     for command in entered.iter().filter(|command| !command.is_remark()) {
         writeln!(call.out, "$ {}", command.lines.join("\n"));

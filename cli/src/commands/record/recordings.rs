@@ -172,6 +172,7 @@ fn read(given: &[String]) -> Result<Vec<ParsedRecording>, CallError> {
             std::fs::read_dir(name).map_err(|why| CallError::io(format!("cannot read {name}: {}", reason(&why))))?;
         let paths = entries.flatten().map(|entry| entry.path().display().to_string());
         let mut inside: Vec<String> = paths.filter(|path| path.ends_with(".txt")).collect();
+        inside.retain(|path| crate::confinement::may_read(Path::new(name), Path::new(path)));
         if inside.is_empty() {
             return Err(CallError::io(format!("there is no recording in {name}")));
         }

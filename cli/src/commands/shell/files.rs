@@ -8,7 +8,7 @@ use sim_formats::scenario::schema::Scenario;
 use sim_shell::notes::Notes;
 
 use crate::commands::Call;
-use crate::commands::new::scenario::{add, check, text};
+use crate::commands::new::scenario::{add, check, text, text_near};
 use crate::exit::CallError;
 use crate::{input, overrides};
 
@@ -35,7 +35,8 @@ pub fn given(call: &mut Call<'_>, from: &[String], notes: &str) -> Result<Scenar
     for given in from {
         let names = match Path::new(given).is_dir() {
             true => {
-                beside_notes::cluster_files(Path::new(given), notes, &|name| text(name).ok()).map_err(CallError::io)?
+                let read = |name: &str| text_near(Path::new(given), Path::new(name));
+                beside_notes::cluster_files(Path::new(given), notes, &read).map_err(CallError::io)?
             }
             false => vec![given.clone()],
         };
@@ -51,7 +52,7 @@ pub fn shown(call: &mut Call<'_>, file: &str, content: &str, notes: &Notes) -> R
         let mut files = input::empty_files(&call.settings);
         files.scale_as_in(content);
         files
-            .add(Form::Yaml, file, block, &|name| text(folder.join(name).to_str()?).ok())
+            .add(Form::Yaml, file, block, &|name| text_near(folder, &folder.join(name)))
             .ok()?;
         let imported = files.scenario("shell").ok()?;
         let fit = Fit::of(

@@ -31,11 +31,12 @@ use crate::args::{Run, Shell};
 
 pub use self::cluster::{for_table, scenario};
 use self::lines::{Prompt, Source};
+pub use self::session::file as named_file;
 use self::session::{Session, hint_skipped};
 use super::Call;
 use crate::exit::{CallError, CommandResult};
 use crate::file_kind::{File, begins_with_a_tool};
-use crate::{input, overrides};
+use crate::{confinement, input, overrides, settings};
 
 /// Maximum size of a file with commands in bytes.
 const NOTES_BYTES_MAX: u64 = 1 << 20;
@@ -67,10 +68,11 @@ pub fn run(call: &mut Call<'_>, args: &Shell) -> CommandResult {
 fn read(file: &str) -> Result<(String, Notes), CallError> {
     let text = input::text(file, Kind::Io, NOTES_BYTES_MAX)?;
     let notes = Notes::read(&text, NotesFormat::of(file, &text));
+    confinement::begin_notes(folder_of(file));
     Ok((text, notes))
 }
 
-fn folder_of(file: &str) -> &str {
+pub fn folder_of(file: &str) -> &str {
     Path::new(file).parent().and_then(Path::to_str).unwrap_or_default()
 }
 
@@ -188,5 +190,12 @@ pub fn play(call: &mut Call<'_>, args: &Run) -> CommandResult {
     let session = Session::new(scenario, args.seed, pause)?
         .look_in(folder)
         .of_file(args.from.first());
-    session.run(call.out, Source::notes(notes.commands), call.settings.out())
+    // Notes choose the name and the text of `.save`. With their own sim.ron or a link, they could add a start-up script.
+    let is_users_choice = matches!(
+        call.settings.source("out"),
+        settings::Source::Flag | settings::Source::Variable(_)
+    );
+    let is_safe = is_users_choice || confinement::is_below(Path::new("."), Path::new(call.settings.out()));
+    let saves_in = if is_safe { call.settings.out() } else { "." };
+    session.run(call.out, Source::notes(notes.commands), saves_in)
 }

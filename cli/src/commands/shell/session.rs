@@ -271,6 +271,6 @@ fn beginning(line: &str) -> String {
 
 /// Reads a file that a command names.
 pub fn file(name: &str) -> Option<String> {
-    let is_file = std::path::Path::new(name).is_file();
-    is_file.then(|| input::text(name, Kind::Io, input::TABLE_BYTES_MAX).ok())?
+    let may_read = crate::confinement::command_may_read(Path::new(name));
+    may_read.then(|| input::text(name, Kind::Io, input::TABLE_BYTES_MAX).ok())?
 }

@@ -21,7 +21,7 @@ use crate::{input, overrides, steps, traces};
 pub fn run(call: &mut Call<'_>, args: &Run, kafka: &str) -> CommandResult {
     let given = args.scenario.as_str();
     match steps::read(given)? {
-        Some(steps) if steps.classes.is_some() => return run_steps(call, args, &steps, kafka),
+        Some(steps) if steps.classes.is_some() => return run_steps(call, args, &steps),
         Some(steps) => return follow_steps(call, args, &steps, kafka),
         None => refuse_flags_of_run(args)?,
     }
@@ -40,9 +40,9 @@ pub fn run(call: &mut Call<'_>, args: &Run, kafka: &str) -> CommandResult {
 }
 
 /// `sim run` with a file of steps without gaps.
-pub fn run_steps(call: &mut Call<'_>, args: &Run, steps: &Steps, kafka: &str) -> CommandResult {
+pub fn run_steps(call: &mut Call<'_>, args: &Run, steps: &Steps) -> CommandResult {
     refuse_flags_of_run(args)?;
-    let played = classes::play(call, (steps, &args.scenario), Some(kafka), &args.property)?;
+    let played = classes::play(call, (steps, &args.scenario), args.kafka.as_deref(), &args.property)?;
     let report = report(call, (steps, &args.scenario), &played, Layout::default());
     call.answer(&report, report.exit())
 }

@@ -1,0 +1,64 @@
+//! Confines the files that notes and Compose files name to their own folder and the current one, because they can come from a stranger.
+
+use std::path::{Component, Path};
+use std::sync::OnceLock;
+
+use sim_text::input::diagnostic::{Diagnostic, Kind};
+
+/// The folder of the notes of this call. It is global because a shell reads files through a plain function.
+static NOTES_FOLDER: OnceLock<String> = OnceLock::new();
+/// The first file that exists and was not read.
+static REFUSED: OnceLock<String> = OnceLock::new();
+
+/// Confines all later commands. Without this, the user has typed them, and they can read any file.
+pub fn begin_notes(folder: &str) {
+    NOTES_FOLDER.get_or_init(|| folder.to_owned());
+}
+
+/// Returns true if a command of the shell may read this file.
+pub fn command_may_read(path: &Path) -> bool {
+    match NOTES_FOLDER.get() {
+        Some(folder) => may_read(Path::new(folder), path),
+        None => path.is_file(),
+    }
+}
+
+/// Returns true if `path` is a file that an input in `folder` may name.
+pub fn may_read(folder: &Path, path: &Path) -> bool {
+    if !path.is_file() {
+        return false;
+    }
+    let is_near = is_below(folder, path) || is_below(Path::new("."), path);
+    if !is_near {
+        REFUSED.get_or_init(|| path.display().to_string());
+    }
+    is_near
+}
+
+/// Returns true if a path, which need not exist, is in a folder after all links are followed.
+///
+/// Hidden files do not count, because the folder can be the user's home. Compose needs `.env`.
+pub fn is_below(folder: &Path, path: &Path) -> bool {
+    let path = Path::new(".").join(path);
+    let resolve = |start: &Path| Some(start.canonicalize().ok()?.join(path.strip_prefix(start).ok()?));
+    let (Ok(folder), Some(resolved)) = (
+        Path::new(".").join(folder).canonicalize(),
+        path.ancestors().find_map(resolve),
+    ) else {
+        return false;
+    };
+    let is_visible = |part: Component<'_>| {
+        let name = part.as_os_str().to_string_lossy();
+        !name.starts_with('.') || name.split('.').nth(1) == Some("env")
+    };
+    resolved
+        .strip_prefix(folder)
+        .is_ok_and(|rest| rest.components().all(is_visible))
+}
+
+/// Explains why a file was treated as missing.
+pub fn warning() -> Option<Diagnostic> {
+    let file = REFUSED.get()?;
+    let help = "an input can name only files in its own folder or the current one, and no hidden ones: copy it there";
+    Some(Diagnostic::warning(Kind::Io, format!("{file} was not read")).help(help))
+}
