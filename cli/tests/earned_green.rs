@@ -27,7 +27,7 @@ fn a_fault_that_never_happens_is_a_gap_and_the_only_one_makes_the_result_inconcl
         let alone = on("wipe-alone.ron", "check", flags, 3);
         assert_eq!((gaps(&alone), &alone["hollow"]), (expected.to_vec(), &json!(true)));
     }
-    let explored = on("wipe-alone.ron", "explore", "--budget 500ms", 3);
+    let explored = on("wipe-alone.ron", "explore", "--sampler explorer --runs 2", 3);
     assert_eq!(gaps(&explored["results"][0]), expected);
     assert_eq!(
         gaps(&on("wipe-alone.ron", "check", "--faults wipe=1,reset=1", 0)),
@@ -51,7 +51,7 @@ fn a_command_that_is_always_refused_is_named() {
     };
     assert!(is_named(&on("refused-upgrade.ron", "check", "", 3)));
     assert!(is_named(
-        &on("refused-upgrade.ron", "explore", "--budget 500ms", 3)["results"][0]
+        &on("refused-upgrade.ron", "explore", "--sampler explorer --runs 2", 3)["results"][0]
     ));
     assert!(!is_named(&on("not-accepted.ron", "check", "--faults admin=1", 0)));
 }

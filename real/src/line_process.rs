@@ -75,7 +75,7 @@ mod tests {
 
     #[test]
     fn a_process_responds_line_by_line_and_its_last_words_explain_its_end() {
-        let mut shell = Command::new("sh");
+        let mut shell = Command::new("/bin/sh");
         shell.args([
             "-c",
             "read -r line; echo \"got $line\"; read -r line; echo 'no such method' >&2",

@@ -7,6 +7,14 @@ use sim_tools::command::client::ClientCommand;
 use sim_tools::command::tools::flags_of;
 use sim_tools::command::{Command, Words};
 
+/// The flags whose value is an address.
+const ADDRESSES: [&str; 4] = [
+    "--bootstrap-server",
+    "--broker-list",
+    "--bootstrap-controller",
+    "--zookeeper",
+];
+
 /// The meaning of the value of a tool's flag.
 #[derive(Clone, Copy)]
 enum Value {
@@ -62,7 +70,7 @@ pub(crate) fn of_settings(settings: &[(String, String)]) -> Option<String> {
 
 /// Returns why the arguments of a tool are refused. Those of a recording have passed no parser.
 pub(super) fn of_tool(words: &Words) -> Option<String> {
-    let (args, _) = super::tools::without_address(&words.args);
+    let (args, _) = without_address(&words.args);
     args.iter().enumerate().find_map(|(at, arg)| {
         let next = args.get(at + 1).map_or("", String::as_str);
         let (flag, value) = arg.split_once('=').unwrap_or((arg, next));
@@ -129,4 +137,22 @@ fn of_pair(pair: &str) -> Option<String> {
 
 fn of_setting(name: &str, value: &str) -> Option<String> {
     (!is_harmless(name, value)).then(|| format!("the setting `{}` could load code or read a file", name.escape_debug()))
+}
+
+/// Returns the arguments without any address, and the first flag of an address with its value.
+pub(super) fn without_address(args: &[String]) -> (Vec<String>, Option<(&'static str, String)>) {
+    let (mut kept, mut found, mut rest) = (Vec::new(), None, args.iter());
+    while let Some(arg) = rest.next() {
+        let (name, joined) = arg
+            .split_once('=')
+            .map_or((arg.as_str(), None), |(name, value)| (name, Some(value)));
+        match ADDRESSES.iter().find(|flag| **flag == name) {
+            Some(flag) => {
+                let value = joined.or_else(|| rest.next().map(String::as_str)).unwrap_or_default();
+                found.get_or_insert((*flag, value.to_owned()));
+            }
+            None => kept.push(arg.clone()),
+        }
+    }
+    (kept, found)
 }

@@ -9,6 +9,7 @@ use sim_tools::command::tools::ToolCall;
 use sim_tools::command::{Input, Words};
 use sim_tools::tools::ToolOutput;
 
+use super::guard::without_address;
 use super::{Cluster, Listener, list};
 use crate::Error;
 
@@ -20,13 +21,6 @@ const TIMED_OUT: u8 = 124;
 const STDERR_LINES_MAX: usize = 12;
 /// The time without a record after which a console consumer ends, unless its flags end it.
 const CONSUMER_IDLE_MS: u32 = 10_000;
-/// The flags whose value is an address.
-const ADDRESSES: [&str; 4] = [
-    "--bootstrap-server",
-    "--broker-list",
-    "--bootstrap-controller",
-    "--zookeeper",
-];
 /// The packages in which the releases have their tools.
 const PACKAGES: [&str; 6] = [
     "org.apache.kafka.tools",
@@ -237,24 +231,6 @@ impl Cluster {
             text.replace(&format!("\"n{id}/"), &absolute)
         })
     }
-}
-
-/// Returns the arguments without any address, and the first flag of an address with its value.
-pub(super) fn without_address(args: &[String]) -> (Vec<String>, Option<(&'static str, String)>) {
-    let (mut kept, mut found, mut rest) = (Vec::new(), None, args.iter());
-    while let Some(arg) = rest.next() {
-        let (name, joined) = arg
-            .split_once('=')
-            .map_or((arg.as_str(), None), |(name, value)| (name, Some(value)));
-        match ADDRESSES.iter().find(|flag| **flag == name) {
-            Some(flag) => {
-                let value = joined.or_else(|| rest.next().map(String::as_str)).unwrap_or_default();
-                found.get_or_insert((*flag, value.to_owned()));
-            }
-            None => kept.push(arg.clone()),
-        }
-    }
-    (kept, found)
 }
 
 fn insert_address(program: &str, args: &mut Vec<String>, flag: &str, addresses: String) {
