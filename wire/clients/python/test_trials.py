@@ -24,6 +24,7 @@ MISTAKES = {
     "drops-at-sigterm": (FLOW, f"{SERVICE} drops-at-sigterm", "not-processed", "deploy"),
     "drops-at-revoke": (FLOW, f"{SERVICE} drops-at-revoke", "not-processed", "second-instance"),
     "ignores-an-outage": ("--confirmed - --outage 5s", f"{PYTHON} careless.py", "confirmed-not-stored", "outage"),
+    "resends-after-an-outage": ("--confirmed - --outage 5s", f"{PYTHON} resends.py", "stored-twice", "outage"),
     "ignores-refusals": (f"{FLOW} --outage 5s", f"{SERVICE} ignores-reports", "not-processed", "too-few-replicas"),
     "no-generation": (FLOW, f"{SERVICE} transactional no-generation", "processed-twice", "zombie"),
     "no-rewind": (FLOW, f"{SERVICE} transactional no-rewind", "not-processed", "abort-transaction"),
@@ -50,15 +51,24 @@ source.subscribe(["orders"])
 while True:
     source.poll(1)
 """
-CARELESS = """import itertools, os, time
+IMPATIENT = """import itertools, os, time
 from confluent_kafka import Producer
 settings = {"enable.idempotence": True, "message.timeout.ms": 2000, "reconnect.backoff.max.ms": 500}
 sink = Producer({"bootstrap.servers": os.environ["KAFKA_BROKERS"], **settings})
 sink.list_topics("payments")
 time.sleep(1)
-for number in itertools.count():
+"""
+CARELESS = """for number in itertools.count():
     sink.produce("payments", f"paid-{number}")
     sink.flush()
+    print(f"paid-{number}", flush=True)
+    time.sleep(0.1)
+"""
+RESENDS = """for number in itertools.count():
+    errors = []
+    while all(errors):
+        sink.produce("payments", f"paid-{number}", on_delivery=lambda error, _: errors.append(error))
+        sink.flush()
     print(f"paid-{number}", flush=True)
     time.sleep(0.1)
 """
@@ -69,8 +79,9 @@ def files():
     start = "        with database:\n"
     assert start in examples["billing.py"]
     commits_first = examples["billing.py"].replace(start, "        commit()\n" + start)
-    programs = {"commits_first.py": commits_first, "prints.py": PRINTS, "careless.py": CARELESS}
-    return {**examples, **programs, "orders.jsonl": '{"order": {n}}\n'}
+    programs = {"commits_first.py": commits_first, "prints.py": PRINTS}
+    producers = {"careless.py": IMPATIENT + CARELESS, "resends.py": IMPATIENT + RESENDS}
+    return {**examples, **programs, **producers, "orders.jsonl": '{"order": {n}}\n'}
 
 
 @pytest.fixture(scope="module")

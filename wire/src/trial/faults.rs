@@ -47,6 +47,7 @@ pub enum Fault {
     /// commits offsets it is 35 seconds, unless you give `--fault` or `--outage`.
     TooFewReplicas,
     /// All brokers die during a write, and start again after 45 seconds, or after the time of `--outage`.
+    /// If the program reads nothing, the write of the first strike is stored, but gets no response.
     Outage,
 }
 

@@ -125,7 +125,7 @@ impl Runner<'_> {
         while *is_working && played.strikes < strikes_max && self.traffic.now_ms < played.begin_ms + STRIKES_MAX_MS {
             // A strike that the end of the trial cuts short has its findings, too.
             played.strikes += 1;
-            let fate = self.strike(played.fault)?;
+            let fate = self.strike(played.fault, played.strikes)?;
             if !matches!(fate, Fate::Missed(_)) {
                 *is_working = self.recover()?;
             }

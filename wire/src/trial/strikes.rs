@@ -52,8 +52,8 @@ impl Runner<'_> {
         }
     }
 
-    /// Plays a fault, and repairs the cluster.
-    pub(super) fn strike(&mut self, fault: Fault) -> Result<Fate, Error> {
+    /// Plays a fault, and repairs the cluster. The first strike of a fault has the number 1.
+    pub(super) fn strike(&mut self, fault: Fault, strike_number: usize) -> Result<Fate, Error> {
         let outage_ms = self.outage_ms(fault).unwrap_or(0);
         match fault {
             // The short timeouts of a program expire in this time.
@@ -79,7 +79,7 @@ impl Runner<'_> {
                 self.pass(outage_ms)?;
                 self.refuse_writes(None).map(|()| Fate::Played)
             }
-            Fault::Outage => self.outage(outage_ms),
+            Fault::Outage => self.outage(outage_ms, strike_number),
         }
     }
 
@@ -148,10 +148,13 @@ impl Runner<'_> {
         self.wait_for("all is in sync", skips_time).map(|()| Fate::Played)
     }
 
-    fn outage(&mut self, length_ms: u64) -> Result<Fate, Error> {
+    fn outage(&mut self, length_ms: u64, strike_number: usize) -> Result<Fate, Error> {
         if !self.traffic.written_topics.is_empty() {
+            // Only here does a stored write fail for longer than a client retries, so that the program must handle the error.
+            // This is not asked of a consumer, which may rightly process its input again, and so write its output twice.
+            let is_stored = strike_number == 1 && self.traffic.last_read_ms.is_none();
             // The outage comes even without a write, because the program's next one will meet it.
-            self.hold(Aim::Write)?;
+            self.hold(if is_stored { Aim::Acknowledgement } else { Aim::Write })?;
         }
         let brokers = self.cluster.status()?.brokers;
         let names: Vec<String> = brokers.iter().map(|broker| self.cluster.name(broker.id)).collect();
