@@ -6,7 +6,7 @@ use super::attempts::Attempt;
 use super::consumers::PATIENCE_MS;
 use super::explained::Explained;
 use crate::judge::evidence::{Claims, Evidence, FinalLog, RecordState};
-use crate::judge::history::{Action, Content, Partition};
+use crate::judge::history::{Action, Content, Partition, Write};
 use crate::judge::verdict::{Damage, Kind, Verdict, seconds};
 
 type Attempts<'h> = BTreeMap<u32, Attempt<'h>>;
@@ -55,7 +55,7 @@ pub(super) fn lost<'h>(
                     if offset < log.start || log.at(offset).is_some_and(|record| record.digest == content.digest) {
                         continue;
                     }
-                    (format!("@{offset}"), cause_of_loss(write.acks, log, offset))
+                    (format!("@{offset}"), cause_of_loss(write, log, offset))
                 }
                 None if write.acks == 0 && log.start == 0 => {
                     let digests = || log.records.iter().map(|record| record.digest).collect();
@@ -83,8 +83,15 @@ pub(super) fn lost<'h>(
     }
 }
 
-fn cause_of_loss(acks: i16, log: &FinalLog, offset: i64) -> String {
-    if acks == 1 {
+fn cause_of_loss(write: &Write, log: &FinalLog, offset: i64) -> String {
+    // A broker responds to a duplicate with the offset of the earlier batch, and does not compare their records.
+    let has_earlier_record = log.at(offset).is_some_and(|record| record.id < write.first);
+    if write.is_idempotent && has_earlier_record && !log.losses.contains_key(&offset) {
+        return "the broker has dropped them as duplicates, because the client has reused the sequence numbers of an earlier write. \
+                After a failed send, repeat it unchanged, or create a new producer"
+            .to_owned();
+    }
+    if write.acks == 1 {
         return "acks=1: the leader has acknowledged them before a follower had a copy, and then it has failed. Set acks=all".to_owned();
     }
     let reason = log.losses.get(&offset).map_or("the log was truncated", String::as_str);

@@ -131,6 +131,21 @@ fn findings(
 }
 
 #[test]
+fn a_write_that_is_dropped_as_a_duplicate_is_not_blamed_on_a_truncation() {
+    let mut actions = [write(1, "a"), write(2, "b"), ack(2, 0)];
+    for action in &mut actions {
+        if let Action::Write(write) = action {
+            (write.acks, write.is_idempotent) = (-1, true);
+        }
+    }
+    for (stored, cause) in [((1, "a"), "sequence numbers"), ((3, "c"), "truncated")] {
+        let found = findings(&actions, &[stored], &[], (&Claims::default(), &TrialClaims::default()));
+        let lost = found.iter().find(|finding| finding.kind == Kind::Lost);
+        assert!(lost.is_some_and(|lost| lost.cause.contains(cause)), "{found:?}");
+    }
+}
+
+#[test]
 fn the_judges_of_producers_find_their_mistakes() {
     let check = |actions: &[Action], stored: &[(u32, &str)]| kinds(actions, stored, &[], &Claims::default());
     assert_eq!(check(&[write(1, "a"), ack(1, 0)], &[(1, "a")]), []);
