@@ -57,7 +57,7 @@ fn an_explanation_names_the_rule_and_the_first_step_that_goes_otherwise() {
              otherwise  step 18  broker 2 receives epoch 0 instead of 1, with end offset 1 and truncates its log
                                  to 0; broker 2 log [m2@0 e1] -> [] LEO 1 -> 0 (m2 is removed; it was never
                                  committed)
-             searched            with the faults, commands and records of this trace, 480,013 events then show
+             searched            with the faults, commands and records of this trace, 184,517 events then show
                                  no such violation. That is no proof.
 
               see it      sim replay scenarios/bugs/kip-279/regression.trace.ron --diff
@@ -66,10 +66,24 @@ fn an_explanation_names_the_rule_and_the_first_step_that_goes_otherwise() {
 }
 
 #[test]
+fn the_story_is_printed_before_the_searches_begin() {
+    let folder = Folder::new();
+    let both = std::fs::File::create(folder.path().join("both")).unwrap();
+    let mut command = folder.command(&["explain", "kip-497", "-v"]);
+    command.stdout(both.try_clone().unwrap()).stderr(both);
+    assert!(command.status().unwrap().success());
+    let text = folder.read("both");
+    let (before, after) = text.split_once("searching for causes").unwrap();
+    assert!(before.contains("isr-complete does not hold"), "{text}");
+    assert!(after.trim_start().starts_with("cause "), "{text}");
+}
+
+#[test]
 fn the_causes_are_data_too() {
     let folder = Folder::with_scenarios();
     let ran = folder.line("explain scenarios/bugs/kip-497/regression.trace.ron --format json");
     let answer: serde_json::Value = serde_json::from_str(&ran.stdout).expect("it is JSON");
+    assert_eq!(answer["unconfirmed"], serde_json::json!([]));
     let cause = &answer["causes"][0];
     assert_eq!(
         (&cause["rule"], &cause["instead"], &cause["parts"]["step"]),

@@ -7,8 +7,8 @@ use models::config::TimeModel;
 use models::rules::PRESETS;
 use scenarios::bugs::{Bug, Catalogue};
 use sim_cluster::compare::under_preset;
-use sim_diagnosis::cause::diagnose;
-use sim_diagnosis::search::Effort;
+use sim_diagnosis::cause::{Evidence, diagnose};
+use sim_diagnosis::search::{Coverage, Effort};
 use sim_formats::build::build;
 use sim_formats::trace::TraceFile;
 
@@ -51,6 +51,42 @@ fn the_cause_of_every_regression_is_the_safeguard_of_its_card() {
         }
     });
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn the_searches_share_one_budget_and_call_no_rule_a_cause_beyond_it() {
+    explained(1, |bug, trace, replayed, explanation| {
+        // Two rules remove this violation, and the explorer needs far more events to find it.
+        if bug.name != "kip-320" {
+            return;
+        }
+        for events in [0, 3_000, 12_000] {
+            let effort = Effort {
+                events,
+                work: 0,
+                seed: 0,
+            };
+            let diagnosis = diagnose(trace, replayed, explanation, effort).unwrap();
+            assert_eq!(diagnosis.causes.unconfirmed, ["truncation", "truncation_epoch"]);
+            let mut spent = 0;
+            for cause in &diagnosis.causes.found {
+                assert_eq!(diagnosis.evidence(cause), Evidence::Weak);
+                if let Coverage::Events(explored) = diagnosis.confirmed[cause.rule] {
+                    spent += explored;
+                }
+            }
+            // The explorer finishes its last run.
+            assert!(spent <= events + 200, "{spent} of {events}");
+            assert!(diagnosis.text().contains("budget"));
+            for text in [diagnosis.text(), diagnosis.causes.text()] {
+                assert_eq!(
+                    text.lines().filter(|line| line.starts_with(" maybe ")).count(),
+                    2,
+                    "{text}"
+                );
+            }
+        }
+    });
 }
 
 #[test]

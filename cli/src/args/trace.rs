@@ -174,8 +174,9 @@ and with the changed rule.
 
 To find a cause, `explain` replays the trace with one rule changed at a time. It then searches with the changed rule, using \
 the faults and records of the trace. `cause` and `also` name a rule with which neither the trace nor that search has the \
-violation. `searched` says whether the search covered all states, or was random and is no proof. `maybe` means that the \
-search was too short to find the violation even with the original rule. `no cause` means that the change only prevents this \
+violation. `searched` says whether the search covered all states, or was random and is no proof. All searches share one \
+budget of steps, and `maybe` means that they have neither confirmed nor refuted the rule within it. \
+`no cause` means that the change only prevents this \
 particular trace, or violates another property.")]
 pub struct Explain {
     /// Trace or steps: a file, the name of a bug or a finding, or - for standard input.

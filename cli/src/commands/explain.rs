@@ -20,7 +20,7 @@ use super::Call;
 use super::replay::{self, LoadedTrace};
 use crate::args::Explain;
 use crate::exit::{CallError, CommandResult};
-use crate::process::output::Output;
+use crate::process::output::{Format, Output};
 use crate::report::{Report, each};
 
 /// Explains a trace.
@@ -30,6 +30,7 @@ pub fn run(call: &mut Call<'_>, args: &Explain) -> CommandResult {
     let causality = Causality::of(&replayed_trace);
     let mut sections = requested_sections(args, &opened, &replayed_trace, &causality)?;
     let mut diagnosis = None;
+    let mut printed = 0;
     let asked = args.why.is_some() || args.message.is_some() || args.step.is_some();
     let explains = (!asked || args.counterfactuals) && !args.dot;
     if explains && opened.reach.parting.is_some() {
@@ -69,6 +70,13 @@ pub fn run(call: &mut Call<'_>, args: &Explain) -> CommandResult {
             .is_none()
             .then(|| opened.explained_loss(&replayed_trace, &causality));
         sections.extend(loss.flatten().map(|loss| ("lost", loss.text(&replayed_trace))));
+        // The user can read the story while the searches run. JSON is one object, so it has to wait for them.
+        if call.out.format == Format::Human {
+            print_sections(call.out, args, &sections, 0);
+            call.out.flush();
+            call.out.note("searching for causes");
+            printed = sections.len();
+        }
         diagnosis = diagnose(&opened.trace, &replayed_trace, &explanation, Effort::USUAL);
         sections.extend(diagnosis.as_ref().map(|diagnosis| ("cause", diagnosis.text())));
         if args.counterfactuals {
@@ -84,6 +92,7 @@ pub fn run(call: &mut Call<'_>, args: &Explain) -> CommandResult {
             args,
             opened,
             sections,
+            printed,
             diagnosis,
         },
         opened.exit(),
@@ -144,24 +153,31 @@ struct ExplainReport<'a> {
     args: &'a Explain,
     opened: &'a LoadedTrace,
     sections: Vec<(&'static str, String)>,
+    /// The number of sections that are on stdout already.
+    printed: usize,
     diagnosis: Option<Diagnosis>,
+}
+
+/// Prints the sections that follow the first `printed` ones.
+fn print_sections(out: &mut Output, args: &Explain, sections: &[(&str, String)], printed: usize) {
+    for (at, (_, text)) in sections.iter().enumerate().skip(printed) {
+        if at > 0 {
+            out.line("");
+        }
+        if args.dot {
+            out.verbatim(text);
+        } else {
+            out.text(text);
+        }
+    }
 }
 
 impl Report for ExplainReport<'_> {
     const SCHEMA: &'static str = "sim.explain/1";
 
     fn text(&self, out: &mut Output) {
-        let (args, opened, sections) = (self.args, self.opened, &self.sections);
-        for (at, (_, text)) in sections.iter().enumerate() {
-            if at > 0 {
-                out.line("");
-            }
-            if args.dot {
-                out.verbatim(text);
-            } else {
-                out.text(text);
-            }
-        }
+        let Self { args, opened, .. } = self;
+        print_sections(out, args, &self.sections, self.printed);
         if !args.dot && args.trace != "-" {
             let trace = quoted(&args.trace);
             let window = opened
@@ -186,7 +202,8 @@ impl Report for ExplainReport<'_> {
     ///
     /// - `trace`: The file.
     /// - `sections`: The parts of the explanation, each with `name` and `text`.
-    /// - `causes`: The confirmed causes (see `docs/checking.md`). Their `evidence` is `all-states`, `sampled` or `weak`.
+    /// - `causes`: The causes that no search has refuted (see `docs/checking.md`). Their `evidence` is `all-states`, `sampled` or `weak`.
+    /// - `unconfirmed`: The rules that the searches have not confirmed within their budget. As causes, they are `weak`.
     /// - `refuted`: The rejected causes, each with `rule` and `value`.
     /// - `known`: The known bug or accepted risk that explains the trace, or null.
     ///
@@ -200,6 +217,7 @@ impl Report for ExplainReport<'_> {
                 json["evidence"] = json!(diagnosis.evidence(cause));
                 json
             });
+            json["unconfirmed"] = json!(diagnosis.causes.unconfirmed);
             json["known"] = json!(diagnosis.known);
             json["refuted"] = each(
                 &diagnosis.refuted,

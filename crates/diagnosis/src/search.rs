@@ -26,10 +26,10 @@ pub struct Effort {
 }
 
 impl Effort {
-    /// A second or two.
+    /// The budget that all searches for the causes of one trace share.
     pub const USUAL: Self = Self {
-        events: 60_000,
-        work: 10_000_000,
+        events: 300_000,
+        work: 2_000_000,
         seed: 0,
     };
 }

@@ -116,6 +116,7 @@ pub fn draft_with(
         true => {
             let (safeguard, doubt) = told.causes.as_ref().map(safeguard).unwrap_or_default();
             guesses.extend(doubt);
+            guesses.extend(told.causes.as_ref().and_then(unconfirmed));
             safeguard
         }
         false => given.safeguard.clone(),
@@ -318,6 +319,12 @@ fn safeguard(causes: &Causes) -> (BTreeMap<String, ConfigValue>, Option<String>)
             (BTreeMap::new(), Some(doubt.to_owned()))
         }
     }
+}
+
+/// Names the possible safeguards for which the budget of the searches was too small.
+fn unconfirmed(causes: &Causes) -> Option<String> {
+    let rules = causes.unconfirmed.join(", ");
+    (!rules.is_empty()).then(|| format!("safeguard: the searches have not confirmed {rules} within their budget"))
 }
 
 /// Returns the draft of a card.

@@ -5,9 +5,11 @@
 //! |---|---|
 //! | `rules` | the rules of a scenario, each with alternative values to try |
 //! | `confirm`, `detour` | the searches that confirm or refute a cause |
+//! | `budget` | the steps that these searches share |
 //! | `parting` | the first step with another effect |
 //! | `text` | the causes in words |
 
+mod budget;
 mod confirm;
 mod detour;
 mod parting;
@@ -33,9 +35,12 @@ use crate::known::{Known, KnownKind, has_fix, identify, newest_preset};
 use crate::search::{Coverage, Effort};
 
 pub use confirm::Refutation;
-use confirm::SmallScenario;
+use confirm::{Origin, SmallScenario};
 pub use parting::Parting;
-use rules::{Rule, change};
+use rules::{Changes, Rule, change};
+
+/// A trace with a cycle counts as shrunk if so many replays remove nothing.
+const CYCLE_TRIES: u64 = 12;
 
 /// A rule whose change alone removes the violation.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -75,6 +80,9 @@ pub struct Causes {
     pub older: Vec<(&'static str, &'static str)>,
     /// Whether all of these together remove the violation. Tested only if no single one does.
     pub together: bool,
+    /// The rules that the searches have neither confirmed nor refuted within their budget. They are among `found`, or with `together`
+    /// among `older`.
+    pub unconfirmed: Vec<&'static str>,
 }
 
 /// All that the experiments have shown about a trace.
@@ -83,7 +91,7 @@ pub struct Diagnosis {
     /// The known defect or accepted risk that the trace shows.
     pub known: Option<&'static Known>,
     pub causes: Causes,
-    /// By the rule of each cause: the coverage of the search that has confirmed it.
+    /// By the rule of each cause: the coverage of its search.
     pub confirmed: BTreeMap<&'static str, Coverage>,
     /// Whether the search also misses the violation under the rules of the trace. Its result is then weak evidence, unless it has seen
     /// all states.
@@ -102,7 +110,7 @@ pub fn causes(trace: &TraceFile, replayed: &ReplayedTrace<'_>, explanation: &Exp
 }
 
 /// Looks for the known defect of a trace, and for its causes. Tries the newer values of all rules first. Without a cause among
-/// them, tries the values beyond the newest release and the earlier ones.
+/// them, tries the values beyond the newest release and the earlier ones. All searches together spend `effort`.
 ///
 /// Returns `None` if the steps do not repeat the violation. Traces with a clock give `None` too: under other rules the same decisions
 /// begin in another state.
@@ -122,8 +130,7 @@ pub fn diagnose(
         found: build(&scenario, Some(TimeModel::Free)).ok()?.violation_of(decisions)?,
         scenario,
     };
-    let mut shrunk = case.clone();
-    shrunk.shrink(crate::search::TRIES_MAX);
+    let shrunk = shrunk(&case);
     let known = identify(&shrunk);
     let mut experiment = Experiment {
         scenario: &case.scenario,
@@ -131,6 +138,7 @@ pub fn diagnose(
         replayed,
         explanation,
         small: SmallScenario::of(&shrunk, known, effort),
+        replays: Vec::new(),
         confirmed: BTreeMap::new(),
         refuted: Vec::new(),
     };
@@ -138,16 +146,27 @@ pub fn diagnose(
     if experiment.removes(&BTreeMap::new()) {
         return None;
     }
-    let causes = experiment.causes(known);
-    let is_sampled = |coverage: &Coverage| matches!(coverage, Coverage::Events(_));
-    Some(Diagnosis {
-        known,
-        smallest_cure: experiment.smallest_cure(&causes),
-        causes,
-        is_out_of_reach: experiment.confirmed.values().any(is_sampled) && !experiment.small.is_within_reach(),
-        confirmed: experiment.confirmed,
-        refuted: experiment.refuted,
-    })
+    // A long search can refute a candidate, and then other values and rules get their turn. No replay or search runs twice.
+    loop {
+        let diagnosis = experiment.diagnosis(known);
+        if !experiment.small.confirm_all(&diagnosis.candidates()) {
+            return Some(diagnosis);
+        }
+    }
+}
+
+/// Shrinks a trace, because its signature and its small scenario must not depend on faults that it does not need.
+fn shrunk(case: &Case) -> Case {
+    let mut shrunk = case.clone();
+    // A replay that ends in a cycle is slow, and most traces are shrunk already. The first replays try to remove the faults.
+    if case.ends_in_a_cycle() {
+        shrunk.shrink(CYCLE_TRIES);
+        if shrunk.found.decisions == case.found.decisions {
+            return shrunk;
+        }
+    }
+    shrunk.shrink(crate::search::TRIES_MAX);
+    shrunk
 }
 
 /// How well a search supports a cause.
@@ -158,7 +177,7 @@ pub enum Evidence {
     AllStates,
     /// It finds the violation under the rules of the trace, and none under the other ones.
     Sampled,
-    /// It finds the violation under neither.
+    /// It has not confirmed the cause within its budget.
     Weak,
 }
 
@@ -166,9 +185,23 @@ impl Diagnosis {
     /// Returns the evidence for one of its causes.
     pub fn evidence(&self, cause: &Cause) -> Evidence {
         match self.confirmed[cause.rule] {
+            _ if self.causes.unconfirmed.contains(&cause.rule) => Evidence::Weak,
             Coverage::AllStates(_) => Evidence::AllStates,
-            Coverage::Events(_) if self.is_out_of_reach => Evidence::Weak,
             Coverage::Events(_) => Evidence::Sampled,
+        }
+    }
+
+    /// Returns the changes that it names as a cure, the likeliest first.
+    fn candidates(&self) -> Vec<Changes> {
+        match (self.causes.together, self.smallest_cure.is_empty()) {
+            (true, true) => vec![self.causes.all_newest()],
+            (true, false) => vec![changes_of(&self.smallest_cure), self.causes.all_newest()],
+            (false, _) => self
+                .causes
+                .found
+                .iter()
+                .map(|cause| change(cause.rule, cause.instead))
+                .collect(),
         }
     }
 }
@@ -176,9 +209,12 @@ impl Diagnosis {
 impl Causes {
     /// Returns all older rules with their values in the newest release.
     pub fn all_newest(&self) -> BTreeMap<String, ConfigValue> {
-        let changes = self.older.iter().flat_map(|(name, newest)| change(name, newest));
-        changes.collect()
+        changes_of(&self.older)
     }
+}
+
+fn changes_of(rules: &[(&str, &str)]) -> Changes {
+    rules.iter().flat_map(|(name, value)| change(name, value)).collect()
 }
 
 /// The steps of a trace, to be repeated under other rules.
@@ -188,11 +224,35 @@ struct Experiment<'e> {
     replayed: &'e ReplayedTrace<'e>,
     explanation: &'e Explanation,
     small: SmallScenario,
+    /// The results of [`removes`](Self::removes) so far.
+    replays: Vec<(Changes, bool)>,
     confirmed: BTreeMap<&'static str, Coverage>,
     refuted: Vec<(&'static str, &'static str, Refutation)>,
 }
 
 impl Experiment<'_> {
+    /// Returns what the searches have shown so far.
+    fn diagnosis(&mut self, known: Option<&'static Known>) -> Diagnosis {
+        let mut causes = self.causes(known);
+        let smallest_cure = self.smallest_cure(&causes);
+        let cure = if smallest_cure.is_empty() {
+            &causes.older
+        } else {
+            &smallest_cure
+        };
+        if causes.together && self.small.is_unconfirmed(&changes_of(cure)) {
+            causes.unconfirmed = cure.iter().map(|(rule, _)| *rule).collect();
+        }
+        Diagnosis {
+            known,
+            causes,
+            confirmed: std::mem::take(&mut self.confirmed),
+            is_out_of_reach: self.small.is_out_of_reach(),
+            smallest_cure,
+            refuted: std::mem::take(&mut self.refuted),
+        }
+    }
+
     fn causes(&mut self, known: Option<&Known>) -> Causes {
         let rules = rules::of(self.scenario, self.replayed.config());
         let mut found: Vec<Cause> = rules.iter().filter_map(|rule| self.newer(rule)).collect();
@@ -213,7 +273,9 @@ impl Experiment<'_> {
         });
         let without_fixes = rules.iter().filter(|rule| !has_fix(self.scenario, rule.name));
         let older = without_fixes.filter_map(|rule| Some((rule.name, rule.newest?)));
+        let is_unconfirmed = |cause: &&Cause| self.small.is_unconfirmed(&change(cause.rule, cause.instead));
         let mut causes = Causes {
+            unconfirmed: found.iter().filter(is_unconfirmed).map(|cause| cause.rule).collect(),
             found,
             newest: newest_preset(self.replayed.config().control),
             older: older.collect(),
@@ -221,72 +283,71 @@ impl Experiment<'_> {
         };
         if causes.found.is_empty() && causes.older.len() > 1 {
             let all_newest = causes.all_newest();
-            causes.together = self.removes(&all_newest) && self.small.confirm(&all_newest).is_ok();
+            causes.together = self.removes(&all_newest) && self.small.screen(&all_newest, Origin::Released).is_ok();
         }
         causes
     }
 
-    /// Leaves out each older rule that the cure does not need. Returns none unless a search confirms those that remain.
-    fn smallest_cure(&self, causes: &Causes) -> Vec<(&'static str, &'static str)> {
+    /// Leaves out each older rule that the cure does not need. Returns none if a search refutes those that remain.
+    fn smallest_cure(&mut self, causes: &Causes) -> Vec<(&'static str, &'static str)> {
         if !causes.together {
             return Vec::new();
         }
-        let changes = |rules: &[(&str, &str)]| rules.iter().flat_map(|(name, newest)| change(name, newest)).collect();
         let mut needed = causes.older.clone();
         for rule in &causes.older {
             let others: Vec<_> = needed.iter().copied().filter(|other| other != rule).collect();
-            if self.removes(&changes(&others)) {
+            if self.removes(&changes_of(&others)) {
                 needed = others;
             }
         }
-        match self.small.confirm(&changes(&needed)) {
+        match self.small.screen(&changes_of(&needed), Origin::Released) {
             Ok(_) => needed,
             Err(_) => Vec::new(),
         }
     }
 
     /// Whether the same steps, and the run that follows them, violate no property under these rules.
-    fn removes(&self, changes: &BTreeMap<String, ConfigValue>) -> bool {
+    fn removes(&mut self, changes: &Changes) -> bool {
+        if let Some((_, removes)) = self.replays.iter().find(|(tried, _)| tried == changes) {
+            return *removes;
+        }
         let Ok(built) = build(&changed(self.scenario, changes), Some(TimeModel::Free)) else {
             return false;
         };
         let rival = AlternativeRules::settled("otherwise", &built.config);
         let row = under(self.replayed, self.explanation, &rival, &self.judge);
-        !row.outcome.is_failure()
+        let removes = !row.outcome.is_failure();
+        self.replays.push((changes.clone(), removes));
+        removes
     }
 
-    /// Tries the newer values of a rule, and takes the oldest one that is confirmed.
+    /// Tries the newer values of a rule, and takes the oldest one that is not refuted.
     fn newer(&mut self, rule: &Rule) -> Option<Cause> {
         let newest = rule.newest?;
         if !self.removes(&change(rule.name, newest)) {
             return None;
         }
         let values = [&rule.between[..], &[newest]].concat();
-        let instead = self.first_confirmed(rule, &values, SmallScenario::confirm)?;
+        let instead = self.first_unrefuted(rule, &values, Origin::Released)?;
         Some(self.cause(rule, instead, newest))
     }
 
     /// Tries the values of a rule beyond the newest release, and then the earlier ones.
     fn untried(&mut self, rule: &Rule) -> Option<Cause> {
         let values = [&rule.beyond[..], &rule.before].concat();
-        let instead = self.first_confirmed(rule, &values, SmallScenario::confirm_untried)?;
+        let instead = self.first_unrefuted(rule, &values, Origin::Untried)?;
         Some(self.cause(rule, instead, instead))
     }
 
     /// Returns the first of these values with which the violation is gone from the trace and from its small scenario.
-    fn first_confirmed(
-        &mut self,
-        rule: &Rule,
-        values: &[&'static str],
-        confirm: fn(&SmallScenario, &BTreeMap<String, ConfigValue>) -> Result<Coverage, Refutation>,
-    ) -> Option<&'static str> {
+    fn first_unrefuted(&mut self, rule: &Rule, values: &[&'static str], origin: Origin) -> Option<&'static str> {
         let mut refuted = None;
         for value in values {
             let changes = change(rule.name, value);
             if !self.removes(&changes) {
                 continue;
             }
-            match confirm(&self.small, &changes) {
+            match self.small.screen(&changes, origin) {
                 Ok(coverage) => {
                     self.confirmed.insert(rule.name, coverage);
                     return Some(value);

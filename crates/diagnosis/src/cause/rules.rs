@@ -12,6 +12,9 @@ use sim_formats::scenario::schema::Scenario;
 
 use crate::known::newest_preset;
 
+/// Switches and topic settings, each with another value.
+pub(super) type Changes = BTreeMap<String, ConfigValue>;
+
 /// A rule with its alternative values.
 #[derive(Clone, Debug)]
 pub(super) struct Rule {

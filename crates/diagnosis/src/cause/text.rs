@@ -9,16 +9,15 @@ use crate::search::Coverage;
 
 /// Maximum number of rules to name.
 const NAMES_MAX: usize = 6;
+const UNCONFIRMED: &str = "The searches have not confirmed this within their budget.";
 
 impl Diagnosis {
     /// Returns the known defect, the causes with their searches, and the rules that only seem to be causes.
     pub fn text(&self) -> String {
         let mut text = self.known.map(known).unwrap_or_default();
-        let labels = std::iter::once("cause").chain(std::iter::repeat("also"));
-        for (cause, label) in self.causes.found.iter().zip(labels) {
-            let evidence = self.evidence(cause);
-            text += &cause.text(if evidence == Evidence::Weak { "maybe" } else { label });
-            text += &paragraph("searched", None, &searched(self.confirmed[cause.rule], evidence));
+        for (cause, label) in self.causes.labelled() {
+            text += &cause.text(label);
+            text += &paragraph("searched", None, &self.searched(cause));
         }
         if !self.smallest_cure.is_empty() {
             let rules = self.smallest_cure.iter().map(|(rule, value)| format!("{rule}={value}"));
@@ -26,7 +25,7 @@ impl Diagnosis {
             let words = format!(
                 "no rule by itself, but {rules} together. The same steps still fail if one of them is missing."
             );
-            text += &paragraph("cause", None, &words);
+            text += &self.causes.without_single_rule(&words);
         } else if self.causes.found.is_empty() && self.known.is_none() {
             text += &self.causes.text();
         }
@@ -43,6 +42,24 @@ impl Diagnosis {
             );
         }
         text
+    }
+
+    /// Describes the search for a cause.
+    fn searched(&self, cause: &Cause) -> String {
+        let result = match self.confirmed[cause.rule] {
+            Coverage::Events(0) => return format!("nothing. {UNCONFIRMED}"),
+            Coverage::AllStates(states) => format!("the violation is then in none of all {} states", grouped(states)),
+            Coverage::Events(events) => format!("{} events then show no such violation", grouped(events)),
+        };
+        let caveat = match self.evidence(cause) {
+            Evidence::AllStates => "",
+            Evidence::Sampled => " That is no proof.",
+            Evidence::Weak if self.is_out_of_reach => {
+                " That is weak evidence, because within their budget the searches also miss it under the rules of the trace."
+            }
+            Evidence::Weak => " That is weak evidence, because the budget has ended before the rule was confirmed.",
+        };
+        format!("with the faults, commands and records of this trace, {result}.{caveat}")
     }
 }
 
@@ -68,32 +85,31 @@ fn known(known: &Known) -> String {
     }
 }
 
-/// Describes the search that has confirmed a cause.
-fn searched(coverage: Coverage, evidence: Evidence) -> String {
-    let result = match coverage {
-        Coverage::AllStates(states) => format!("the violation is then in none of all {} states", grouped(states)),
-        Coverage::Events(events) => format!("{} events then show no such violation", grouped(events)),
-    };
-    let caveat = match evidence {
-        Evidence::AllStates => "",
-        Evidence::Sampled => " That is no proof.",
-        Evidence::Weak => " That is weak evidence, because this search also misses it under the rules of the trace.",
-    };
-    format!("with the faults, commands and records of this trace, {result}.{caveat}")
-}
-
 impl Causes {
     /// Returns all causes as text, or a statement that no single rule is one.
     pub fn text(&self) -> String {
         if self.found.is_empty() {
-            return paragraph("cause", None, &self.none());
+            return self.without_single_rule(&self.none());
         }
-        let labels = std::iter::once("cause").chain(std::iter::repeat("also"));
+        self.labelled().map(|(cause, label)| cause.text(label)).collect()
+    }
+
+    /// Returns each cause with its label. Only a confirmed one is called a cause.
+    fn labelled(&self) -> impl Iterator<Item = (&Cause, &'static str)> {
+        let mut next = "cause";
         self.found
             .iter()
-            .zip(labels)
-            .map(|(cause, label)| cause.text(label))
-            .collect()
+            .map(move |cause| match self.unconfirmed.contains(&cause.rule) {
+                true => (cause, "maybe"),
+                false => (cause, std::mem::replace(&mut next, "also")),
+            })
+    }
+
+    fn without_single_rule(&self, words: &str) -> String {
+        match self.unconfirmed.is_empty() {
+            true => paragraph("cause", None, words),
+            false => paragraph("maybe", None, &format!("{words} {UNCONFIRMED}")),
+        }
     }
 
     fn none(&self) -> String {

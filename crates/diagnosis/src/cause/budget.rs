@@ -1,0 +1,65 @@
+//! The one budget of all searches for the causes of a trace. It counts steps and never time, so each machine gives the same answer.
+
+use checker::explore::Found;
+use models::config::TimeModel;
+use sim_explorer::{Exact, explore_whole, search_exactly};
+use sim_formats::build::{ClusterSetup, build};
+use sim_formats::scenario::schema::Scenario;
+
+use crate::search::{Coverage, Effort, Judged};
+
+/// Maximum replays in a round of shrinking a violation that a search has found.
+const TRIES_MAX: u64 = 1_000;
+/// Shrinking and identifying such a violation counts as so many events.
+const SHRINK_EVENTS: u64 = 5_000;
+
+/// The effort that the searches have not spent yet.
+pub(super) struct Budget {
+    pub left: Effort,
+}
+
+impl Budget {
+    /// Runs the explorer for at most so many events. Returns how many it has taken, and its violation.
+    pub(super) fn explore(&mut self, built: &ClusterSetup, events: u64) -> (u64, Option<Found>) {
+        let explored = explore_whole(&built.plan(), self.left.seed, events.min(self.left.events));
+        self.left.events = self.left.events.saturating_sub(explored.events);
+        (explored.events, explored.found)
+    }
+
+    /// Searches a scenario with the explorer and then symbolically, and changes it to go on past each known violation that does not count.
+    /// Returns the coverage of the last round, or the first violation that counts or is unknown.
+    pub(super) fn search(
+        &mut self,
+        scenario: &mut Scenario,
+        events: u64,
+        work: u64,
+        counts: &dyn Fn(&Judged) -> bool,
+    ) -> Result<Coverage, Box<Judged>> {
+        let original = scenario.clone();
+        loop {
+            let built = build(scenario, Some(TimeModel::Free)).ok();
+            let Some(built) = built.filter(|built| built.question().property_count() > 0) else {
+                return Ok(Coverage::Events(0));
+            };
+            let (explored, found) = self.explore(&built, events);
+            let found = match found.map_or_else(|| self.search_exactly(&built, work), Exact::Violated) {
+                Exact::Holds(states) => return Ok(Coverage::AllStates(states)),
+                Exact::Undecided => return Ok(Coverage::Events(explored)),
+                Exact::Violated(found) => found,
+            };
+            self.left.events = self.left.events.saturating_sub(SHRINK_EVENTS);
+            let judged = Judged::of(found, (scenario, &original), TRIES_MAX);
+            match judged.next_scenario(scenario) {
+                Some(next) if !counts(&judged) => *scenario = next,
+                Some(_) | None => return Err(Box::new(judged)),
+            }
+        }
+    }
+
+    /// Runs the symbolic search. All of its work counts as spent, even if it ends earlier.
+    pub(super) fn search_exactly(&mut self, built: &ClusterSetup, work: u64) -> Exact {
+        let work = work.min(self.left.work);
+        self.left.work -= work;
+        search_exactly(&built.plan(), work)
+    }
+}
