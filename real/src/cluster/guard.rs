@@ -8,7 +8,7 @@ use sim_tools::command::tools::flags_of;
 use sim_tools::command::{Command, Words};
 
 /// The flags whose value is an address.
-const ADDRESSES: [&str; 4] = [
+pub(super) const ADDRESSES: [&str; 4] = [
     "--bootstrap-server",
     "--broker-list",
     "--bootstrap-controller",

@@ -9,7 +9,7 @@ use sim_tools::command::tools::ToolCall;
 use sim_tools::command::{Input, Words};
 use sim_tools::tools::ToolOutput;
 
-use super::guard::without_address;
+use super::guard::{ADDRESSES, without_address};
 use super::{Cluster, Listener, list};
 use crate::Error;
 
