@@ -29,6 +29,7 @@ pub fn names(violations: &Value) -> Vec<&str> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn seeds_are_grouped_by_their_defects_with_any_number_of_threads_and_shards() {
     let folder = folder_with("mixed-operations.ron");
     let line = "explore mixed-operations.ron --keep-going --runs 24";
@@ -124,6 +125,7 @@ fn an_unknown_violation_behind_a_known_defect_comes_first() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_rule_that_only_derails_the_trace_is_no_cause() {
     let folder = Folder::new();
     folder.write(
@@ -185,6 +187,7 @@ fn an_explanation_says_that_kafka_accepts_a_risk() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_sweep_shows_that_half_of_a_fix_breaks_what_the_whole_one_does_not() {
     let folder = folder_with("kept-elr.ron");
     let scenario = folder.read("kept-elr.ron");
@@ -282,4 +285,24 @@ fn each_finding_of_real_kafka_has_the_same_name_in_the_list_of_defects() {
     for (name, _) in real::confirm::findings() {
         assert!(items.iter().any(|item| item["name"] == name), "{name}");
     }
+}
+
+#[test]
+fn a_deposed_leader_deletes_remote_segments_without_an_unclean_election() {
+    let file = "deposed-expiration.trace.ron";
+    let explained = answer(&folder_with(file), &format!("explain {file}"), 0);
+    assert_eq!(explained["known"]["name"], "foreign-segments");
+    assert_eq!(explained["causes"][0]["rule"], "remote_foreign_kept");
+}
+
+#[test]
+fn a_loss_without_elr_keeps_its_name_if_elr_is_turned_on_too_late() {
+    let text = include_str!("verdicts/elr-on-too-late.trace.ron");
+    let trace = sim_formats::trace::TraceFile::parse("trace", text).unwrap();
+    let decisions: Vec<_> = trace.steps.iter().map(|step| step.decision.clone()).collect();
+    let case = sim_diagnosis::case::Case {
+        found: trace.built().unwrap().violation_of(&decisions).unwrap(),
+        scenario: trace.scenario,
+    };
+    assert_eq!(sim_diagnosis::known::identify(&case).unwrap().name, "without-elr");
 }

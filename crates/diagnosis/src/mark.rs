@@ -58,6 +58,7 @@ pub enum Mark {
     /// With ZooKeeper, the controller sees the restart of a broker that has lost records, and the broker is still in an ISR.
     LossyMemberOfIsr,
     /// With KRaft but without ELR, such a broker registers, and stays in an ISR as its last member.
+    /// It also counts if ELR is turned on before that member registers, because the other replicas do not become eligible then.
     LossyMemberWithoutElr,
     UncleanElection,
     /// A broker that is not in the ISR is elected.
@@ -195,7 +196,10 @@ impl Marks {
             (Mark::LossyMemberOfIsr, has_registered && after.config().has_zookeeper()),
             (
                 Mark::LossyMemberWithoutElr,
-                has_registered && is_kraft_without_elr(after),
+                match is_kraft_without_elr(after) {
+                    true => has_registered,
+                    false => is_kraft_without_elr(before) && has_lossy_last_member(before),
+                },
             ),
             (Mark::ElectionOutsideIsr, is_any_leader(after, &outsiders)),
             (Mark::LargerThanFirstPartition, has_larger_partition(after)),
@@ -466,6 +470,13 @@ fn lossy_members_of_isrs(world: &World<'_>) -> Vec<BrokerId> {
 
 fn is_kraft_without_elr(world: &World<'_>) -> bool {
     !world.config().has_zookeeper() && authority(world).levels(world.config()).get(Feature::Elr) == 0
+}
+
+fn has_lossy_last_member(world: &World<'_>) -> bool {
+    let is_lossy = |broker: &BrokerId| ledger(world).is_lossy(*broker);
+    authority(world)
+        .partitions()
+        .any(|(_, state)| state.isr.len() == 1 && state.isr.iter().all(is_lossy))
 }
 
 fn ledger<'w>(world: &'w World<'_>) -> &'w Ledger {

@@ -259,8 +259,9 @@ impl Experiment<'_> {
         // Kafka means to run such a risk, so a rule that it does not have is no cause.
         let is_accepted = known.is_some_and(|known| known.kind != KnownKind::Defect);
         let fix = known.map(Known::fix).unwrap_or_default();
-        if found.is_empty() && !is_accepted {
-            found = rules.iter().filter_map(|rule| self.untried(rule)).collect();
+        // No release closes a race that the scenario has opened: the model only leaves it out by default. So that is no cure.
+        if found.iter().all(|cause| cause.value == "open") && !is_accepted {
+            found.extend(rules.iter().filter_map(|rule| self.untried(rule)));
         } else if !found.iter().any(|cause| is_switch(cause.rule)) {
             // A defect that needs a setting has its fix as a cause, too.
             let fixes = rules.iter().filter(|rule| fix.contains_key(rule.name));
