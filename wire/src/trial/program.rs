@@ -63,7 +63,7 @@ impl<'t> Program<'t> {
 
     /// Starts an instance in a free slot, and returns its life. Only the main one is supervised.
     pub(super) fn start(&mut self, cluster: &Cluster, slot: Slot, now_ms: u64) -> Result<u32, Error> {
-        debug_assert!(self.instances[slot.0].is_none(), "the last instance was killed");
+        assert!(self.instances[slot.0].is_none(), "the last instance was killed");
         self.starts += 1;
         let (life, listener) = (self.starts, INSTANCE_LISTENERS[slot.0]);
         let bootstrap = cluster.call(move |server| {
