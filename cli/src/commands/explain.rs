@@ -70,13 +70,7 @@ pub fn run(call: &mut Call<'_>, args: &Explain) -> CommandResult {
             .is_none()
             .then(|| opened.explained_loss(&replayed_trace, &causality));
         sections.extend(loss.flatten().map(|loss| ("lost", loss.text(&replayed_trace))));
-        // The user can read the story while the searches run. JSON is one object, so it has to wait for them.
-        if call.out.format == Format::Human {
-            print_sections(call.out, args, &sections, 0);
-            call.out.flush();
-            call.out.note("searching for causes");
-            printed = sections.len();
-        }
+        printed = print_before_searches(call.out, args, &sections);
         diagnosis = diagnose(&opened.trace, &replayed_trace, &explanation, Effort::USUAL);
         sections.extend(diagnosis.as_ref().map(|diagnosis| ("cause", diagnosis.text())));
         if args.counterfactuals {
@@ -98,6 +92,18 @@ pub fn run(call: &mut Call<'_>, args: &Explain) -> CommandResult {
         opened.exit(),
     )?;
     Ok(opened.end(call))
+}
+
+/// Lets the user read the story while the searches run. Returns the number of sections that it has printed.
+fn print_before_searches(out: &mut Output, args: &Explain, sections: &[(&str, String)]) -> usize {
+    // JSON is one object, so it has to wait for the searches.
+    if out.format != Format::Human {
+        return 0;
+    }
+    print_sections(out, args, sections, 0);
+    out.flush();
+    out.note("searching for causes");
+    sections.len()
 }
 
 /// Returns the text of an explanation. The history of a lost record has no commands of an operator, so they follow it.
