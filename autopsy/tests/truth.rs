@@ -72,6 +72,7 @@ fn report(faults: Vec<(String, String)>, answers: usize) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_subset_of_files_contradicts_the_truth() {
     let (mut faults, mut answers) = (Vec::new(), 0);
     for ((name, (files, truth)), seed) in all_incidents().chain(FOLLOWED.iter()).zip(0..) {

@@ -1,5 +1,5 @@
 //! Searches one specification with our engine or with Stateright, and prints the number of its states. `benches/search.py` compares
-//! their times. `cargo bench -p sim-benches --bench engines -- MODEL ENGINE THREADS`
+//! their times. `cargo bench -p sim-benches --features bench --bench engines -- MODEL ENGINE THREADS`
 //!
 //! Both engines use the same successor function and the same state checks. Stateright first asks for actions, and later for the state
 //! after each action. Here the action is that state, so that each successor is computed once.

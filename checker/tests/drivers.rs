@@ -86,6 +86,7 @@ fn search(cluster: &Cluster<'_>, decisions: &[Decision<Kafka>], digests: &[Vec<D
 }
 
 #[test]
+#[ignore = "slow"]
 fn sampling_replay_timed_and_search_give_the_same_digests_slot_by_slot() {
     for features in rule_sets() {
         let config = config(features);

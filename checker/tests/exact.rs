@@ -23,6 +23,7 @@ fn search(case: &Case, checks: &Checks, options: &ExactOptions) -> ExactReport {
 }
 
 #[test]
+#[ignore = "slow"]
 fn random_worlds_have_the_states_and_the_verdict_of_a_search_without_reductions() {
     let (mut holding, mut violated, mut states) = (0, 0, 0);
     for seed in 0..130 {

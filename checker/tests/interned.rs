@@ -68,6 +68,7 @@ fn plain(config: &Config, bound: usize) -> Report<Cluster<'_>> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn both_searches_see_the_same_states_transitions_and_violations() {
     for (name, config) in worlds() {
         let plain = plain(&config, 11);

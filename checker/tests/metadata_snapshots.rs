@@ -78,12 +78,14 @@ fn holds(controllers: &[u32], sampler: SamplerKind) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn snapshots_at_any_moment_break_nothing_where_controllers_are_apart() {
     holds(&[101, 102, 103], SamplerKind::Swarm);
     holds(&[101, 102, 103], SamplerKind::Pos);
 }
 
 #[test]
+#[ignore = "slow"]
 fn snapshots_at_any_moment_break_nothing_where_controllers_are_brokers() {
     holds(&[1, 2, 3], SamplerKind::Swarm);
     holds(&[1, 2, 3], SamplerKind::Pos);

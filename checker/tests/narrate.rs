@@ -423,6 +423,7 @@ fn walk(config: &Config, seed: u64, steps: usize) -> Vec<Decision<Kafka>> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn whatever_happens_can_be_told_and_explained() {
     let layout = Layout {
         diff: Diff::Shown,

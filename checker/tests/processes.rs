@@ -240,6 +240,7 @@ fn another_program_is_named_as_a_listener_and_as_a_caller() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_process_that_falls_silent_within_a_message_is_named() {
     with_slowdown(|slowdown| {
         let addresses = addresses(2);

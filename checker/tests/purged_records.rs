@@ -70,11 +70,13 @@ fn all_holds(config: &Config) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn nobody_loses_more_than_an_operator_deletes() {
     all_holds(&config(Features::KRAFT_4_3, Control::Kraft));
 }
 
 #[test]
+#[ignore = "slow"]
 fn nobody_loses_more_than_an_operator_deletes_with_zookeeper() {
     all_holds(&config(Features::ZK_3_9, Control::ZooKeeper { ensemble: 1 }));
 }

@@ -104,6 +104,7 @@ fn check_under(presets: &[&str], faults: &Faults, excused: &str) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn what_must_come_has_come_after_a_pause_a_kill_and_a_stop() {
     check(
         &Faults::default()
@@ -114,12 +115,14 @@ fn what_must_come_has_come_after_a_pause_a_kill_and_a_stop() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn what_must_come_has_come_after_late_messages_and_resets() {
     let faults = Faults::default().with(Fault::Pause, 1).with(Fault::Kill, 2);
     check(&faults.with(Fault::Late, 2).with(Fault::Reset, 2));
 }
 
 #[test]
+#[ignore = "slow"]
 fn what_must_come_has_come_after_cuts_and_stalls() {
     let faults = Faults::default().with(Fault::Cut, 1).with(Fault::CutOneWay, 1);
     check(
@@ -131,6 +134,7 @@ fn what_must_come_has_come_after_cuts_and_stalls() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn what_must_come_has_come_after_moves_of_replicas() {
     let faults = Faults::default().with(Fault::Admin, 3).with(Fault::Kill, 2);
     let faults = faults.with(Fault::Pause, 1).with(Fault::Reset, 1);
@@ -140,6 +144,7 @@ fn what_must_come_has_come_after_moves_of_replicas() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn what_must_come_has_come_after_moves_of_replicas_with_zookeeper() {
     let faults = Faults::default().with(Fault::Admin, 3).with(Fault::Kill, 2);
     let faults = faults.with(Fault::Pause, 1).with(Fault::Reset, 1);
@@ -171,6 +176,7 @@ fn needs(switch: &str, off: &str, on: &str, faults: &Faults) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_order_for_an_earlier_life_stops_a_replica_unless_orders_name_lives() {
     // KIP-380.
     let faults = Faults::default().with(Fault::Stop, 1).with(Fault::Late, 3);

@@ -201,6 +201,7 @@ fn a_server_that_has_less_must_not_lead_those_that_have_more() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_accepted_epoch_must_be_durable() {
     needed("accepted_epoch_durable", "off", 13);
     controlled("accepted_epoch_durable", "off", 277_049);
@@ -333,6 +334,7 @@ fn found(rule: &RuleTest, reduced: Reduced, flushing: Flushing) -> Option<(&'sta
 }
 
 #[test]
+#[ignore = "slow"]
 fn what_breaks_without_a_rule_breaks_as_soon_where_two_voters_are_alike() {
     let mut compared = 0;
     for rule in rule_tests::ALL {

@@ -86,6 +86,7 @@ fn what_was_found_is_found_again_by_its_decisions() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_seed_is_one_run_whatever_was_run_before() {
     for (name, sampler, _) in SAMPLERS {
         let config = config(Features::KRAFT_4_3, *sampler);

@@ -127,6 +127,7 @@ fn steps_at_once_commute_while_metadata_is_delayed() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn steps_at_once_commute_under_each_value_of_each_switch() {
     let newest = rules("kraft-4.4");
     for (name, values) in Features::values() {

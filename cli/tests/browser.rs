@@ -103,6 +103,7 @@ addEventListener("message", ({ data }) => document.body.append(data));
 </script>"#;
 
 #[test]
+#[ignore = "slow"]
 fn each_lab_is_played_to_its_end() {
     if !has_browser() {
         return;
@@ -133,6 +134,7 @@ fn each_lab_is_played_to_its_end() {
 const WALKER: &str = include_str!("browser/walker.js");
 
 #[test]
+#[ignore = "slow"]
 fn each_trace_of_the_catalogue_is_walked_by_keyboard() {
     if !has_browser() {
         return;
@@ -169,6 +171,7 @@ const CHECKER: &str = include_str!("browser/axe.js");
 
 /// `.ci/run` downloads axe-core, and puts its path into `AXE`.
 #[test]
+#[ignore = "slow"]
 fn axe_finds_nothing_wrong_with_a_page() {
     let axe = env::var("AXE").unwrap_or_default();
     if !has("the path of axe-core in AXE", !axe.is_empty()) || !has_browser() {

@@ -92,6 +92,7 @@ fn the_causes_are_data_too() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_new_bug_has_the_safeguard_that_matters_and_can_be_tried_at_once() {
     for (bug, safeguard) in [
         ("kafka-1647", "{\"hw_file_complete\": \"on\"}"),

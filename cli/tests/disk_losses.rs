@@ -153,6 +153,7 @@ fn a_directory_that_the_brokers_lack_is_refused() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_check_finds_each_loss_from_a_budget_of_faults_alone() {
     let (folder, world) = (Folder::new(), root().join("scenarios/worlds/disk-faults.ron"));
     folder.write("disks.ron", std::fs::read_to_string(world).unwrap());

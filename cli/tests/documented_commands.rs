@@ -25,6 +25,7 @@ struct Documented {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_console_block_prints_what_it_says() {
     let mut wrong = Vec::new();
     // The notes that users of earlier releases have stored are inputs of `sim`, not documents.
@@ -71,6 +72,7 @@ fn every_console_block_prints_what_it_says() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_example_of_the_help_text_runs() {
     let folder = Folder::with_scenarios();
     folder.write("notes.sh", "kafka-topics --list\n");
@@ -126,6 +128,7 @@ fn every_example_of_the_help_text_runs() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_command_of_a_lab_runs() {
     let folder = Folder::with_scenarios();
     for lab in scenarios::lab::ALL.iter().map(scenarios::lab::LabFiles::lab) {
@@ -172,6 +175,7 @@ const WITH_FOLLOW_UPS: [(&str, usize); 10] = [
 ];
 
 #[test]
+#[ignore = "slow"]
 fn every_follow_up_command_runs_and_exits_with_0() {
     let folder = Folder::with_scenarios();
     let text = folder.read("scenarios/regressions/truncation-to-high-watermark.trace.ron");

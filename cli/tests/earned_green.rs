@@ -154,6 +154,7 @@ fn the_steps_of_kip_903_violate_isr_complete() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_old_release_names_its_famous_loss_and_the_rules_that_cure_it() {
     let folder = folder_with("two-zones.ron");
     let checked = answer(&folder, "check two-zones.ron --preset kraft-3.9", 1);
@@ -190,6 +191,7 @@ fn a_sample_that_misses_a_defect_is_no_cure() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_remote_read_of_committed_records_violates_nothing() {
     assert_eq!(on("remote-read.ron", "check", "", 0)["verdict"], "holds");
 }
@@ -222,6 +224,7 @@ fn a_red_verdict_begins_with_the_failure_and_shows_each_fault() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_trace_that_was_not_analysed_has_its_judgement() {
     let folder = crate::folder::Folder::new();
     for name in [

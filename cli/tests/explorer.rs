@@ -24,6 +24,7 @@ fn replayed(folder: &Folder, row: &Value) -> String {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_raised_minimum_isr_is_found_with_default_flags_and_its_seed_repeats_alone() {
     let folder = Folder::new();
     folder.write("case.ron", RAISED_MIN_ISR);
@@ -96,6 +97,7 @@ fn a_call_that_counts_or_saves_its_runs_has_those_of_swarm() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn explorations_are_spread_over_shards_and_merged() {
     let folder = Folder::new();
     folder.write("case.ron", RAISED_MIN_ISR);

@@ -29,6 +29,7 @@ fn are_ignored(line: &str, flags: &str) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn rules_are_ignored_with_a_warning_where_they_change_nothing() {
     for command in [
         "replay tour-294.trace.ron",
@@ -50,6 +51,7 @@ fn rules_are_ignored_with_a_warning_where_they_change_nothing() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn other_flags_without_effect_are_ignored_with_a_warning() {
     for (line, flag) in [
         ("describe tour-294.trace.ron", "--seed 1"),

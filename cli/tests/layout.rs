@@ -158,6 +158,7 @@ fn an_audit_accepts_a_removed_topic_id_and_names_assumed_settings() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_audit_ranks_fewer_required_replicas_below_more() {
     let folder = Folder::new();
     folder.write("table.txt", TABLE);

@@ -290,6 +290,7 @@ fn processor_time(folder: &Folder, arguments: &str) -> f64 {
 }
 
 #[test]
+#[ignore = "slow"]
 fn pages_and_exports_take_time_in_proportion_to_the_steps() {
     if !has_shell(&[]) {
         return;

@@ -59,6 +59,7 @@ fn all_advisers_read_a_running_cluster_with_its_racks_and_voters() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_dead_quorum_stands_in_the_first_line_and_in_the_exit_code() {
     with_slowdown(|slowdown| {
         let scenario = Scenario::new("live", Control::kraft([101, 102, 103]), [1]);

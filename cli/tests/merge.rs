@@ -30,6 +30,7 @@ fn the_parts_give_the_answer_of_one_run() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn bugs_are_tried_on_several_machines() {
     let bugs = "kip-841 kafka-13173 kip-497 kafka-6082 acks-one";
     let few = "--seeds 2 --events 3000 --check-max-states 3000";

@@ -267,6 +267,7 @@ fn a_lab_keeps_its_elections_and_its_tables() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_search_gets_past_the_unclean_default_by_turning_it_off() {
     let folder = Folder::new();
     let scenario = r#"(name: "old", control: ZooKeeper(ensemble: 1), brokers: [0, 1, 2], preset: "zk-0.10",

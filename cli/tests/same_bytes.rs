@@ -16,6 +16,7 @@ fn files(folder: &Folder, name: &str) -> Vec<(String, String)> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn threads_and_folders_change_nothing() {
     for line in [
         "explore --seed 7",

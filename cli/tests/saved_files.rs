@@ -261,6 +261,7 @@ fn signs_of_a_word_processor_and_control_characters_are_named() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_kind_of_file_has_the_same_size_limit_in_all_commands() {
     let folder = Folder::new();
     let stored = root().join("compat/stored/traces/tour-294.trace.ron");

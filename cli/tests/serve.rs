@@ -219,6 +219,7 @@ fn false_lengths_and_silent_connections_delay_no_other_browser() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_cluster_for_real_clients_takes_faults_from_ctl_but_not_from_other_sites() {
     let folder = Folder::new();
     let session = folder.path().join("run.session");

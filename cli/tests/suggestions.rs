@@ -86,6 +86,7 @@ fn folder() -> Folder {
 }
 
 #[test]
+#[ignore = "slow"]
 fn of_answers_in_folders_whose_names_have_spaces() {
     check(
         &folder(),

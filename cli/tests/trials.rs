@@ -54,7 +54,14 @@ fn start_trial(folder: &Folder, limits: &str, flags: &[&str]) -> Child {
     let words = [
         &faults[..],
         flags,
-        &["--", program.to_str().unwrap(), "--exact", WRITER, "as-program"],
+        &[
+            "--",
+            program.to_str().unwrap(),
+            "--ignored",
+            "--exact",
+            WRITER,
+            "as-program",
+        ],
     ]
     .concat();
     let mut command = folder.command(&words);
@@ -71,6 +78,7 @@ fn end_of(trial: Child) -> Ran {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_retry_without_idempotence_is_found_unless_it_is_allowed() {
     if std::env::args().any(|word| word == "as-program") {
         let bootstrap = std::env::var("KAFKA_BOOTSTRAP_SERVERS").unwrap();

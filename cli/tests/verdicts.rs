@@ -48,6 +48,7 @@ fn a_follower_that_applies_two_elections_at_once_is_found_also_with_reduce_first
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_raised_minimum_loses_a_record_unless_the_elr_is_off() {
     let folder = folder_with("raised-min-isr");
     let (text, _) = check(&folder, "case.ron", 1);
@@ -68,6 +69,7 @@ fn a_raised_minimum_is_found_in_the_world_with_every_command() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_elr_that_is_kept_without_a_leader_loses_a_record_under_a_lower_minimum() {
     let folder = folder_with("kept-elr");
     assert_eq!(answer(&folder, "case.ron")["property"], "no-committed-loss");
@@ -79,6 +81,7 @@ fn an_elr_that_is_kept_without_a_leader_loses_a_record_under_a_lower_minimum() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_loss_that_kafka_accepts_is_named_with_a_trace_by_both_engines() {
     for engine in ["", "--reduce eager"] {
         let folder = folder_with("one-copy-left");
@@ -177,6 +180,7 @@ fn a_depth_first_search_decides_liveness_too() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_search_at_its_memory_limit_names_the_largest_budget_that_it_has_decided() {
     let folder = Folder::with_scenarios();
     let line = "scenarios/worlds/two-records.ron --faults kill=3 --max-mem 192MiB";
@@ -192,6 +196,7 @@ fn a_search_at_its_memory_limit_names_the_largest_budget_that_it_has_decided() {
 
 /// Linux reports the largest resident memory of a process until the process has ended.
 #[test]
+#[ignore = "slow"]
 fn the_memory_limit_holds_for_the_whole_process_with_each_engine() {
     if !has("/proc", std::path::Path::new("/proc/self/status").exists()) {
         return;

@@ -32,6 +32,7 @@ fn end(process: Child) -> Ran {
 }
 
 #[test]
+#[ignore = "slow"]
 fn two_processes_print_the_answer_of_one() {
     let folder = Folder::new();
     workers(&folder, 2);

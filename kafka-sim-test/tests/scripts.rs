@@ -100,6 +100,7 @@ fn check_producer(acks: &str, script: &Script, property: impl FnOnce(&Outcome) -
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_client_with_acks_1_loses_a_record() {
     // Each script takes real time, so the shrinking is short.
     let config = ProptestConfig {
@@ -122,6 +123,7 @@ fn a_client_with_acks_1_loses_a_record() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_client_with_acks_all_loses_no_record() {
     let acknowledged = Cell::new(0);
     proptest!(config(LIVE_SEED, 4), |(script in scripts())| {

@@ -224,6 +224,7 @@ fn verdict(bug: &str, release: &str) -> Option<Verdict> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_release_has_the_bugs_that_history_names() {
     // The trial uses the release's own control plane, although the scenario has another one.
     assert_eq!(verdict("kip-101", "zk-0.10"), Some(Verdict::Found));

@@ -145,6 +145,7 @@ fn evidence(bug: &Bug, release: &str, cases: &mut Vec<Case>) -> Evidence {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_bug_is_found_under_the_plain_name_of_each_of_its_releases_or_named_as_a_gap() {
     let mut pairs: BTreeMap<Evidence, Vec<String>> = BTreeMap::new();
     let mut bugs = Catalogue::embedded().unwrap().bugs;

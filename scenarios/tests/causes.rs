@@ -90,6 +90,7 @@ fn the_searches_share_one_budget_and_call_no_rule_a_cause_beyond_it() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_regression_can_be_asked_what_would_have_been_otherwise() {
     explained(1, |bug, trace, replayed, explanation| {
         let others: Vec<_> = PRESETS

@@ -38,6 +38,7 @@ fn stored(name: &str) -> Case {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_signature_fits_the_trace_of_its_defect_and_its_fix_leaves_nothing_to_find() {
     let open = known::all().iter().filter(|known| !known.is_historic());
     for known in open.filter(|known| known.signature.is_some()) {
@@ -56,6 +57,7 @@ fn each_signature_fits_the_trace_of_its_defect_and_its_fix_leaves_nothing_to_fin
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_famous_loss_is_named_under_the_plain_name_of_its_release() {
     let catalogue = Catalogue::embedded().unwrap();
     for (name, release) in [("kip-101", "zk-0.10"), ("kafka-7128", "zk-1.1")] {

@@ -65,7 +65,8 @@ fn with_all_segments_the_advice_loses_no_more_than_the_best_choice() {
     let cases = std::env::var("AUTOPSY_SIMULATED").map(|cases| cases.parse().unwrap());
     let config = Config {
         rng_seed: if cases.is_ok() {
-            RngSeed::Random
+            // A free seed, unless `PROPTEST_RNG_SEED` names one.
+            Config::default().rng_seed
         } else {
             RngSeed::Fixed(81)
         },

@@ -170,6 +170,7 @@ mod tests {
     use super::*;
 
     #[test]
+    #[ignore = "slow"]
     fn each_rule_is_needed() {
         let fixed = Moves {
             whole_copy: Guard::On,

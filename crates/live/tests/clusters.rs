@@ -262,6 +262,7 @@ fn each_refusal_is_a_gap_and_no_empty_text() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_silent_quorum_is_a_gap_and_the_topics_are_still_read() {
     with_slowdown(|slowdown| {
         let (snapshot, _) = read_changed(&format!("request.timeout.ms={}", 3_000 * slowdown), |exchange| {

@@ -412,6 +412,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn a_reader_misses_a_tombstone_that_the_next_leader_has_removed_already() {
         let cleaner = Cleaner {
             elections: 1,

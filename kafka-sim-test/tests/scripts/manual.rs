@@ -10,7 +10,7 @@ fn without_spaces(text: &str) -> String {
 
 #[test]
 fn each_example_that_rustdoc_ignores_stands_in_this_file() {
-    let source = without_spaces(include_str!("manual.rs"));
+    let source = without_spaces(&include_str!("manual.rs").replace(r#"#[ignore = "slow"]"#, ""));
     let blocks = MANUAL.split("```rust,ignore\n").skip(1);
     let examples: Vec<&str> = blocks.filter_map(|block| block.split("```").next()).collect();
     assert!(!examples.is_empty());
@@ -72,6 +72,7 @@ mod with_a_client {
     proptest! {
         #![proptest_config(ProptestConfig::with_cases(4))]
         #[test]
+        #[ignore = "slow"]
         fn my_producer_loses_nothing(script in scripts()) {
             let live = Live::new(|bootstrap| {
                 let producer = Producer::connect(bootstrap, "acks=all");

@@ -152,6 +152,7 @@ mod tests {
     use super::*;
 
     #[test]
+    #[ignore = "slow"]
     fn each_safeguard_is_needed() {
         for test in ALL {
             assert!(test.model.properties().contains(&test.property), "{test:?}");

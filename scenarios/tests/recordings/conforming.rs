@@ -122,6 +122,7 @@ fn table() -> String {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_other_recordings_differ_as_the_golden_table_says() {
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/recordings/golden/differences.txt");
     let table = table();

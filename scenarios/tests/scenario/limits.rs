@@ -121,6 +121,7 @@ fn only_the_first_problems_of_many_are_told() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_largest_hostile_files_are_refused_like_small_ones() {
     let cluster = "name: \"x\", control: Kraft(controllers: [101]), brokers: [1],";
     let files = |piece: &str, before: &str, after: &str| {

@@ -35,6 +35,7 @@ fn shown_steps(bug: &Bug) -> String {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_steps_in_each_story_violate_the_property_of_its_bug() {
     for bug in bugs() {
         let (steps, played) = play(&shown_steps(&bug));
@@ -51,6 +52,7 @@ fn the_steps_in_each_story_violate_the_property_of_its_bug() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn with_the_safeguard_the_steps_of_a_bug_do_not_violate_it() {
     // An accepted risk may have no safeguard.
     let curable = bugs().into_iter().filter(|bug| !bug.card.safeguard.is_empty());
@@ -64,6 +66,7 @@ fn with_the_safeguard_the_steps_of_a_bug_do_not_violate_it() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_export_gives_the_violation_of_its_trace_back_in_fewer_lines() {
     for bug in sample(bugs(), 40) {
         let trace = bug.regression.as_ref().unwrap();

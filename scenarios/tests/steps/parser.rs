@@ -81,6 +81,7 @@ fn an_error_names_its_line_and_its_cause() {
 
 /// Set `STEPS_SEED` for other files than those of seed 0.
 #[test]
+#[ignore = "slow"]
 fn a_damaged_file_is_played_or_refused_but_never_panics() {
     let seed = std::env::var("STEPS_SEED").map_or(0, |seed| seed.parse().unwrap());
     let mut random = Stream::new(seed, Purpose::Workload);

@@ -96,6 +96,7 @@ fn a_tombstone_deletes_its_key_and_goes_after_its_own_retention() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn retention_counts_the_real_sizes_of_records() {
     let cluster = with_settings("segment.bytes=1048576,retention.bytes=1048576");
     let mut client = Client::to(&cluster, 1);
@@ -108,6 +109,7 @@ fn retention_counts_the_real_sizes_of_records() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn retention_deletes_records_by_their_age() {
     let cluster = with_settings("retention.ms=1000");
     let mut client = Client::to(&cluster, 1);

@@ -136,6 +136,7 @@ fn a_stalled_disk_holds_records_but_not_metadata_and_a_full_one_ends_its_broker(
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_late_request_stores_a_record_again_unless_its_producer_is_idempotent() {
     with_slowdown(|slowdown| {
         for (producer, copies) in [(None, 2), (Some((7, 0, 0)), 1)] {

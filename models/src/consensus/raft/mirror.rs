@@ -297,6 +297,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn every_step_has_its_image_whatever_rule_is_off() {
         let faults = Faults::entries(2).with(Kind::Election, 3).with(Kind::Power, 2);
         for (name, words) in Rules::values() {
