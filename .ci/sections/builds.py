@@ -3,24 +3,11 @@
 import re
 import shutil
 import subprocess
-import sys
 from pathlib import Path
 
-from run import ROOT, SKIPPED, Run, Word
+from run import ROOT, SKIPPED, Run
 
 # ---- Earlier releases
-
-
-def hold_flags(run: Run, sim: Path, *words: Word) -> None:
-    run.check(sys.executable, ROOT / "compat" / "75492f9" / "hold.py", sim, "flags", *words)
-
-
-def flags(run: Run) -> None:
-    hold_flags(run, run.sim())
-
-
-def renamed_flag(run: Run) -> None:
-    hold_flags(run, run.changed_sim('set -- "${@/#--keep-going/--go-on}"'), "--keep-going")
 
 
 def api_user(run: Run) -> None:
@@ -129,5 +116,4 @@ def installed(run: Run) -> None:
 
 
 def need_java(run: Run) -> None:
-    run.need_debian("javac -version", "default-jdk-headless")
-    run.need_debian("mvn --version", "maven")
+    run.need("need_java")

@@ -12,6 +12,8 @@ from searches import check_holds
 
 BUGS = ROOT / "scenarios" / "bugs"
 DISCOVERY = ROOT / "benches" / "discovery"
+# In a share, so many seeds replace the time limit of each bug.
+DISCOVERY_SEEDS = 30
 WORLDS = ROOT / "scenarios" / "worlds"
 # A row of scenarios/shortest-traces.md ends with a command, the violated property, and the number of steps or `sampled`.
 ROW = re.compile(r"\|.*\| `sim ((?:check|explore) [^`]*)` \| `([a-z-]+)` \| ([0-9]+|sampled) \|")
@@ -22,19 +24,21 @@ def bug_names(folder: Path) -> list[str]:
 
 
 def try_bugs(run: Run, names: list[str], *selection: Word) -> None:
-    answer = run.ask("mutants", *selection, "--seeds", run.scaled(100), "--control-events", run.scaled(4_000_000))
+    limits: list[Word] = ["--seeds", run.scaled(100), "--control-events", run.scaled(4_000_000)]
+    answer = run.ask("mutants", *selection, *limits, "--check-max-states", run.scaled(3_000_000, minimum=500_000))
     if not answer.json:
         return
     run.say(f"  caught {answer.json['caught']} of {answer.json['total']}")
     rows = answer.json["mutants"] + answer.json.get("accepted", [])
     answer.expect(sorted(row["id"] for row in rows) == names, f"not all {len(names)} bugs were tried")
-    survivors = [row["id"] for row in answer.json["mutants"] if not (row["explore"]["found"] or row["check"]["found"])]
+    searches = ("explore", "check", "first")
+    survivors = [row["id"] for row in answer.json["mutants"] if not any(row.get(name) and row[name]["found"] for name in searches)]
     not_clean = [row["id"] for row in rows if row["control"] and not row["control"]["clean"]]
     answer.expect(answer.exit == 0, f"exit {answer.exit}; not found: {survivors}; violated with the safeguard on: {not_clean}")
 
 
 def mutants(run: Run) -> None:
-    names = run.share(bug_names(BUGS), "bugs")
+    names = run.portion(bug_names(BUGS), "bugs")
     # A call that names bugs leaves out the rules that have none.
     is_whole = run.has_size(10, "the rules of the quorum and of the small models that have no bug")
     try_bugs(run, names, *([] if is_whole else names))
@@ -51,11 +55,13 @@ def safeguard_that_cures_nothing(run: Run) -> None:
 
 def discovery(run: Run) -> None:
     for name in ("bugs.jsonl", "quorum-and-coordinators.jsonl"):
-        bugs = run.share((DISCOVERY / name).read_text().splitlines(), f"bugs of {name}", minimum=9)
+        bugs = run.portion((DISCOVERY / name).read_text().splitlines(), f"bugs of {name}", minimum=9)
         table = run.work / name
         table.write_text("\n".join(bugs) + "\n")
         score: list[Word] = [sys.executable, DISCOVERY / "score.py", run.sim(), "--table", table]
         score += ["--samplers", "explorer", "--seed", run.settings.seed]
+        if run.settings.share:
+            score += ["--seeds", DISCOVERY_SEEDS]
         # The explorer finds three quarters and more, but the number depends on the seed and on the machine.
         run.check(*score, "--at-least", len(bugs) // 3)
         if run.has_size(10, f"the scenarios of {name} with the fixes"):
@@ -64,7 +70,7 @@ def discovery(run: Run) -> None:
 
 def shortest_traces(run: Run) -> None:
     lines = [line for line in (ROOT / "scenarios" / "shortest-traces.md").read_text().splitlines() if "| `sim " in line]
-    for line in run.share(lines, "rows of scenarios/shortest-traces.md"):
+    for line in run.portion(lines, "rows of scenarios/shortest-traces.md"):
         row = ROW.fullmatch(line)
         if not row:
             run.expect(False, f"scenarios/shortest-traces.md has a row of another form: {line}")

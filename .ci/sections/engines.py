@@ -52,7 +52,9 @@ def reduction_that_loses_states(run: Run) -> None:
 def example(run: Run, name: str, *arguments: Word) -> None:
     """Runs an example of `checker` with optimisation. Its exit code is its verdict."""
     run.need("need_toolchain")
-    run.check("cargo", "run", "--locked", "--release", "--package", "checker", "--example", name, "--", *arguments)
+    # `cargo run` has no `--workspace`, without which the libraries have other features and are compiled again.
+    run.output("cargo", "build", "--locked", "--release", "--workspace", "--example", name)
+    run.check(run.target() / "release" / "examples" / name, *arguments)
 
 
 def plain_search(run: Run) -> None:

@@ -1,4 +1,4 @@
-"""Parts of .ci/nightly that run tests of `cargo test` at a larger size."""
+"""Parts of .ci/nightly that run the slow tests of `cargo test`, and others at a larger size."""
 
 import io
 import tarfile
@@ -6,15 +6,32 @@ from pathlib import Path
 
 from run import ROOT, Run, Word
 
+# The command of the README, so that its build is used again.
+CARGO_TEST = ("cargo", "test", "--locked", "--release", "--workspace")
+# Each share has this slow test, because many changes outdate an output that the manual shows.
+MANUAL_TEST = "documented_commands::every_console_block_prints_what_it_says"
+
+
+def listed_tests(run: Run, *command: Word) -> list[str]:
+    run.need("need_toolchain")
+    lines = run.output(*command, "--list", "--format", "terse").splitlines()
+    return sorted({line.removesuffix(": test") for line in lines if line.endswith(": test")})
+
 
 def need_tests(run: Run, program: str, name: str) -> list[Word]:
     """Returns the command for the tests whose names contain `name`. Cargo alone also succeeds if there is none, such as after a rename."""
-    run.need("need_toolchain")
-    # With `--workspace`, the features are those of .ci/run, so that its build is used again.
-    command: list[Word] = ["cargo", "test", "--locked", "--workspace", "--test", program, name]
-    listed = run.output(*command, "--", "--list", "--format", "terse")
-    run.require(any(line.endswith(": test") for line in listed.splitlines()), f"the program {program} has no test `{name}`")
+    command: list[Word] = [*CARGO_TEST, "--test", program, name, "--", "--include-ignored"]
+    run.require(bool(listed_tests(run, *command)), f"the program {program} has no test `{name}`")
     return command
+
+
+def slow_tests(run: Run) -> None:
+    for function in ("need_browser", "need_axe"):
+        run.need(function)
+    command = [*CARGO_TEST, "--quiet", "--no-fail-fast", "--tests", "--", "--ignored"]
+    tests = listed_tests(run, *command)
+    run.require(MANUAL_TEST in tests, f"there is no slow test `{MANUAL_TEST}`")
+    run.check(*command, "--exact", MANUAL_TEST, *run.portion(tests, "slow tests"))
 
 
 def damaged_files(run: Run) -> None:
@@ -27,10 +44,19 @@ def subsets(run: Run) -> None:
     run.check(*need_tests(run, "autopsy", "with_all_segments"), variables={"AUTOPSY_SIMULATED": run.scaled(2_000)})
 
 
+def whole_catalogues(run: Run) -> None:
+    """The tests of files of steps are too slow for this, so only `full_tests` has their whole catalogue."""
+    for program, name in (("scenarios", "the_cause_of_every"), ("scenarios", "bugs_of_releases::"), ("bugs", ""), ("pictures", "")):
+        run.check(*need_tests(run, program, name), variables={"FULL_TESTS": 1})
+
+
 def full_tests(run: Run) -> None:
     for function in ("need_toolchain", "need_browser", "need_axe"):
         run.need(function)
-    run.check("cargo", "test", "--locked", "--workspace", variables={"FULL_TESTS": 1})
+    # Unlike the release build, this one has overflow checks and debug assertions.
+    command = ["cargo", "test", "--locked", "--workspace", "--no-fail-fast"]
+    run.check(*command, "--tests", "--", "--include-ignored", variables={"FULL_TESTS": 1, "STEPS_SEED": run.settings.seed})
+    run.check(*command, "--doc")
 
 
 def hidden_loss(run: Run) -> None:

@@ -1,8 +1,9 @@
-"""Runs the long checks, for which .ci/run has no time. All sections together take hours on two cores.
+"""Runs the slow tier of the checks. All sections together take hours on two cores.
 
     .ci/nightly                      all sections
     .ci/nightly NAME...              these sections, or parts of sections
-    .ci/nightly --list               each section with its parts and its planted fault
+    .ci/nightly --list               each section with its parts, their shares, and its planted fault
+    .ci/nightly --share 3 [NAME...]  one of the eight shares, as in .ci/run, with its fixed seeds and sizes
     .ci/nightly --size 5 scenarios   5 % of the runs, seconds or states; the default is 100
     .ci/nightly --seed 7 scenarios   the first seed; by default, each day has other seeds
     .ci/nightly --plant [SECTION...] runs each section with a planted fault, so that it must fail; the summary counts the caught faults
@@ -27,7 +28,8 @@ import traceback
 from dataclasses import dataclass, replace
 from pathlib import Path
 
-from run import ROOT, Run, Settings, Stop
+import shares
+from run import ROOT, SHARES, Run, Settings, Stop
 from table import OLD_NAMES, SECTIONS, Part, Section
 
 RUNS = 100_000
@@ -62,10 +64,14 @@ def processor_seconds() -> float:
 
 
 def run_part(part: Part, log_name: str, settings: Settings) -> Outcome:
+    if settings.share:
+        settings.size = shares.sizes(settings.share)[part.name]
+        settings.runs = RUNS * settings.size // 100
     started, used = time.monotonic(), processor_seconds()
     with tempfile.TemporaryDirectory() as work, (settings.out / f"{log_name}.log").open("w") as log:
         run = Run(settings, Path(work), log)
-        run.say(f"\n== {part.name}: {part.claim}")
+        run.environment |= {"PROPTEST_RNG_SEED": str(settings.seed), "REQUIRE_TOOLS": "1"}
+        run.say(f"\n== {part.name}, at size {settings.size} %: {part.claim}")
         try:
             part.function(run)
         except Stop:
@@ -116,7 +122,8 @@ def summary(sections: dict[str, list[Outcome]], settings: Settings, is_planted: 
     """The first line is the verdict. It starts with `passed` only if nothing has failed and nothing was skipped."""
     results = {name: result_of(outcomes) for name, outcomes in sections.items()}
     failed, skipped, passed = ([name for name in results if results[name] == wanted] for wanted in ("FAILED", "SKIPPED", "passed"))
-    counts = f"{len(passed)} passed, {len(failed)} failed, {len(skipped)} skipped, at size {settings.size} %"
+    extent = f"as share {settings.share} of {SHARES}" if settings.share else f"at size {settings.size} %"
+    counts = f"{len(passed)} passed, {len(failed)} failed, {len(skipped)} skipped, {extent}"
     if failed:
         verdict = f"FAILED: {' '.join(failed)} ({counts})"
     elif skipped:
@@ -124,8 +131,9 @@ def summary(sections: dict[str, list[Outcome]], settings: Settings, is_planted: 
     else:
         parts = sum(outcome.result == "passed" for outcomes in sections.values() for outcome in outcomes)
         all_parts = sum(len(section.parts) for section in SECTIONS)
-        verdict = f"passed: {parts} of {all_parts} parts, in {len(passed)} of {len(SECTIONS)} sections, at size {settings.size} %"
-    lines = [verdict, f"first seed {settings.seed}, {settings.runs} runs for each scenario, SIM={settings.sim or ''}"]
+        verdict = f"passed: {parts} of {all_parts} parts, in {len(passed)} of {len(SECTIONS)} sections, {extent}"
+    runs = "" if settings.share else f"{settings.runs} runs for each scenario, "
+    lines = [verdict, f"first seed {settings.seed}, {runs}SIM={settings.sim or ''}"]
     if is_planted:
         missed = [name for name, [outcome] in sections.items() if not outcome.has_caught_fault]
         caught = f"planted faults: {len(sections) - len(missed)} of {len(sections)} caught"
@@ -163,6 +171,15 @@ def choices(parser: argparse.ArgumentParser, names: list[str]) -> list[Choice]:
     return chosen
 
 
+def choices_of_share(parser: argparse.ArgumentParser, names: list[str], share: int) -> list[Choice]:
+    """Like `choices`, but only with the parts that a share has."""
+    parts = [part.name for choice in choices(parser, names) for part in choice.parts if part.name in shares.sizes(share)]
+    if not parts:
+        parser.error(f"share {share} has none of these parts: see --list")
+    chosen = [(section, [part for part in section.parts if part.name in parts]) for section in SECTIONS]
+    return [Choice(section, named, named) for section, named in chosen if named]
+
+
 def read_call() -> tuple[list[Choice], Settings, bool]:
     parser = argparse.ArgumentParser(".ci/nightly", "%(prog)s [OPTION...] [NAME...]", add_help=False, allow_abbrev=False)
     parser.add_argument("-h", "--help", action="store_true")
@@ -170,6 +187,7 @@ def read_call() -> tuple[list[Choice], Settings, bool]:
     parser.add_argument("--plant", action="store_true")
     parser.add_argument("--size", type=number, default=100)
     parser.add_argument("--seed", type=number)
+    parser.add_argument("--share", type=number, choices=range(1, SHARES + 1))
     parser.add_argument("--out", type=Path, default=ROOT / "out" / "nightly")
     parser.add_argument("names", nargs="*")
     given = parser.parse_intermixed_args()
@@ -191,14 +209,19 @@ def read_call() -> tuple[list[Choice], Settings, bool]:
     sim = Path(os.environ["SIM"]).absolute() if os.environ.get("SIM") else None
     if sim and not (sim.is_file() and os.access(sim, os.X_OK)):
         parser.error(f"SIM is not a program: {sim}")
-    return choices(parser, names), Settings(given.size, seed, runs, given.out.absolute(), sim), given.plant
+    settings = Settings(given.size, seed, runs, given.out.absolute(), sim, given.share)
+    if not given.share:
+        return choices(parser, names), settings, given.plant
+    if given.plant or given.size != 100 or given.seed is not None or numbers:
+        parser.error("a share has its own seeds and sizes, and no planted fault")
+    return choices_of_share(parser, names, given.share), replace(settings, seed=shares.SEED), False
 
 
 def listing() -> str:
     lines = []
     for section in SECTIONS:
         lines.append(section.name)
-        lines += [f"  {part.name:18} {part.claim}" for part in section.parts]
+        lines += [f"  {part.name:18} {part.claim}\n{'':23}{shares.place(part.name)}" for part in section.parts]
         lines.append(f"  {'--plant':18} {section.fault.text}")
     return "\n".join(lines) + "\n"
 

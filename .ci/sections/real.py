@@ -1,5 +1,6 @@
-"""Parts of .ci/nightly with real clients, real Kafka or a real browser. These have timeouts, so they need an idle machine."""
+"""Parts of .ci/nightly with real clients, real Kafka or a real browser. Those that are in no share need an idle machine."""
 
+import sys
 from pathlib import Path
 
 from builds import need_java
@@ -121,6 +122,12 @@ def classes(run: Run) -> None:
         answer.expect(gap["kind"] != "exception", gap["text"])
 
 
+def stored_steps(run: Run) -> None:
+    need_java(run)
+    for file in sorted(ROOT.glob("compat/*/stored/classes/*.steps")):
+        run.check(run.sim(), "run", file, folder=run.work)
+
+
 def responses(run: Run) -> None:
     need_java(run)
     need_tests(run, "wire", "responses::")
@@ -146,10 +153,26 @@ def visit(run: Run, file: Path, *flags: Word) -> None:
     run.check("node", BROWSER / "visit.mjs", file, run.sim(), *flags)
 
 
+def visit_site(run: Run, file: Path) -> None:
+    """Joins the page and the manual as the workflow does, and opens them below another path."""
+    run.need("need_mdbook")
+    book, site = run.work / "book", run.work / "site"
+    run.check("mdbook", "build", "book", "--dest-dir", book)
+    run.check(sys.executable, ROOT / "book" / "publish.py", file, book, site)
+    run.check("node", BROWSER / "site.mjs", site)
+
+
+def page_times(run: Run) -> None:
+    visit(run, write_page(run), "--timed")
+
+
 def page(run: Run) -> None:
     file, screenshots = write_page(run), run.settings.out / "page"
     screenshots.mkdir(exist_ok=True)
-    visit(run, file, "--timed")
+    run.say(f"{file.stat().st_size:,} bytes")
+    visit(run, file)
+    run.check("node", BROWSER / "lessons.mjs", file)
+    visit_site(run, file)
     looks = [] if run.has_size(100, "7 of the 8 looks") else ["390-dark-ko"]
     for script in ("states.mjs", "lessons.mjs"):
         run.check("node", BROWSER / script, file, screenshots, *looks)

@@ -11,6 +11,8 @@ from pathlib import Path
 from typing import Any, TextIO, TypeVar
 
 ROOT = Path(__file__).resolve().parents[2]
+# The number of shares of the slow tier.
+SHARES = 8
 # From this size on, a walk through a list takes all of its items.
 WHOLE_LISTS_SIZE = 10
 # A line that starts so says that a check cannot run on this machine. .ci/lib and the scripts of clients print such lines.
@@ -37,6 +39,8 @@ class Settings:
     out: Path
     # The program to check. `None` until a part has built it.
     sim: Path | None
+    # The share of the slow tier, from 1, if the call is for one.
+    share: int | None
 
 
 def shown(words: Sequence[Word]) -> str:
@@ -87,9 +91,13 @@ class Run:
             self.left_out.append(f"{what} (from size {size})")
         return self.settings.size >= size
 
-    def share(self, items: Sequence[Item], what: str, minimum: int = 1) -> list[Item]:
-        """Returns the items that this size has time for. The seed chooses them, so that small runs cover the list over time."""
+    def portion(self, items: Sequence[Item], what: str, minimum: int = 1) -> list[Item]:
+        """Returns the items of this share, or those that this size has time for, which the seed chooses."""
         self.require(len(items) > 0, f"there are no {what}")
+        if self.settings.share:
+            chosen = list(items[self.settings.share - 1 :: SHARES])
+            self.say(f"{len(chosen)} of {len(items)} {what}; the other shares have the rest")
+            return chosen
         count = max(len(items) * self.settings.size // WHOLE_LISTS_SIZE, minimum)
         if count >= len(items):
             return list(items)

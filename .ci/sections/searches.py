@@ -1,6 +1,7 @@
 """Parts of .ci/nightly that search scenarios for violations. They need only the program."""
 
 import re
+import sys
 from collections.abc import Sequence
 from pathlib import Path
 
@@ -9,6 +10,8 @@ from run import ROOT, Answer, Json, Run, Word
 # A safeguard that is off: followers truncate to their high watermark, as before KIP-101, which loses committed records.
 NO_EPOCHS = ("--set", "truncation=high-watermark")
 MECHANISMS = ROOT / "scenarios" / "mechanisms"
+# In a share, so many seeds of the explorer stand for one second of a search.
+SEEDS_PER_SECOND = 2
 # The fixes that this project proposes. `reassignment_isr` is none, because it fails the sweep: see docs/findings.md.
 FIXES = [
     ("kraft-4.4", "elr_assigned=on"),
@@ -65,7 +68,7 @@ def scenario_files(*, with_script: bool) -> list[Path]:
 def explore(run: Run) -> None:
     # The tour must show its losses, and 1,000 runs can miss one.
     search(run, "explore", "--runs", max(run.settings.runs, 20_000)).has_exit()
-    for file in run.share(scenario_files(with_script=False), "scenarios without a script"):
+    for file in run.portion(scenario_files(with_script=False), "scenarios without a script"):
         # Some bugs need another sampler or millions of events, as their cards say. The part `mutants` fails if a bug is not found.
         sample(run, file, run.settings.runs, may_miss=file.is_relative_to(ROOT / "scenarios" / "bugs"))
 
@@ -143,6 +146,10 @@ def check_holds(run: Run, *arguments: Word) -> None:
         answer.expect(answer.json["verdict"] == "holds", f"the verdict is {answer.json['verdict']}")
 
 
+def proved(run: Run) -> None:
+    run.check(sys.executable, ROOT / "benches" / "proved.py", run.sim())
+
+
 def presets(run: Run) -> None:
     names = [item["name"] for item in run.ask("list", "presets").json["items"]]
     run.require(bool(names), "`sim list presets` has no items")
@@ -168,7 +175,10 @@ def sweep(run: Run, *arguments: Word, events: int | None = None) -> None:
     wrong = [one for one in violations if one["effect"] == "breaks" or (one["effect"] == "stays" and not one["known"])]
     for one in wrong:
         answer.expect(False, f"{'the change breaks' if one['effect'] == 'breaks' else 'an unknown violation of'} {describe(one)}")
-    answer.expect(answer.exit == 0 or bool(wrong), f"exit {answer.exit}")
+    # A few events for each cell may never reach the rule of a fix.
+    is_unread = answer.exit == 3 and answer.json["affected"] == 0
+    if not is_unread or run.has_size(10, f"a run that reads {' '.join(answer.json['change'])}"):
+        answer.expect(answer.exit == 0 or bool(wrong), f"exit {answer.exit}")
     answer.expect(searched == cells > 0, f"only {searched} of {cells} cells were searched")
 
 
@@ -178,7 +188,7 @@ def releases(run: Run) -> None:
 
 
 def fixes(run: Run) -> None:
-    for preset, fix in FIXES:
+    for preset, fix in run.portion(FIXES, "proposed fixes"):
         sweep(run, "--preset", preset, "--change", fix)
 
 
@@ -189,10 +199,23 @@ def half_a_fix(run: Run) -> None:
 # ---- Tiered storage, upgrades and the migration
 
 
+def search_past_known(run: Run, file: Path, seconds: int, *flags: Word) -> Answer | None:
+    """Searches past known defects. Only the JSON says if a violation is unknown. Returns `None` after a failure.
+
+    A share must make the same runs on each machine, so it has a number of seeds in place of the time.
+    """
+    if run.settings.share:
+        # Without a time limit, `--expect any` would stop at the first known defect.
+        limit: list[Word] = ["--sampler", "explorer", "--runs", seconds * SEEDS_PER_SECOND, "--expect", "holds"]
+    else:
+        limit = ["--budget", f"{seconds}s", "--expect", "any"]
+    answer = search(run, "explore", file, *limit, "--timing", *flags)
+    return answer if answer.has_exit((0, 1) if run.settings.share else (0,)) else None
+
+
 def hunt_in(run: Run, file: Path, seconds: int, flags: Sequence[Word] = ()) -> None:
-    """Searches past known defects until the time is over. With `--expect any`, only the JSON says if a violation is unknown."""
-    answer = search(run, "explore", file, "--budget", f"{seconds}s", "--expect", "any", "--timing", *flags)
-    if not answer.has_exit():
+    answer = search_past_known(run, file, seconds, *flags)
+    if not answer:
         return
     [result] = answer.json["results"]
     violations, spent = result.get("violations", []), answer.json["timing"]["milliseconds"] / 1000
@@ -202,7 +225,11 @@ def hunt_in(run: Run, file: Path, seconds: int, flags: Sequence[Word] = ()) -> N
     for one in unknown:
         answer.expect(False, f"an unknown violation of {describe(one)}")
     if not unknown:
-        answer.expect(spent >= seconds, f"the search has ended after {spent:.1f} of {seconds} s")
+        if run.settings.share:
+            answer.expect(answer.json["runs"] == seconds * SEEDS_PER_SECOND, f"the search has ended after {answer.json['runs']} seeds")
+        else:
+            answer.expect(spent >= seconds, f"the search has ended after {spent:.1f} of {seconds} s")
+        answer.expect(bool(violations) or result["verdict"] != "violated", "a violation that is not listed as known")
         answer.expect(result["verdict"] in ("violated", "none-found"), f"the verdict is {result['verdict']}")
 
 

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 
 import builds
 import catalogue
+import compat
 import engines
 import larger_tests
 import real
@@ -42,16 +43,17 @@ class Section:
 
 
 # Names that are no part any more, with the part that has their checks.
-OLD_NAMES = {"rust-version": "packages"}
+OLD_NAMES = {"rust-version": "packages", "flags": "slow-lines"}
 
 SECTIONS = [
     Section(
         "compat",
         [
-            Part("flags", "each flag of release 75492f9 has its exit code", builds.flags),
+            Part("slow-lines", "the slow lines of the tables of all releases hold", compat.slow_lines),
+            Part("stored-steps", "the stored steps for Kafka's classes run on them", real.stored_steps),
             Part("api-user", "a program outside the workspace compiles against the crates, and passes its tests", builds.api_user),
         ],
-        Fault("the program has renamed `--keep-going`", builds.renamed_flag, "exit code 2, expected 0"),
+        Fault("the program has renamed `--keep-going`", compat.renamed_flag, "exit code 2, expected 0"),
     ),
     Section(
         "builds",
@@ -66,9 +68,11 @@ SECTIONS = [
     Section(
         "tests",
         [
+            Part("slow-tests", "the tests that are marked as slow pass", larger_tests.slow_tests),
             Part("damaged-files", "random damage causes no panic in `sim autopsy` or `sim validate`", larger_tests.damaged_files),
             Part("subsets", "no subset of the files of an incident gives a false statement or harmful advice", larger_tests.subsets),
-            Part("full-tests", "all tests pass when they walk through whole catalogues", larger_tests.full_tests, size_min=10),
+            Part("whole-catalogues", "the tests of causes, releases and pages pass for each bug", larger_tests.whole_catalogues),
+            Part("full-tests", "all tests pass with overflow checks, and with whole catalogues", larger_tests.full_tests, size_min=10),
         ],
         Fault("an incident that has lost records has the files of a harmless one", larger_tests.hidden_loss, "faults in"),
     ),
@@ -103,6 +107,7 @@ SECTIONS = [
         "controls",
         [
             Part("every-fault", "the newest rules hold for 1,600,000 runs in each world with every fault", searches.every_fault),
+            Part("proved", "each row of docs/proved.md has its verdict", searches.proved),
             Part("presets", "an exhaustive search of the smallest world under each preset", searches.presets),
         ],
         Fault(
@@ -184,7 +189,10 @@ SECTIONS = [
     ),
     Section(
         "page",
-        [Part("page", "the page keeps its time limits, and passes axe-core in each state and each look", real.page)],
+        [
+            Part("page", "the page works as WebAssembly and in the site, and passes axe-core in each state and each look", real.page),
+            Part("page-times", "the page keeps its time limits", real.page_times),
+        ],
         Fault("the page has a picture without an alternative text", real.picture_without_a_text, "image-alt"),
     ),
 ]

@@ -5,7 +5,7 @@ from collections import Counter
 from dataclasses import dataclass
 
 from run import Run
-from searches import hunt_in, search
+from searches import hunt_in, search_past_known
 
 DISK_FAULTS = ["power", "wipe"]
 OTHER_FAULTS = ["kill", "stop", "expiry", "pause", "reset", "late", "cut"]
@@ -76,8 +76,10 @@ def hunt(run: Run) -> None:
         file = run.settings.out / f"world-{seed}.ron"
         file.write_text(draw_world(seed))
         hunt_in(run, file, 2)
-        answer = search(run, "explore", file, "--property", "no-acked-loss", "--budget", "1s", "--expect", "any")
-        for one in answer.json["results"][0].get("violations", []) if answer.has_exit() else []:
+        answer = search_past_known(run, file, 1, "--property", "no-acked-loss")
+        if not answer:
+            continue
+        for one in answer.json["results"][0].get("violations", []):
             answer.expect(bool(one["known"]), f"a loss without an excuse: {one['trace']}")
             if one["known"] and one["known"]["kind"] == "accepted":
                 found = (one["steps"], one["trace"])

@@ -25,7 +25,7 @@ from typing import TypedDict
 
 HERE = Path(__file__).resolve().parent
 LIMITS = (1, 5)
-# The known defects that no switch of these scenarios fixes. They count for no bug. `sim explain` takes seconds to name one, so it is
+# The known defects that no switch of these scenarios fixes. They count for no bug. `sim explain` needs searches to name one, so it is
 # asked only if the replay has this error code, request or violated property.
 UNFIXED = {
     "late-proposal": "INELIGIBLE_REPLICA",
@@ -63,16 +63,20 @@ def known_defect(sim: Path, trace: Path) -> str | None:
     return str(known["name"]) if known else None
 
 
-def seconds_to_find(sim: Path, text: str, flags: list[str]) -> float | None:
-    """Returns the processor time until the first violation, or None if there is none within the last limit."""
+def seconds_to_find(sim: Path, text: str, flags: list[str], seeds: int | None) -> float | None:
+    """Returns the processor time until the first violation, or None if there is none within the last limit or the seeds."""
     with tempfile.TemporaryDirectory() as folder:
         Path(folder, "world.ron").write_text(text)
-        command = [str(sim), "explore", "world.ron", "--no-config", "--jobs", "1", "--budget", "10min", "--no-shrink", *flags]
+        limit = ["--runs", str(seeds)] if seeds else ["--budget", "10min"]
+        command = [str(sim), "explore", "world.ron", "--no-config", "--jobs", "1", *limit, "--no-shrink", *flags]
         process = subprocess.Popen(command, cwd=folder, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
-        resource.prlimit(process.pid, resource.RLIMIT_CPU, (LIMITS[-1], LIMITS[-1]))
+        if not seeds:
+            resource.prlimit(process.pid, resource.RLIMIT_CPU, (LIMITS[-1], LIMITS[-1]))
         _, status, used = os.wait4(process.pid, 0)
+        if seeds and status == 0:
+            return None
         # The limit ends the process with one of these signals. Any other one is a crash.
-        if os.WIFSIGNALED(status) and os.WTERMSIG(status) in (signal.SIGKILL, signal.SIGXCPU):
+        if not seeds and os.WIFSIGNALED(status) and os.WTERMSIG(status) in (signal.SIGKILL, signal.SIGXCPU):
             return None
         traces = sorted(Path(folder).glob("out/*.trace.ron"))
         if os.waitstatus_to_exitcode(status) != 1 or not traces:
@@ -92,6 +96,7 @@ def main() -> None:
     parser.add_argument("--table", type=Path, default=HERE / "bugs.jsonl")
     parser.add_argument("--samplers", default="explorer,swarm,pos,pct", help="the strategies, which take turns")
     parser.add_argument("--seed", default="0", help="the first seed")
+    parser.add_argument("--seeds", type=int, help="try so many seeds without a time limit, which finds the same bugs on each machine")
     parser.add_argument("--fixed", action="store_true", help="search each scenario with the fix of the bug")
     parser.add_argument("--at-least", type=int, default=0, metavar="N", help="fail if a strategy finds fewer bugs")
     given = parser.parse_args()
@@ -101,7 +106,8 @@ def main() -> None:
     for bug in bugs:
         cells = ""
         for sampler, found in times.items():
-            seconds = seconds_to_find(given.sim.resolve(), scenario(bug, given.fixed), ["--sampler", sampler, "--seed", given.seed])
+            flags = ["--sampler", sampler, "--seed", given.seed]
+            seconds = seconds_to_find(given.sim.resolve(), scenario(bug, given.fixed), flags, given.seeds)
             found.extend([] if seconds is None else [seconds])
             cells += f"{'-' if seconds is None else f'{seconds:.2f} s':>10}"
         print(f"{bug['bug']:22}{cells}", flush=True)

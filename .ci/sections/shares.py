@@ -1,0 +1,63 @@
+"""Divides the slow tier into the shares of which each .ci/run takes one. Each part stands here with its size, in percent."""
+
+from run import SHARES
+from table import SECTIONS
+
+SEED = 20_816_000
+
+# These parts walk through a list, and each share takes every eighth item.
+IN_EACH = {
+    "slow-lines": 100,
+    "slow-tests": 100,
+    "explore": 1,
+    "mutants": 1,
+    "discovery": 1,
+    "shortest-traces": 1,
+    "fixes": 1,
+}
+
+IN_ONE = {
+    1: {"page": 1},
+    2: {"packages": 1, "deny": 1},
+    3: {"rustdoc": 1, "damaged-files": 1, "subsets": 1, "scripts": 1, "whole-catalogues": 100},
+    4: {"determinism": 1, "specs": 1, "plain-search": 1, "whole-graphs": 1, "random-worlds": 1},
+    5: {"api-user": 1, "every-fault": 1, "presets": 1, "proved": 100},
+    6: {"releases": 1, "quorum-rules": 1},
+    7: {"hunt": 1, "mechanism-sweeps": 1, "generated-worlds": 1},
+    8: {"control-plane": 1, "classes": 1, "stored-steps": 1, "installed": 1},
+}
+
+REAL_TIME = "real processes with timeouts decide its result, so a slow machine can fail it"
+# Only the scheduled workflow runs these parts.
+IN_NONE = {
+    "full-tests": "it compiles the workspace once more, and takes longer than a whole .ci/run may",
+    "page-times": "it has limits of wall time",
+    "client-suites": REAL_TIME,
+    "client-programs": REAL_TIME,
+    "services": REAL_TIME,
+    "client-bug": REAL_TIME,
+    "soak": REAL_TIME,
+    "hours": REAL_TIME,
+    "other-clusters": REAL_TIME,
+    "responses": REAL_TIME,
+    "real-kafka": REAL_TIME,
+}
+
+assert list(IN_ONE) == list(range(1, SHARES + 1))
+assert sorted(name for parts in (IN_EACH, *IN_ONE.values(), IN_NONE) for name in parts) == sorted(
+    part.name for section in SECTIONS for part in section.parts
+), "each part of table.py needs exactly one place in shares.py"
+
+
+def sizes(share: int) -> dict[str, int]:
+    """Returns the parts of a share with their sizes."""
+    return IN_EACH | IN_ONE[share]
+
+
+def place(part: str) -> str:
+    """Says which share has a part."""
+    if part in IN_NONE:
+        return f"in no share: {IN_NONE[part]}"
+    if part in IN_EACH:
+        return f"an eighth in each share, at size {IN_EACH[part]} %"
+    return next(f"in share {share}, at size {parts[part]} %" for share, parts in IN_ONE.items() if part in parts)
