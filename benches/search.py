@@ -167,7 +167,7 @@ def in_turn(lines):
 def build_peers():
     """Returns the benchmark `engines` and the example of Stateright. The verifiers of SPIN are in FOLDER."""
     cargo = lambda *words: subprocess.run(["cargo", *words], cwd=ROOT, check=True, stdout=subprocess.PIPE, text=True).stdout
-    built = cargo("build", "--release", "-p", "sim-benches", "--bench", "engines", "--message-format", "json")
+    built = cargo("build", "--release", "-p", "sim-benches", "--features", "bench", "--bench", "engines", "--message-format", "json")
     engines = [one for one in map(json.loads, built.splitlines()) if one.get("target", {}).get("name") == "engines"]
     version = re.search(r'name = "stateright"\nversion = "(.*)"', (ROOT / "Cargo.lock").read_text()).group(1)
     cargo("install", "stateright", "--version", version, "--example", "2pc", "--root", "target/peers")
