@@ -13,7 +13,6 @@ IN_EACH = {
     "mutants": 1,
     "discovery": 1,
     "shortest-traces": 1,
-    "fixes": 1,
 }
 
 IN_ONE = {
@@ -31,6 +30,7 @@ REAL_TIME = "real processes with timeouts decide its result, so a slow machine c
 # Only the scheduled workflow runs these parts.
 IN_NONE = {
     "full-tests": "it compiles the workspace once more, and takes longer than a whole .ci/run may",
+    "fixes": "with the few events that a share has time for, a sweep blames a fix for a bug that it has missed without it",
     "page-times": "it has limits of wall time",
     "client-suites": REAL_TIME,
     "client-programs": REAL_TIME,
@@ -44,9 +44,8 @@ IN_NONE = {
 }
 
 assert list(IN_ONE) == list(range(1, SHARES + 1))
-assert sorted(name for parts in (IN_EACH, *IN_ONE.values(), IN_NONE) for name in parts) == sorted(
-    part.name for section in SECTIONS for part in section.parts
-), "each part of table.py needs exactly one place in shares.py"
+PLACED = [*IN_EACH, *(name for parts in IN_ONE.values() for name in parts), *IN_NONE]
+assert sorted(PLACED) == sorted(part.name for section in SECTIONS for part in section.parts), "each part needs one place in shares.py"
 
 
 def sizes(share: int) -> dict[str, int]:
