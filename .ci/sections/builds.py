@@ -12,7 +12,9 @@ from run import ROOT, SKIPPED, Run
 
 def api_user(run: Run) -> None:
     run.need("need_toolchain")
-    run.check(ROOT / "compat" / "api-user" / "run.sh", ".", "path", "--quiet")
+    # Optimising the crates would take longer than the tests take without it.
+    unoptimised = ["--config", 'profile.dev.package."*".opt-level=0', "--config", "profile.dev.debug=false"]
+    run.check(ROOT / "compat" / "api-user" / "run.sh", ".", "path", "--quiet", *unoptimised)
 
 
 # ---- Dependencies and documentation

@@ -89,5 +89,5 @@ def shortest_traces(run: Run) -> None:
 
 
 def quorum_rules(run: Run) -> None:
-    # With fewer states than the tests of `checker` allow, a search may end before it has found the violation.
-    example(run, "quorum_needs", run.scaled(20_000_000, minimum=1_000_000), run.scaled(1_000))
+    # The deepest violation, that of `reconfig_gate`, needs over four million states.
+    example(run, "quorum_needs", run.scaled(20_000_000, minimum=5_000_000), run.scaled(1_000))
