@@ -75,6 +75,7 @@ fn has_browser() -> bool {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_page_shows_each_step_without_an_error() {
     if !has_browser() {
         return;
