@@ -9,6 +9,9 @@ use super::condition::PartitionHealth;
 use super::words::{brokers, offsets, some};
 use crate::offsets::LogEnd;
 
+/// The cost if the files do not show where a log parts from the others. That may be before its end, so no offset is given.
+const UNKNOWN_COST: &str = "the records that it has not copied";
+
 /// The records that an election of a replica would lose.
 #[derive(Clone, Debug, Serialize)]
 pub struct Election {
@@ -142,11 +145,11 @@ impl PartitionHealth<'_> {
             ),
             _ if empty.is_some() => "all records that it has not copied".to_owned(),
             (_, Some(left)) => format!("the records written since it left the ISR at {left}"),
-            (_, None) => "the records that it has not copied".to_owned(),
+            (_, None) => UNKNOWN_COST.to_owned(),
         };
         let first = replica_end
             .map(|replica_end| replica_end.offset)
-            .filter(|_| loses != "nothing");
+            .filter(|_| loses != "nothing" && loses != UNKNOWN_COST);
         Election {
             broker,
             first,

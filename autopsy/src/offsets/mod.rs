@@ -161,7 +161,12 @@ impl<'h> Logs<'h> {
             return false;
         };
         let Some(last) = walk.open.epoch else {
-            return self.starts.values().any(|start| (1..walk.open.end).contains(start));
+            // A former leader can have records that its successor has never fetched.
+            let last_led = partition.steps.iter().rposition(|step| step.state.leader == Some(id));
+            let has_leader = |step: &&Step| step.state.leader.is_some();
+            let successor = last_led.and_then(|at| partition.steps[at + 1..].iter().find(has_leader));
+            return self.starts.values().any(|start| (1..walk.open.end).contains(start))
+                || successor.is_some_and(|step| !self.starts.contains_key(&step.epochs.leader));
         };
         let (earlier, later): (Vec<&Step>, Vec<&Step>) = (partition.steps.iter())
             .filter(|step| step.state.leader.is_some())
