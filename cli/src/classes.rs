@@ -116,7 +116,7 @@ pub fn play(
 }
 
 /// Returns the version in a header. Any other word could name a folder of jars that came with the file.
-fn version_of<'s>(steps: &'s Steps, given: &str) -> Result<&'s str, CallError> {
+pub fn version_of<'s>(steps: &'s Steps, given: &str) -> Result<&'s str, CallError> {
     let name = steps.classes.as_deref().unwrap_or_default();
     if is_version(name) {
         return Ok(name);

@@ -59,6 +59,11 @@ fn only_the_flag_chooses_a_folder_of_jars() {
         for verb in ["replay", "run", "report", "confirm --plan"] {
             check_refused(&folder, &format!("{verb} report.steps"), "is no release of Kafka");
         }
+        let validated = in_ticket(&folder, "validate report.steps");
+        assert!(
+            validated.code == 0 && validated.stdout.contains("1 warning"),
+            "{validated:?}"
+        );
         for verb in ["replay", "run"] {
             check_refused(
                 &folder,
@@ -96,6 +101,8 @@ fn an_error_quotes_only_a_scenario() {
         "name: marker",
         "{name: marker}",
         "(marker: 1)",
+        r#"(name: "shop", password: "marker")"#,
+        r#"(name: "shop", brokers: ["10.0.0.1:9092"], topics: ["marker"])"#,
         "marker=“a”",
         "\"marker\"",
     ] {

@@ -22,7 +22,7 @@ use crate::pasted::unread;
 use crate::process::output::Output;
 use crate::process::output::counted;
 use crate::report::{Report, each};
-use crate::{input, pasted, settings, traces};
+use crate::{classes, input, pasted, settings, traces};
 
 /// The kind and the problems of each file.
 struct ValidateReport<'f>(Vec<(&'f str, &'static str, Vec<Diagnostic>)>);
@@ -114,6 +114,17 @@ fn stored_run(file: &str, text: &str) -> Option<(&'static str, Vec<Diagnostic>)>
     is_notes.then(|| ("notes", vec![unchecked()]))
 }
 
+/// A header that names no release is only a warning, because the steps still run with `--kafka`.
+fn header_warnings(steps: &sim_steps::Steps, file: &str) -> Vec<Diagnostic> {
+    let Some(Err(CallError(mut problems))) = steps.classes.is_some().then(|| classes::version_of(steps, file)) else {
+        return Vec::new();
+    };
+    for problem in &mut problems {
+        problem.severity = Severity::Warning;
+    }
+    problems
+}
+
 /// Returns the kind of a file and its problems.
 fn validate_file(file: &str) -> (&'static str, Vec<Diagnostic>) {
     // Traces have the largest limit. The other kinds check their own limits.
@@ -129,7 +140,10 @@ fn validate_file(file: &str) -> (&'static str, Vec<Diagnostic>) {
     if sim_steps::Steps::is_one(file, &text) {
         let parsed = encoding::decode(file, Kind::Trace, &bytes).map_err(CallError::from);
         let parsed = parsed.and_then(|text| crate::steps::parse(file, &text));
-        return ("steps", parsed.err().map_or_else(Vec::new, |refusal| refusal.0));
+        return (
+            "steps",
+            parsed.map_or_else(|refusal| refusal.0, |steps| header_warnings(&steps, file)),
+        );
     }
     if let Some(judged) = stored_run(file, &text) {
         return judged;

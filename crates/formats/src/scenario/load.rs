@@ -28,9 +28,6 @@ pub const FILE_BYTES_MAX: usize = 1 << 20;
 /// sorted yet.
 const FINDINGS_MAX: usize = 4 * PROBLEMS_MAX;
 
-/// A text in parentheses with one of these fields is meant as a scenario.
-const MAIN_FIELDS: [&str; 7] = ["name", "preset", "control", "brokers", "topics", "clients", "script"];
-
 /// A valid scenario.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Loaded {
@@ -81,14 +78,20 @@ pub fn load(file: &str, bytes: &[u8], names: &Names<'_>) -> Result<Loaded, Vec<D
     })
 }
 
-/// Returns true if a text has the beginning of a scenario, or else its control plane, because the mistake can be in that beginning.
+/// Returns true if a text has something that only a scenario has. One sign is enough, because the mistake can be in the others.
+///
+/// The fields `name`, `brokers` and `topics` are no sign, because the settings of a Kafka client have them, too, beside a password.
 fn is_meant_as_scenario(text: &str) -> bool {
     let code = text.lines().filter(|line| !line.trim_start().starts_with("//"));
     let code: String = code.flat_map(str::split_whitespace).collect();
-    let has_field = outer_fields(text).iter().any(|field| MAIN_FIELDS.contains(field));
-    let has_control = code.contains("control:Kraft") || code.contains("control:ZooKeeper");
-    has_control
-        || code.trim_start_matches("Scenario").starts_with('(') && (has_field || !code.contains(char::is_alphanumeric))
+    if code.contains("control:Kraft") || code.contains("control:ZooKeeper") {
+        return true;
+    }
+    let fields = outer_fields(text);
+    let has_cluster = fields.contains(&"control") && fields.contains(&"brokers");
+    let has_broker_ids = (0..=9).any(|digit| code.contains(&format!("brokers:[{digit}")));
+    let is_only_begun = fields == ["name"] || !code.contains(char::is_alphanumeric);
+    code.trim_start_matches("Scenario").starts_with('(') && (has_cluster || has_broker_ids || is_only_begun)
 }
 
 fn load_text(file: &str, decoded: &str, names: &Names<'_>) -> Result<Loaded, Vec<Diagnostic>> {
