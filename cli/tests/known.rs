@@ -216,6 +216,20 @@ fn a_sweep_shows_that_half_of_a_fix_breaks_what_the_whole_one_does_not() {
 }
 
 #[test]
+#[ignore = "slow"]
+fn a_withdrawn_finding_is_not_called_a_defect_of_kafka() {
+    let folder = Folder::new();
+    let explained = folder.line("explain kafka-13407").stdout;
+    assert!(explained.contains("kafka-13407 is withdrawn: "), "{explained}");
+    let listed = folder.line("list defects").stdout;
+    let errors: Vec<&str> = listed.lines().filter(|line| line.contains("model error")).collect();
+    assert!(
+        matches!(errors[..], [line] if line.starts_with("kafka-13407")),
+        "{listed}"
+    );
+}
+
+#[test]
 fn a_sweep_prints_each_warning_once() {
     let line = "sweep kept-elr.ron --events 1 --set min.insync.replicas=9 --change consumer_epoch=off";
     let stderr = folder_with("kept-elr.ron").line(line).stderr;

@@ -1,7 +1,7 @@
 //! Saves and prints judged violations, for `sim explore`, `sim check` and `sim sweep`.
 
 use serde_json::{Value, json};
-use sim_diagnosis::known::Known;
+use sim_diagnosis::known::{Known, kind_text};
 use sim_diagnosis::search::Judged;
 use sim_formats::scenario::schema::Scenario;
 
@@ -60,7 +60,7 @@ impl SavedViolation {
     pub fn print(&self, out: &mut Output, label: &str, extent: &str) {
         let (property, reason) = (self.property, &self.reason);
         let text = match self.known {
-            Some(known) => format!("{} ({}){extent}: {}", known.name, known.kind.text(), known.title),
+            Some(known) => format!("{} ({}){extent}: {}", known.name, kind_text(known), known.title),
             None => format!("{property} (no known defect){extent}: {reason}"),
         };
         print_wrapped(out, &format!("{label:<0$}", INDENT.len()), &text);

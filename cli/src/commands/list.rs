@@ -154,7 +154,7 @@ impl Report for Listing {
 
 fn defect(known: &Known) -> Item {
     let item = Item::new(&known.name, &known.title);
-    item.with("kind", known.kind.text()).with("page", &known.page)
+    item.with("kind", known::kind_text(known)).with("page", &known.page)
 }
 
 fn items(call: &Call<'_>, what: ListKind) -> Result<(&'static str, Vec<Item>), CallError> {

@@ -105,6 +105,14 @@ pub fn unexplained_omissions(scenario: &Scenario) -> impl Iterator<Item = &str> 
     unexplained.map(|omission| omission.property.as_str())
 }
 
+/// Returns what an answer calls an entry. A withdrawn finding keeps its kind, because a search must still get past it.
+pub fn kind_text(known: &Known) -> &'static str {
+    match known.is_withdrawn() {
+        true => "model error",
+        false => known.kind.text(),
+    }
+}
+
 impl KnownKind {
     pub fn text(self) -> &'static str {
         match self {
@@ -121,6 +129,11 @@ impl Known {
         let fix = self.signature.iter().flat_map(|signature| &signature.fix);
         fix.map(|(switch, value)| (switch.clone(), ConfigValue::Text(value.clone())))
             .collect()
+    }
+
+    /// Whether only the model has this defect, and Kafka does not.
+    pub(crate) fn is_withdrawn(&self) -> bool {
+        self.title.starts_with("withdrawn: ")
     }
 
     pub(crate) fn faults_to_avoid(&self) -> &[Fault] {

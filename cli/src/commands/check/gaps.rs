@@ -4,6 +4,7 @@ use checker::properties::no_acked_loss;
 use models::config::TimeModel;
 use models::terms::faults::Fault;
 use sim_cluster::losses::Loss;
+use sim_diagnosis::known::kind_text;
 use sim_formats::build::{left_out, uncounted_losses};
 use sim_search::engine::SearchVerdict;
 use sim_text::input::quote::quoted;
@@ -72,7 +73,7 @@ fn print_unchecked_loss(out: &mut Output, searched: &CheckReport<'_>) {
         );
         let judgement = match (loss.premise, loss.known) {
             (Some(premise), _) => format!("Kafka accepts it, because {premise}"),
-            (None, Some(known)) => format!("it is the {} {}: {}", known.kind.text(), known.name, known.title),
+            (None, Some(known)) => format!("it is the {} {}: {}", kind_text(known), known.name, known.title),
             (None, None) => "no excuse applies, and it is no known defect".to_owned(),
         };
         print_wrapped(out, INDENT, &judgement);

@@ -9,6 +9,7 @@ use models::terms::faults::Fault;
 use scenarios::bugs::embedded_bug;
 use serde_json::{Value, json};
 use sim_cluster::losses::Loss;
+use sim_diagnosis::known::kind_text;
 use sim_formats::build::corrected;
 use sim_formats::scenario::load::event_to_ron;
 use sim_text::input::quote::quoted;
@@ -275,7 +276,7 @@ fn verdicts(out: &mut Output, rows: &[Row]) {
         writeln!(out, "NOT expected: {} violates {property}.", subject(row));
     }
     for (row, known) in expected.iter().filter_map(|row| Some((row, row.lost.as_ref()?.known?))) {
-        let (label, kind) = (&row.set.label, known.kind.text());
+        let (label, kind) = (&row.set.label, kind_text(known));
         writeln!(out, "{label} shows the {kind} {}: {}", known.name, known.page);
     }
     rows.iter().for_each(|row| gaps(out, row));

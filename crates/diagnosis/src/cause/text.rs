@@ -65,24 +65,14 @@ impl Diagnosis {
 
 fn known(known: &Known) -> String {
     let Known { name, title, page, .. } = known;
-    match known.kind {
-        KnownKind::Defect if known.is_historic() => paragraph(
-            "known",
-            None,
-            &format!("{name}, a defect that later releases have fixed: {title}. See {page}"),
-        ),
-        KnownKind::Defect => paragraph(
-            "known",
-            None,
-            &format!("{name}, a defect of Kafka: {title}. See {page}"),
-        ),
-        KnownKind::Accepted => paragraph(
-            "known",
-            None,
-            &format!("{name}. Kafka accepts this: {title}. See {page}"),
-        ),
-        KnownKind::Limit => paragraph("known", None, &format!("{name}, a limit of Kafka: {title}. See {page}")),
-    }
+    let words = match known.kind {
+        KnownKind::Defect if known.is_withdrawn() => format!("{name} is {title}"),
+        KnownKind::Defect if known.is_historic() => format!("{name}, a defect that later releases have fixed: {title}"),
+        KnownKind::Defect => format!("{name}, a defect of Kafka: {title}"),
+        KnownKind::Accepted => format!("{name}. Kafka accepts this: {title}"),
+        KnownKind::Limit => format!("{name}, a limit of Kafka: {title}"),
+    };
+    paragraph("known", None, &format!("{words}. See {page}"))
 }
 
 impl Causes {
