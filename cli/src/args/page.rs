@@ -14,7 +14,7 @@ Examples:
   $ sim page tour --preset kraft-3.9 --out tour.html
   $ sim page --lab 7 --lang ko --out lab.html
 
-Unless `sim` has it built in, the first call compiles the simulator to WebAssembly, in about 4 minutes. That needs the \
+Unless `sim` has it built in, the first call compiles the simulator to WebAssembly, in several minutes. That needs the \
 sources of `sim`, and `rustup target add wasm32-unknown-unknown`. `sim serve` shows the same page without that.
 
 For a machine without them, pass the compiled module with --wasm, or build it into `sim`:

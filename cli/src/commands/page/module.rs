@@ -58,7 +58,7 @@ fn compile(out: &mut Output) -> Result<PathBuf, CallError> {
     let folder = folder.unwrap_or_else(|| root.join("target"));
     let module = folder.join(TARGET).join("page/page.wasm");
     if !module.exists() {
-        out.hint("compiling the simulator to WebAssembly, once: about 4 minutes on two cores");
+        out.hint("compiling the simulator to WebAssembly, once: this takes several minutes");
     }
     out.flush();
     let mut cargo = Command::new(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
