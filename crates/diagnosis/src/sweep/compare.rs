@@ -12,6 +12,10 @@ use crate::gaps::Gap;
 use crate::search::{Effort, Judged, Searched, search};
 use crate::small::small_scenario;
 
+/// Before a change is blamed for a violation, the search without it has at least this effort, however short the sweep is.
+const BLAME_EVENTS_MIN: u64 = 30_000;
+const BLAME_WORK_MIN: u64 = 1_000_000;
+
 /// The changed switches with their new values.
 pub type Changes = BTreeMap<String, ConfigValue>;
 
@@ -62,9 +66,18 @@ pub fn compare(scenario: &Scenario, changes: &Changes, effort: Effort) -> Result
     let undone: Changes = changes.keys().filter_map(earlier_value).collect();
     let is_in =
         |searched: &Searched, judged: &Judged| searched.violations.iter().any(|own| own.name() == judged.name());
+    let longer = Effort {
+        events: 3 * effort.events,
+        ..effort
+    };
+    let before_blame = Effort {
+        events: longer.events.max(BLAME_EVENTS_MIN),
+        work: effort.work.max(BLAME_WORK_MIN),
+        ..effort
+    };
     let mut violations = Vec::new();
     for judged in &before.violations {
-        let stays = is_in(&after, judged) || happens_with(judged, changes, effort)?;
+        let stays = is_in(&after, judged) || happens_with(judged, changes, longer)?;
         let effect = match stays {
             true => Effect::Stays,
             false if after.is_decided() => Effect::Cures,
@@ -73,7 +86,7 @@ pub fn compare(scenario: &Scenario, changes: &Changes, effort: Effort) -> Result
         violations.push((effect, judged.clone()));
     }
     for judged in after.violations.iter().filter(|judged| !is_in(&before, judged)) {
-        let is_old = happens_with(judged, &undone, effort)?;
+        let is_old = happens_with(judged, &undone, before_blame)?;
         violations.push((if is_old { Effect::Stays } else { Effect::Breaks }, judged.clone()));
     }
     Ok(Compared {
@@ -91,17 +104,13 @@ fn may_have_read(reads: u128, switch: &str) -> bool {
     position.is_none_or(|position| reads & (1 << position) != 0)
 }
 
-/// Whether a violation that one search has missed happens under its rules, too. Tries the same steps, and then a longer search of
+/// Whether a violation that one search has missed happens under its rules, too. Tries the same steps, and then a search of
 /// their small scenario.
 fn happens_with(judged: &Judged, rules: &Changes, effort: Effort) -> Result<bool, Refusal> {
     let case = &judged.case;
     if case.repeated_in(&changed(&case.scenario, rules)).is_some() {
         return Ok(true);
     }
-    let longer = Effort {
-        events: 3 * effort.events,
-        ..effort
-    };
-    let searched = search(&changed(&small_scenario(case), rules), longer)?;
+    let searched = search(&changed(&small_scenario(case), rules), effort)?;
     Ok(searched.violations.iter().any(|other| other.name() == judged.name()))
 }
