@@ -215,9 +215,9 @@ fn a_budget_that_is_not_that_of_the_layer() {
         "kill: 2",
         expect![[r#"
             error[scenario]: the scenario has 2 of kill, but the budget of Replication and the card come to 3
-             --> bugs/kip-497/scenario.ron:15:13
+             --> bugs/kip-497/scenario.ron:16:13
                |
-            15 |     faults: (
+            16 |     faults: (
                |             ^
               = help: write
                       `faults: (kill: 3, pause: 1, stop: 1, reset: 1, cut: 1, late: 1, expiry: 4, admin: [Elect(topic: "t", kind: Preferred), Elect(topic: "t", kind: Preferred)])`,
@@ -231,9 +231,9 @@ fn a_budget_that_is_not_that_of_the_layer() {
         "admin: []",
         expect![[r#"
             error[scenario]: the operator commands are not those of Replication
-             --> bugs/kip-497/scenario.ron:15:13
+             --> bugs/kip-497/scenario.ron:16:13
                |
-            15 |     faults: (
+            16 |     faults: (
                |             ^
               = help: write
                       `faults: (kill: 3, pause: 1, stop: 1, reset: 1, cut: 1, late: 1, expiry: 4, admin: [Elect(topic: "t", kind: Preferred), Elect(topic: "t", kind: Preferred)])`,
@@ -247,9 +247,9 @@ fn a_budget_that_is_not_that_of_the_layer() {
         "tier: A, beyond: {\"wipe\": 1},",
         expect![[r#"
             error[scenario]: the scenario has 0 of wipe, but the budget of Replication and the card come to 1
-             --> bugs/kip-497/scenario.ron:15:13
+             --> bugs/kip-497/scenario.ron:16:13
                |
-            15 |     faults: (
+            16 |     faults: (
                |             ^
               = help: write
                       `faults: (kill: 3, wipe: 1, pause: 1, stop: 1, reset: 1, cut: 1, late: 1, expiry: 4, admin: [Elect(topic: "t", kind: Preferred), Elect(topic: "t", kind: Preferred)])`,
@@ -294,21 +294,21 @@ fn a_scenario_that_is_no_bug() {
         "\"kip-497\"",
         "\"kip-498\"",
         expect![[r#"
-        error[scenario]: the regression trace was recorded with other rules than those of the scenario
-         --> bugs/kip-497/bug.ron:2:12
-          |
-        2 |     entry: 6,
-          |            ^
-          = help: record it again: sim explore kip-497, and keep the trace
+            error[scenario]: the regression trace was recorded with other rules than those of the scenario
+             --> bugs/kip-497/bug.ron:2:12
+              |
+            2 |     entry: 6,
+              |            ^
+              = help: record it again: sim explore kip-497, and keep the trace
 
-        error[scenario]: this scenario lies in the folder kip-497, but is called kip-498
-         --> bugs/kip-497/scenario.ron:3:11
-          |
-        3 |     name: "kip-498",
-          |           ^^^^^^^^^
-          = help: call it "kip-497"
-        exit 4
-    "#]],
+            error[scenario]: this scenario lies in the folder kip-497, but is called kip-498
+             --> bugs/kip-497/scenario.ron:4:11
+              |
+            4 |     name: "kip-498",
+              |           ^^^^^^^^^
+              = help: call it "kip-497"
+            exit 4
+        "#]],
     );
     of(
         SCENARIO,
@@ -316,9 +316,9 @@ fn a_scenario_that_is_no_bug() {
         "    script: [Settle()],\n    faults: (",
         expect![[r#"
             error[scenario]: a bug has to be found, but this scenario has a script that may walk to it
-             --> bugs/kip-497/scenario.ron:15:13
+             --> bugs/kip-497/scenario.ron:16:13
                |
-            15 |     script: [Settle()],
+            16 |     script: [Settle()],
                |             ^^^^^^^^^^
               = help: leave the script out; the budget of faults says what may happen
             exit 4
@@ -326,8 +326,8 @@ fn a_scenario_that_is_no_bug() {
     );
     of(
         SCENARIO,
-        "{\"maximal_isr\": \"off\"}",
-        "{\"maximal_isr\": \"off\", \"elr\": \"off\"}",
+        "{\"maximal_isr\": \"off\"",
+        "{\"maximal_isr\": \"off\", \"elr\": \"off\"",
         expect![[r#"
             error[scenario]: the regression trace was recorded with other rules than those of the scenario
              --> bugs/kip-497/bug.ron:2:12

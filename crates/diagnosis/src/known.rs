@@ -240,7 +240,7 @@ fn newest_values<'s>(case: &Case, switches: impl Iterator<Item = &'s String>) ->
 }
 
 /// Whether a scenario sets this switch to the value that fixes a known defect.
-pub(crate) fn has_fix(scenario: &Scenario, switch: &str) -> bool {
+pub fn has_fix(scenario: &Scenario, switch: &str) -> bool {
     let mut fixes = all()
         .iter()
         .filter(|known| !known.is_historic())

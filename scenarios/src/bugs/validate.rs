@@ -8,6 +8,7 @@ use models::consensus::raft;
 use models::rules;
 use models::rules::preset;
 use models::terms::faults::Fault;
+use sim_diagnosis::known::has_fix;
 use sim_formats::build::{names, not_applicable, properties, step_properties};
 use sim_formats::scenario::changes::{changed, is_switch, switch_of, switches};
 use sim_formats::scenario::config_value::ConfigValue;
@@ -188,7 +189,10 @@ fn of_trace(bug: &Bug) -> Option<Diagnostic> {
         ));
     }
     let (then, now) = (&trace.scenario, &bug.scenario);
-    let same = (&then.name, &then.switches) == (&now.name, &now.switches);
+    // Only the control run needs the fixes of other bugs, so the trace may lack them.
+    let mut needed = now.switches.clone();
+    needed.retain(|switch, _| then.switches.contains_key(switch) || !has_fix(now, switch));
+    let same = then.name == now.name && then.switches == needed;
     (!same || !are_alike(now, &then.preset)).then(|| {
         let sentence = "the regression trace was recorded with other rules than those of the scenario";
         let help = format!("record it again: sim explore {}, and keep the trace", bug.name);
