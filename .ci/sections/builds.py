@@ -14,7 +14,8 @@ def api_user(run: Run) -> None:
     run.need("need_toolchain")
     # Optimising the crates would take longer than the tests take without it.
     unoptimised = ["--config", 'profile.dev.package."*".opt-level=0', "--config", "profile.dev.debug=false"]
-    run.check(ROOT / "compat" / "api-user" / "run.sh", ".", "path", "--quiet", *unoptimised)
+    flags = [] if run.has_size(10, "a second run of its tests, which the workspace has, too") else ["--no-run"]
+    run.check(ROOT / "compat" / "api-user" / "run.sh", ".", "path", "--quiet", *unoptimised, *flags)
 
 
 # ---- Dependencies and documentation

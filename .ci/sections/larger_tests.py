@@ -8,7 +8,7 @@ from run import ROOT, Run, Word
 
 # The command of the README, so that its build is used again.
 CARGO_TEST = ("cargo", "test", "--locked", "--release", "--workspace")
-# Each share has this slow test, because many changes outdate an output that the manual shows.
+# This slow test is a part of its own, so that each share can have it.
 MANUAL_TEST = "documented_commands::every_console_block_prints_what_it_says"
 
 
@@ -25,13 +25,16 @@ def need_tests(run: Run, program: str, name: str) -> list[Word]:
     return command
 
 
+def manual(run: Run) -> None:
+    run.check(*need_tests(run, "cli", MANUAL_TEST))
+
+
 def slow_tests(run: Run) -> None:
     for function in ("need_browser", "need_axe"):
         run.need(function)
     command = [*CARGO_TEST, "--quiet", "--no-fail-fast", "--tests", "--", "--ignored"]
-    tests = listed_tests(run, *command)
-    run.require(MANUAL_TEST in tests, f"there is no slow test `{MANUAL_TEST}`")
-    run.check(*command, "--exact", MANUAL_TEST, *run.portion(tests, "slow tests"))
+    tests = [test for test in listed_tests(run, *command) if test != MANUAL_TEST]
+    run.check(*command, "--exact", *run.portion(tests, "slow tests"))
 
 
 def damaged_files(run: Run) -> None:

@@ -171,7 +171,9 @@ def page(run: Run) -> None:
     screenshots.mkdir(exist_ok=True)
     run.say(f"{file.stat().st_size:,} bytes")
     visit(run, file)
-    run.check("node", BROWSER / "lessons.mjs", file)
+    # The look below still opens each step of the lessons in Korean.
+    language = {} if run.has_size(10, "the second press of each button, in Korean") else {"PAGE_LANGUAGE": "en"}
+    run.check("node", BROWSER / "lessons.mjs", file, variables=language)
     visit_site(run, file)
     looks = [] if run.has_size(100, "7 of the 8 looks") else ["390-dark-ko"]
     for script in ("states.mjs", "lessons.mjs"):

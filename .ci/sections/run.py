@@ -13,6 +13,8 @@ from typing import Any, TextIO, TypeVar
 ROOT = Path(__file__).resolve().parents[2]
 # The number of shares of the slow tier.
 SHARES = 8
+# These shares divide the long lists among them. The others need their time to compile.
+SHARES_WITH_LISTS = range(3, SHARES + 1)
 # From this size on, a walk through a list takes all of its items.
 WHOLE_LISTS_SIZE = 10
 # A line that starts so says that a check cannot run on this machine. .ci/lib and the scripts of clients print such lines.
@@ -95,8 +97,8 @@ class Run:
         """Returns the items of this share, or those that this size has time for, which the seed chooses."""
         self.require(len(items) > 0, f"there are no {what}")
         if self.settings.share:
-            chosen = list(items[self.settings.share - 1 :: SHARES])
-            self.say(f"{len(chosen)} of {len(items)} {what}; the other shares have the rest")
+            chosen = list(items[SHARES_WITH_LISTS.index(self.settings.share) :: len(SHARES_WITH_LISTS)])
+            self.say(f"{len(chosen)} of {len(items)} {what}; other shares have the rest")
             return chosen
         count = max(len(items) * self.settings.size // WHOLE_LISTS_SIZE, minimum)
         if count >= len(items):

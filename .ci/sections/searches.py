@@ -175,7 +175,10 @@ def sweep(run: Run, *arguments: Word, events: int | None = None) -> None:
     wrong = [one for one in violations if one["effect"] == "breaks" or (one["effect"] == "stays" and not one["known"])]
     for one in wrong:
         answer.expect(False, f"{'the change breaks' if one['effect'] == 'breaks' else 'an unknown violation of'} {describe(one)}")
-    answer.expect(answer.exit == 0 or bool(wrong), f"exit {answer.exit}")
+    # A few events for each cell may never reach the rule of a fix.
+    is_unread = answer.exit == 3 and answer.json["affected"] == 0
+    if not is_unread or run.has_size(10, f"a run that reads {' '.join(answer.json['change'])}"):
+        answer.expect(answer.exit == 0 or bool(wrong), f"exit {answer.exit}")
     answer.expect(searched == cells > 0, f"only {searched} of {cells} cells were searched")
 
 
@@ -185,7 +188,7 @@ def releases(run: Run) -> None:
 
 
 def fixes(run: Run) -> None:
-    for preset, fix in FIXES:
+    for preset, fix in run.portion(FIXES, "proposed fixes"):
         sweep(run, "--preset", preset, "--change", fix)
 
 

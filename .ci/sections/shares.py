@@ -1,26 +1,30 @@
 """Divides the slow tier into the shares of which each .ci/run takes one. Each part stands here with its size, in percent."""
 
-from run import SHARES
+from run import SHARES, SHARES_WITH_LISTS
 from table import SECTIONS
 
 SEED = 20_816_000
 
-# These parts walk through a list, and each share takes every eighth item.
-IN_EACH = {
+# Many changes outdate an output that the manual shows.
+IN_EACH = {"manual": 100}
+
+# These parts walk through a list, whose items go to the `SHARES_WITH_LISTS` in turn.
+DIVIDED = {
     "slow-lines": 100,
     "slow-tests": 100,
     "explore": 1,
     "mutants": 1,
     "discovery": 1,
     "shortest-traces": 1,
+    "fixes": 1,
 }
 
 IN_ONE = {
     1: {"page": 1},
-    2: {"packages": 1, "deny": 1},
-    3: {"rustdoc": 1, "damaged-files": 1, "subsets": 1, "scripts": 1, "whole-catalogues": 100},
+    2: {"packages": 1, "deny": 1, "rustdoc": 1, "api-user": 1},
+    3: {"damaged-files": 1, "subsets": 1, "scripts": 1, "whole-catalogues": 100},
     4: {"determinism": 1, "specs": 1, "plain-search": 1, "whole-graphs": 1, "random-worlds": 1},
-    5: {"api-user": 1, "every-fault": 1, "presets": 1, "proved": 100},
+    5: {"every-fault": 1, "presets": 1, "proved": 100},
     6: {"releases": 1, "quorum-rules": 1},
     7: {"hunt": 1, "mechanism-sweeps": 1, "generated-worlds": 1},
     8: {"control-plane": 1, "classes": 1, "stored-steps": 1, "installed": 1},
@@ -30,7 +34,6 @@ REAL_TIME = "real processes with timeouts decide its result, so a slow machine c
 # Only the scheduled workflow runs these parts.
 IN_NONE = {
     "full-tests": "it compiles the workspace once more, and takes longer than a whole .ci/run may",
-    "fixes": "with the few events that a share has time for, a sweep blames a fix for a bug that it has missed without it",
     "page-times": "it has limits of wall time",
     "client-suites": REAL_TIME,
     "client-programs": REAL_TIME,
@@ -44,13 +47,13 @@ IN_NONE = {
 }
 
 assert list(IN_ONE) == list(range(1, SHARES + 1))
-PLACED = [*IN_EACH, *(name for parts in IN_ONE.values() for name in parts), *IN_NONE]
+PLACED = [*IN_EACH, *DIVIDED, *(name for parts in IN_ONE.values() for name in parts), *IN_NONE]
 assert sorted(PLACED) == sorted(part.name for section in SECTIONS for part in section.parts), "each part needs one place in shares.py"
 
 
 def sizes(share: int) -> dict[str, int]:
     """Returns the parts of a share with their sizes."""
-    return IN_EACH | IN_ONE[share]
+    return IN_EACH | (DIVIDED if share in SHARES_WITH_LISTS else {}) | IN_ONE[share]
 
 
 def place(part: str) -> str:
@@ -58,5 +61,7 @@ def place(part: str) -> str:
     if part in IN_NONE:
         return f"in no share: {IN_NONE[part]}"
     if part in IN_EACH:
-        return f"an eighth in each share, at size {IN_EACH[part]} %"
+        return f"in each share, at size {IN_EACH[part]} %"
+    if part in DIVIDED:
+        return f"divided among shares {SHARES_WITH_LISTS[0]} to {SHARES_WITH_LISTS[-1]}, at size {DIVIDED[part]} %"
     return next(f"in share {share}, at size {parts[part]} %" for share, parts in IN_ONE.items() if part in parts)

@@ -68,7 +68,8 @@ SECTIONS = [
     Section(
         "tests",
         [
-            Part("slow-tests", "the tests that are marked as slow pass", larger_tests.slow_tests),
+            Part("manual", "each `console` block of the manual prints what it shows", larger_tests.manual),
+            Part("slow-tests", "the other tests that are marked as slow pass", larger_tests.slow_tests),
             Part("damaged-files", "random damage causes no panic in `sim autopsy` or `sim validate`", larger_tests.damaged_files),
             Part("subsets", "no subset of the files of an incident gives a false statement or harmful advice", larger_tests.subsets),
             Part("whole-catalogues", "the tests of causes, releases and pages pass for each bug", larger_tests.whole_catalogues),

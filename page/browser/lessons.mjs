@@ -1,6 +1,6 @@
 // Plays the lessons and all labs to their ends, in both languages, and presses each of their buttons.
 //
-//     node lessons.mjs PAGE                      the test
+//     node lessons.mjs PAGE                      the test; with PAGE_LANGUAGE=en, only in English
 //     node lessons.mjs PAGE FOLDER [LOOK...]     a screenshot and a check with axe-core of each step of the lessons
 //
 // A look is such as 390-dark-ko. Without one, all eight are used.
@@ -10,6 +10,7 @@ import { LOOKS, problems, withBrowser } from "./open.mjs";
 
 const [file, folder, ...looks] = process.argv.slice(2);
 const LESSONS = 10;
+const LANGUAGES = process.env.PAGE_LANGUAGE ? [process.env.PAGE_LANGUAGE] : ["en", "ko"];
 /** The words of the feedback that introduce a wrong choice, and the right answer after it. */
 const FEEDBACK = { en: /You chose “.+”:.+The answer is “.+”:./s, ko: /고른 답 “.+”:.+정답 “.+”:./s };
 
@@ -166,6 +167,6 @@ await withBrowser(file, async (open, address) => {
     console.log(`${locale}: ${LESSONS} lessons, ${await playLabs(tab, address, locale)} labs`);
     await holdFetch(tab, address);
   };
-  await Promise.all(["en", "ko"].map(play));
+  await Promise.all(LANGUAGES.map(play));
   await checkLayout(open, address);
 });

@@ -8,6 +8,8 @@ import { delimiter, join } from "node:path";
 const require = createRequire(import.meta.url);
 const NAMES = ["chromium", "chromium-browser", "google-chrome"];
 const FLAGS = ["--disable-gpu", "--disable-quic", "--disable-background-networking", "--disable-component-update", "--disable-sync"];
+/** This only ends a test that hangs. A slow machine could miss Playwright's default of 30 seconds. */
+const TIMEOUT_MS = 300_000;
 /** A desktop and a phone, light and dark, English and Korean. */
 export const LOOKS = [1280, 390].flatMap((width) => ["light", "dark"].flatMap((scheme) => ["en", "ko"].map((lang) => `${width}-${scheme}-${lang}`)));
 
@@ -21,6 +23,7 @@ export async function withBrowser(file, test) {
   const [address, errors] = [`http://127.0.0.1:${server.address().port}/kafka.html`, []];
   const open = async (to = address, options = {}) => {
     const tab = await browser.newPage({ viewport: { width: 1280, height: 800 }, ...options });
+    tab.setDefaultTimeout(TIMEOUT_MS);
     tab.on("pageerror", (error) => errors.push(error.stack));
     tab.on("console", (message) => message.type() === "error" && errors.push(message.text()));
     await tab.goto(to);
