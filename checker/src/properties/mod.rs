@@ -52,8 +52,12 @@ mod need;
 pub mod no_acked_loss;
 pub mod no_committed_loss;
 pub mod no_cut_below_hw;
+mod no_duplicate;
 pub mod no_duplicate_idempotent;
 pub mod no_needless_reset;
+mod no_promised_loss;
+mod no_read_loss;
+mod no_sent_loss;
 pub mod no_sequence_gap;
 pub mod no_silent_skip;
 pub mod nothing_skipped;
@@ -212,6 +216,12 @@ pub const PROPERTIES: &[Entry] = &[
         &[FullDisk, Writes],
     ),
     steps(offsets_rise::ABOUT, offsets_rise::check, &[Writes, Followers]).only_if_named(),
+    states::<no_promised_loss::NoPromisedLoss>(no_promised_loss::ABOUT, &[Answers])
+        .losses(Losses::OfLeader)
+        .only_if_named(),
+    states::<no_read_loss::NoReadLoss>(no_read_loss::ABOUT, &[Writes, Consumer]).only_if_named(),
+    states::<no_duplicate::NoDuplicate>(no_duplicate::ABOUT, &[NotIdempotent]).only_if_named(),
+    ends(no_sent_loss::ABOUT, no_sent_loss::check, &[AcksNone, NoClock]).only_if_named(),
 ];
 
 /// The descriptions of all properties.

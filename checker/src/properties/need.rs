@@ -54,6 +54,10 @@ pub enum Need {
     SilentDamage,
     /// A fault that leaves a log directory without free space.
     FullDisk,
+    /// A producer with `acks=0`.
+    AcksNone,
+    /// A producer without idempotence.
+    NotIdempotent,
 }
 
 impl Need {
@@ -75,6 +79,8 @@ impl Need {
             Self::Writes => "no producer",
             Self::Answers => "no producer that waits for an answer",
             Self::AcksAll => "no producer with acks=all",
+            Self::AcksNone => "no producer with acks=0",
+            Self::NotIdempotent => "no producer without idempotence",
             Self::Idempotent => "no idempotent producer",
             Self::Order => "no idempotent producer and no `KafkaProducer`",
             Self::Reads => "no client that reads",

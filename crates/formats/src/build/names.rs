@@ -166,6 +166,8 @@ pub struct LeftOut {
 /// Returns the properties that apply to a scenario at this pace and that it does not request, in the order of the table.
 pub fn left_out(scenario: &Scenario, pace: TimeModel) -> impl Iterator<Item = LeftOut> {
     let unrequested = PROPERTIES.iter().filter(|property| !is_requested(scenario, property));
+    // `no-committed-loss` and `leader-complete` stand for this one.
+    let unrequested = unrequested.filter(|property| property.about.name != "no-promised-loss");
     let applying = unrequested.filter(move |property| lacking(scenario, pace, property.about.name).is_none());
     applying.map(|property| LeftOut {
         name: property.about.name,
@@ -195,6 +197,11 @@ pub fn meets_need(scenario: &Scenario, pace: TimeModel, need: Need) -> bool {
         Need::Writes => acks(scenario).next().is_some(),
         Need::Answers => acks(scenario).any(|acks| acks != Acks::None),
         Need::AcksAll => acks(scenario).any(|acks| acks == Acks::All),
+        Need::AcksNone => acks(scenario).any(|acks| acks == Acks::None),
+        Need::NotIdempotent => scenario
+            .clients
+            .iter()
+            .any(|client| lacks_idempotence(scenario, client)),
         Need::Reads => scenario.clients.iter().any(reads),
         Need::Consumer => scenario.clients.iter().any(reads_records),
         Need::Followers | Need::Reassignment if !scenario.grown.is_empty() => true,
@@ -291,6 +298,13 @@ fn is_idempotent(client: &Client) -> bool {
             ..
         } | Client::Idempotent { .. }
     )
+}
+
+fn lacks_idempotence(scenario: &Scenario, client: &Client) -> bool {
+    match client.properties() {
+        Some(set) => configured(&scenario.preset, &set).is_ok_and(|producer| !producer.settings.idempotent),
+        None => matches!(client, Client::Producer { .. }) && !is_idempotent(client),
+    }
 }
 
 /// The `acks` of everybody who writes at least one record.

@@ -1,0 +1,40 @@
+//! Every record that a consumer has read stays in the log of the elected leader.
+//! Formula, assumptions and source: [`ABOUT`].
+
+use models::Kafka;
+use models::config::Config;
+use models::terms::ids::{BrokerId, Partition};
+use sim_core::{Failure, Property};
+
+use super::About;
+use super::shared::{OneReplica, replicas};
+
+pub(super) const ABOUT: About = About {
+    name: "no-read-loss",
+    claim: "Every record that a consumer has read stays in the log of the elected leader.",
+    formula: "∀ (o, r) ∈ Read, unless it was deleted: b = C.leader ∧ b ∉ lossy ⇒ log(b)[o] = r",
+    assumptions: "Kafka does not guarantee it after an unclean election, or after the loss of all promised copies; \
+                  reads-stable exempts those records; checked only if it is named",
+    source: "KIP-106, KIP-320",
+    korean: "컨슈머가 읽은 레코드는 선출된 리더의 로그에 남아 있다.",
+};
+
+pub(super) struct NoReadLoss;
+
+impl Property<Kafka> for NoReadLoss {
+    type View = OneReplica<'static>;
+    const NAME: &'static str = ABOUT.name;
+    const CLAIM: &'static str = ABOUT.claim;
+
+    fn keys(config: &Config) -> Vec<(BrokerId, Partition)> {
+        replicas(config)
+    }
+
+    fn check(_config: &Config, at: OneReplica<'_>) -> Result<(), Failure> {
+        if !at.leads() {
+            return Ok(());
+        }
+        let mut read = at.promises().read.range(at.promises().purged..);
+        read.try_for_each(|(offset, record)| at.must_hold(*offset, *record, "read by a consumer", "leader"))
+    }
+}
