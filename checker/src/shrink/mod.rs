@@ -25,6 +25,7 @@ pub struct Shrinker<'c> {
     tries_max: u64,
     /// Whether the original run ends in a cycle. Only then may a smaller run end in one too.
     circles: bool,
+    is_stopped: &'c (dyn Fn() -> bool + Sync),
 }
 
 impl<'c> Shrinker<'c> {
@@ -36,6 +37,7 @@ impl<'c> Shrinker<'c> {
             watch,
             tries_max,
             circles: false,
+            is_stopped: &|| false,
         }
     }
 
@@ -45,10 +47,21 @@ impl<'c> Shrinker<'c> {
         Self { circles: true, ..self }
     }
 
+    /// Gives up as soon as `is_stopped` returns true.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn until(self, is_stopped: &'c (dyn Fn() -> bool + Sync)) -> Self {
+        Self { is_stopped, ..self }
+    }
+
     /// Shrinks a trace by removing decisions and by replacing choices with the default.
     pub fn shrink(mut self, found: &Found) -> Shrunk {
         self.circles = !self.comes_to_rest(&found.decisions);
-        shrink(&self, found, self.tries_max)
+        let mut shrunk = shrink(&self, found, self.tries_max);
+        if (self.is_stopped)() {
+            shrunk.minimal = Minimal::Unknown;
+        }
+        shrunk
     }
 
     /// Whether the world is quiescent after these decisions.
@@ -150,6 +163,9 @@ impl Experiment for Shrinker<'_> {
     }
 
     fn attempt(&self, decisions: &[Decision<Kafka>], wanted: &Found) -> Option<Found> {
+        if (self.is_stopped)() {
+            return None;
+        }
         self.replay(decisions, &wanted.violation)
     }
 

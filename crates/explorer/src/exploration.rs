@@ -43,6 +43,8 @@ struct Exploration<'c, 's> {
     walk: Walk<'c, 's>,
     archive: Archive<Entry>,
     diagnosis: Diagnosis,
+    /// The steps before the first entry.
+    start: &'s [Decision<Kafka>],
     /// The entry after which the steps of the simulation begin.
     latest: EntryId,
     steps_max: usize,
@@ -50,33 +52,70 @@ struct Exploration<'c, 's> {
     lost: u64,
 }
 
+/// What a caller can change in the exploration of a seed.
+#[derive(Clone, Copy)]
+pub struct Options<'o> {
+    /// Explores with all faults, and for at most this many events. Otherwise the seed decides both.
+    pub events: Option<u64>,
+    /// Each run begins with these steps, and has the faults that they leave.
+    pub start: &'o [Decision<Kafka>],
+    /// Selects the violations that end only their own run.
+    pub is_ignored: &'o dyn Fn(&Found) -> bool,
+    /// It is called between the runs, and ends the exploration.
+    pub is_stopped: &'o dyn Fn() -> bool,
+}
+
+impl Default for Options<'_> {
+    fn default() -> Self {
+        Self {
+            events: None,
+            start: &[],
+            is_ignored: &|_| false,
+            is_stopped: &|| false,
+        }
+    }
+}
+
 /// Explores the scope of a seed, until the first violation. `config` is the caller's own copy of the plan's configuration.
 pub fn explore(config: &Config, plan: &Plan<'_>, seed: u64, is_stopped: &dyn Fn() -> bool) -> RunOutcome {
-    let scope = Scope::of(config, seed);
-    let mut outcome = explore_scope(config, plan, (seed, &scope), is_stopped);
-    if scope.is_smallest && outcome.found.is_none() && !is_stopped() {
+    let options = Options {
+        is_stopped,
+        ..Options::default()
+    };
+    explore_with(config, plan, seed, options)
+}
+
+/// Explores a scenario that is small already: with all its faults, and for at most this many events.
+pub fn explore_whole(plan: &Plan<'_>, seed: u64, events: u64) -> RunOutcome {
+    let options = Options {
+        events: Some(events),
+        ..Options::default()
+    };
+    explore_with(plan.config, plan, seed, options)
+}
+
+/// Like [`explore`], with all options.
+pub fn explore_with(config: &Config, plan: &Plan<'_>, seed: u64, options: Options<'_>) -> RunOutcome {
+    let scope = match options.events {
+        Some(events) => Scope::whole(config, seed, events),
+        None => Scope::of(config, seed),
+    };
+    let mut outcome = explore_scope(config, plan, (seed, &scope), options);
+    if scope.is_smallest && outcome.found.is_none() && !(options.is_stopped)() {
         let config = &scope.narrowed(config);
-        if let Exact::Violated(found) = search_exactly(&Plan { config, ..*plan }, EXACT_WORK) {
+        if let Exact::Violated(found) = search_exactly(&Plan { config, ..*plan }, EXACT_WORK)
+            && !(options.is_ignored)(&found)
+        {
             (outcome.found, outcome.lost) = (Some(found), 0);
         }
     }
     outcome
 }
 
-/// Explores a scenario that is small already: with all its faults, and for at most this many events.
-pub fn explore_whole(plan: &Plan<'_>, seed: u64, events: u64) -> RunOutcome {
-    explore_scope(
-        plan.config,
-        plan,
-        (seed, &Scope::whole(plan.config, seed, events)),
-        &|| false,
-    )
-}
-
 /// Explores a scenario like [`explore_whole`], and returns the ways to at most `count` of the states that it would continue next.
 pub fn ways_to_rare_states(plan: &Plan<'_>, seed: u64, events: u64, count: usize) -> Vec<Vec<Decision<Kafka>>> {
     let scope = Scope::whole(plan.config, seed, events);
-    let mut exploration = Exploration::of(plan.config, plan, (seed, &scope), &|| false);
+    let mut exploration = Exploration::of(plan.config, plan, (seed, &scope), Options::default());
     let mut selected = Vec::new();
     for _ in 0..DRAWS_MAX {
         let id = exploration.archive.select(&mut exploration.walk.random);
@@ -87,14 +126,9 @@ pub fn ways_to_rare_states(plan: &Plan<'_>, seed: u64, events: u64, count: usize
     selected.into_iter().map(|id| exploration.way_to(id)).collect()
 }
 
-fn explore_scope(
-    config: &Config,
-    plan: &Plan<'_>,
-    (seed, scope): (u64, &Scope),
-    is_stopped: &dyn Fn() -> bool,
-) -> RunOutcome {
+fn explore_scope(config: &Config, plan: &Plan<'_>, (seed, scope): (u64, &Scope), options: Options<'_>) -> RunOutcome {
     config.reads.take();
-    let exploration = Exploration::of(config, plan, (seed, scope), is_stopped);
+    let exploration = Exploration::of(config, plan, (seed, scope), options);
     let (found, simulation) = (exploration.found(), &exploration.walk.simulation);
     RunOutcome {
         seed,
@@ -110,8 +144,8 @@ fn explore_scope(
 
 impl<'c, 's> Exploration<'c, 's> {
     /// Explores a scope to its end.
-    fn of(config: &'c Config, plan: &Plan<'_>, (seed, scope): (u64, &'s Scope), is_stopped: &dyn Fn() -> bool) -> Self {
-        let mut simulation = Simulation::new(config, plan, scope.faults.clone());
+    fn of(config: &'c Config, plan: &Plan<'_>, (seed, scope): (u64, &'s Scope), options: Options<'s>) -> Self {
+        let mut simulation = Simulation::new(config, plan, scope.faults.clone(), options.start);
         let root = Entry {
             snapshot: simulation.snapshot(),
             departures: Departures::default(),
@@ -123,24 +157,35 @@ impl<'c, 's> Exploration<'c, 's> {
             diagnosis: Diagnosis::new(&simulation.world, scope.partition),
             walk: Walk::new(simulation, Random::new(seed, Purpose::Schedule), scope),
             archive: Archive::new(root),
+            start: options.start,
             latest: EntryId::ROOT,
             steps_max: plan.steps_max,
             lost: 0,
         };
+        exploration.pass_over(options.is_ignored);
         let mut idle_runs = 0;
         while !exploration.walk.is_violated() && exploration.walk.simulation.events < scope.events {
             let views = exploration.archive.views();
             exploration.run();
+            exploration.pass_over(options.is_ignored);
             idle_runs = if exploration.archive.views() == views {
                 idle_runs + 1
             } else {
                 0
             };
-            if idle_runs == IDLE_RUNS_MAX || is_stopped() {
+            if idle_runs == IDLE_RUNS_MAX || (options.is_stopped)() {
                 break;
             }
         }
         exploration
+    }
+
+    /// Forgets the violation of the last run if the caller ignores it. The caller replays the run for that, so its steps count again.
+    fn pass_over(&mut self, is_ignored: &dyn Fn(&Found) -> bool) {
+        if let Some(found) = self.found().filter(is_ignored) {
+            self.walk.simulation.violation = None;
+            self.walk.simulation.events += found.decisions.len() as u64;
+        }
     }
 
     fn run(&mut self) {
@@ -200,6 +245,7 @@ impl<'c, 's> Exploration<'c, 's> {
         let parent = |id: &EntryId| (*id != EntryId::ROOT).then(|| self.archive.get(*id).parent);
         let path: Vec<EntryId> = std::iter::successors(Some(entry), parent).collect();
         let steps = path.iter().rev().flat_map(|id| &self.archive.get(*id).steps);
-        steps.map(|step| self.walk.simulation.decision(step)).collect()
+        let later = steps.map(|step| self.walk.simulation.decision(step));
+        self.start.iter().cloned().chain(later).collect()
     }
 }

@@ -35,7 +35,7 @@ impl FaultSites {
         });
         while let Some(kind) = random.weighted(&kinds) {
             kinds[kind] = 0;
-            let possible = self.possible(&simulation.world, scope, Fault::ALL[kind]);
+            let possible = self.possible(simulation, scope, Fault::ALL[kind]);
             let share = |(_, action): &(usize, Action<Kafka>)| match is_relevant(&simulation.world, scope, action) {
                 true => RELEVANT_WEIGHT,
                 false => 1,
@@ -53,11 +53,12 @@ impl FaultSites {
     }
 
     /// Returns the possible actions that spend this fault, each with the index of its slot.
-    fn possible(&self, world: &World<'_>, scope: &Scope, fault: Fault) -> Vec<(usize, Action<Kafka>)> {
+    fn possible(&self, simulation: &Simulation<'_>, scope: &Scope, fault: Fault) -> Vec<(usize, Action<Kafka>)> {
+        let world = &simulation.world;
         let (mut possible, mut offered) = (Vec::new(), Vec::<Candidate<Kafka>>::new());
         for &place in &self.0[fault as usize] {
-            let (slot, value) = (world.slots()[place], &world.values()[place]);
-            Kafka::offers(world.config(), slot, value, &mut Offers::names(&mut offered));
+            let (slot, value) = (world.slots()[place], simulation.offering_value(place));
+            Kafka::offers(world.config(), slot, value.as_ref(), &mut Offers::names(&mut offered));
             let of_kind = offered.drain(..).filter(|candidate| candidate.spends == Some(fault));
             let actions = of_kind.map(|candidate| candidate.action);
             possible.extend(

@@ -35,8 +35,8 @@ use checker::explore::{OnViolation, Plan, SeedRunner, Source};
 use models::config::Config;
 
 pub use exact::{Exact, search_exactly};
-pub use exploration::{explore, explore_whole, ways_to_rare_states};
-pub use shrink::shrink;
+pub use exploration::{Options, explore, explore_whole, explore_with, ways_to_rare_states};
+pub use shrink::{shrink, shrink_until};
 
 /// The name of this strategy among the samplers.
 pub const NAME: &str = "explorer";

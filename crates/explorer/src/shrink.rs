@@ -16,13 +16,29 @@ use sim_core::trace::Decision;
 
 /// Returns a smaller trace with the same violation. Each round of shrinking gives up after `tries_max` replays.
 pub fn shrink(config: &Config, watch: &Watch, found: &Found, tries_max: u64) -> Shrunk {
+    shrink_until(config, watch, found, tries_max, &|| false)
+}
+
+/// Like [`shrink`], but also gives up as soon as `is_stopped` returns true.
+pub fn shrink_until(
+    config: &Config,
+    watch: &Watch,
+    found: &Found,
+    tries_max: u64,
+    is_stopped: &(dyn Fn() -> bool + Sync),
+) -> Shrunk {
     let initial = settled(config).into_values();
-    let mut shrunk = Shrinker::new(config, initial.clone(), watch, tries_max).shrink(found);
+    let round = |found: &Found| {
+        Shrinker::new(config, initial.clone(), watch, tries_max)
+            .until(is_stopped)
+            .shrink(found)
+    };
+    let mut shrunk = round(found);
     loop {
         let found = &shrunk.found;
         let mut candidates = (0..found.decisions.len()).filter_map(|step| in_order(&found.decisions, step));
         match candidates.find_map(|decisions| replay(config, (&initial, watch), &decisions, found)) {
-            Some(simpler) => shrunk = Shrinker::new(config, initial.clone(), watch, tries_max).shrink(&simpler),
+            Some(simpler) => shrunk = round(&simpler),
             None => return shrunk,
         }
     }

@@ -1,5 +1,6 @@
 //! A world that can be saved and restored cheaply. It checks the properties after each action, and records its decisions.
 
+use std::borrow::Cow;
 use std::rc::Rc;
 
 use checker::explore::Plan;
@@ -13,7 +14,7 @@ use models::terms::{Event, Fault, Faults, Timer};
 use models::{Kafka, World};
 use rustc_hash::FxBuildHasher;
 use sim_core::trace::Decision;
-use sim_core::{Action, Enabled, Offer, Offers, Scratch, SmallVec};
+use sim_core::{Action, Enabled, Offer, Offers, Recorded, Scratch, SmallVec};
 
 use crate::random::Random;
 
@@ -113,9 +114,17 @@ pub struct Simulation<'c> {
 }
 
 impl<'c> Simulation<'c> {
-    /// Starts with the settled cluster.
-    pub fn new(config: &'c Config, plan: &Plan<'_>, budget: Faults) -> Self {
+    /// Starts with the settled cluster after the steps of `start`, which spend a part of the budget.
+    pub fn new(config: &'c Config, plan: &Plan<'_>, mut budget: Faults, start: &[Decision<Kafka>]) -> Self {
         let mut world = settled(config);
+        let mut scratch = Scratch::watching(plan.step_properties.to_vec());
+        for decision in start {
+            let offer = world.find(&decision.action).expect("the caller has taken these steps");
+            world.apply(&offer, &mut Recorded::new(&decision.choices), &mut scratch);
+            if let Some(fault) = offer.spends {
+                budget.spend(fault);
+            }
+        }
         world.set(world.index(Slot::Faults), Value::Faults(Faults::default()));
         let watch = Watch::new(&world, plan.properties, plan.step_properties).ending(plan.liveness);
         let shared = world.values().iter().map(|value| (Rc::new(value.clone()), false));
@@ -131,7 +140,7 @@ impl<'c> Simulation<'c> {
             free: vec![Vec::new(); world.slots().len()],
             actions: IndexSet::default(),
             shared: shared.collect(),
-            scratch: Scratch::watching(plan.step_properties.to_vec()),
+            scratch,
             checked: Checked::default(),
             buffer: None,
             world,
@@ -162,13 +171,21 @@ impl<'c> Simulation<'c> {
         self.record(free.id);
     }
 
+    /// Returns the value from which a slot offers its faults. The budget itself offers a power loss of all hosts.
+    pub fn offering_value(&self, place: usize) -> Cow<'_, Value> {
+        match &self.world.values()[place] {
+            Value::Faults(_) => Cow::Owned(Value::Faults(self.budget.clone())),
+            value => Cow::Borrowed(value),
+        }
+    }
+
     /// Performs a fault or an operator's command that this slot offers. Returns false, and records nothing, if a command had no effect.
     pub fn inject(&mut self, place: usize, action: &Action<Kafka>, random: &mut Random) -> bool {
-        let (slot, value) = (self.world.slots()[place], &self.world.values()[place]);
+        let (slot, value) = (self.world.slots()[place], self.offering_value(place));
         let mut offer =
-            Offers::find(self.world.config(), slot, value, action).expect("the slot has listed this action");
+            Offers::find(self.world.config(), slot, value.as_ref(), action).expect("the slot has listed this action");
         let fault = offer.spends.take().expect("the action is a fault");
-        let before = (fault == Fault::Admin).then(|| value.clone());
+        let before = (fault == Fault::Admin).then(|| value.into_owned());
         self.world.apply(&offer, random, &mut self.scratch);
         let has_left_others =
             self.scratch.ops.is_empty() && self.scratch.written.iter().all(|written| *written == place);
