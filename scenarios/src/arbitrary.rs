@@ -165,6 +165,7 @@ pub fn scenarios(size: Size) -> impl Strategy<Value = Scenario> {
         migration: None,
         allow_invalid: false,
         earlier_model: false,
+        fail_on: None,
         version: FORMAT_VERSION,
         prelude: None,
     })

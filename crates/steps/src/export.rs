@@ -3,8 +3,11 @@
 //! The lines begin as the faults alone. If a search does not find the outcome from them, they get the next most telling kind of step,
 //! and so on. Then each line is removed that the search does not miss.
 
+use models::Kafka;
 use models::config::TimeModel;
 use sim_core::Scratch;
+use sim_core::trace::Decision;
+use sim_formats::build::ClusterSetup;
 use sim_formats::preset::of_release;
 use sim_formats::scenario::load::to_ron;
 use sim_formats::scenario::schema::{Acks, Client, Control, Expectation, Faults, Scenario};
@@ -94,6 +97,25 @@ pub fn steps_of(trace: &TraceFile, scenarios: Scenarios<'_>) -> Result<String, B
         "no file of steps gives this trace back",
         "`sim replay` prints its steps",
     ))
+}
+
+/// Returns a sentence for each step of a run that is a fault, the end of one, or a command of an operator.
+pub fn fault_sentences(
+    scenario: &Scenario,
+    built: &ClusterSetup,
+    decisions: &[Decision<Kafka>],
+) -> Vec<Option<String>> {
+    let describer = Describer {
+        scenario,
+        has_client_names: false,
+    };
+    let mut sentences = Vec::new();
+    walk(&Stage::new(built), decisions, &mut Scratch::default(), |step| {
+        let of_fault = describer.describe(step).filter(|(weight, _)| *weight == Weight::Fault);
+        sentences.push(of_fault.map(|(_, sentence)| sentence));
+        true
+    });
+    sentences
 }
 
 struct Draft<'d> {

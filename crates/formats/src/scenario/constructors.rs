@@ -49,6 +49,7 @@ impl Scenario {
             migration: None,
             allow_invalid: false,
             earlier_model: false,
+            fail_on: None,
             version: FORMAT_VERSION,
             prelude: None,
         }

@@ -159,6 +159,10 @@ pub struct Scenario {
     /// The expected result, which decides the exit code. Example: `expect: Violates("isr-complete")`.
     #[serde(default)]
     pub expect: Expectation,
+    /// The outcomes with which a search fails, as with `--fail-on` (see `docs/checking.md#exit-codes`). Default: each violation of a
+    /// checked property that the scenario does not expect. Example: `fail_on: New`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub fail_on: Option<FailOn>,
     /// Accepts a topic that a real cluster would refuse, so that the run shows Kafka's error. Example: `allow_invalid: true`.
     #[serde(default, skip_serializing_if = "is_default")]
     pub allow_invalid: bool,
@@ -304,9 +308,21 @@ pub enum Expectation {
     /// No violation.
     #[default]
     Holds,
-    /// A violation of this property.
+    /// A violation of this property, or the known bug with this name. Another bug then fails the scenario.
     Violates(String),
     /// Any verdict.
+    Any,
+}
+
+/// The causes of outcomes with which a search fails.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum FailOn {
+    /// Only an outcome that the settings do not allow, and that is no known bug.
+    New,
+    /// A known bug, too.
+    Bug,
+    /// Also an outcome that the settings allow.
     Any,
 }
 

@@ -2,7 +2,7 @@
 
 use sim_text::input::messages as say;
 use sim_text::input::path::Path;
-use sim_text::input::spelling::Listing;
+use sim_text::input::spelling::{Listing, did_you_mean};
 use sim_text::input::time_span::TimeSpan;
 
 use super::{Finding, Judge, error};
@@ -79,6 +79,8 @@ fn expectation(judge: &Judge<'_>) -> Option<Finding> {
     let Expectation::Violates(property) = &judge.scenario.expect else {
         return None;
     };
+    // A word that resembles no property names a bug. Only the caller has the catalogue, so it checks that name.
+    did_you_mean(property, judge.names.properties.iter().copied())?;
     let path = Path::field("expect").index(0);
     let properties = &judge.scenario.properties;
     let unknown = judge.name(
