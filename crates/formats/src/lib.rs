@@ -4,6 +4,7 @@
 //! |---|---|
 //! | [`scenario`] | the scenario file: schema, loader, validation |
 //! | [`build`] | builds the configuration and the first state of a scenario |
+//! | [`workload`] | changes the producers and the replication factor of a scenario |
 //! | [`expect`] | compares a verdict with the expectation of a scenario |
 //! | [`trace`] | the trace file: writing, reading, replay |
 //! | [`recording`] | parses transcripts of real clusters |
@@ -22,3 +23,4 @@ pub mod preset;
 pub mod recording;
 pub mod scenario;
 pub mod trace;
+pub mod workload;

@@ -189,7 +189,8 @@ impl Header {
                         .parse()
                         .map_err(|_| format!("retries expects a number, got `{value}`"))?;
                 }
-                _ if cluster.scenario.set(&key, value) => {}
+                // A header has its own words for replicas and producers.
+                _ if !sim_formats::workload::KEYS.contains(&key.as_str()) && cluster.scenario.set(&key, value) => {}
                 _ => return Err(format!("there is no setting or switch `{key}`")),
             }
         }

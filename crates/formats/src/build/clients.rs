@@ -21,7 +21,7 @@ use crate::scenario::settings::SELECTOR;
 pub const FRESH: &str = "fresh client";
 
 /// How often a batch is sent again where a scenario without a clock does not say it: retries have to end.
-const RETRIES_FREE: u8 = 1;
+pub(crate) const RETRIES_FREE: u8 = 1;
 
 /// Clients of the model, and the records that the script writes.
 #[derive(Clone, Debug)]
@@ -101,7 +101,7 @@ impl Roster {
 
     /// The client that writes to this partition under this name; the fresh one without a name.
     pub fn writer(&self, id: Option<&str>, partition: Partition) -> Option<ClientId> {
-        let named = |member: &&(usize, &Member)| member.1.id.as_deref() == id;
+        let named = |member: &&(usize, &Member)| member.1.id.as_deref().unwrap_or(FRESH) == id.unwrap_or(FRESH);
         let of_partition = |member: &&(usize, &Member)| match &member.1.config.kind {
             ClientKind::Producer(producer) => producer.partition == partition,
             ClientKind::Consumer(_) => false,
@@ -231,7 +231,9 @@ pub(super) fn enlist(
     let mut hosted = has_slots.then(|| Applications::new(scenario, placed)).transpose()?;
     let mut members = named(scenario, placed, pace, hosted.as_mut())?;
     let first_scripted = 1 + members.iter().map(|member| workload(&member.config)).sum::<u32>();
-    if let Some(partition) = first_fresh(scenario, placed) {
+    // A scenario declares the fresh client to give it retries or idempotence.
+    let is_declared = members.iter().any(|member| member.config.name == FRESH);
+    if let Some(partition) = first_fresh(scenario, placed).filter(|_| !is_declared) {
         let fresh = ProducerConfig {
             partition,
             acks: Acks::All,

@@ -1,6 +1,6 @@
 //! Builds the cluster of a scenario: switches, topics, clients, times, budgets.
 
-mod clients;
+pub(crate) mod clients;
 mod compared_placement;
 mod continued;
 mod coordination;

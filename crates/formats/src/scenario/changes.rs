@@ -60,7 +60,7 @@ pub fn changed(scenario: &Scenario, changes: &BTreeMap<String, ConfigValue>) -> 
 impl Scenario {
     /// Sets a switch, a setting of all topics, or a setting of all nodes. Returns false if there is none with this name.
     #[must_use]
-    pub fn set(&mut self, key: &str, value: &str) -> bool {
+    pub(crate) fn set_on_cluster(&mut self, key: &str, value: &str) -> bool {
         let switch = key.replace('-', "_");
         if is_switch(&switch) {
             self.switches.insert(switch, ConfigValue::of_text(value));
