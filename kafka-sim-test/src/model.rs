@@ -10,8 +10,11 @@ use proptest::test_runner::TestCaseResult;
 use sim_cluster::external::with_relay;
 use sim_cluster::{Cluster, state};
 use sim_core::{Instant, Span};
+use sim_formats::build::FRESH;
+use sim_formats::scenario::producer::configured;
 use sim_formats::scenario::schema::Scenario;
 use sim_formats::trace::{Run, TraceFile};
+use sim_formats::workload::{ACKS, IDEMPOTENCE, IN_FLIGHT, RETRIES};
 use sim_tools::command::ProduceResult;
 
 use crate::outcome::{Outcome, not_played, out_path};
@@ -19,14 +22,15 @@ use crate::player::{Driver, Snapshot, play};
 use crate::script::Script;
 use crate::setup::Setup;
 
-/// The `retries` of the simulated producer.
-const RETRIES: u8 = 2;
+/// The settings of the simulated producer, with their defaults.
+const PRODUCER: [(&str, &str); 4] = [(ACKS, "all"), (IDEMPOTENCE, "false"), (RETRIES, "2"), (IN_FLIGHT, "1")];
 
-/// Plays scripts on a simulated cluster with a simulated producer, which is not idempotent.
+/// Plays scripts on a simulated cluster with a simulated producer, which by default is not idempotent and retries twice.
 #[derive(Clone, Debug)]
 pub struct Model {
     setup: Setup,
-    acks: Acks,
+    /// The properties of the producer. A later one replaces an earlier one.
+    producer: Vec<(String, String)>,
     seed: u64,
     /// The calls that have made this value, for the report of a failure.
     expression: String,
@@ -58,8 +62,9 @@ impl Model {
     }
 
     /// Sets the `acks` of all writes. Default: `all`.
-    pub fn acks(self, acks: Acks) -> Self {
-        Self { acks, ..self }.called(format!("acks(Acks::{acks:?})"))
+    pub fn acks(mut self, acks: Acks) -> Self {
+        self.producer.push((ACKS.to_owned(), acks.text().to_owned()));
+        self.called(format!("acks(Acks::{acks:?})"))
     }
 
     /// Sets the seed of the cluster's own choices, such as latencies. Default: 0.
@@ -68,8 +73,14 @@ impl Model {
     }
 
     /// Changes a setting of the topic or of the brokers. [`Model::check`] refuses one that is unknown or not modelled.
+    ///
+    /// It also takes `replication.factor`, and the producer's `acks`, `enable.idempotence` and `retries`. A script waits for each
+    /// response, so `max.in.flight.requests.per.connection` can only be 1.
     pub fn set(mut self, name: &str, value: &str) -> Self {
-        self.setup.set(name, value);
+        match PRODUCER.iter().any(|(key, _)| *key == name) {
+            true => self.producer.push((name.to_owned(), value.to_lowercase())),
+            false => self.setup.set(name, value),
+        }
         self.called(format!("set({name:?}, {value:?})"))
     }
 
@@ -79,13 +90,26 @@ impl Model {
     /// If the property is false: the error has the story, and the path of a trace. Also if the cluster cannot be simulated.
     pub fn check(&self, script: &Script, property: impl FnOnce(&Outcome) -> bool) -> TestCaseResult {
         let scenario = self.setup.scenario().map_err(not_played)?;
+        let producer = configured(&scenario.preset, &self.producer)
+            .map_err(not_played)?
+            .settings;
+        if producer.in_flight > 1 {
+            return Err(not_played(format!(
+                "{IN_FLIGHT} above 1 would have no effect: a script waits for each response"
+            )));
+        }
         let topic = &scenario.topics[0].name;
         let cluster = Cluster::owning(with_writes(scenario), self.seed);
-        let cluster = cluster.map_err(|problem| not_played(problem.message.to_string()))?;
+        let mut cluster = cluster.map_err(|problem| not_played(problem.message.to_string()))?;
+        if producer.idempotent {
+            // `Cluster::send` uses the producer with this name.
+            cluster.producer(FRESH, true).map_err(|why| not_played(why.0))?;
+        }
         let mut driver = ModelDriver {
             cluster,
             topic,
-            acks: self.acks,
+            acks: producer.acks,
+            retries: producer.retries,
         };
         let played = play(&mut driver, scenario, script).map_err(not_played)?;
 
@@ -109,7 +133,7 @@ impl Model {
     fn of(setup: Setup, expression: String) -> Self {
         Self {
             setup,
-            acks: Acks::All,
+            producer: PRODUCER.map(|(key, value)| (key.to_owned(), value.to_owned())).into(),
             seed: 0,
             expression,
         }
@@ -152,6 +176,7 @@ struct ModelDriver<'t> {
     cluster: Cluster<'static>,
     topic: &'t str,
     acks: Acks,
+    retries: u8,
 }
 
 impl Driver for ModelDriver<'_> {
@@ -201,7 +226,7 @@ impl Driver for ModelDriver<'_> {
     }
 
     fn write(&mut self, value: &str) -> Result<bool, String> {
-        let result = self.cluster.send((self.topic, 0), value, self.acks, RETRIES);
+        let result = self.cluster.send((self.topic, 0), value, self.acks, self.retries);
         Ok(matches!(result.map_err(|why| why.0)?, ProduceResult::At(..)))
     }
 

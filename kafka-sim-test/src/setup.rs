@@ -5,7 +5,8 @@ use std::path::Path;
 use sim_formats::build::names;
 use sim_formats::scenario::load::{check, load_file};
 use sim_formats::scenario::schema::{Control, Faults, Scenario, Topic};
-use sim_formats::scenario::settings::SETTINGS;
+use sim_formats::scenario::settings::{SETTINGS, client_setting};
+use sim_formats::workload;
 use sim_text::input::diagnostic::{Diagnostic, Severity};
 use sim_text::input::spelling::did_you_mean;
 
@@ -88,8 +89,17 @@ impl Setup {
     /// Changes a setting of the topics or of the brokers, or a switch, as `--set` does.
     pub(crate) fn set(&mut self, name: &str, value: &str) {
         let gaps = self.scenario.gaps();
-        if !self.scenario.set(name, value) {
-            let similar = did_you_mean(name, SETTINGS.iter().map(|setting| setting.name));
+        if name == workload::REPLICATION {
+            if let Err(why) = workload::set(&mut self.scenario, &[(name, value)]) {
+                self.refuse(why);
+            }
+        } else if !self.scenario.set(name, value) {
+            if client_setting(name).is_some() {
+                return self.refuse(format!(
+                    "`{name}` is a setting of a client: give it to your own client in a live test"
+                ));
+            }
+            let similar = did_you_mean(name, SETTINGS.iter().map(|setting| setting.name).chain(workload::KEYS));
             let help = similar.map_or(String::new(), |similar| format!("; did you mean `{similar}`?"));
             self.refuse(format!("there is no setting `{name}`{help}"));
         } else if let Some(gap) = self.scenario.gaps().difference(&gaps).next() {

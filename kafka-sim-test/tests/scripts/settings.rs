@@ -66,3 +66,16 @@ fn a_cluster_that_cannot_be_played_is_refused_with_the_reason() {
         );
     }
 }
+
+#[test]
+fn the_settings_of_the_producer_and_the_replication_factor_take_effect() {
+    let stop = Action::Stop(Role::Follower);
+    let script = Script::of([stop, stop, Action::Write].map(|action| (Moment::Settled, action)));
+    let leader_only = Model::newest().set("acks", "1");
+    leader_only
+        .check(&script, |outcome| outcome.acknowledged == ["v1"])
+        .unwrap();
+    assert!(refusal(leader_only.set("enable.idempotence", "true")).contains("needs acks=all"));
+    let idempotent = Model::newest().set("enable.idempotence", "true");
+    assert!(is_writable_without_two(&idempotent.set("replication.factor", "4")));
+}
