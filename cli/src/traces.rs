@@ -62,7 +62,12 @@ pub fn read(call: &mut Call<'_>, given: &str) -> Result<TraceFile, CallError> {
 /// Returns the trace of the bug or the finding with this name, unless a file has the name.
 pub fn embedded(given: &str) -> Option<&'static str> {
     let name = builtin::current_name(given).to_lowercase();
-    let found = embedded_traces().find(|(own, _)| *own == name);
+    let named = |name: &str| embedded_traces().find(|(own, _)| *own == name);
+    // A known bug may have its story in a folder of another name, as `kip-966` has in `kip-966-elr`.
+    let found = named(&name).or_else(|| {
+        let known = sim_diagnosis::known::all().iter().find(|known| known.name == name)?;
+        named(known.page.strip_suffix("/story.md")?.rsplit('/').next()?)
+    });
     found.filter(|_| !Path::new(given).is_file()).map(|(_, text)| text)
 }
 

@@ -87,11 +87,13 @@ impl Item {
 /// Prints a list, or one item of it.
 pub fn run(call: &mut Call<'_>, args: &List) -> CommandResult {
     let Some(what) = args.what else { return overview(call) };
-    let (word, items) = items(call, what)?;
+    let (word, mut items) = items(call, what)?;
     match &args.name {
         None => print(call, word, items, Form::Rows),
         Some(name) => {
             let name = if what == ListKind::Bugs {
+                // Answers also call the findings known bugs. An entry of the catalogue with the same name comes first.
+                items.extend(known::all().iter().map(defect));
                 builtin::current_name(name)
             } else {
                 name.as_str()
