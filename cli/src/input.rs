@@ -4,6 +4,7 @@ use std::io::Read;
 use std::path::Path;
 
 use autopsy::world::Moment;
+use scenarios::bugs::releases::plane as plane_of;
 use scenarios::builtin::{self, Builtin};
 use sim_advisor::import::{DescribedFeatures, Files, ImportResult};
 use sim_cluster::compare::Plane;
@@ -40,13 +41,14 @@ pub fn scenario(
     change: impl FnOnce(&mut Scenario) -> Result<(), CallError>,
     out: &mut Output,
 ) -> Result<Scenario, CallError> {
-    let loaded = match table(given) {
-        Some(text) => pasted(given, &text, settings, out)?,
+    let table = table(given);
+    let loaded = match &table {
+        Some(text) => pasted(given, text, settings, out)?,
         None => read(given)?,
     };
     let mut scenario = loaded.scenario.clone();
-    if let Some(preset) = settings.named_preset().filter(|_| built_in(given).is_some()) {
-        follow_preset(&mut scenario, preset);
+    if let Some(preset) = settings.named_preset().filter(|_| table.is_none()) {
+        follow_preset(&mut scenario, preset)?;
     }
     let scenario = apply_overrides(scenario, given, settings, change, out)?;
     if scenario == loaded.scenario {
@@ -56,13 +58,34 @@ pub fn scenario(
     Ok(scenario)
 }
 
-/// Gives a scenario the control plane that a preset or a release needs.
-pub fn follow_preset(scenario: &mut Scenario, preset: &str) {
-    match needed_plane(&scenario.control, for_control(preset, &scenario.control)) {
-        Some("ZooKeeper") => Plane::ZooKeeper.apply(scenario),
-        Some(_) => Plane::Kraft.apply(scenario),
-        None => {}
+/// Gives a scenario the control plane that a preset or a release needs. [`apply_overrides`] then has to set the preset.
+pub fn follow_preset(scenario: &mut Scenario, preset: &str) -> Result<(), CallError> {
+    let (plane, name) = match needed_plane(&scenario.control, for_control(preset, &scenario.control)) {
+        Some("ZooKeeper") => (Plane::ZooKeeper, "ZooKeeper"),
+        Some(_) => (Plane::Kraft, "KRaft"),
+        None => return Ok(()),
+    };
+    let of_one_plane = [
+        ("migration", scenario.migration.is_some()),
+        ("initial_controllers", !scenario.initial_controllers.is_empty()),
+        (
+            "broker_presets",
+            scenario
+                .broker_presets
+                .values()
+                .any(|preset| plane_of(preset).is_some()),
+        ),
+    ];
+    if let Some((field, _)) = of_one_plane.iter().find(|(_, is_used)| *is_used) {
+        return Err(CallError::usage(format!(
+            "{preset} needs {name}, but the scenario has `{field}`, which belongs to its own control plane"
+        )));
     }
+    // The old preset stays for now, because `apply_overrides` validates only a scenario that it has changed.
+    let old_preset = scenario.preset.clone();
+    plane.apply(scenario);
+    scenario.preset = old_preset;
+    Ok(())
 }
 
 /// Applies the changes of the command line to a valid scenario. Validates the scenario again if it changed.
@@ -77,9 +100,7 @@ pub fn apply_overrides(
     if let Some(name) = settings.named_preset() {
         for_control(name, &scenario.control).clone_into(&mut scenario.preset);
     }
-    for word in &settings.overrides {
-        overrides::set(&mut scenario, word)?;
-    }
+    overrides::set_all(&mut scenario, &settings.overrides)?;
     change(&mut scenario)?;
     out.gaps.extend(scenario.gaps());
     let set_preset = settings

@@ -6,6 +6,7 @@ use sim_formats::build::{CONSUMER_FAULTS, names};
 use sim_formats::scenario::RACE;
 use sim_formats::scenario::schema::{Bounds, Clock, Faults, Scenario, Start};
 use sim_formats::scenario::settings::{Release, SETTINGS, Scope, Setting, node_setting, topic_setting};
+use sim_formats::workload;
 use sim_text::input::spelling::did_you_mean;
 use sim_tools::coverage::{Class, Owner, has_class, is_listed};
 
@@ -23,6 +24,18 @@ const FIELDS: [&str; 6] = [
     "bounds.leader_epochs",
 ];
 
+/// Applies each `--set KEY=VALUE`. The settings of producers come last and together, because they depend on each other.
+pub fn set_all(scenario: &mut Scenario, words: &[String]) -> Result<(), CallError> {
+    let mut together = Vec::new();
+    for word in words {
+        match word.split_once('=').filter(|(key, _)| workload::KEYS.contains(key)) {
+            Some(setting) => together.push(setting),
+            None => set(scenario, word)?,
+        }
+    }
+    workload::set(scenario, &together).map_err(CallError::usage)
+}
+
 /// Applies one `--set KEY=VALUE`.
 pub fn set(scenario: &mut Scenario, word: &str) -> Result<(), CallError> {
     let Some((key, value)) = word.split_once('=') else {
@@ -33,6 +46,9 @@ pub fn set(scenario: &mut Scenario, word: &str) -> Result<(), CallError> {
     }
     if FIELDS.contains(&key) {
         return field(scenario, key, value);
+    }
+    if workload::KEYS.contains(&key) {
+        return workload::set(scenario, &[(key, value)]).map_err(CallError::usage);
     }
     match scenario.set(key, value) {
         true => Ok(()),
@@ -120,6 +136,7 @@ fn unknown(key: &str) -> CallError {
     let names = settings
         .map(|setting| setting.name)
         .chain(names().switches.iter().map(|switch| switch.name))
+        .chain(workload::KEYS)
         .chain(FIELDS);
     let refusal = CallError::usage(format!("--set knows no field, setting or switch `{key}`"));
     match did_you_mean(key, names) {

@@ -125,7 +125,7 @@ impl Parts {
             let head = text.lines().next().unwrap_or_default();
             let length = head.len();
             let head = serde_json::from_str::<Head>(head).ok();
-            let Some(head) = head.filter(|head| head.schema.starts_with(SCHEMA)) else {
+            let Some(mut head) = head.filter(|head| head.schema.starts_with(SCHEMA)) else {
                 return Err(refused(file, "this file is not from `--save`"));
             };
             if head.schema[SCHEMA.len()..] != *FORMAT {
@@ -143,6 +143,10 @@ impl Parts {
             }
             text.truncate(text.len() - END.len());
             text.drain(..=length);
+            // Both names of the flag mean the same run.
+            for word in head.words.iter_mut().filter(|word| word.starts_with("--preset")) {
+                *word = word.replacen("--preset", "--release", 1);
+            }
             let (part, of) = head.shard;
             let parts = parts.get_or_insert_with(|| Parts {
                 words: head.words.clone(),

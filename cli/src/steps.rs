@@ -52,7 +52,7 @@ pub fn cluster(
 ) -> Result<Scenario, CallError> {
     let mut scenario = steps.scenario.clone();
     if let Some(preset) = settings.named_preset().filter(|_| steps.is_plain) {
-        input::follow_preset(&mut scenario, preset);
+        input::follow_preset(&mut scenario, preset)?;
     }
     let scenario = input::apply_overrides(scenario, given, settings, change, out)?;
     if let Some(release) = steps

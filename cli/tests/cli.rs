@@ -59,6 +59,7 @@ mod operators;
 mod outage;
 mod plan;
 mod profiles;
+mod questions;
 mod quorum;
 mod real_kafka;
 mod released_inputs;

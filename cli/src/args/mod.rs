@@ -70,10 +70,10 @@ pub struct Global {
     /// Language of the lessons, the web UI and `sim list`. All other output is English.
     #[arg(long, global = true, value_enum)]
     pub lang: Option<Lang>,
-    /// Release of Kafka, such as 3.9, in place of the scenario's: see `sim list presets`.
-    #[arg(long, global = true, value_name = "NAME")]
+    /// Release of Kafka, such as 3.9, in place of the scenario's: see `sim list releases`.
+    #[arg(long = "release", alias = "preset", global = true, value_name = "NAME")]
     pub preset: Option<String>,
-    /// Set a topic setting, a broker setting, a switch, or a field such as `faults.kill`; repeatable.
+    /// Set a topic, broker or producer setting, a switch, or a field such as `faults.kill`; repeatable.
     #[arg(long, global = true, value_name = "KEY=VALUE")]
     pub set: Vec<String>,
     /// Print only errors and warnings to stderr.

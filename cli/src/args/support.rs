@@ -55,6 +55,7 @@ pub enum ListKind {
     /// Built-in recordings of real clusters.
     Recordings,
     /// Kafka releases, and single KIPs.
+    #[value(alias = "releases")]
     Presets,
     /// Feature flags of the protocol.
     Switches,
@@ -75,6 +76,7 @@ pub enum ListKind {
     /// Real bugs of the catalogue.
     Bugs,
     /// Known bugs of the newest releases, and accepted risks.
+    #[value(alias = "findings")]
     Defects,
 }
 

@@ -71,7 +71,10 @@ pub fn run(call: &mut Call<'_>, args: &Compare) -> CommandResult {
             .help("compare a scenario instead: its script runs under each control plane"));
     }
     let mut sides = Vec::new();
-    for (name, scenario) in variants(call, args, &experiment, false)? {
+    let variants = variants(call, args, &experiment, matches!(experiment, Experiment::Script(_)))?;
+    let has_one_plane =
+        args.control.is_empty() && variants.windows(2).all(|pair| pair[0].1.control == pair[1].1.control);
+    for (name, scenario) in variants {
         crash::working_on(format!("{} with {name}", scenario.name));
         let side = match &experiment {
             Experiment::Trace(trace) => follow_and_settle(&name, &scenario, trace.pace(), &trace.decisions()),
@@ -85,7 +88,7 @@ pub fn run(call: &mut Call<'_>, args: &Compare) -> CommandResult {
     }
     let differ = match &experiment {
         Experiment::Trace(_) => steps_apart(&sides),
-        Experiment::Script(_) if args.control.is_empty() => acts_apart(&sides, Counted::All),
+        Experiment::Script(_) if has_one_plane => acts_apart(&sides, Counted::All),
         Experiment::Script(_) => acts_apart(&sides, Counted::Served),
     };
     let (experiment, sides) = (&experiment, &sides);
@@ -98,6 +101,25 @@ pub fn run(call: &mut Call<'_>, args: &Compare) -> CommandResult {
         },
         Exit::Expected,
     )
+}
+
+/// Outages count as equal within this time, because the latencies of messages alone move them by some milliseconds.
+const OUTAGE_TOLERANCE: Span = Span::from_ms(100);
+
+/// Returns true if some partition lacks a leader for longer on one side than on another, or gets it back on only some sides.
+fn outages_differ(sides: &[Side]) -> bool {
+    let accounts = || sides.iter().filter_map(|side| side.account.as_ref());
+    let length_us = |outage: &Unserved| outage.to.map_or(u64::MAX, |to| to.as_us() - outage.from.as_us());
+    accounts().flat_map(|account| &account.outages).any(|outage| {
+        let totals = accounts().map(|account| {
+            let of_partition = account
+                .outages
+                .iter()
+                .filter(|other| other.partition == outage.partition);
+            of_partition.map(length_us).fold(0, u64::saturating_add)
+        });
+        totals.clone().max().unwrap_or(0) - totals.min().unwrap_or(0) > OUTAGE_TOLERANCE.as_us()
+    })
 }
 
 fn names_rules(args: &Compare) -> bool {
@@ -158,7 +180,7 @@ fn variants(
         };
         let mut bare = under_preset(scenario, &scenario.preset);
         if may_change_plane {
-            input::follow_preset(&mut bare, preset);
+            input::follow_preset(&mut bare, preset)?;
         }
         let scenario = input::apply_overrides(bare, &args.input, &call.settings, change, call.out)?;
         variants.push((preset.clone(), scenario));
@@ -241,7 +263,10 @@ impl Report for CompareReport<'_> {
         for difference in differ.iter().take(args.rows) {
             print_difference(out, sides, difference, args.rows);
         }
-        if differ.is_empty() {
+        let outages_differ = outages_differ(sides);
+        if differ.is_empty() && outages_differ {
+            out.line("\nThe outages differ.");
+        } else if differ.is_empty() {
             out.line("\nNo difference.");
         } else if differ.len() > args.rows {
             let more = counted(differ.len() - args.rows, "more place");
@@ -249,6 +274,9 @@ impl Report for CompareReport<'_> {
         }
         if !args.control.is_empty() {
             print_costs(out, sides);
+        }
+        if !args.control.is_empty() || outages_differ {
+            print_outages(out, sides);
         }
         out.line("");
         let rows: Vec<Vec<String>> = sides
@@ -267,6 +295,7 @@ impl Report for CompareReport<'_> {
     /// - `rules`, `presets`: The name and the release of each side. With `--presets`, the scenario's switches have no effect.
     /// - `differences`, `first_difference`: Each `step` at which the sides differ, and the first of them. `cells` has a text for each
     ///   side, or null after its end. For a script, the times and the order of events are not compared.
+    /// - `outages_differ`: Whether the time for which a partition has no leader differs by more than 100 ms between sides of a script.
     /// - `verdicts`: The result of each side.
     fn json(&self) -> Value {
         let line = |row: &&Row| match row.time {
@@ -276,6 +305,8 @@ impl Report for CompareReport<'_> {
         let cell =
             |rows: &Vec<&Row>| json!((!rows.is_empty()).then(|| rows.iter().map(line).collect::<Vec<_>>().join("\n")));
         let difference = |place: &Difference<'_>| json!({ "step": place.step(), "cells": each(&place.cells, cell) });
+        let outages_differ = outages_differ(self.sides);
+        let has_account = outages_differ || !self.args.control.is_empty();
         json!({
             "input": self.args.input,
             "kind": match self.experiment {
@@ -287,7 +318,8 @@ impl Report for CompareReport<'_> {
             "presets": each(self.sides, |side| json!(side.preset)),
             "first_difference": self.differ.first().map(Difference::step),
             "differences": each(&self.differ, difference),
-            "verdicts": each(self.sides, |side| side_json(self.args, side)),
+            "outages_differ": outages_differ,
+            "verdicts": each(self.sides, |side| side_json(side, has_account)),
         })
     }
 }
@@ -358,18 +390,22 @@ fn print_difference(out: &mut Output, sides: &[Side], difference: &Difference<'_
     }
 }
 
-/// Prints the steps, messages and time of each control plane, and how long partitions had no leader.
+/// Prints the steps, messages and time of each control plane.
 fn print_costs(out: &mut Output, sides: &[Side]) {
     out.line("");
     let taken = sides.iter().filter_map(|side| Some((side, side.account.as_ref()?)));
-    let rows = taken.clone().map(|(side, account)| {
+    let rows = taken.map(|(side, account)| {
         let (steps, messages) = (account.steps.to_string(), account.messages.to_string());
         vec![side.name.clone(), steps, messages, seconds(account.time)]
     });
     out.table(&["control", "steps", "messages", "time"], rows);
+}
+
+/// Prints how long partitions had no leader.
+fn print_outages(out: &mut Output, sides: &[Side]) {
     out.line("\nwithout a working leader");
     let mut windows: Vec<Vec<String>> = Vec::new();
-    for (side, account) in taken {
+    for (side, account) in sides.iter().filter_map(|side| Some((side, side.account.as_ref()?))) {
         for outage in &account.outages {
             let (lasts, to) = match outage.to {
                 Some(to) => (seconds(Span::from_us(to.as_us() - outage.from.as_us())), seconds(to)),
@@ -415,26 +451,22 @@ fn verdict(side: &Side) -> String {
 /// - `property`, `step`, `reason`: The violation.
 /// - `impossible`: The steps that this side does not allow.
 /// - `losses`: The lost records, as in `sim.run/1`.
-/// - `account`: With `--control`, the `steps`, `messages` and `time_us` of the run. Each of its `outages` has `partition`, `from_us`
-///   and `to_us`.
-fn side_json(args: &Compare, side: &Side) -> Value {
+/// - `account`: With `--control` or `outages_differ`, the `steps`, `messages` and `time_us` of the run. Each of its `outages` has
+///   `partition`, `from_us` and `to_us`.
+fn side_json(side: &Side, has_account: bool) -> Value {
     let violation = side.violation.as_ref();
-    let account = side
-        .account
-        .as_ref()
-        .filter(|_| !args.control.is_empty())
-        .map(|account| {
-            let outages = each(
-                &account.outages,
-                |Unserved {
-                     partition, from, to, ..
-                 }| {
-                    json!({ "partition": partition, "from_us": from.as_us(), "to_us": to.map(Span::as_us) })
-                },
-            );
-            let time = account.time.as_us();
-            json!({ "steps": account.steps, "messages": account.messages, "time_us": time, "outages": outages })
-        });
+    let account = side.account.as_ref().filter(|_| has_account).map(|account| {
+        let outages = each(
+            &account.outages,
+            |Unserved {
+                 partition, from, to, ..
+             }| {
+                json!({ "partition": partition, "from_us": from.as_us(), "to_us": to.map(Span::as_us) })
+            },
+        );
+        let time = account.time.as_us();
+        json!({ "steps": account.steps, "messages": account.messages, "time_us": time, "outages": outages })
+    });
     let json = json!({
         "rules": side.name,
         "verdict": if violation.is_some() { "violated" } else { "none-found" },
