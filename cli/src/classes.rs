@@ -63,7 +63,7 @@ impl From<Error> for CallError {
 /// Finds or fetches the Kafka of `--kafka`.
 pub fn find(call: &mut Call<'_>, name: &str) -> Result<Kafka, CallError> {
     if call.settings.preset_flag().is_some() {
-        let refusal = CallError::usage("--preset chooses rules of the model, but --kafka runs Kafka's own classes");
+        let refusal = CallError::usage("--release chooses rules of the model, but --kafka runs Kafka's own classes");
         return Err(refusal.help("name the release with --kafka alone"));
     }
     Ok(Kafka::find(name, &mut |line| call.out.hint(line))?)

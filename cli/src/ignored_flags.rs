@@ -1,4 +1,4 @@
-//! Reports global flags that a command ignores: a warning for `--preset` and `--set`, and a hint for `--lang ko`.
+//! Reports global flags that a command ignores: a warning for `--release` and `--set`, and a hint for `--lang ko`.
 
 use scenarios::bugs::releases::plane;
 
@@ -13,7 +13,7 @@ enum Rules<'f> {
     Set(&'f str),
 }
 
-/// Warns about `--preset` and `--set` if the command ignores them. A preset of a variable or of sim.ron is only a default, and
+/// Warns about `--release` and `--set` if the command ignores them. A preset of a variable or of sim.ron is only a default, and
 /// gets a hint.
 pub fn warn(verb: &Verb, call: &mut Call<'_>) {
     let settings = &call.settings;
@@ -23,7 +23,7 @@ pub fn warn(verb: &Verb, call: &mut Call<'_>) {
     for flag in preset.into_iter().chain(sets) {
         if let Some(why) = reason_to_ignore(verb, flag) {
             let typed = match flag {
-                Rules::Preset(name) => format!("--preset {name}"),
+                Rules::Preset(name) => format!("--release {name}"),
                 Rules::Set(word) => format!("--set {word}"),
             };
             ignored.push((

@@ -1,4 +1,4 @@
-//! Applies `--preset`, `--set`, `--faults` and `--property` to a scenario.
+//! Applies `--release`, `--set`, `--faults` and `--property` to a scenario.
 
 use models::config::TimeModel;
 use models::terms::faults::Fault;
@@ -142,7 +142,7 @@ fn unknown(key: &str) -> CallError {
     match did_you_mean(key, names) {
         Some(name) => refusal.help(format!("did you mean `{name}`?")),
         None => refusal.help(format!(
-            "a setting that is not listed is not modelled: write `sim list settings --preset {}` or `sim list switches` for all of them",
+            "a setting that is not listed is not modelled: write `sim list settings --release {}` or `sim list switches` for all of them",
             models::rules::NEWEST
         )),
     }

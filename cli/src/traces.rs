@@ -139,7 +139,7 @@ pub fn of_session(given: &str, why: &wire::Error) -> CallError {
     Diagnostic::error(Kind::Trace, format!("{given}: {why}")).into()
 }
 
-/// Warns about `--preset` and `--set`, because a trace keeps the rules of its recording.
+/// Warns about `--release` and `--set`, because a trace keeps the rules of its recording.
 pub fn warn_about_rule_flags(call: &mut Call<'_>, trace: &TraceFile, given: &str) {
     // The flags have changed the rules under which a file of steps became this trace.
     if trace.header.parent.as_deref() == Some(given) {
@@ -148,7 +148,7 @@ pub fn warn_about_rule_flags(call: &mut Call<'_>, trace: &TraceFile, given: &str
     let given = quoted(given);
     let preset = call.settings.preset_flag().map(|preset| {
         let help = other_preset(&trace.scenario, &given, preset);
-        (format!("--preset {preset}"), help)
+        (format!("--release {preset}"), help)
     });
     let sets = call.settings.overrides.iter().map(|word| {
         let help = other_value(&trace.scenario, &given, word);
@@ -176,12 +176,12 @@ fn other_preset(scenario: &Scenario, given: &str, preset: &str) -> String {
             "the trace already has this preset: remove the flag".to_owned()
         }
         Some("zk") if !zookeeper => {
-            format!("its cluster has no ZooKeeper: `sim run 23-zookeeper --preset {preset}` plays one")
+            format!("its cluster has no ZooKeeper: `sim run 23-zookeeper --release {preset}` plays one")
         }
         Some("kraft") if zookeeper => {
-            format!("its cluster has ZooKeeper: `sim run tour --preset {preset}` plays one without")
+            format!("its cluster has ZooKeeper: `sim run tour --release {preset}` plays one without")
         }
-        _ => format!("`sim compare {given} --presets {own},{preset}` repeats its steps under both"),
+        _ => format!("`sim compare {given} --releases {own},{preset}` repeats its steps under both"),
     }
 }
 

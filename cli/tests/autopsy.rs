@@ -35,7 +35,7 @@ fn unusable_input_and_wrong_usage_have_their_exit_codes() {
         ("autopsy broker-1", 3, ""),
         ("autopsy broker-1 --watch", 4, "no file is a segment"),
         ("autopsy incident --save x --partition t-9", 4, "`t-9`"),
-        ("autopsy incident --preset zk-3.9", 2, "no release with KRaft"),
+        ("autopsy incident --release zk-3.9", 2, "no release with KRaft"),
         ("autopsy incident --metrics 0", 2, "--watch"),
         ("whence notes.txt", 2, "the second table is missing"),
     ] {

@@ -233,7 +233,7 @@ fn headings_show_the_settings_that_were_used_and_verdicts_the_losses_that_they_a
     let changed = "tour --set min.insync.replicas=1";
     let explored = folder
         .line(&format!(
-            "explore {changed} --preset kraft-4.3 --faults kill=1 --runs 2"
+            "explore {changed} --release kraft-4.3 --faults kill=1 --runs 2"
         ))
         .stdout;
     let head = "tour: one partition, three replicas, acks=all, min.insync.replicas=1, faults kill=1 ";

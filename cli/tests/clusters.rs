@@ -136,11 +136,11 @@ fn a_given_preset_replaces_the_assumed_release() {
         "elr.txt",
         "\tTopic: t\tPartition: 0\tLeader: 1\tReplicas: 1,2\tIsr: 1,2\tElr: \tLastKnownElr: \n",
     );
-    let ran = folder.line("new scenario mine --from elr.txt --preset kraft-3.9");
+    let ran = folder.line("new scenario mine --from elr.txt --release kraft-3.9");
     assert_eq!(ran.code, 0, "{}", ran.stderr);
     assert!(!ran.stdout.contains("release"), "{}", ran.stdout);
     assert!(folder.read("mine.ron").contains("preset: \"kraft-3.9\""));
-    let ran = folder.line("new scenario old --from elr.txt --preset zk-2.5");
+    let ran = folder.line("new scenario old --from elr.txt --release zk-2.5");
     assert_eq!(ran.code, 0, "{}", ran.stderr);
     assert_eq!(folder.line("validate old.ron").code, 0);
 }

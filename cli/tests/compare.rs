@@ -145,7 +145,7 @@ fn the_last_broker_to_stop_waits_where_the_majority_went_with_the_others() {
 #[test]
 fn a_release_that_does_the_same_later_does_the_same() {
     check(
-        "09-polite --presets kraft-3.9,kraft-4.3",
+        "09-polite --releases kraft-3.9,kraft-4.3",
         expect![[r#"
             09-polite, seed 0, under 2 sets of rules
 

@@ -189,7 +189,7 @@ netstat -ln
         "\"/var/lib/kafka/data\"",
         "so far tcp6 0 0 :::29092 :::* LISTEN 4002/java tcp6 0 0 :::39092",
     ];
-    check(&run(&folder(), "--from named.yaml --preset 3.9", commands), 1, &parts);
+    check(&run(&folder(), "--from named.yaml --release 3.9", commands), 1, &parts);
 }
 
 #[test]
@@ -376,7 +376,7 @@ fn real_clients_get_the_ports_and_faults_the_names_of_the_file() {
 fn any_release_is_a_preset() {
     let folder = folder();
     check(
-        &folder.line("run places.sh --preset zk-3.5"),
+        &folder.line("run places.sh --release zk-3.5"),
         0,
         &["Created topic", "zk-3.5 has the rules of the preset zk-3.9"],
     );
@@ -387,13 +387,13 @@ fn any_release_is_a_preset() {
         ("kraft-4.4.0", "4.4.0"),
     ] {
         check(
-            &run(&folder, &format!("--preset {name}"), "kafka-topics --version"),
+            &run(&folder, &format!("--release {name}"), "kafka-topics --version"),
             0,
             &[version],
         );
     }
     check(
-        &run(&folder, "--from shop --preset 3.6", "kafka-topics --version"),
+        &run(&folder, "--from shop --release 3.6", "kafka-topics --version"),
         0,
         &["3.9.0"],
     );
@@ -402,16 +402,16 @@ fn any_release_is_a_preset() {
         ("kraft-2.7", "has no KRaft"),
         ("2.9", "no Kafka 2.9"),
     ] {
-        check(&folder.line(&format!("run tour --preset {name}")), 2, &[reason]);
+        check(&folder.line(&format!("run tour --release {name}")), 2, &[reason]);
     }
 }
 
 #[test]
 fn a_built_in_scenario_takes_the_control_plane_of_the_preset() {
     let folder = Folder::new();
-    check(&folder.line("run tour --preset zk-2.7"), 0, &["zk-2.8"]);
+    check(&folder.line("run tour --release zk-2.7"), 0, &["zk-2.8"]);
     check(
-        &folder.line("explore --preset zk-3.9 --runs 3 --expect any --no-shrink"),
+        &folder.line("explore --release zk-3.9 --runs 3 --expect any --no-shrink"),
         0,
         &["zk-3.9"],
     );
@@ -476,7 +476,7 @@ docker exec south kafka-topics --bootstrap-server workshop:19092 --list
 #[test]
 fn zookeeper_logs_the_session_of_a_killed_broker_and_not_that_of_a_stopped_one() {
     let commands = "docker stop kafka1\ndocker kill kafka2\nsleep 30\ndocker logs zookeeper | cut -d' ' -f4-9\n";
-    let ran = run(&folder(), "--preset zk-3.9", commands);
+    let ran = run(&folder(), "--release zk-3.9", commands);
     check(
         &ran,
         0,
@@ -523,7 +523,7 @@ fn notes_that_need_zookeeper_get_it_unless_they_name_a_preset() {
         &["[1, 2, 3]", "so the cluster is zk-3.9"],
     );
     check(
-        &run(&folder(), "--preset 4.1", commands),
+        &run(&folder(), "--release 4.1", commands),
         1,
         &["needs a cluster with ZooKeeper"],
     );

@@ -155,8 +155,8 @@ const WITH_FOLLOW_UPS: [(&str, usize); 10] = [
         1,
     ),
     ("explore --seed 7", 3),
-    ("explore tour --preset hw-truncation --no-shrink --out raw", 3),
-    ("check --preset hw-truncation", 1),
+    ("explore tour --release hw-truncation --no-shrink --out raw", 3),
+    ("check --release hw-truncation", 1),
     ("run tour --save tour.trace.ron", 1),
     (
         "shrink scenarios/regressions/truncation-to-high-watermark.trace.ron --out small.trace.ron",

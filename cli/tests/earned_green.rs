@@ -157,7 +157,7 @@ fn the_steps_of_kip_903_violate_isr_complete() {
 #[ignore = "slow"]
 fn an_old_release_names_its_famous_loss_and_the_rules_that_cure_it() {
     let folder = folder_with("two-zones.ron");
-    let checked = answer(&folder, "check two-zones.ron --preset kraft-3.9", 1);
+    let checked = answer(&folder, "check two-zones.ron --release kraft-3.9", 1);
     assert_eq!(names(&checked["known"]["violations"]), ["kip-966"]);
     assert_eq!(checked["known"]["fixes"][0], "elr=on");
     let explained = folder

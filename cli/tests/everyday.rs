@@ -133,15 +133,15 @@ fn autopsy_agrees(story: &str, flags: &str) -> bool {
 #[test]
 fn the_autopsy_of_simulated_logs_has_the_leaders_and_the_losses_of_the_run() {
     for preset in ["kraft-4.4", "kraft-3.9", "zk-3.9"] {
-        let flags = format!("--preset {preset}");
+        let flags = format!("--release {preset}");
         assert!(!autopsy_agrees(FAILOVER, &flags));
         assert!(autopsy_agrees(ONE_ACK, &flags));
     }
     for preset in ["kraft-4.4", "zk-3.9"] {
-        assert!(autopsy_agrees(UNCLEAN, &format!("--preset {preset}")));
+        assert!(autopsy_agrees(UNCLEAN, &format!("--release {preset}")));
     }
     for preset in ["kraft-3.9", "zk-3.9"] {
-        let losses = (0..3).filter(|seed| autopsy_agrees(POWER_LOSS, &format!("--preset {preset} --seed {seed}")));
+        let losses = (0..3).filter(|seed| autopsy_agrees(POWER_LOSS, &format!("--release {preset} --seed {seed}")));
         assert!(losses.count() > 0);
     }
 }
@@ -150,7 +150,7 @@ fn the_autopsy_of_simulated_logs_has_the_leaders_and_the_losses_of_the_run() {
 fn a_leader_logs_the_changes_of_its_isr() {
     let notes = format!("{TOPIC}.cut kafka1 kafka3\n.produce t-0 a\n.heal\nsleep 10\ncat kafka-1/logs/server.log\n");
     for preset in ["kraft-4.4", "zk-3.9"] {
-        let text = output(&notes, &format!("--preset {preset}"));
+        let text = output(&notes, &format!("--release {preset}"));
         let parts = [
             "Shrinking ISR from 1,2,3 to 1,2.",
             "ISR updated to 1,2 ",
@@ -164,12 +164,12 @@ fn a_leader_logs_the_changes_of_its_isr() {
 #[test]
 fn each_control_plane_logs_a_crash_and_a_shutdown_in_its_own_words() {
     let notes = format!("{TOPIC}docker kill kafka3\nsleep 30\ndocker stop kafka2\nsleep 5\ndocker compose logs\n");
-    let kraft = output(&notes, "--preset kraft-3.9");
+    let kraft = output(&notes, "--release kraft-3.9");
     assert_in_order(
         &kraft,
         &["Fencing broker 3 because", "[BrokerServer id=2] shut down completed"],
     );
-    let zookeeper = output(&notes, "--preset zk-3.9");
+    let zookeeper = output(&notes, "--release zk-3.9");
     assert_in_order(
         &zookeeper,
         &[
@@ -193,7 +193,7 @@ fn a_coordinator_logs_why_its_group_rebalances() {
         "on LeaveGroup",
         "is now empty",
     ];
-    assert_in_order(&output(&notes, "--preset kraft-3.9"), &parts);
+    assert_in_order(&output(&notes, "--release kraft-3.9"), &parts);
 }
 
 #[test]

@@ -38,13 +38,13 @@ fn an_outcome_as_expected_is_0() {
     check(&folder, "--version", 0);
     check(&folder, "check sound.ron", 0);
     check(&folder, "explore sound.ron --runs 10", 0);
-    check(&folder, "explore tour --preset hw-truncation", 0);
+    check(&folder, "explore tour --release hw-truncation", 0);
 }
 
 #[test]
 fn an_outcome_that_is_not_expected_is_1() {
     let folder = Folder::new();
-    let ran = check(&folder, "explore tour --preset hw-truncation --expect holds", 1);
+    let ran = check(&folder, "explore tour --release hw-truncation --expect holds", 1);
     assert!(ran.stdout.contains("NOT expected"), "{}", ran.stdout);
     folder.write("sound.ron", SOUND);
     check(&folder, "check sound.ron --expect violates", 1);
@@ -75,7 +75,7 @@ fn wrong_usage_is_2() {
         "explore --seed abc",
         "explore --runs 3 --budget 3s",
         "explore --faults kil=2",
-        "explore --preset kraft-9.9",
+        "explore --release kraft-9.9",
         "explore --set min.isr=2",
         "spec kip-320 --replicas 99",
         "spec kip-320 --max-version 2",
@@ -141,7 +141,7 @@ fn unusable_input_is_4() {
 #[test]
 fn a_trace_with_one_choice_flipped_is_5_and_the_step_is_named() {
     let folder = Folder::new();
-    check(&folder, "explore tour --preset hw-truncation", 0);
+    check(&folder, "explore tour --release hw-truncation", 0);
     let name = only_file(&folder, "out");
     let text = folder.read(&name);
     check(&folder, &format!("replay {name}"), 0);
@@ -194,7 +194,15 @@ fn an_interrupt_is_130_after_what_was_found_is_shown() {
         return;
     }
     let folder = Folder::new();
-    let mut command = folder.command(&["explore", "tour", "--preset", "kraft-4.3", "--runs", "1000000000", "-v"]);
+    let mut command = folder.command(&[
+        "explore",
+        "tour",
+        "--release",
+        "kraft-4.3",
+        "--runs",
+        "1000000000",
+        "-v",
+    ]);
     let mut child = command
         .stdout(Stdio::piped())
         .stderr(Stdio::piped())

@@ -84,7 +84,7 @@ fn bugs_of_each_part_of_the_model_are_found_by_the_runs_and_replay() {
 #[test]
 fn a_call_that_counts_or_saves_its_runs_has_those_of_swarm() {
     let folder = Folder::new();
-    let tour = "tour --preset hw-truncation --expect violates --seed 7 --no-shrink";
+    let tour = "tour --release hw-truncation --expect violates --seed 7 --no-shrink";
     let of_swarm = explore(&folder, &format!("{tour} --sampler swarm"), 0);
     assert_eq!(
         (&of_swarm["seed"], &of_swarm["explorations"]),

@@ -141,10 +141,10 @@ fn a_consumer_reads_when_the_high_watermark_of_its_broker_moves() {
 #[test]
 fn a_follower_cannot_append_more_than_a_lowered_segment_size() {
     let notes = include_str!("operators/smaller-segments.sh");
-    assert!(run("n.sh", notes, "--preset kraft-3.9").contains("\tIsr: 1\t"));
-    assert!(run("n.sh", notes, "--preset kraft-3.9 --set large_follower_append=on").contains("\tIsr: 1,2\t"));
+    assert!(run("n.sh", notes, "--release kraft-3.9").contains("\tIsr: 1\t"));
+    assert!(run("n.sh", notes, "--release kraft-3.9 --set large_follower_append=on").contains("\tIsr: 1,2\t"));
     let larger = notes.replace("segment.bytes=1000", "segment.bytes=100000");
-    assert!(run("n.sh", &larger, "--preset kraft-3.9").contains("\tIsr: 1,2\t"));
+    assert!(run("n.sh", &larger, "--release kraft-3.9").contains("\tIsr: 1,2\t"));
 }
 
 #[test]
@@ -172,5 +172,5 @@ fn the_only_node_of_4_0_waits_for_the_session_of_its_fenced_registration() {
     let scenario = include_str!("operators/one-node.ron");
     let delay = |flags| time_of(scenario, flags, "registers") - time_of(scenario, flags, "start broker 1");
     assert_within(delay(""), 9_000..12_000);
-    assert_eq!([delay("--preset kraft-3.9"), delay("--preset kraft-4.1")], [1_500; 2]);
+    assert_eq!([delay("--release kraft-3.9"), delay("--release kraft-4.1")], [1_500; 2]);
 }

@@ -35,8 +35,8 @@ fn the_suggested_check_fails_under_the_old_rules_and_holds_under_the_new_ones() 
     let folder = Folder::new();
     let explored = folder.line("explore --seed 7").stdout;
     assert!(suggested(&explored).iter().any(|command| command == SLOW_CHECK));
-    let (check, _) = SLOW_CHECK.trim_start_matches("sim ").split_once(" --preset").unwrap();
-    let old = folder.line(&format!("{check} --preset hw-truncation"));
+    let (check, _) = SLOW_CHECK.trim_start_matches("sim ").split_once(" --release").unwrap();
+    let old = folder.line(&format!("{check} --release hw-truncation"));
     assert_eq!(old.code, 1);
     assert!(old.stdout.starts_with("verdict    VIOLATED: no-committed-loss"));
     // The check that holds takes seconds, so only `documented_commands` runs it.
@@ -145,7 +145,7 @@ fn the_help_of_explore_has_the_release_as_its_first_flag() {
     let help = Folder::new().line("help explore").stdout;
     let first = help.lines().find(|line| line.starts_with("  --")).unwrap();
     assert!(
-        first.starts_with("  --preset NAME") && first.contains("Release"),
+        first.starts_with("  --release NAME") && first.contains("Release"),
         "{help}"
     );
 }
@@ -194,7 +194,7 @@ fn synonyms(text: &str) -> Vec<String> {
 #[test]
 fn the_help_and_the_manual_use_no_synonyms() {
     assert_eq!(
-        synonyms("Presets, `preset`, --preset and [a defect](presets.md)."),
+        synonyms("Presets, `preset`, --release and [a defect](presets.md)."),
         ["presets", "defect"]
     );
     // The reference of the commands also lists the values of flags, such as `presets`. Its prose is that of the help.

@@ -53,7 +53,7 @@ fn a_classic_group_shows_its_last_owners_during_a_rebalance_from_4_0_on() {
         let properties = format!("group.id=kiln partition.assignment.strategy={assignor}");
         let folder = folder_with("stalled.sh", &[("group.id=kiln", &properties)]);
         for (preset, owner) in [("kraft-4.4", "busy"), ("kraft-4.0", "busy"), ("kraft-3.9", "-")] {
-            let shown = output(&folder, &format!("run stalled.sh --no-wait --preset {preset}"));
+            let shown = output(&folder, &format!("run stalled.sh --no-wait --release {preset}"));
             assert_eq!(owners(&shown), [owner; 2], "{shown}");
             assert!(
                 shown.contains("Warning: Consumer group 'kiln' is rebalancing."),
@@ -68,7 +68,7 @@ fn a_member_owns_a_partition_until_it_has_revoked_it_and_reads_nothing_of_it() {
     let folder = folder_with("revoked.sh", &[]);
     // KAFKA-20431
     for (preset, owner) in [("kraft-4.4", "busy"), ("kraft-4.2", "-")] {
-        let shown = output(&folder, &format!("run revoked.sh --no-wait --preset {preset}"));
+        let shown = output(&folder, &format!("run revoked.sh --no-wait --release {preset}"));
         assert_eq!(owners(&shown), ["busy", owner], "{shown}");
         assert!(
             shown.contains("Warning: Consumer group 'kiln' is rebalancing."),
@@ -124,7 +124,7 @@ fn a_member_leaves_a_deposed_leader_after_the_interval_of_its_library() {
 
 #[test]
 fn zookeeper_moves_the_second_replica_in_each_round() {
-    let shown = output(&folder_with("places.sh", &[]), "run places.sh --preset zk-3.9");
+    let shown = output(&folder_with("places.sh", &[]), "run places.sh --release zk-3.9");
     assert_eq!(replicas(&shown), ["1,2", "2,3", "3,1", "1,3", "2,1", "3,2"]);
 }
 
@@ -140,7 +140,7 @@ fn with_zookeeper_added_partitions_continue_from_the_first_replica_of_partition_
         ("--brokers 3 --seed 5", ["2,1", "3,2", "1,3", "2,3"]),
         ("--brokers 10", ["2,1", "3,5", "4,6", "5,7"]),
     ] {
-        let shown = run_notes(&notes, &format!("--preset zk-3.9 {flags}"));
+        let shown = run_notes(&notes, &format!("--release zk-3.9 {flags}"));
         assert_eq!(replicas(&shown), expected, "{flags}");
     }
 }
@@ -149,7 +149,7 @@ fn with_zookeeper_added_partitions_continue_from_the_first_replica_of_partition_
 fn the_seed_selects_the_first_leader_with_both_control_planes() {
     let folder = folder_with("places.sh", &[]);
     for cluster in ["zk-3.9", "kraft-4.4", "zk-3.9 --brokers 9", "kraft-4.4 --brokers 9"] {
-        let run = |seed: u32| output(&folder, &format!("run places.sh --preset {cluster} --seed {seed}"));
+        let run = |seed: u32| output(&folder, &format!("run places.sh --release {cluster} --seed {seed}"));
         let tables: Vec<String> = (0..16).map(run).collect();
         let firsts: Vec<&str> = tables.iter().map(|table| &replicas(table)[0][..1]).collect();
         assert_eq!(firsts[0], "1", "{cluster}");

@@ -69,7 +69,7 @@ fn the_help_of_a_command_fits_one_screen_and_begins_with_an_example() {
 fn statistics_need_verbose_and_the_default_scenarios_cause_no_warning() {
     let folder = Folder::new();
     for (line, statistics) in [
-        ("explore --preset hw-truncation", &["switches read", "witnesses"][..]),
+        ("explore --release hw-truncation", &["switches read", "witnesses"][..]),
         ("check", &["diagram", "transitions", "witnesses"]),
         ("check --max-depth 3", &["frontier", "reductions", "fingerprints"]),
     ] {

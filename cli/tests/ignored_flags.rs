@@ -46,7 +46,7 @@ fn rules_are_ignored_with_a_warning_where_they_change_nothing() {
         "lab show 7",
         "lab check 7",
     ] {
-        are_ignored(command, "--preset kraft-3.9 --set min.insync.replicas=1");
+        are_ignored(command, "--release kraft-3.9 --set min.insync.replicas=1");
     }
 }
 
@@ -59,12 +59,12 @@ fn other_flags_without_effect_are_ignored_with_a_warning() {
         ("describe tour-294.trace.ron --logs", "--kafka 3.9"),
         ("describe tour-294.trace.ron --quorum", "--view broker:1"),
         (
-            "compare tour-294.trace.ron --presets hw-truncation,kraft-4.3",
+            "compare tour-294.trace.ron --releases hw-truncation,kraft-4.3",
             "--seed 1",
         ),
         (
-            "compare tour-294.trace.ron --presets hw-truncation,kraft-4.3",
-            "--preset kraft-3.9",
+            "compare tour-294.trace.ron --releases hw-truncation,kraft-4.3",
+            "--release kraft-3.9",
         ),
         ("replay tour-294.trace.ron --continue quiet", "--format json"),
         ("run tour --format json", "--watch"),
@@ -79,7 +79,7 @@ fn other_flags_without_effect_are_ignored_with_a_warning() {
 
 #[test]
 fn each_ignored_flag_gets_a_warning_even_if_the_call_is_quiet() {
-    let ran = folder().line("lab list --quiet --preset kraft-3.9 --set min.insync.replicas=1");
+    let ran = folder().line("lab list --quiet --release kraft-3.9 --set min.insync.replicas=1");
     assert_eq!(ran.stderr.matches("warning[usage]").count(), 2, "{}", ran.stderr);
 }
 

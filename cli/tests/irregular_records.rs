@@ -77,7 +77,7 @@ fn a_shell_names_a_duplicate_at_its_end() {
 fn a_run_names_replicas_that_differ() {
     let text = |preset: &str| {
         Folder::new()
-            .line(&format!("run 15-power-loss --preset {preset}"))
+            .line(&format!("run 15-power-loss --release {preset}"))
             .stdout
     };
     let differ = "records     the replicas of t-0 differ, because broker ";

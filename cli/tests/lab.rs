@@ -231,7 +231,7 @@ fn a_follower_of_0_11_halts_or_diverges_if_a_power_loss_has_emptied_the_log_of_i
         (416_300_200, "VIOLATED isr-recovers"),
         (416_300_041, "VIOLATED isr-complete"),
     ] {
-        let run = |preset| Folder::new().line(&format!("run 15-power-loss --seed {seed} --preset {preset}"));
+        let run = |preset| Folder::new().line(&format!("run 15-power-loss --seed {seed} --release {preset}"));
         let old = run("zk-0.11").stdout;
         assert!(
             old.contains("broker 2 keeps what is below offset 0") && old.contains(violation),

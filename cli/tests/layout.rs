@@ -13,7 +13,7 @@ Topic: critical-data\tTopicId: AAAAAAAAAAAAAAAAAAAAAQ\tPartitionCount: 1\tReplic
 fn an_audit_prints_the_fewest_faults_with_a_trace_each() {
     let folder = Folder::new();
     folder.write("table.txt", TABLE);
-    let ran = folder.line("audit table.txt --preset kraft-3.8 --format json");
+    let ran = folder.line("audit table.txt --release kraft-3.8 --format json");
     assert_eq!((ran.code, ran.stderr.as_str()), (0, ""));
     let json: Value = serde_json::from_str(&ran.stdout).expect("it is one object");
     let answers = json["groups"][0]["answers"].as_array().expect("a group has answers");
@@ -177,7 +177,7 @@ fn an_audit_ranks_fewer_required_replicas_below_more() {
     assert_eq!(less["costs"], serde_json::json!([costs]));
     let beware = less["beware"][0].as_str().expect("release 4.4 has a defect");
     assert!(beware.contains("docs/findings/min-isr.md"), "{beware}");
-    let ran = folder.line("audit table.txt --fixes --max-faults 1 --preset kraft-4.0 --format json");
+    let ran = folder.line("audit table.txt --fixes --max-faults 1 --release kraft-4.0 --format json");
     assert!(!ran.stdout.contains("min-isr.md"), "{}", ran.stdout);
 }
 

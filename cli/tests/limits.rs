@@ -249,13 +249,13 @@ fn brokers_have_the_settings_of_their_release_and_cluster() {
         "configs.sh",
         "kafka-configs --describe --entity-type brokers --entity-name 1 --all\n",
     );
-    let old = folder.line("run configs.sh --preset zk-2.5").stdout;
+    let old = folder.line("run configs.sh --release zk-2.5").stdout;
     assert!(old.contains("  inter.broker.protocol.version=2.5-IV0 "), "{old}");
     assert!(
         old.contains("  zookeeper.connect=localhost:2181 ") && !old.contains("process.roles"),
         "{old}"
     );
-    let new = folder.line("run configs.sh --preset kraft-4.4").stdout;
+    let new = folder.line("run configs.sh --release kraft-4.4").stdout;
     assert!(new.contains("  process.roles=broker "), "{new}");
 }
 
@@ -322,7 +322,7 @@ fn a_fault_among_many_partitions_takes_about_as_long_with_zookeeper() {
         "kafka-topics --create --topic t --partitions 200 --replication-factor 3\ndocker kill kafka5\n",
     );
     let [zookeeper, kraft] = ["zk-3.9", "kraft-3.9"]
-        .map(|preset| processor_time(&folder, &format!("run kill.sh --preset {preset} --brokers 12")));
+        .map(|preset| processor_time(&folder, &format!("run kill.sh --release {preset} --brokers 12")));
     // The session lasts twice as long.
     assert!(zookeeper < 4.0 * kraft, "{zookeeper} s and {kraft} s");
 }

@@ -66,7 +66,7 @@ fn commands_that_only_look_change_nothing() {
 #[test]
 fn a_follower_cannot_fetch_a_batch_above_its_limit_before_kip_74() {
     let isr = |preset: &str| {
-        let flags = format!("--preset {preset} --set replica.fetch.max.bytes=10000");
+        let flags = format!("--release {preset} --set replica.fetch.max.bytes=10000");
         let output = run(include_str!("operators/oversized.sh"), &flags);
         output
             .rsplit("Isr: ")
@@ -112,6 +112,6 @@ fn only_a_stopped_broker_has_the_marker_of_a_clean_shutdown() {
 
 #[test]
 fn each_replica_rolls_its_segments() {
-    let output = run(&(three_segments() + "ls kafka-2/t-0\n"), "--preset kraft-3.9");
+    let output = run(&(three_segments() + "ls kafka-2/t-0\n"), "--release kraft-3.9");
     assert_in_order(&output, &["00.log", "03.log", "06.log"]);
 }

@@ -10,7 +10,7 @@ fn with(folder: &Folder, args: &[&str], no_color: Option<&str>) -> Ran {
     ran(command.output().expect("the program was built"))
 }
 
-const FOUND: [&str; 5] = ["explore", "tour", "--preset", "hw-truncation", "--color"];
+const FOUND: [&str; 5] = ["explore", "tour", "--release", "hw-truncation", "--color"];
 
 fn found(when: &'static str) -> [&'static str; 6] {
     let [a, b, c, d, e] = FOUND;
@@ -106,7 +106,7 @@ fn json_is_one_object_on_one_line() {
         "list presets",
         "list settings",
         "explore --seed 7 --runs 200",
-        "check --preset hw-truncation",
+        "check --release hw-truncation",
         "spec kip-320",
         "spec zab --faults kill=1",
         "selfcheck --seeds 1",

@@ -24,7 +24,7 @@ fn check(words: &str) {
 #[test]
 fn the_parts_give_the_answer_of_one_run() {
     check("explore --seed 7 --runs 300");
-    check("explore tour --preset hw-truncation --seed 200 --runs 120 --keep-going --expect any");
+    check("explore tour --release hw-truncation --seed 200 --runs 120 --keep-going --expect any");
     check("explore tour --set min.insync.replicas=1 --runs 60 --sampler pct --expect any");
     check("explore kafka-14292 --runs 12");
 }
@@ -36,13 +36,13 @@ fn bugs_are_tried_on_several_machines() {
     let few = "--seeds 2 --events 3000 --check-max-states 3000";
     check(&format!("mutants {bugs} {few} --control-events 1000"));
     check(&format!("mutants {bugs} {few} --control-events 1000 --format json"));
-    check(&format!("matrix kip-841 kip-497 kafka-13100 {few} --preset kraft-4.4"));
+    check(&format!("matrix kip-841 kip-497 kafka-13100 {few} --release kraft-4.4"));
 }
 
 #[test]
 fn missing_parts_are_named() {
     let folder = Folder::new();
-    save(&folder, "explore tour --preset kraft-4.4 --runs 40", 1, 4);
+    save(&folder, "explore tour --release kraft-4.4 --runs 40", 1, 4);
     let ran = folder.line("merge part1");
     assert_eq!(ran.code, 3);
     expect![[r#"
@@ -54,8 +54,8 @@ fn missing_parts_are_named() {
 #[test]
 fn other_files_are_refused() {
     let folder = Folder::new();
-    save(&folder, "explore tour --preset kraft-4.4 --runs 20", 0, 2);
-    save(&folder, "explore tour --preset kraft-3.9 --runs 20", 1, 2);
+    save(&folder, "explore tour --release kraft-4.4 --runs 20", 0, 2);
+    save(&folder, "explore tour --release kraft-3.9 --runs 20", 1, 2);
     folder.write("cut", folder.read("part0").split_at(4_000).0);
     folder.write("notes", "hello\n");
     let refused = |line: &str| {

@@ -63,7 +63,7 @@ fn the_first_line_names_the_later_fixes_of_a_patch_release() {
     let folder = folder();
     let text = output(
         &folder,
-        "run oversized.sh --preset 0.10.0 --set replica.fetch.max.bytes=10000 --set first_batch_whole=on",
+        "run oversized.sh --release 0.10.0 --set replica.fetch.max.bytes=10000 --set first_batch_whole=on",
     );
     assert_eq!(
         text.lines().next().unwrap(),
@@ -75,7 +75,7 @@ fn the_first_line_names_the_later_fixes_of_a_patch_release() {
         text.starts_with("Kafka 2.0.0 gets the rules of the last 2.0 release"),
         "{text}"
     );
-    assert!(output(&folder, "run returns.ron --preset zk-2.0").starts_with("scenario "));
+    assert!(output(&folder, "run returns.ron --release zk-2.0").starts_with("scenario "));
 }
 
 #[test]
@@ -91,16 +91,16 @@ fn the_json_names_the_later_fixes_of_a_patch_release() {
     };
     let fix = json!({"ticket": "KAFKA-9835", "fixed_in": "2.5.1", "bug": "kafka-9835", "switch": "read_bounds", "note": null});
     let expected = json!({"named": "2.5.0", "preset": "zk-2.5", "rules_of": "2.5", "fixes": [fix]});
-    assert_eq!(first("--preset 2.5.0 --format json")["later_rules"], expected);
-    assert_eq!(first("--preset 2.5.0 --format jsonl")["later_rules"], expected);
-    assert_eq!(first("--preset zk-2.5 --format json").get("later_rules"), None);
+    assert_eq!(first("--release 2.5.0 --format json")["later_rules"], expected);
+    assert_eq!(first("--release 2.5.0 --format jsonl")["later_rules"], expected);
+    assert_eq!(first("--release zk-2.5 --format json").get("later_rules"), None);
 }
 
 #[test]
 fn an_isolated_leader_loses_a_record_before_0_11() {
     let folder = folder();
     for (preset, is_lost) in [("zk-0.8.1", true), ("zk-0.10", true), ("zk-0.11", false)] {
-        let text = output(&folder, &format!("run isolated.sh --preset {preset}"));
+        let text = output(&folder, &format!("run isolated.sh --release {preset}"));
         assert_eq!(
             (text.contains(LOST), text.contains("1:alone")),
             (is_lost, !is_lost),
@@ -118,7 +118,7 @@ fn a_setting_overrides_the_default_of_an_old_release() {
     let alter =
         "kafka-configs --bootstrap-server localhost:9092 --alter --topic t --add-config retention.ms=9999999\n.produce";
     folder.write("altered.sh", ISOLATED_LEADER.replacen(".produce", alter, 1));
-    assert!(output(&folder, "run altered.sh --preset zk-0.10").contains(LOST));
+    assert!(output(&folder, "run altered.sh --release zk-0.10").contains(LOST));
 }
 
 #[test]
@@ -132,7 +132,7 @@ fn a_search_of_an_old_release_has_unclean_elections() {
             clients: [Producer(id: "p", topic: "t", records: 1)], faults: (kill: 1), properties: ["no-acked-loss"])"#,
     );
     assert_eq!(folder.line("explore search.ron --runs 100 --no-shrink").code, 1);
-    output(&folder, "explore search.ron --runs 100 --preset zk-0.11");
+    output(&folder, "explore search.ron --runs 100 --release zk-0.11");
 }
 
 #[test]
@@ -149,7 +149,7 @@ fn the_tools_show_the_defaults_of_the_release() {
         ("zk-2.3", false, 10080, 10000),
         ("zk-2.5", false, 10080, 30000),
     ] {
-        let text = output(&folder, &format!("run configs.sh --preset {preset}"));
+        let text = output(&folder, &format!("run configs.sh --release {preset}"));
         let count = |name: &str, value: String| {
             let line = format!("  {name}={value} sensitive=false synonyms={{DEFAULT_CONFIG:{name}={value}}}");
             text.matches(&line).count()
@@ -161,7 +161,7 @@ fn the_tools_show_the_defaults_of_the_release() {
         );
         assert_eq!(count("offsets.retention.minutes", minutes.to_string()), 1, "{preset}");
         assert_eq!(count("replica.lag.time.max.ms", lag.to_string()), 1, "{preset}");
-        let listed = output(&folder, &format!("list settings --preset {preset}"));
+        let listed = output(&folder, &format!("list settings --release {preset}"));
         let row = listed
             .lines()
             .find(|row| row.contains("unclean.leader.election.enable"));
@@ -177,7 +177,7 @@ fn an_audit_of_an_old_release_warns_of_unclean_elections() {
         "Topic: t\tPartitionCount: 1\tReplicationFactor: 2\tConfigs: \n\tTopic: t\tPartition: 0\tLeader: 1\tReplicas: 1,2\tIsr: 1,2\n",
     );
     for (preset, warns) in [("zk-0.10", true), ("zk-0.11", false)] {
-        let text = folder.line(&format!("audit table.txt --preset {preset}")).stdout;
+        let text = folder.line(&format!("audit table.txt --release {preset}")).stdout;
         assert_eq!(text.contains("unclean elections are allowed"), warns, "{text}");
     }
 }
@@ -305,7 +305,7 @@ fn the_preferred_leader_returns_by_itself_only_after_0_8_1() {
     folder.write("returns.ron", scenario);
     let returns = |line: &str| output(&folder, line).contains("leader 2 -> 1");
     assert!(!returns("run returns.ron"));
-    assert!(returns("run returns.ron --preset zk-0.10"));
+    assert!(returns("run returns.ron --release zk-0.10"));
     assert!(returns(
         "run returns.ron --set auto.leader.rebalance.enable=true --save new.trace.ron"
     ));
@@ -337,11 +337,11 @@ fn a_default_of_an_old_release_that_is_not_modelled_is_named_where_it_matters() 
         ["controlled.shutdown.enable=false", "delete.topic.enable=false"].map(|gap| first.contains(gap))
     };
     for file in ["notes.sh", "script.ron"] {
-        assert_eq!(named(&format!("run {file} --preset zk-0.8.1")), [true, true]);
-        assert_eq!(named(&format!("run {file} --preset zk-0.11")), [false, true]);
-        assert_eq!(named(&format!("run {file} --preset zk-1.1")), [false, false]);
-        let enabled = format!("run {file} --preset zk-0.11 --set delete.topic.enable=true");
+        assert_eq!(named(&format!("run {file} --release zk-0.8.1")), [true, true]);
+        assert_eq!(named(&format!("run {file} --release zk-0.11")), [false, true]);
+        assert_eq!(named(&format!("run {file} --release zk-1.1")), [false, false]);
+        let enabled = format!("run {file} --release zk-0.11 --set delete.topic.enable=true");
         assert_eq!(named(&enabled), [false, false]);
     }
-    assert_eq!(named("run calm.sh --preset zk-0.8.1"), [false, false]);
+    assert_eq!(named("run calm.sh --release zk-0.8.1"), [false, false]);
 }

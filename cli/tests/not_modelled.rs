@@ -103,7 +103,7 @@ fn a_migration_of_an_earlier_release_and_its_controller_are_named_first() {
                     (the migration from ZooKeeper to KRaft)";
     let found = gaps(
         &folder(),
-        "new scenario m --from b.properties --from c.properties --preset zk-2.8",
+        "new scenario m --from b.properties --from c.properties --release zk-2.8",
     );
     assert_eq!(found.as_deref(), Some(expected));
 }

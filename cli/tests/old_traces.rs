@@ -172,7 +172,7 @@ fn what_needs_the_whole_trace_is_refused() {
     check(&folder, "shrink old.trace.ron", expect![""]);
     check(&folder, "new bug x --from old.trace.ron", expect![""]);
     // Each side of a comparison runs the steps that its rules allow.
-    let ran = folder.line("compare old.trace.ron --presets hw-truncation,kraft-4.3");
+    let ran = folder.line("compare old.trace.ron --releases hw-truncation,kraft-4.3");
     assert_eq!(ran.code, 0, "{}", ran.stderr);
 }
 

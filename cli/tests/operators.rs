@@ -82,7 +82,7 @@ fn a_default_throttle_counts_from_3_9_on() {
     for (preset, isr) in [("kraft-3.8", "Isr: 1,2"), ("kraft-3.9", "Isr: 1\t")] {
         let ran = run(
             &["default-throttle.sh"],
-            &format!("run default-throttle.sh --preset {preset}"),
+            &format!("run default-throttle.sh --release {preset}"),
         );
         assert!(ran.stdout.contains(isr), "{ran:?}");
     }

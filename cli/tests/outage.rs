@@ -51,7 +51,7 @@ fn each_command_begins_in_the_state_of_a_pasted_table() {
 fn a_release_that_is_given_is_not_assumed() {
     let folder = Folder::new();
     folder.write("outage.txt", OUTAGE);
-    let ran = folder.line("new scenario mine --from outage.txt --preset kraft-3.9");
+    let ran = folder.line("new scenario mine --from outage.txt --release kraft-3.9");
     assert!(!ran.stdout.contains("release"), "{}", ran.stdout);
     assert!(folder.read("mine.ron").contains("preset: \"kraft-3.9\""));
 }
@@ -108,7 +108,7 @@ fn a_state_that_no_controller_writes_is_refused() {
 fn an_audit_tries_faults_in_the_outage_and_names_what_it_leaves_out() {
     let folder = Folder::new();
     folder.write("outage.txt", OUTAGE);
-    let answer = folder.line("audit outage.txt --preset kraft-3.9 --fixes").stdout;
+    let answer = folder.line("audit outage.txt --release kraft-3.9 --fixes").stdout;
     for line in [
         "orders-0, orders-1   3 replicas, no leader, min.insync.replicas=2",
         "acknowledged record lost      1       1     power 3",

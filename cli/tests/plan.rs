@@ -97,7 +97,7 @@ fn the_commands_between_rounds_are_those_of_the_release() {
         ("zk-2.3", "kafka-preferred-replica-election.sh --bootstrap-server"),
         ("kraft-3.9", "kafka-leader-election.sh --bootstrap-server"),
     ] {
-        let ran = folder.line(&format!("plan restart table.txt --preset {preset}"));
+        let ran = folder.line(&format!("plan restart table.txt --release {preset}"));
         assert_eq!(ran.code, 0, "{}", ran.stderr);
         assert!(ran.stdout.contains(command), "{preset}\n{}", ran.stdout);
     }
@@ -135,7 +135,7 @@ fn a_simulated_cluster_accepts_the_steps_of_an_upgrade_and_of_its_way_back() {
     );
     let forward = script(&answer(&folder, "plan upgrade old.ron --to 4.2", 0)["steps"], "4.2");
     let back = script(
-        &answer(&folder, "plan upgrade old.ron --preset 4.2", 0)["way_back"]["steps"],
+        &answer(&folder, "plan upgrade old.ron --release 4.2", 0)["way_back"]["steps"],
         "4.1",
     );
     for (commands, state) in [
@@ -215,7 +215,7 @@ fn an_upgraded_cluster_without_elr_loses_a_record_with_fewer_power_losses() {
     folder.write("table.txt", table(3, 1));
     folder.write("features.txt", FEATURES);
     folder.write("both.txt", table(3, 1) + FEATURES);
-    let [new, upgraded] = ["--preset 4.1", "--features features.txt"]
+    let [new, upgraded] = ["--release 4.1", "--features features.txt"]
         .map(|flag| answer(&folder, &format!("audit table.txt --faults stop,power {flag}"), 0));
     let power_losses = |audit: &Value| audit["groups"][0]["answers"][4]["hard"].as_u64();
     assert_eq!((power_losses(&new), power_losses(&upgraded)), (Some(2), Some(1)));

@@ -96,12 +96,12 @@ fn the_value_of_the_preset_is_accepted_without_a_word() {
     for flags in [
         "--set load_whole_log=on",
         "--set load-whole-log=true",
-        "--preset zk-2.3 --set stable_offsets=off",
+        "--release zk-2.3 --set stable_offsets=off",
     ] {
         assert!(!first_line(flags).contains(NOT_MODELLED), "{flags}");
     }
     assert_contains(
-        &first_line("--preset zk-2.3 --set stable_offsets=on"),
+        &first_line("--release zk-2.3 --set stable_offsets=on"),
         "answer: stable_offsets=on (",
     );
     assert_contains(&first_line("--set five_batches=off"), "only for a `KafkaProducer`");

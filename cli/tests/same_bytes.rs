@@ -21,7 +21,7 @@ fn threads_and_folders_change_nothing() {
     for line in [
         "explore --seed 7",
         "explore --seed 7 --format json",
-        "check --preset hw-truncation",
+        "check --release hw-truncation",
         "selfcheck --seeds 2",
         "mutants kip-101 --seeds 3 --check-max-states 5000 --control-events 5000",
         "mutants kip-101 --seeds 3 --check-max-states 5000 --control-events 5000 --format json",
@@ -40,9 +40,9 @@ fn threads_and_folders_change_nothing() {
 #[test]
 fn a_second_time_leaves_the_same_traces_and_says_the_same() {
     let folder = Folder::new();
-    let first = folder.line("explore tour --preset hw-truncation");
+    let first = folder.line("explore tour --release hw-truncation");
     let traces = files(&folder, "out");
-    let second = folder.line("explore tour --preset hw-truncation");
+    let second = folder.line("explore tour --release hw-truncation");
     assert_eq!(first.stdout, second.stdout);
     assert_eq!(traces, files(&folder, "out"));
 }
@@ -50,10 +50,10 @@ fn a_second_time_leaves_the_same_traces_and_says_the_same() {
 #[test]
 fn a_trace_is_never_written_over_by_another_one() {
     let folder = Folder::new();
-    folder.line("explore tour --preset hw-truncation");
+    folder.line("explore tour --release hw-truncation");
     let (name, text) = files(&folder, "out").remove(0);
     folder.write(&format!("out/{name}"), "mine");
-    let again = folder.line("explore tour --preset hw-truncation");
+    let again = folder.line("explore tour --release hw-truncation");
     assert!(
         again.stderr.contains("is another trace and is not replaced"),
         "{}",
@@ -75,7 +75,7 @@ fn answers_name_no_absolute_path_and_no_time_of_day() {
     for line in [
         "explore --seed 7",
         "list settings",
-        "check --preset hw-truncation",
+        "check --release hw-truncation",
         "run 08-preferred-leaders --show describe",
     ] {
         let ran = folder.line(line);

@@ -75,8 +75,8 @@ impl Drop for Served {
 fn the_page_opens_on_a_lesson_only_if_no_cluster_was_asked_for() {
     for (args, has_lesson) in [
         (&[][..], true),
-        (&["--preset", "zk-3.9", "--brokers", "0,1,2"], false),
-        (&["--preset", "zk-3.9"], false),
+        (&["--release", "zk-3.9", "--brokers", "0,1,2"], false),
+        (&["--release", "zk-3.9"], false),
         (&["--brokers", "4"], false),
         (&["--set", "min.insync.replicas=1"], false),
     ] {

@@ -100,7 +100,7 @@ fn with_a_witness_any_site_may_fail() {
 
 #[test]
 fn a_site_without_brokers_can_have_the_majority() {
-    let voters = "--racks 1=a,2=b,3=c --voters 1=d,2=d,3=a --preset zk-3.9";
+    let voters = "--racks 1=a,2=b,3=c --voters 1=d,2=d,3=a --release zk-3.9";
     check_audit(
         &folder(),
         &format!("table.txt {voters}"),

@@ -70,8 +70,8 @@ fn the_sentences_of_a_replay_give_its_twenty_steps_back() {
 fn the_exit_code_says_whether_the_expectation_is_met() {
     let folder = kip_903();
     stdout(&folder, "run refused.steps", 1);
-    stdout(&folder, "run refused.steps --preset 3.5", 0);
-    let obstacle = &json(&folder, "run loss.steps --preset 3.5", 1)["obstacle"];
+    stdout(&folder, "run refused.steps --release 3.5", 0);
+    let obstacle = &json(&folder, "run loss.steps --release 3.5", 1)["obstacle"];
     assert_eq!(
         (&obstacle["line"], &obstacle["error"]),
         (&6.into(), &"INELIGIBLE_REPLICA".into())
@@ -112,7 +112,8 @@ fn each_command_for_traces_takes_steps_and_names() {
     stdout(&folder, "describe loss.steps", 0);
     stdout(&folder, "validate loss.steps", 0);
     assert!(
-        stdout(&folder, "compare kip-101 --presets hw-truncation,kip-101", 0).contains("1 acknowledged record is gone")
+        stdout(&folder, "compare kip-101 --releases hw-truncation,kip-101", 0)
+            .contains("1 acknowledged record is gone")
     );
     folder.write("unclean.steps", stdout(&folder, "export moved-elr --to steps", 0));
     assert!(stdout(&folder, "confirm unclean.steps --plan", 0).contains("Reassign"));
@@ -120,7 +121,7 @@ fn each_command_for_traces_takes_steps_and_names() {
 
 #[test]
 fn a_command_for_traces_refuses_steps_that_do_not_happen() {
-    let ran = kip_903().line("replay loss.steps --preset 3.5");
+    let ran = kip_903().line("replay loss.steps --release 3.5");
     assert_eq!(ran.code, 5);
     assert!(
         ran.stderr.contains("line 6 is refused with INELIGIBLE_REPLICA"),
@@ -150,7 +151,7 @@ fn a_comparison_of_a_trace_lets_each_cluster_settle() {
     );
     stdout(&folder, "run cut.steps --save cut.trace.ron", 0);
     assert!(
-        stdout(&folder, "compare cut.trace.ron --presets 4.0,4.4", 0)
+        stdout(&folder, "compare cut.trace.ron --releases 4.0,4.4", 0)
             .contains("both lose the same acknowledged record")
     );
 }

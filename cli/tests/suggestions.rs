@@ -18,7 +18,7 @@ const LABELS: [&str; 9] = [
 ];
 
 /// The check that `sim explore` suggests. It takes seconds, so it runs only once, as a command of the tutorial.
-pub const SLOW_CHECK: &str = "sim check two-kills --preset kraft-4.4";
+pub const SLOW_CHECK: &str = "sim check two-kills --release kraft-4.4";
 
 /// Returns the commands in an output, which follow a label or are in backticks.
 pub fn suggested(text: &str) -> Vec<String> {
@@ -109,19 +109,19 @@ fn of_refusals() {
         &[
             "lab",
             "explore --set nothing=2",
-            "replay 'my traces/loss.trace.ron' --preset kraft-3.9",
+            "replay 'my traces/loss.trace.ron' --release kraft-3.9",
             "replay 'my traces/loss.trace.ron' --set min.insync.replicas=1",
             "replay 'my traces/loss.trace.ron' --set elr=on",
             "replay 'my traces/loss.trace.ron' --set faults.kill=1",
             "describe 'my traces/loss.trace.ron' --seed 3",
             "describe tour --against 'my traces/loss.trace.ron'",
             "conform 'my traces/loss.trace.ron'",
-            "replay play.trace.ron --preset zk-2.5",
-            "compare tour --presets kraft-3.9,kraft-4.0 --preset kraft-4.1",
-            "list presets --preset kraft-3.9",
-            "conform scenarios/recordings/elr-kraft-4.3.txt --preset zk-2.5",
+            "replay play.trace.ron --release zk-2.5",
+            "compare tour --releases kraft-3.9,kraft-4.0 --release kraft-4.1",
+            "list presets --release kraft-3.9",
+            "conform scenarios/recordings/elr-kraft-4.3.txt --release zk-2.5",
             "validate scenarios/tour/scenario.ron --set elr=on",
-            "lab show 7 --preset kraft-3.9",
+            "lab show 7 --release kraft-3.9",
             "run scenarios/tests/cases/quorum-describe.txt",
             "run scenarios/tests/cases/quorum-describe.txt",
             "replay scenarios/recordings/placement-kraft-4.3.txt",

@@ -27,7 +27,7 @@ fn after(commands: &str, flags: &str) -> (String, String) {
 fn a_replica_with_a_new_disk_reads_the_remote_records_as_the_leader() {
     let commands = "docker stop kafka2\n.disk wipe kafka2\ndocker start kafka2\nsleep 30\ndocker stop kafka1\nsleep 30";
     for preset in ["kraft-4.4", "zk-3.9"] {
-        assert_eq!(after(commands, &format!("--preset {preset}")).1, UNCHANGED);
+        assert_eq!(after(commands, &format!("--release {preset}")).1, UNCHANGED);
     }
 }
 
@@ -51,7 +51,7 @@ fn remote_storage_is_disabled_only_with_the_consent_to_delete() {
     assert_eq!(answers, UNCHANGED);
     let consent = format!("{disable},remote.log.delete.on.disable=true\nsleep 60");
     assert_eq!(after(&consent, "").1, "t:0:3 t:0:3 d");
-    let (output, answers) = after(&consent, "--preset zk-3.9");
+    let (output, answers) = after(&consent, "--release zk-3.9");
     assert!(output.contains("under Zookeeper's mode"), "{output}");
     assert_eq!(answers, UNCHANGED);
 }
@@ -100,7 +100,7 @@ fn turning_tiers_off_is_safe_and_turning_them_on_again_loses_records() {
     let folder = scenario(r#""retention.ms": -1"#, commands);
     check(&folder, "check t.ron", 1, "reenabled-tiers");
     check(&folder, "check t.ron --faults admin=1", 0, "HOLDS");
-    let too_old = folder.line("check t.ron --preset kraft-3.8");
+    let too_old = folder.line("check t.ron --release kraft-3.8");
     assert!(
         too_old.stderr.contains("needs KRaft and Kafka 3.9"),
         "{}",

@@ -34,21 +34,21 @@ fn transcript(name: &str, args: &str) -> String {
 
 #[test]
 fn notes_of_real_sessions_print_their_transcripts() {
-    expect_file!["sessions/multi-broker.txt"].assert_eq(&transcript("multi-broker", "--preset zk-3.9"));
+    expect_file!["sessions/multi-broker.txt"].assert_eq(&transcript("multi-broker", "--release zk-3.9"));
     expect_file!["sessions/everybody-down.txt"]
-        .assert_eq(&transcript("everybody-down", "--preset zk-3.9 --brokers 0,1,2"));
-    expect_file!["sessions/unknown-topic.txt"].assert_eq(&transcript("unknown-topic", "--preset kraft-4.4"));
-    expect_file!["sessions/groups.txt"].assert_eq(&transcript("groups", "--preset kraft-3.9"));
-    expect_file!["sessions/expired-offsets.txt"].assert_eq(&transcript("expired-offsets", "--preset kraft-3.9"));
-    expect_file!["sessions/segments.txt"].assert_eq(&transcript("segments", "--preset kraft-3.9"));
-    expect_file!["sessions/broker-failure.txt"].assert_eq(&transcript("broker-failure", "--preset kraft-3.8"));
+        .assert_eq(&transcript("everybody-down", "--release zk-3.9 --brokers 0,1,2"));
+    expect_file!["sessions/unknown-topic.txt"].assert_eq(&transcript("unknown-topic", "--release kraft-4.4"));
+    expect_file!["sessions/groups.txt"].assert_eq(&transcript("groups", "--release kraft-3.9"));
+    expect_file!["sessions/expired-offsets.txt"].assert_eq(&transcript("expired-offsets", "--release kraft-3.9"));
+    expect_file!["sessions/segments.txt"].assert_eq(&transcript("segments", "--release kraft-3.9"));
+    expect_file!["sessions/broker-failure.txt"].assert_eq(&transcript("broker-failure", "--release kraft-3.8"));
 }
 
 #[test]
 fn client_tools_and_faults_print_their_transcripts() {
-    expect_file!["sessions/client-tools.txt"].assert_eq(&transcript("client-tools", "--preset kraft-4.4"));
-    expect_file!["sessions/machines.txt"].assert_eq(&transcript("machines", "--preset zk-2.5"));
-    expect_file!["sessions/faults.txt"].assert_eq(&transcript("faults", "--preset kraft-4.4"));
+    expect_file!["sessions/client-tools.txt"].assert_eq(&transcript("client-tools", "--release kraft-4.4"));
+    expect_file!["sessions/machines.txt"].assert_eq(&transcript("machines", "--release zk-2.5"));
+    expect_file!["sessions/faults.txt"].assert_eq(&transcript("faults", "--release kraft-4.4"));
 }
 
 #[test]
@@ -106,7 +106,7 @@ fn the_script_of_a_scenario_plays_first_unless_a_flag_leaves_it_out() {
 /// Checks the transcript of these lines.
 #[track_caller]
 fn check(lines: &str, expected: Expect) {
-    let ran = shell(&Folder::new(), &["--preset", "zk-3.9"], lines);
+    let ran = shell(&Folder::new(), &["--release", "zk-3.9"], lines);
     assert_eq!(ran.stderr, "");
     expected.assert_eq(&ran.stdout);
 }

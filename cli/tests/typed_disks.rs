@@ -94,7 +94,7 @@ fn an_emptied_directory_must_be_formatted_before_its_broker_starts() {
 #[test]
 fn the_next_record_gets_the_offset_of_a_truncated_batch() {
     let notes = format!("{}.consume topic1-0\n", include_str!("disks/lost-tail.sh"));
-    let ran = run_file("notes.sh", &notes, "--preset zk-3.9");
+    let ran = run_file("notes.sh", &notes, "--release zk-3.9");
     check(&ran, 0, &["is gone: value9", "$ .consume", "8:value8\n9:again"]);
 }
 
@@ -102,8 +102,8 @@ fn the_next_record_gets_the_offset_of_a_truncated_batch() {
 #[test]
 fn a_tiered_leader_without_its_checkpoints_rejects_its_follower_up_to_3_7() {
     let notes = include_str!("disks/lost-checkpoint.sh");
-    check(&run_file("notes.sh", notes, "--preset 3.7"), 0, &["Isr: 1\n"]);
-    let mended = run_file("notes.sh", notes, "--preset 3.7 --set remote_high_watermark=on");
+    check(&run_file("notes.sh", notes, "--release 3.7"), 0, &["Isr: 1\n"]);
+    let mended = run_file("notes.sh", notes, "--release 3.7 --set remote_high_watermark=on");
     check(&mended, 0, &["Isr: 1,2"]);
 }
 

@@ -240,7 +240,7 @@ fn lines_of_a_script_that_resemble_text_run() {
 fn commands_for_zookeeper_may_follow_its_shell() {
     let text =
         "zookeeper-shell localhost:2181\nls /brokers/ids\nquit\nzookeeper-shell localhost:2181 <<< 'ls /brokers/ids'\n";
-    let ran = run("notes.sh", text, "--preset zk-3.9");
+    let ran = run("notes.sh", text, "--release zk-3.9");
     assert_eq!(
         (ran.code, ran.stdout.matches("[1, 2, 3]").count()),
         (0, 2),
@@ -248,7 +248,7 @@ fn commands_for_zookeeper_may_follow_its_shell() {
         ran.stdout
     );
     assert_eq!(
-        run("notes.sh", "zookeeper-shell localhost:2181\n", "--preset kraft-4.4").code,
+        run("notes.sh", "zookeeper-shell localhost:2181\n", "--release kraft-4.4").code,
         1
     );
 }
@@ -304,13 +304,13 @@ fn failover(id: &str, leader: &str) -> String {
 fn ids_and_the_first_placement_come_from_the_notes() {
     check(
         &failover("Hq3xAfT0RkqUe1mZb9LwYg", "2"),
-        "--preset kraft-3.7",
+        "--release kraft-3.7",
         0,
         "3 of 3 outputs agree",
     );
     check(
         &failover("Hq3xAfT0RkqUe1mZb9LwYg", "2"),
-        "--preset zk-2.8",
+        "--release zk-2.8",
         0,
         "3 of 3 outputs agree",
     );
@@ -320,7 +320,7 @@ fn ids_and_the_first_placement_come_from_the_notes() {
 fn a_wrong_cell_is_named_with_its_line() {
     let stdout = check(
         &failover("Hq3xAfT0RkqUe1mZb9LwYg", "1"),
-        "--preset kraft-3.7",
+        "--release kraft-3.7",
         1,
         "2 of 3 outputs agree",
     );
@@ -343,7 +343,7 @@ fn a_wrong_cell_is_named_with_its_line() {
 fn an_id_must_stay_the_same() {
     let stdout = check(
         &failover("AnotherIdOfTheSameTopic", "2"),
-        "--preset kraft-3.7",
+        "--release kraft-3.7",
         1,
         "2 of 3 outputs agree",
     );
@@ -353,7 +353,7 @@ fn an_id_must_stay_the_same() {
 #[test]
 fn notes_that_are_out_of_date_get_their_releases() {
     let notes = failover("Hq3xAfT0RkqUe1mZb9LwYg", "2");
-    let stdout = check(&notes, "--preset kraft-4.4 --releases", 1, "1 of 3 outputs agree");
+    let stdout = check(&notes, "--release kraft-4.4 --releases", 1, "1 of 3 outputs agree");
     let line = stdout.lines().find(|line| line.starts_with("all outputs agree under "));
     assert!(
         line.is_some_and(|line| line.contains("kraft-3.7") && !line.contains("4.3")),
@@ -361,7 +361,7 @@ fn notes_that_are_out_of_date_get_their_releases() {
     );
     assert_eq!(
         stdout,
-        check(&notes, "--preset kraft-4.4 --releases", 1, "1 of 3 outputs agree")
+        check(&notes, "--release kraft-4.4 --releases", 1, "1 of 3 outputs agree")
     );
 }
 
@@ -369,16 +369,16 @@ fn notes_that_are_out_of_date_get_their_releases() {
 fn the_brokers_are_those_of_the_tables() {
     let table = table("x", [("0", "0,2,1", "0,2,1"), ("2", "2,1,0", "2,1,0")]);
     let notes = format!("$ {CREATE}\n$ {DESCRIBE}\n{table}");
-    let stdout = check(&notes, "--preset kraft-3.7", 0, "1 of 1 outputs agree");
+    let stdout = check(&notes, "--release kraft-3.7", 0, "1 of 1 outputs agree");
     assert!(stdout.contains("on brokers 0, 1 and 2"), "{stdout}");
-    check(&notes, "--preset kraft-3.7 --brokers 3", 1, "0 of 1 outputs agree");
+    check(&notes, "--release kraft-3.7 --brokers 3", 1, "0 of 1 outputs agree");
 }
 
 #[test]
 fn a_placement_does_not_hide_a_wrong_number_of_replicas() {
     let table = table("x", [("1", "1,2,3", "1,2,3"), ("2", "2,3,1", "2,3,1")]);
     let notes = format!("$ {}\n$ {DESCRIBE}\n{table}", CREATE.replace("factor 3", "factor 2"));
-    check(&notes, "--preset kraft-3.7", 1, "0 of 1 outputs agree");
+    check(&notes, "--release kraft-3.7", 1, "0 of 1 outputs agree");
 }
 
 #[test]
@@ -387,7 +387,7 @@ fn a_topic_of_the_authors_program_begins_as_its_first_table() {
     let notes = format!("$ {DESCRIBE}\n{table}\n$ kafka-topics --list\npots");
     let stdout = check(
         &format!("$ python3 shop.py\n{notes}"),
-        "--preset kraft-3.7",
+        "--release kraft-3.7",
         1,
         "1 of 1 outputs agree",
     );
@@ -395,7 +395,7 @@ fn a_topic_of_the_authors_program_begins_as_its_first_table() {
         stdout.contains("is not compared: a topic was created from it"),
         "{stdout}"
     );
-    check(&notes, "--preset kraft-3.7", 1, "0 of 2 outputs agree");
+    check(&notes, "--release kraft-3.7", 1, "0 of 2 outputs agree");
 }
 
 #[test]

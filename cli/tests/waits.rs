@@ -107,12 +107,16 @@ fn only_a_sleep_or_a_flag_drops_a_wait() {
 fn a_leader_does_not_return_by_the_first_check_of_a_new_controller() {
     let notes = format!("{CREATE}\ndocker stop kafka1\ndocker start kafka1\nkafka-topics --describe");
     let reason = "the new controller 2 had checked the preferred leaders";
-    check(&run(&notes, "--preset zk-3.9"), 0, &[reason, "Leader: 2", "Isr: 2,3,1"]);
+    check(
+        &run(&notes, "--release zk-3.9"),
+        0,
+        &[reason, "Leader: 2", "Isr: 2,3,1"],
+    );
 }
 
 #[test]
 fn a_topic_is_not_created_without_zookeeper() {
-    let ran = run(include_str!("notes/no-zookeeper.sh"), "--preset zk-3.9");
+    let ran = run(include_str!("notes/no-zookeeper.sh"), "--release zk-3.9");
     check(&ran, 0, &["TimeoutException: Call(callName=createTopics"]);
     assert!(!ran.stdout.contains("Created topic"), "{}", ran.stdout);
 }
@@ -128,7 +132,7 @@ kafka-reassign-partitions --execute --reassignment-json-file plan.json; echo sta
     let notes =
         |names| format!("{CREATE}\ndocker kill {names}\n{changes}\ndocker start {names}\nkafka-topics --describe");
     let with_quorum = run_with_quorum(&notes("controller-102 controller-103"));
-    for ran in [run(&notes("zookeeper"), "--preset zk-3.9"), with_quorum] {
+    for ran in [run(&notes("zookeeper"), "--release zk-3.9"), with_quorum] {
         check(&ran, 0, &["TimeoutException", "status=1\n"].repeat(5));
         let table = ran.stdout.split("$ kafka-topics --describe").nth(1).unwrap();
         assert!(
@@ -211,7 +215,7 @@ kill $counter %1 %2
 for file in appended nohup.out copy filtered count; do echo $file: $(cat $file); done
 jobs | wc -l"
     );
-    let ran = run(&notes, "--preset kraft-3.9");
+    let ran = run(&notes, "--release kraft-3.9");
     let files = "appended: old 1 2 3 4 5\nnohup.out: 1 2 3 4 5\ncopy: 1 2 3 4 5\nfiltered: 1 3 4\ncount: 5\n";
     check(&ran, 0, &["first: old 1 2 3, .\n", files, "\n2\n"]);
     assert!(!ran.stdout.contains("] 1\n"), "{}", ran.stdout);

@@ -128,7 +128,7 @@ fn nothing_runs_in_a_container_that_has_stopped() {
 #[test]
 fn the_unit_of_zookeeper_stops_and_starts_it() {
     let again = "systemctl start zookeeper.service\nzookeeper-shell localhost:2181 ls /brokers/ids\n";
-    let printed = output(&[include_str!("notes/unit.sh"), again].concat(), "--preset zk-3.9");
+    let printed = output(&[include_str!("notes/unit.sh"), again].concat(), "--release zk-3.9");
     let (_, after) = printed.split_once("ConnectionLoss").expect(&printed);
     assert!(after.contains("[1, 2, 3]"), "{printed}");
 }

@@ -46,7 +46,7 @@ pub const WORDS: [(&str, &str); 8] = [
     ),
     (
         "release",
-        "The Kafka that is simulated, such as 3.9. `--preset` selects it",
+        "The Kafka that is simulated, such as 3.9. `--release` selects it",
     ),
     ("fault", "A crash, a power loss, a cut link or the like"),
     ("property", "A promise that is checked, such as `no-committed-loss`"),
@@ -113,9 +113,9 @@ fn of_command(command: &Command, path: &str, extent: Extent, width: usize) -> St
     let mut rows: Vec<_> = command.get_subcommands().map(command_row).collect();
     let (positionals, flags): (Vec<&Arg>, Vec<&Arg>) = shown.into_iter().partition(|arg| arg.is_positional());
     rows.extend(positionals.iter().map(|arg| argument_row(arg, extent)));
-    // `--preset` is a global flag, but a reader looks here for each flag of the examples.
-    if examples.iter().any(|line| line.contains(" --preset ")) {
-        rows.push(("--preset NAME".to_owned(), "Release of Kafka, such as 3.9".to_owned()));
+    // `--release` is a global flag, but a reader looks here for each flag of the examples.
+    if examples.iter().any(|line| line.contains(" --release ")) {
+        rows.push(("--release NAME".to_owned(), "Release of Kafka, such as 3.9".to_owned()));
     }
     rows.extend(flags.iter().map(|arg| argument_row(arg, extent)));
 

@@ -16,7 +16,7 @@ Examples:
   $ sim audit tour --racks 1=a,2=b,3=c
   $ sim audit tour --fixes
 
-That output does not name the release, so give it with --preset. Otherwise the line `assumed` shows a guess. It does not show \
+That output does not name the release, so give it with --release. Otherwise the line `assumed` shows a guess. It does not show \
 the feature levels either, so without --features the audit assumes those of a new cluster.
 
 The column `hard` counts the faults that destroy data, which are power and wipe. The row for planned stops counts only the \

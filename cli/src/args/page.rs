@@ -11,7 +11,7 @@ The file has the simulator inside. It opens by a double click or from any web se
 
 Examples:
   $ sim page --out kafka.html
-  $ sim page tour --preset kraft-3.9 --out tour.html
+  $ sim page tour --release kraft-3.9 --out tour.html
   $ sim page --lab 7 --lang ko --out lab.html
 
 Unless `sim` has it built in, the first call compiles the simulator to WebAssembly, in several minutes. That needs the \

@@ -41,7 +41,7 @@ The plan reads the output of `kafka-features describe`, `kafka-cluster list-endp
 
 Examples:
   $ kafka-features.sh --bootstrap-server HOST:PORT describe | sim plan upgrade - --running 3.9 --to 4.1
-  $ sim plan upgrade tour --preset 3.9 --to 4.1
+  $ sim plan upgrade tour --release 3.9 --to 4.1
 
 Properties files do not show a release, so give it with --running, as in `--running 3.9,2=4.1`. The output of \
 `kafka-cluster list-endpoints --include-fenced-brokers` reveals a removed broker whose registration blocks the upgrade.

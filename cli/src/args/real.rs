@@ -65,7 +65,7 @@ Examples:
   sim record --again --kafka 4.4.0 --out new
   sim record --changes 4.3,4.4 new
 
-Each address in the commands is mapped to a node of the new cluster. `--preset zk-3.9` starts a cluster with ZooKeeper.
+Each address in the commands is mapped to a node of the new cluster. `--release zk-3.9` starts a cluster with ZooKeeper.
 
 To record tiered storage, add `--set remote.log.storage.system.enable=true`. The remote store is a folder, and each request \
 to it fails between the commands `.store down` and `.store up`.
@@ -73,7 +73,7 @@ to it fails between the commands `.store down` and `.store up`.
 To record an upgrade, use the command `.upgrade kafka2 4.4`, which restarts the node with the jars of 4.4.0. The tools keep \
 the release of --kafka.
 
-To record a migration, start with `--kafka 3.9.1 --preset zk-3.9`, and use the command `.upgrade kafka2 hybrid`. The \
+To record a migration, start with `--kafka 3.9.1 --release zk-3.9`, and use the command `.upgrade kafka2 hybrid`. The \
 controller is kafka3000, and your commands have to start it.
 
 --again takes more than an hour unless you name some of the recordings in `sim list recordings`. --changes needs no Java.")]

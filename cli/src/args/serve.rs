@@ -14,7 +14,7 @@ take a lesson. `sim page` writes the same UI as a file. Ctrl-C ends it.
 Examples:
   $ sim serve
   $ sim serve --kafka 9092 --check --session run.session
-  $ sim serve --preset zk-3.9 --brokers 0,1,2
+  $ sim serve --release zk-3.9 --brokers 0,1,2
   $ sim serve tour --port 8080
 
 Only browsers on this machine can open it. It reads and writes no files.

@@ -13,7 +13,7 @@ docker stop, kill -9, sleep. `.help` lists the commands of the simulator.
 Examples:
   $ sim shell
   $ sim shell tour --seed 3
-  $ sim shell --preset zk-2.5 --brokers 0,1,2
+  $ sim shell --release zk-2.5 --brokers 0,1,2
 
 If standard input is no terminal, `sim shell` reads all commands from it and prints each with its output.")]
 pub struct Shell {

@@ -38,7 +38,7 @@ Examples:
   $ sim list presets
   $ sim list properties no-committed-loss
   $ sim list settings
-  $ sim list settings --preset kraft-3.9")]
+  $ sim list settings --release kraft-3.9")]
 pub struct List {
     /// Name of the list (default: all lists).
     #[arg(value_enum)]
@@ -69,7 +69,7 @@ pub enum ListKind {
     Events,
     /// Sampling strategies.
     Samplers,
-    /// Settings of sim, or with --preset those of Kafka.
+    /// Settings of sim, or with --release those of Kafka.
     Settings,
     /// Published specifications and quorum models.
     Specs,

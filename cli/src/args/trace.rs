@@ -307,7 +307,7 @@ pub enum ControlPlane {
 /// `sim compare`
 #[derive(Args, Debug)]
 #[command(
-    override_usage = "sim compare [OPTIONS] <--presets|--vary|--control> <VALUES> <INPUT>",
+    override_usage = "sim compare [OPTIONS] <--releases|--vary|--control> <VALUES> <INPUT>",
     group = clap::ArgGroup::new("rules"),
     after_long_help = "\
 A file of steps needs none of these flags, and is then played under each release. \
@@ -316,7 +316,7 @@ script with the same seed. The output has the steps that differ, then the verdic
 do not count, and neither do broker sessions, registrations and fencing under several control planes.
 
 Examples:
-  $ sim compare out/hw-truncation-7.trace.ron --presets hw-truncation,kip-101
+  $ sim compare out/hw-truncation-7.trace.ron --releases hw-truncation,kip-101
   $ sim compare 08-preferred-leaders --vary min.insync.replicas=1,2
   $ sim compare 23-separate --control zk,kraft,kraft-combined"
 )]

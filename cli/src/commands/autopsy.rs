@@ -44,7 +44,7 @@ pub fn run(call: &mut Call<'_>, args: &Autopsy) -> CommandResult {
     let preset = call.settings.preset().and_then(models::rules::preset);
     if let Some(other) = preset.filter(|preset| !preset.name.starts_with("kraft-")) {
         let refusal = CallError::usage(format!("`{}` is no release with KRaft", other.name));
-        return Err(refusal.help("remove --preset: the files show their release"));
+        return Err(refusal.help("remove --release: the files show their release"));
     }
     let options = Options {
         preset,

@@ -43,9 +43,9 @@ impl Experiment {
 pub fn run(call: &mut Call<'_>, args: &Compare) -> CommandResult {
     if let (Some(preset), Some(_)) = (call.settings.preset_flag(), args.presets.first()) {
         let all = args.presets.join(",");
-        let message = format!("--preset {preset} has no effect here: --presets names the rules");
+        let message = format!("--release {preset} has no effect here: --releases names the rules");
         let help = format!(
-            "`sim compare {} --presets {all},{preset}` compares all of them",
+            "`sim compare {} --releases {all},{preset}` compares all of them",
             args.input
         );
         call.ignores(message, help);
@@ -54,7 +54,7 @@ pub fn run(call: &mut Call<'_>, args: &Compare) -> CommandResult {
         return of_steps(call, args, &steps);
     }
     if !names_rules(args) {
-        let refusal = CallError::usage("a comparison needs one of --presets, --vary and --control");
+        let refusal = CallError::usage("a comparison needs one of --releases, --vary and --control");
         return Err(refusal.help("only a file of steps is played under each release without them"));
     }
     // The scenario of a bug has no script, so only its trace can be compared.
@@ -292,7 +292,7 @@ impl Report for CompareReport<'_> {
     /// The answer of `sim compare`.
     ///
     /// - `input`, `kind`: The file, and whether it is a `trace`, a `trace with a clock` or a `script`.
-    /// - `rules`, `presets`: The name and the release of each side. With `--presets`, the scenario's switches have no effect.
+    /// - `rules`, `presets`: The name and the release of each side. With `--releases`, the scenario's switches have no effect.
     /// - `differences`, `first_difference`: Each `step` at which the sides differ, and the first of them. `cells` has a text for each
     ///   side, or null after its end. For a script, the times and the order of events are not compared.
     /// - `outages_differ`: Whether the time for which a partition has no leader differs by more than 100 ms between sides of a script.

@@ -80,7 +80,7 @@ fn limits(call: &Call<'_>, args: &Matrix) -> TrialLimits {
     }
 }
 
-/// Returns all releases, or only the one of `--preset`.
+/// Returns all releases, or only the one of `--release`.
 fn releases(call: &Call<'_>) -> Result<Vec<&'static str>, CallError> {
     // Ignores a preset of sim.ron that is not a release, because that preset is meant for scenarios.
     let named = call.settings.preset_flag().is_some();

@@ -288,7 +288,7 @@ fn a_file_that_is_there_already_is_not_written_over() {
     );
     check(
         &folder,
-        "explore tour --preset hw-truncation --out notes.txt",
+        "explore tour --release hw-truncation --out notes.txt",
         expect![[r#"
             error[io]: cannot make the folder notes.txt: a file with this name already exists
               = help: choose another place with --out
@@ -313,7 +313,7 @@ fn a_file_that_is_there_already_is_not_written_over() {
         .find(|path| path.starts_with("out/"))
         .expect("it was kept there");
     folder.write(&path, "mine\n");
-    let ran = folder.line("explore tour --preset hw-truncation --seed 7");
+    let ran = folder.line("explore tour --release hw-truncation --seed 7");
     assert_eq!(ran.code, 0);
     assert_eq!(folder.read(&path), "mine\n");
     assert_eq!(ran.stderr, format!("{path} is another trace and is not replaced\n"));

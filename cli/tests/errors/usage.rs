@@ -147,7 +147,7 @@ fn names_that_do_not_exist_with_the_nearest_one() {
     let folder = Folder::new();
     check(
         &folder,
-        "explore --preset kraft-4.9",
+        "explore --release kraft-4.9",
         expect![[r#"
             error[usage]: there is no preset `kraft-4.9`
               = help: the newest release that is modelled is Kafka 4.4
@@ -156,7 +156,7 @@ fn names_that_do_not_exist_with_the_nearest_one() {
     );
     check(
         &folder,
-        "explore --preset zk-4.0",
+        "explore --release zk-4.0",
         expect![[r#"
             error[usage]: there is no preset `zk-4.0`
               = help: Kafka 4.0 has no ZooKeeper: 3.9 is the last release with it
@@ -326,14 +326,14 @@ fn what_cannot_be_compared() {
         &folder,
         "compare tour",
         expect![[r#"
-            error[usage]: a comparison needs one of --presets, --vary and --control
+            error[usage]: a comparison needs one of --releases, --vary and --control
               = help: only a file of steps is played under each release without them
             exit 2
         "#]],
     );
     check(
         &folder,
-        "compare tour --presets kraft-4.3",
+        "compare tour --releases kraft-4.3",
         expect![[r#"
             error[usage]: a comparison needs two sets of rules or more
               = help: separate them with commas
@@ -342,7 +342,7 @@ fn what_cannot_be_compared() {
     );
     check(
         &folder,
-        "compare tour --presets kraft-4.3,kraft-4.9",
+        "compare tour --releases kraft-4.3,kraft-4.9",
         expect![[r#"
             error[usage]: there is no preset `kraft-4.9`
               = help: the newest release that is modelled is Kafka 4.4

@@ -20,7 +20,7 @@ const FEW_PARTITIONS: &str = "--set offsets.topic.num.partitions=1 --set transac
 fn set_reaches_a_topic_that_a_command_creates() {
     assert!(run(ONE_IN_SYNC, "").stdout.contains("0:a"));
     for preset in ["kraft-4.4", "kraft-3.9", "zk-3.9"] {
-        let ran = run(ONE_IN_SYNC, &format!("--set min.insync.replicas=2 --preset {preset}"));
+        let ran = run(ONE_IN_SYNC, &format!("--set min.insync.replicas=2 --release {preset}"));
         assert!(ran.stdout.contains("too few replicas in sync"), "{ran:?}");
         assert!(!ran.stdout.contains("0:a"), "{ran:?}");
     }
@@ -116,7 +116,7 @@ fn a_compacted_topic_refuses_a_transactional_record_without_a_key() {
 .consume t-0 read_committed
 "
         );
-        let ran = run(&notes, &format!("{FEW_PARTITIONS} --preset {preset}"));
+        let ran = run(&notes, &format!("{FEW_PARTITIONS} --release {preset}"));
         let ["Created topic t.", write, commit, record] = printed(&ran.stdout)[..] else {
             panic!("{ran:?}");
         };
@@ -159,7 +159,7 @@ kafka-topics --zookeeper localhost:2181 --list
 docker stop zookeeper
 kafka-topics --zookeeper localhost:2181 --list
 ";
-    let ran = run(notes, "--preset zk-2.5");
+    let ran = run(notes, "--release zk-2.5");
     // Broker 1 still takes itself for the leader.
     assert!(ran.stdout.contains("Leader: 2\tReplicas: 1,2,3\tIsr: 2,3\n"), "{ran:?}");
     let lines = printed(&ran.stdout);

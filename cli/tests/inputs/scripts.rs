@@ -98,7 +98,7 @@ impl Script {
             notes += &format!("{step}\n{}{STATE}", after_step(number));
         }
         notes += "echo state\n.consume t-0\necho end\n";
-        let ran = run(&notes, &format!("{FLAGS} --preset {}", self.preset));
+        let ran = run(&notes, &format!("{FLAGS} --release {}", self.preset));
         let lines = printed(&ran.stdout);
         let parts = lines.split(|line| *line == "state").skip(1);
         let state = |part: &[&str]| {

@@ -59,16 +59,16 @@ fn a_restart_warns_of_a_removed_replica_in_the_elr_under_the_rules_that_keep_it_
         "plan restart",
         &table(REMOVED_REPLICA_IN_ELR),
         &[
-            ("--preset kraft-4.4", both),
-            ("--preset kraft-4.0 --set elr=on", both),
-            ("--preset kraft-4.0", &["missed-deposition"]),
-            ("--preset kraft-4.4 --set elr_assigned=on", &["missed-deposition"]),
-            ("--preset kraft-4.4 --set elr=off", &["missed-deposition"]),
+            ("--release kraft-4.4", both),
+            ("--release kraft-4.0 --set elr=on", both),
+            ("--release kraft-4.0", &["missed-deposition"]),
+            ("--release kraft-4.4 --set elr_assigned=on", &["missed-deposition"]),
+            ("--release kraft-4.4 --set elr=off", &["missed-deposition"]),
             (
-                "--preset kraft-4.4 --set follower_ends=forgotten-after-gap",
+                "--release kraft-4.4 --set follower_ends=forgotten-after-gap",
                 &["moved-elr"],
             ),
-            ("--preset zk-3.9", &[]),
+            ("--release zk-3.9", &[]),
         ],
     );
 }
@@ -88,9 +88,9 @@ fn both_plans_warn_against_setting_min_isr_under_the_rules_that_clear_the_elr() 
             command,
             &table(WAITS_FOR_THE_ELR),
             &[
-                ("--preset kraft-4.4", &["min-isr"]),
-                ("--preset kraft-4.0 --set elr=on", &["min-isr"]),
-                ("--preset kraft-4.4 --set elr_leaderless=on", &[]),
+                ("--release kraft-4.4", &["min-isr"]),
+                ("--release kraft-4.0 --set elr=on", &["min-isr"]),
+                ("--release kraft-4.4 --set elr_leaderless=on", &[]),
             ],
         );
     }
@@ -102,9 +102,9 @@ fn the_autopsy_of_a_table_suspects_only_a_defect_that_the_rules_have() {
         "plan recover",
         &table(NONE_ELIGIBLE),
         &[
-            ("--preset kraft-4.4", &["min-isr"]),
-            ("--preset kraft-4.0 --set elr=on", &["min-isr"]),
-            ("--preset kraft-4.4 --set elr_leaderless=on", &[]),
+            ("--release kraft-4.4", &["min-isr"]),
+            ("--release kraft-4.0 --set elr=on", &["min-isr"]),
+            ("--release kraft-4.4 --set elr_leaderless=on", &[]),
         ],
     );
 }
@@ -132,9 +132,9 @@ fn an_audit_warns_of_the_defects_that_the_rules_have() {
         "audit --fixes --max-faults 1",
         &table(HEALTHY),
         &[
-            ("--preset kraft-4.0 --set elr=on", &["moved-elr", "min-isr"]),
+            ("--release kraft-4.0 --set elr=on", &["moved-elr", "min-isr"]),
             (
-                "--preset kraft-4.4 --set elr_assigned=on --set elr_leaderless=on",
+                "--release kraft-4.4 --set elr_assigned=on --set elr_leaderless=on",
                 &["replaced-target"],
             ),
         ],
@@ -173,7 +173,7 @@ fn a_switch_decides_which_brokers_a_table_shows_to_be_down() {
     let unclean = table(rows).replace("Configs: ", "Configs: unclean.leader.election.enable=true,");
     folder.write("table.txt", unclean);
     let cases = |flags: &str| answer(&folder, &format!("plan recover table.txt {flags}"))["cases"].clone();
-    let since_3_9 = cases("--preset kraft-3.9");
-    assert_ne!(cases("--preset kraft-3.8"), since_3_9);
-    assert_eq!(cases("--preset kraft-3.8 --set unclean_setting=on"), since_3_9);
+    let since_3_9 = cases("--release kraft-3.9");
+    assert_ne!(cases("--release kraft-3.8"), since_3_9);
+    assert_eq!(cases("--release kraft-3.8 --set unclean_setting=on"), since_3_9);
 }

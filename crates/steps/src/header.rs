@@ -32,7 +32,7 @@ pub const PHRASES: &[Phrase] = &[
     Phrase {
         template: "kafka {word}",
         example: "kafka 3.3",
-        remark: "A release, or a name that `--preset` takes. Default: the newest release.",
+        remark: "A release, or a name that `--release` takes. Default: the newest release.",
         apply: |header, words| header.release = words.word("word").map(|word| word.to_lowercase()),
     },
     Phrase {

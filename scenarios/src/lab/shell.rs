@@ -94,7 +94,7 @@ impl Lab {
         match (playing.control, &playing.preset) {
             (None, None) => {}
             // A release brings its control plane with it.
-            (None | Some(Plane::ZooKeeper | Plane::Kraft), _) => words.push(format!("--preset {}", cluster.preset)),
+            (None | Some(Plane::ZooKeeper | Plane::Kraft), _) => words.push(format!("--release {}", cluster.preset)),
             (Some(_), _) => return None,
         }
         let settings = playing

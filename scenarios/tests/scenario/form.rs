@@ -114,12 +114,12 @@ fn section_9_forms_of_other_inputs() {
     );
     let internal = "a rule of the simulator itself was broken: high watermark moved backwards";
     let internal = Diagnostic::error(Kind::Internal, internal)
-        .detail("please report   sim run scenarios/x.ron --seed 4711 --preset kraft-3.8     (sim 0.4.0)");
+        .detail("please report   sim run scenarios/x.ron --seed 4711 --release kraft-3.8     (sim 0.4.0)");
     check(
         &internal,
         expect![[r#"
         error[internal]: a rule of the simulator itself was broken: high watermark moved backwards
-          please report   sim run scenarios/x.ron --seed 4711 --preset kraft-3.8     (sim 0.4.0)
+          please report   sim run scenarios/x.ron --seed 4711 --release kraft-3.8     (sim 0.4.0)
     "#]],
     );
     check(

@@ -2,7 +2,7 @@
 //!
 //! # Supported requests
 //!
-//! All releases speak the same versions, because `--preset` selects how the cluster behaves and not its wire protocol. For
+//! All releases speak the same versions, because `--release` selects how the cluster behaves and not its wire protocol. For
 //! example, a late request can leave a hanging transaction before 3.6, and `transaction.version` is 2 from 4.0 on.
 //! Tools can read `__consumer_offsets`.
 //!

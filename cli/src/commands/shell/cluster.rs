@@ -30,7 +30,7 @@ pub fn of_notes(call: &mut Call<'_>, args: &Run, text: &str, notes: &Notes) -> R
     let is_inferred = call.settings.preset().is_none() && need_zookeeper(scripts);
     if is_inferred {
         call.out.hint(format_args!(
-            "the commands use ZooKeeper, so the cluster is {LAST_WITH_ZOOKEEPER}; --preset gives another one"
+            "the commands use ZooKeeper, so the cluster is {LAST_WITH_ZOOKEEPER}; --release gives another one"
         ));
     }
     without_topics(call, brokers.as_ref(), is_inferred)

@@ -17,7 +17,7 @@
 //! | `consumer.properties`, `producer.properties` | a client with these settings |
 //!
 //! Environment variables are translated as in the images of Apache, Confluent and Bitnami. The release comes from the
-//! image tag, Strimzi's `version` or `inter.broker.protocol.version`, unless you give `--preset`. The zone to which a
+//! image tag, Strimzi's `version` or `inter.broker.protocol.version`, unless you give `--release`. The zone to which a
 //! node pool, a controller or a ZooKeeper server is bound becomes its rack. A value that Kafka would refuse, or a
 //! duplicate id, is an error.
 

@@ -43,7 +43,7 @@ pub struct Scenario {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub about: Option<About>,
     /// The release of Kafka (see `docs/presets.md#releases-and-switches`). Names that begin with `zk-` need `control: ZooKeeper(...)`, and the others KRaft. With
-    /// `--preset`, a scenario takes the control plane of the release. There, a bare version such as `3.5` keeps the control
+    /// `--release`, a scenario takes the control plane of the release. There, a bare version such as `3.5` keeps the control
     /// plane of your files, or else means KRaft from 3.3 on. Default: the newest release. Example: `preset: "kraft-3.9"`.
     #[serde(default = "newest_preset")]
     pub preset: String,

@@ -105,7 +105,7 @@ impl Verification {
     pub fn other_releases(&self, scenario: &Scenario) -> Vec<Scenario> {
         let (counts, mut commands) = (self.counts(), self.commands());
         let needs_preset =
-            commands.any(|(_, ending)| matches!(ending, Ending::Refused(why) if why.contains("--preset")));
+            commands.any(|(_, ending)| matches!(ending, Ending::Refused(why) if why.contains("--release")));
         match counts.agree < counts.compared || needs_preset {
             true => releases::others(scenario, self.actions),
             false => Vec::new(),

@@ -412,7 +412,7 @@ impl Nodes {
     pub(super) fn server(&self, name: &str) -> Result<Process, String> {
         if self.is_kraft {
             return Err(format!(
-                "{name} needs a cluster with ZooKeeper, such as --preset zk-2.5"
+                "{name} needs a cluster with ZooKeeper, such as --release zk-2.5"
             ));
         }
         let letters = name.trim_end_matches(|letter: char| letter.is_ascii_digit());
