@@ -1,9 +1,10 @@
 //! Compares an outcome with the claim of the scenario or of `--expect`.
 
+use sim_diagnosis::answer::Threshold;
 use sim_formats::expect::{ExpectationResult, Verdict, meets};
-use sim_formats::scenario::schema::{Expectation, Scenario};
+use sim_formats::scenario::schema::{self, Expectation, Scenario};
 
-use crate::args::Expect;
+use crate::args::{Expect, FailOn};
 use crate::exit::Exit;
 
 /// The claimed verdict.
@@ -22,6 +23,9 @@ impl ExpectedVerdict {
             (Some(Expect::Holds), _) => ExpectedVerdict::Claim(Expectation::Holds),
             (Some(Expect::Any), _) => ExpectedVerdict::Claim(Expectation::Any),
             (Some(Expect::Violates), Expectation::Holds | Expectation::Any) => ExpectedVerdict::SomeViolation,
+            (_, Expectation::Violates(bug)) if checker::properties::find(bug).is_none() => {
+                ExpectedVerdict::SomeViolation
+            }
             (Some(Expect::Violates) | None, claim) => ExpectedVerdict::Claim(claim.clone()),
         }
     }
@@ -51,12 +55,26 @@ impl ExpectedVerdict {
             }
             (ExpectedVerdict::SomeViolation, verdict) => meets(&Expectation::Violates(String::new()), verdict),
         };
-        match meeting {
-            ExpectationResult::AsExpected => Exit::Expected,
-            ExpectationResult::Unexpected => Exit::Unexpected,
-            ExpectationResult::Open => Exit::Inconclusive,
-        }
+        exit_of(meeting)
     }
+}
+
+pub fn exit_of(result: ExpectationResult) -> Exit {
+    match result {
+        ExpectationResult::AsExpected => Exit::Expected,
+        ExpectationResult::Unexpected => Exit::Unexpected,
+        ExpectationResult::Open => Exit::Inconclusive,
+    }
+}
+
+/// Returns the threshold if the causes of the outcomes decide the exit code. `--expect` asks about violations instead.
+pub fn threshold(scenario: &Scenario, fail_on: Option<FailOn>, expect: Option<Expect>) -> Option<Threshold> {
+    let fail_on = fail_on.map(|flag| match flag {
+        FailOn::New => schema::FailOn::New,
+        FailOn::Bug => schema::FailOn::Bug,
+        FailOn::Any => schema::FailOn::Any,
+    });
+    Threshold::of(scenario, fail_on).filter(|_| expect.is_none())
 }
 
 /// Returns the most severe of several codes. `Unexpected` is more severe than `Unsettled`.

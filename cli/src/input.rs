@@ -96,6 +96,7 @@ pub fn apply_overrides(
     change: impl FnOnce(&mut Scenario) -> Result<(), CallError>,
     out: &mut Output,
 ) -> Result<Scenario, CallError> {
+    scenarios::expected_bug(&scenario).map_err(|problem| with_position(*problem, given))?;
     let before = scenario.clone();
     if let Some(name) = settings.named_preset() {
         for_control(name, &scenario.control).clone_into(&mut scenario.preset);

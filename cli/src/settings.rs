@@ -166,6 +166,8 @@ pub struct Settings {
     pub overrides: Vec<String>,
     /// Whether wall-clock figures are printed.
     pub timing: Timing,
+    /// The end of the time limit of an exhaustive search.
+    pub deadline: Option<std::time::Instant>,
     /// How much is printed to stderr.
     pub verbosity: Verbosity,
 }
@@ -206,6 +208,7 @@ impl Settings {
             values,
             overrides: global.set.clone(),
             timing,
+            deadline: None,
             verbosity,
         };
         settings.flag("format", global.format.map(name_of));
@@ -235,7 +238,7 @@ impl Settings {
             .map(|(setting, value, source)| (*setting, value.as_str(), source))
     }
 
-    fn get(&self, name: &str) -> &str {
+    pub fn get(&self, name: &str) -> &str {
         let found = self.values.iter().find(|(setting, ..)| setting.name == name);
         &found.expect("only settings of the table are asked for").1
     }

@@ -17,11 +17,14 @@
 pub mod arbitrary;
 pub mod bugs;
 pub mod builtin;
+mod catalogued;
 pub mod findings;
 pub mod lab;
 pub mod small_models;
 pub mod testing;
 
+#[doc(hidden)]
+pub use catalogued::{catalogued, expected_bug};
 #[doc(no_inline)]
 pub use models::replication::segments;
 #[doc(hidden)]

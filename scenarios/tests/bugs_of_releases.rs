@@ -110,7 +110,7 @@ fn first_of_bug(bug: &Bug, violations: impl Iterator<Item = Case>) -> Result<Cas
         without_trace = Evidence::BehindOtherBugs;
         // A long trace can be cured by chance, because any other rule changes its later steps.
         if shows(bug, &case) {
-            case.shrink(2_000);
+            case.shrink(2_000, &|| false);
             if shows(bug, &case) {
                 return Ok(case);
             }

@@ -31,7 +31,7 @@ pub use live::Live;
 pub use page::Page;
 pub use plan::{ClusterFiles, Migration, Plan, PlanVerb, Recover, Restart, Upgrade};
 pub use search::{
-    Check, ComparedPart, Expect, Explore, Graph, GraphFormat, Merge, Order, Reduce, ReduceQuorum, Spec, Sweep,
+    Check, ComparedPart, Expect, Explore, FailOn, Graph, GraphFormat, Merge, Order, Reduce, ReduceQuorum, Spec, Sweep,
 };
 pub use serve::Serve;
 pub use shell::Shell;

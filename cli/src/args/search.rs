@@ -8,24 +8,23 @@ use crate::args::parse;
 /// `sim explore`
 #[derive(Args, Debug)]
 #[command(after_long_help = "\
-Without a scenario, `explore` runs the built-in scenario `tour`: one partition on three brokers, under an old release, \
-under 4.4, and with unclean elections. All three can lose data there, but 4.4 only with a few seeds, such as 73, because of a known bug: see \
-`sim list defects`.
+`explore` says whether a record can be lost, duplicated, reordered or gone after it was read, and whether the cluster can get stuck. \
+Each such outcome is allowed by the settings, a known bug, or NEW. Without a scenario, it runs the built-in scenario `tour`, one \
+partition on three brokers: under old rules, under 4.4, and with unclean elections.
 
 Examples:
   $ sim explore --seed 7
-  $ sim explore tour --preset kraft-4.4 --runs 200
-  $ sim explore tour --preset hw-truncation --expect violates
+  $ sim explore tour --release 4.4 --set acks=1 --faults kill=1
+  $ sim explore tour --release 3.9 --faults power=1,expiry=2 --fail-on new
 
-The exit code is 0 if the outcome is the expected one. Random runs cannot prove a property, so a run without \
-a violation ends with `none found`, never with `holds`.
+The exit code is 1 if a checked property is violated, and the scenario does not expect that. A loss with acks=1 violates none. With \
+--fail-on, the causes of the outcomes decide instead.
 
-By default, each seed starts many runs, and later runs continue from the rare states of earlier ones. With --runs, --shard or \
---save, each seed is a single run of the strategy `swarm`, unless --sampler names another one. Without --runs, there are 63 seeds of the first kind, or 1000 of the second. -v prints how much the runs covered.
+By default, `explore` first searches all states if that is quick, and tries the steps of the known bugs of the release. Then it runs 63 \
+seeds, each of which starts many runs. With --runs, --sampler, --shard or --save, it only runs the seeds. Each is then a single run of the \
+strategy `swarm`, unless --sampler names another one. -v prints the violated properties, and how much the runs covered.
 
-A seed that meets a known bug of Kafka runs again with the fix of that bug, so that it cannot hide another one. The \
-output counts the known bugs, and shows an unknown violation first. `sim list defects` has their names. A bug that a \
-release has fixed counts as unknown, and so does a violation in a timed run.
+A seed that meets a known bug runs again with the fix of that bug, so that it cannot hide another one. If there is no fix, only that run ends.
 
 If the runs miss a bug of the catalogue, `explore` checks a smaller form of its scenario exhaustively. That takes up to a minute.
 
@@ -73,7 +72,10 @@ pub struct Explore {
     /// Expected outcome, instead of the scenario's own.
     #[arg(long, value_enum)]
     pub expect: Option<Expect>,
-    /// Keep the trace as found. Known bugs are then not recognised.
+    /// Decide the exit code by the causes of the outcomes.
+    #[arg(long, value_enum, value_name = "CAUSE", conflicts_with_all = ["expect", "no_shrink", "control_plane"])]
+    pub fail_on: Option<FailOn>,
+    /// Keep the trace as found. The search then ends at a known bug, too.
     #[arg(long, hide_short_help = true)]
     pub no_shrink: bool,
     /// Run Kafka's own classes instead of the model: a version such as 4.4.0, a release's folder, or a built checkout.
@@ -126,12 +128,12 @@ fn history_steps(text: &str) -> Result<u8, String> {
 `sweep` searches some thousand small scenarios, which its output calls cells. Each has two or three brokers, at most two \
 operator commands, and one or two faults. The search continues past known bugs, and takes some minutes.
 
-With --change, it searches each scenario before and after the change. --preset and --set choose the release and its switches before the change.
+With --change, it searches each scenario before and after the change. --release and --set choose the release and its switches before the change.
 
 Examples:
   $ sim sweep refused-expansion --change hw_recheck=answered --events 500
   sim sweep --change min_isr_epoch=on
-  sim sweep --preset zk-3.9
+  sim sweep --release zk-3.9
 
 The exit code is 1 if the change breaks a property, or if a violation remains that is not a known bug. It is 3 if no run reads a \
 changed switch.")]
@@ -188,6 +190,17 @@ pub enum Expect {
     Any,
 }
 
+/// The outcomes that give exit code 1.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, ValueEnum)]
+pub enum FailOn {
+    /// Only those that the settings do not allow, and that are no known bug.
+    New,
+    /// Known bugs, too.
+    Bug,
+    /// Also those that the settings allow, such as a loss with acks=1.
+    Any,
+}
+
 /// `sim check`
 #[derive(Args, Debug)]
 #[command(after_long_help = "\
@@ -200,18 +213,16 @@ breadth-first search beside it finds the shortest trace of a shallow bug. --sear
 
 Examples:
   $ sim check
-  $ sim check two-kills --preset hw-truncation
-  $ sim check --preset kraft-4.4 --max-depth 6
+  $ sim check two-kills --release hw-truncation
+  $ sim check --release kraft-4.4 --max-depth 6
 
 The exit code is 0 only if everything that was asked is decided. A search is INCONCLUSIVE, with exit code 3, if \
 it reaches a limit, if the search for endless loops does not fit into memory, or if the result would be vacuous: no record is ever acknowledged, \
 or no run reaches a situation that the scenario requires in `witnesses`. Liveness needs more memory than safety, so safety \
 can hold while liveness stays undecided. To ask only about safety, name its properties with --property.
 
-The lines below the verdict say what it does not cover. `bounds` has the numbers of brokers, records and faults. `replaced` \
-lists the faults of the scenario that --faults has replaced, and `unchecked` the properties that apply but were not checked. \
-After a limit, `decided` has the largest fault budgets for which the check had finished. `loss` names a run that loses an \
-acknowledged record in a way that Kafka accepts, for example with acks=1.
+The lines below the verdict say what it does not cover. After a limit, `decided` has the largest fault budgets for which the check had \
+finished. A loss that the settings allow, for example with acks=1, has the verdict LOST, and exit code 0 unless you add `--fail-on any`.
 
 More brokers or records cost comparatively little, but each further fault multiplies the work. No check that kills a member \
 of a controller quorum has finished, so use `--faults broker-kill=1` there, which spares the controllers.
@@ -255,6 +266,12 @@ pub struct Check {
     /// Memory limit of the process, such as 512MiB or 8GiB (default: half of the machine's).
     #[arg(long, value_name = "SIZE", value_parser = parse::memory)]
     pub max_mem: Option<u64>,
+    /// Time limit. A search that reaches it is inconclusive.
+    #[arg(long, value_name = "TIME", allow_negative_numbers = true, value_parser = parse::time)]
+    pub budget: Option<std::time::Duration>,
+    /// Decide the exit code by the causes of the outcomes.
+    #[arg(long, value_enum, value_name = "CAUSE", conflicts_with_all = ["expect"])]
+    pub fail_on: Option<FailOn>,
     /// Compare whole states instead of 64-bit fingerprints.
     #[arg(long, hide_short_help = true)]
     pub exact: bool,
@@ -351,7 +368,7 @@ omitted states is printed to stderr.
 
 Examples:
   $ sim graph --max-nodes 20
-  $ sim graph tour --preset hw-truncation --max-nodes 50 --to json")]
+  $ sim graph tour --release hw-truncation --max-nodes 50 --to json")]
 pub struct Graph {
     /// Scenario file, or name of a built-in scenario.
     pub scenario: Option<String>,

@@ -27,6 +27,7 @@ mod matrix;
 mod merge;
 mod mutants;
 mod new;
+mod outcomes;
 mod page;
 mod plan;
 mod record;

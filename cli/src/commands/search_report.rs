@@ -52,8 +52,9 @@ pub fn print_wrapped(out: &mut Output, heading: &str, text: &str) {
 /// `sim explore`, `sim check` and `sim sweep` list as `gaps` what a search without a violation has not exercised. Each has these keys.
 ///
 /// - `kind`: `fault`, `command` or `mechanism` if it never happened, succeeded or was used. `unjudged` for states in which liveness
-///   was not judged. `bug` for a bug of the release that needs a switch. `without-fault`, `without-setting` or `without-property` if the
-///   search gave that up to get past a known bug. `omitted` for a property that the scenario omits without naming a known bug.
+///   was not judged. `bug` for a bug of the release that needs a switch, or that the model lacks. `ended-runs` if runs ended at a known
+///   bug without a fix. With `--kafka`, `without-property` if the search gave one up to get past a known bug.
+///   `omitted` for a property that the scenario omits without naming a known bug.
 /// - `name`, `text`: Its subject, and the sentence that the text has.
 pub fn gap_json(gap: &Gap) -> serde_json::Value {
     let (kind, name) = gap.kind_and_name();

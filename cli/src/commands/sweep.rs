@@ -141,7 +141,7 @@ impl Verdict {
             Self::Reduced => (
                 "inconclusive",
                 Tone::Open,
-                "INCONCLUSIVE: each search has lost a fault or a property to a known defect",
+                "INCONCLUSIVE: in each search, runs have ended at a known bug without a fix",
             ),
             Self::NoneFound if has_change => ("none-found", Tone::Good, "nothing found that the change breaks"),
             Self::NoneFound => ("none-found", Tone::Good, "no unknown violation found"),

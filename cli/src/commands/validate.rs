@@ -171,7 +171,7 @@ fn validate_file(file: &str) -> (&'static str, Vec<Diagnostic>) {
     }
     let bytes = &bytes[..bytes.len().min(FILE_BYTES_MAX + 1)];
     match load::load(file, bytes, &names()) {
-        Ok(loaded) => match build(&loaded.scenario, None) {
+        Ok(loaded) => match scenarios::expected_bug(&loaded.scenario).and_then(|_| build(&loaded.scenario, None)) {
             Ok(_) => {
                 let moved = input::placement_warning(file, &loaded.scenario);
                 ("scenario", loaded.warnings.into_iter().chain(moved).collect())

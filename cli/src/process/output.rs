@@ -65,8 +65,6 @@ pub enum Tone {
     Good,
     /// No verdict.
     Open,
-    /// An emphasised name.
-    Strong,
 }
 
 impl Tone {
@@ -75,7 +73,6 @@ impl Tone {
             Tone::Bad => AnsiColor::Red.on_default().bold(),
             Tone::Good => AnsiColor::Green.on_default().bold(),
             Tone::Open => AnsiColor::Yellow.on_default().bold(),
-            Tone::Strong => Style::new().bold(),
         }
     }
 }

@@ -1,18 +1,23 @@
 //! A violation together with its scenario, so that it can be repeated under other rules.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use checker::explore::Found;
+use checker::losses::{Premise, premise};
+use checker::properties::shared::ledger;
 use checker::quiescence::is_at_rest;
 use checker::shrink::{Experiment, LenientReplay, Minimal, Shrinker};
-use models::Kafka;
 use models::config::TimeModel;
 use models::settle::settled;
-use sim_core::trace::Decision;
+use models::state::slots::Slot;
+use models::terms::RecordId;
+use models::{Kafka, World};
+use sim_core::Scratch;
+use sim_core::trace::{Decision, perform};
 use sim_formats::build::{ClusterSetup, build};
 use sim_formats::scenario::changes::changed;
 use sim_formats::scenario::config_value::ConfigValue;
-use sim_formats::scenario::schema::Scenario;
+use sim_formats::scenario::schema::{Client, Expectation, Scenario};
 
 /// A trace without a clock that ends in a violation.
 #[derive(Clone, Debug)]
@@ -34,11 +39,105 @@ impl Case {
         build(&self.scenario, Some(TimeModel::Free)).expect("the trace was found in this cluster")
     }
 
+    /// Returns the case with the steps that its search has continued in front of its own.
+    pub(crate) fn whole(&self) -> Case {
+        let whole = self.scenario.with_whole_run(&self.found.decisions);
+        let (scenario, decisions) = whole.expect("the trace was found in this cluster");
+        let violation = self.found.violation.clone();
+        Case {
+            scenario,
+            found: Found { decisions, violation },
+        }
+    }
+
+    fn last_world<'b>(&self, built: &'b ClusterSetup) -> World<'b> {
+        let mut world = settled(&built.config);
+        let mut scratch = Scratch::default();
+        for decision in &self.found.decisions {
+            if perform(&mut world, decision, &mut scratch).is_err() {
+                break;
+            }
+        }
+        world
+    }
+
+    /// Returns the reason of the violation, with the names of its partitions.
+    pub fn reason(&self) -> String {
+        let built = self.built();
+        built.reason(&self.found.violation, &self.last_world(&built), &built.values)
+    }
+
+    /// Returns why Kafka may lose the record of the violation, if that is a loss.
+    pub fn premise(&self) -> Option<Premise> {
+        let built = self.built();
+        let name = &self.found.violation.failure.about;
+        match self.property() {
+            "no-committed-loss" | "no-acked-loss" => premise(&self.last_world(&built), name),
+            // A consumer can read a record before its producer has a response.
+            "no-read-loss" => {
+                let world = self.last_world(&built);
+                let ledger = ledger(world.get(Slot::Ledger));
+                built.config.all_partitions().find_map(|partition| {
+                    let mut read = ledger
+                        .promises(partition)
+                        .read
+                        .iter()
+                        .filter(|(_, record)| record.to_string() == *name);
+                    read.find_map(|(offset, record)| ledger.excuse(partition, *offset, *record))
+                        .map(Premise::Committed)
+                })
+            }
+            _ => None,
+        }
+    }
+
+    /// Whether the violation is about a record of an idempotent or a transactional producer.
+    pub(crate) fn is_of_idempotent_producer(&self) -> bool {
+        let built = self.built();
+        let is_subject = |number| RecordId(number).to_string() == self.found.violation.failure.about;
+        let producer = built
+            .config
+            .client_ids()
+            .find(|id| built.config.records_of(*id).any(is_subject));
+        producer.is_some_and(|id| {
+            let is_transactional = |client: &Client| {
+                matches!(client, Client::Transactional { .. }) && built.roster.source(id) == Some(client.id())
+            };
+            built.config.idempotent.contains(&id) || self.scenario.clients.iter().any(is_transactional)
+        })
+    }
+
+    /// Returns the run up to its first violation of a property that another scenario checks.
+    pub fn with_properties_of(&self, other: &Scenario) -> Option<Case> {
+        let scenario = Scenario {
+            properties: other.properties.clone(),
+            omit: other.omit.clone(),
+            expect: other.expect.clone(),
+            ..self.scenario.clone()
+        };
+        let built = build(&scenario, Some(TimeModel::Free)).ok()?;
+        let world = settled(&built.config);
+        let watch = built.watch(&world);
+        let mut replay = LenientReplay::new(&built.config, world.values(), &watch);
+        let mut decisions = self.found.decisions.iter();
+        let first = decisions.find_map(|decision| replay.apply(decision).then(|| replay.violation())?);
+        let at_end = || {
+            watch
+                .in_the_end(&replay.world)
+                .filter(|last| last.property == self.property())
+        };
+        let found = Found {
+            violation: first.or_else(at_end)?,
+            decisions: replay.applied,
+        };
+        Some(Case { scenario, found })
+    }
+
     /// Removes the steps that the violation does not need. Each round of shrinking gives up after `tries_max` replays.
-    pub fn shrink(&mut self, tries_max: u64) -> Minimal {
+    pub fn shrink(&mut self, tries_max: u64, is_stopped: &(dyn Fn() -> bool + Sync)) -> Minimal {
         let built = self.built();
         let watch = built.watch(&settled(&built.config));
-        let shrunk = sim_explorer::shrink(&built.config, &watch, &self.found, tries_max);
+        let shrunk = sim_explorer::shrink_until(&built.config, &watch, &self.found, tries_max, is_stopped);
         self.found = shrunk.found;
         shrunk.minimal
     }
@@ -52,7 +151,11 @@ impl Case {
 
     /// Whether each step is still possible under these rules.
     pub(crate) fn is_possible_with(&self, changes: &BTreeMap<String, ConfigValue>) -> bool {
-        let Ok(built) = build(&changed(&self.scenario, changes), Some(TimeModel::Free)) else {
+        self.is_possible_in(&changed(&self.scenario, changes))
+    }
+
+    pub(crate) fn is_possible_in(&self, scenario: &Scenario) -> bool {
+        let Ok(built) = build(scenario, Some(TimeModel::Free)) else {
             return false;
         };
         let world = settled(&built.config);
@@ -98,34 +201,59 @@ impl Case {
 
     /// Whether no other property of the scenario fails before this one, so that a replay ends with this violation.
     pub(crate) fn is_first_violation(&self) -> bool {
-        let built = self.built();
-        let world = settled(&built.config);
-        let watch = built.watch(&world);
-        let mut replay = LenientReplay::new(&built.config, world.values(), &watch);
-        let mut decisions = self.found.decisions.iter();
-        let first = decisions.find_map(|decision| replay.apply(decision).then(|| replay.violation())?);
-        let first = first.or_else(|| watch.in_the_end(&replay.world));
-        first.is_some_and(|first| first.property == self.property())
+        self.with_properties_of(&self.scenario)
+            .is_some_and(|first| first.property() == self.property())
     }
 
     /// Whether a liveness property fails in a cycle, and not in a quiescent state.
     pub(crate) fn ends_in_a_cycle(&self) -> bool {
-        let built = self.built();
-        let world = settled(&built.config);
-        let watch = built.watch(&world);
-        let mut replay = LenientReplay::new(&built.config, world.values(), &watch);
-        for decision in &self.found.decisions {
-            replay.apply(decision);
-        }
-        replay.violation().is_none() && !is_at_rest(&replay.world)
+        ends_in_a_cycle(&self.built(), &self.found)
     }
+}
+
+pub(crate) fn ends_in_a_cycle(built: &ClusterSetup, found: &Found) -> bool {
+    if built
+        .liveness
+        .iter()
+        .all(|property| property.name != found.violation.property)
+    {
+        return false;
+    }
+    let world = settled(&built.config);
+    let watch = built.watch(&world);
+    let mut replay = LenientReplay::new(&built.config, world.values(), &watch);
+    for decision in &found.decisions {
+        replay.apply(decision);
+    }
+    replay.violation().is_none() && !is_at_rest(&replay.world)
 }
 
 /// Returns a scenario that checks only this property.
 pub(crate) fn with_only(scenario: &Scenario, property: &str) -> Scenario {
+    checking(scenario, &[property])
+}
+
+/// Returns a scenario that checks only these properties.
+pub fn checking(scenario: &Scenario, properties: &[&str]) -> Scenario {
     Scenario {
-        properties: vec![property.to_owned()],
+        properties: properties.iter().map(ToString::to_string).collect(),
         omit: Vec::new(),
+        // A file that expects a violation of a property which it does not check is refused.
+        expect: match &scenario.expect {
+            Expectation::Violates(name) if !properties.contains(&name.as_str()) => Expectation::Any,
+            expect => expect.clone(),
+        },
         ..scenario.clone()
     }
+}
+
+/// Returns the names of the properties that a search of this cluster checks.
+pub fn property_names(built: &ClusterSetup) -> Vec<&'static str> {
+    let of_states = built.properties.iter().map(|property| property.name);
+    let of_steps = built.step_properties.iter().map(|property| property.name);
+    let names: BTreeSet<&str> = of_states
+        .chain(of_steps)
+        .chain(built.liveness.iter().map(|property| property.name))
+        .collect();
+    names.into_iter().collect()
 }

@@ -16,9 +16,7 @@ use sim_formats::build::{ClusterSetup, commands};
 use sim_formats::scenario::event::AdminCommand;
 use sim_formats::scenario::schema::Scenario;
 
-use crate::known::{Known, unexplained_omissions};
-
-const UNCLEAN: &str = "unclean.leader.election.enable";
+use crate::known::unexplained_omissions;
 
 /// A mechanism, by the property that is about it and the witness of its use.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -63,21 +61,13 @@ pub enum Gap {
         bug: &'static str,
         switch: &'static str,
     },
-    /// The search went on without this fault, to get past a known defect.
-    WithoutFault {
-        fault: Fault,
-        known: &'static str,
+    /// The release has this bug, and the scenario has its conditions, but the model lacks it.
+    Unmodelled {
+        bug: &'static str,
+        title: &'static str,
     },
-    /// The search went on without this property, to get past a known defect.
-    WithoutProperty {
-        property: &'static str,
-        known: &'static str,
-    },
-    /// The search went on with this setting turned off, to get past a known defect.
-    WithoutSetting {
-        setting: &'static str,
-        known: &'static str,
-    },
+    /// Each run that met this known bug or accepted risk ended there, because it has no fix.
+    EndedRuns(&'static str),
     /// The scenario omits this property, and its reason names no known defect.
     Omitted(String),
 }
@@ -144,26 +134,6 @@ impl Gaps {
         self.all
             .iter()
             .any(|gap| matches!(gap, Gap::NoController | Gap::OutdatedBrokers))
-    }
-}
-
-impl Known {
-    /// Returns what a search of this scenario gives up to get past a violation of `property` by this entry. A fix gives up nothing.
-    pub fn gaps(&'static self, searched: &Scenario, property: &'static str) -> Vec<Gap> {
-        let known = self.name.as_str();
-        let faults = self.faults_to_avoid().iter().copied();
-        let faults = faults.filter(|fault| searched.faults.number(*fault) > 0);
-        let mut gaps: Vec<Gap> = faults.map(|fault| Gap::WithoutFault { fault, known }).collect();
-        if self.needs_clean_elections(searched) {
-            gaps.push(Gap::WithoutSetting {
-                setting: UNCLEAN,
-                known,
-            });
-        }
-        if gaps.is_empty() && self.missing_fixes(searched).is_empty() {
-            gaps.push(Gap::WithoutProperty { property, known });
-        }
-        gaps
     }
 }
 
@@ -242,10 +212,8 @@ impl Gap {
             Self::Mechanism(mechanism) => ("mechanism", mechanism.witness),
             Self::NoController => ("unjudged", "no-controller"),
             Self::OutdatedBrokers => ("unjudged", "outdated-brokers"),
-            Self::ClosedRace { bug, .. } => ("bug", bug),
-            Self::WithoutFault { fault, .. } => ("without-fault", fault.name()),
-            Self::WithoutProperty { property, .. } => ("without-property", property),
-            Self::WithoutSetting { setting, .. } => ("without-setting", setting),
+            Self::ClosedRace { bug, .. } | Self::Unmodelled { bug, .. } => ("bug", bug),
+            Self::EndedRuns(known) => ("ended-runs", known),
             Self::Omitted(property) => ("omitted", property),
         }
     }
@@ -264,15 +232,10 @@ impl fmt::Display for Gap {
             Self::ClosedRace { bug, switch } => {
                 write!(f, "this release has the bug {bug}, which needs `--set {switch}=open`")
             }
-            Self::WithoutFault { fault, known } => {
-                write!(f, "after {known}, the search went on without the fault {fault}")
+            Self::Unmodelled { bug, title } => {
+                write!(f, "this release has the bug {bug}, which the model lacks: {title}")
             }
-            Self::WithoutProperty { property, known } => {
-                write!(f, "after {known}, the search went on without {property}")
-            }
-            Self::WithoutSetting { setting, known } => {
-                write!(f, "after {known}, the search went on with {setting}=false")
-            }
+            Self::EndedRuns(known) => write!(f, "each run that met {known} ended there"),
             Self::Omitted(property) => {
                 write!(f, "the scenario omits {property}, and its reason names no known defect")
             }

@@ -3,20 +3,19 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
-use checker::explore::Found;
 use models::config::Control;
 use models::rules::defects::Defect;
 use models::rules::{NEWEST, NEWEST_WITH_ZOOKEEPER, RulesInForce, plane, preset};
-use models::terms::Fault;
 use serde::{Deserialize, Serialize};
 use sim_cluster::compare::under_preset;
-use sim_formats::scenario::changes::{changed, switch_of};
+use sim_formats::scenario::changes::switch_of;
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::names::switch_value;
 use sim_formats::scenario::schema::{Omission, Scenario};
 
 use crate::case::Case;
-use crate::mark::{Mark, marks};
+use crate::mark::{Mark, marks_in};
+use crate::unmodelled::Condition;
 
 static KNOWN: LazyLock<Vec<Known>> = LazyLock::new(|| entries().into_iter().map(with_page_and_fix).collect());
 
@@ -33,6 +32,9 @@ pub struct Known {
     pub page: String,
     #[serde(default, skip_serializing)]
     pub signature: Option<Signature>,
+    /// What a scenario must allow for this bug to happen, if the model lacks it.
+    #[serde(default, skip_serializing)]
+    pub unmodelled: Vec<Condition>,
 }
 
 /// Whether Kafka means to behave like this.
@@ -56,10 +58,6 @@ pub struct Signature {
     /// The switches that cure the defect, with their values. They come from [`Defect::fix`], so `known.ron` cannot name any.
     #[serde(skip)]
     pub fix: BTreeMap<String, String>,
-    /// The faults that a search leaves out to go on, if there is no fix.
-    pub without: Vec<Fault>,
-    /// Whether a search goes on with clean elections, if unclean ones are only the default of an old release.
-    pub without_unclean_default: bool,
 }
 
 fn entries() -> Vec<Known> {
@@ -86,13 +84,8 @@ pub fn all() -> &'static [Known] {
 /// Returns the first entry whose signature fits a shrunk trace.
 pub fn identify(case: &Case) -> Option<&'static Known> {
     // The faults of a defect may lie in the steps that the search has continued.
-    let (scenario, decisions) = case.scenario.with_whole_run(&case.found.decisions).ok()?;
-    let found = Found {
-        decisions,
-        violation: case.found.violation.clone(),
-    };
-    let case = &Case { scenario, found };
-    let marks = marks(case);
+    let case = &case.whole();
+    let marks = marks_in(&case.built(), &case.found);
     all().iter().find(|known| known.fits(case, &marks))
 }
 
@@ -136,18 +129,6 @@ impl Known {
         self.title.starts_with("withdrawn: ")
     }
 
-    pub(crate) fn faults_to_avoid(&self) -> &[Fault] {
-        self.signature.as_ref().map_or(&[], |signature| &signature.without)
-    }
-
-    /// Whether a search of this scenario gets past this entry by turning off a default that no topic has asked for.
-    ///
-    /// If the scenario itself allows unclean elections, they stay, because the other properties are then meant to be checked with them.
-    pub(crate) fn needs_clean_elections(&self, searched: &Scenario) -> bool {
-        let is_avoidable = self.signature.as_ref().is_some_and(|own| own.without_unclean_default);
-        is_avoidable && searched.has_topic_with_unclean_default()
-    }
-
     /// Returns the parts of its fix that a scenario lacks, as `--set` takes them.
     pub fn missing_fixes(&self, scenario: &Scenario) -> Vec<String> {
         let fix = self.signature.iter().flat_map(|signature| &signature.fix);
@@ -175,36 +156,23 @@ impl Known {
         defect.is_unfixed(&RulesInForce::of_preset(release)) && !sets_fix
     }
 
-    /// Returns the scenario in which a search does not meet this entry again.
-    pub fn avoided_in(&self, searched: &Scenario, property: &str) -> Scenario {
-        let mut scenario = changed(searched, &self.fix());
-        for fault in self.faults_to_avoid() {
-            *scenario
-                .faults
-                .number_mut(*fault)
-                .expect("no entry leaves out all commands") = 0;
-        }
-        if self.needs_clean_elections(searched) {
-            scenario.keep_clean_elections();
-        }
-        if scenario == *searched {
-            // An empty list would select the default properties.
-            if scenario.properties.len() > 1 {
-                scenario.properties.retain(|name| name != property);
-            }
-            scenario.omit.push(Omission {
-                property: property.to_owned(),
-                reason: format!("{}: {}", self.name, self.title),
-            });
-        }
-        scenario
+    /// Whether it can violate this property. The properties about the same harm differ only in the records that they exempt.
+    pub(crate) fn is_about(&self, property: &str) -> bool {
+        let is_listed = |listed: &String| match (property, listed.as_str()) {
+            ("no-promised-loss" | "no-acked-loss", "no-committed-loss") | ("no-read-loss", "reads-stable") => true,
+            _ => listed == property,
+        };
+        let mut signature = self.signature.iter();
+        signature.any(|signature| signature.properties.is_empty() || signature.properties.iter().any(is_listed))
+    }
+
+    pub(crate) fn has_marks(&self, marks: &BTreeSet<Mark>) -> bool {
+        self.signature.iter().any(|signature| signature.marks.is_subset(marks))
     }
 
     fn fits(&self, case: &Case, marks: &BTreeSet<Mark>) -> bool {
         let Some(signature) = &self.signature else { return false };
-        let is_about_property =
-            signature.properties.is_empty() || signature.properties.iter().any(|name| name == case.property());
-        if !is_about_property || !signature.marks.is_subset(marks) {
+        if !self.is_about(case.property()) || !self.has_marks(marks) {
             return false;
         }
         let is_set = |(switch, value): (&String, &String)| switch_of(&case.scenario, switch).as_ref() == Some(value);

@@ -2,22 +2,30 @@
 //!
 //! | module | job |
 //! |---|---|
+//! | [`answer`] | what can happen to the records and why, and its wording |
+//! | [`survey`] | the short searches that find these outcomes |
+//! | [`catalogue`] | the bugs of each release, with their traces |
 //! | [`known`] | the known defects and accepted risks with their signatures, from `known.ron` |
 //! | [`case`], [`mark`], [`skips`], [`small`] | a violation with its scenario, the events of its trace, and the scenario that has only these |
-//! | [`search`] | a bounded search that goes on past known defects |
-//! | [`gaps`] | what a search without a violation has not exercised |
+//! | [`search`], [`remaining`] | a bounded search that goes on past known defects |
+//! | [`gaps`], [`unmodelled`] | what a search without a violation has not exercised |
 //! | [`triage`] | the seeds of `sim explore`, which go on past them, too |
 //! | [`cause`] | the rules that cause a violation |
 //! | [`sweep`] | all small combinations of commands and faults, under two sets of rules |
 
+pub mod answer;
 pub mod case;
+pub mod catalogue;
 pub mod cause;
 pub mod gaps;
 pub mod known;
 pub mod mark;
 pub mod migration_marks;
+pub mod remaining;
 pub mod search;
 pub mod skips;
 pub mod small;
+pub mod survey;
 pub mod sweep;
 pub mod triage;
+pub mod unmodelled;

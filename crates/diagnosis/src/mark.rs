@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use checker::explore::Found;
 use checker::losses::{CopyLossCause, Premise, Removal, premise};
 use checker::quiescence::{Alone, Order, let_alone};
 use models::client::{Client, Work};
@@ -23,8 +24,9 @@ use models::{Kafka, World, authority};
 use serde::Deserialize;
 use sim_core::trace::perform;
 use sim_core::{Action, Op, Scratch};
+use sim_formats::build::ClusterSetup;
 
-use crate::case::Case;
+use crate::case::ends_in_a_cycle;
 use crate::migration_marks::{MigrationMark, MigrationMarks};
 use crate::skips::Skips;
 
@@ -157,8 +159,7 @@ struct Marks {
 }
 
 /// Returns the marks of a trace.
-pub(crate) fn marks(case: &Case) -> BTreeSet<Mark> {
-    let built = case.built();
+pub(crate) fn marks_in(built: &ClusterSetup, run: &Found) -> BTreeSet<Mark> {
     let (mut world, mut scratch) = (settled(&built.config), Scratch::default());
     let mut marks = Marks {
         found: BTreeSet::from_iter(built.config.has_zookeeper().then_some(Mark::ZooKeeper)),
@@ -167,23 +168,25 @@ pub(crate) fn marks(case: &Case) -> BTreeSet<Mark> {
         skips: Skips::default(),
         migration: MigrationMarks::of(&world),
     };
-    for decision in &case.found.decisions {
-        let before = world.clone();
+    let mut before = world.clone();
+    for decision in &run.decisions {
         if perform(&mut world, decision, &mut scratch).is_err() {
             break;
         }
         marks.follow(&before, &decision.action, &scratch, &world);
+        for place in &scratch.written {
+            before.set(*place, world.values()[*place].clone());
+        }
     }
     // A shrunk trace ends as soon as a cycle is inevitable, so the cause can be among the steps that follow by themselves.
-    if case.ends_in_a_cycle() {
-        let mut before = world.clone();
+    if ends_in_a_cycle(built, run) {
         let_alone(&mut world, &mut scratch, Order::Canonical, |after, scratch, action| {
             marks.follow(&before, action, scratch, after);
             before.set_values(after.values().to_vec());
             Alone::GoesOn
         });
     }
-    marks.finish(&world, &case.found.violation.failure.about)
+    marks.finish(&world, &run.violation.failure.about)
 }
 
 impl Marks {
@@ -297,7 +300,7 @@ impl Marks {
     }
 }
 
-fn drops_proposal(before: &World<'_>, action: &Action<Kafka>, after: &World<'_>) -> bool {
+pub(crate) fn drops_proposal(before: &World<'_>, action: &Action<Kafka>, after: &World<'_>) -> bool {
     let (Action::Deliver(Slot::Queue(_, Node::Broker(id), Lane::Metadata)) | Action::Environment(Event::Merge(id))) =
         action
     else {

@@ -4,13 +4,16 @@ use checker::explore::Found;
 use checker::shrink::Minimal;
 use checker::witness::Reached;
 use models::config::TimeModel;
-use sim_explorer::{Exact, explore_whole, search_exactly};
+use sim_explorer::{Exact, Options, search_exactly_until};
 use sim_formats::build::{ClusterSetup, Refusal, build};
 use sim_formats::scenario::schema::Scenario;
 
+use crate::answer::Cause;
 use crate::case::Case;
+use crate::catalogue::{Catalogue, attribute};
 use crate::gaps::{Exercise, Gap, Gaps};
 use crate::known::{Known, identify};
+use crate::remaining::Remaining;
 
 /// Maximum replays in a round of shrinking.
 pub(crate) const TRIES_MAX: u64 = 5_000;
@@ -62,43 +65,77 @@ pub struct Searched {
     pub coverage: Option<Coverage>,
     /// The switches of nodes that were read, one bit each.
     pub reads: u128,
-    /// What the last round has not exercised, and what the search has given up to get there.
+    /// What the last round has not exercised, and the runs that it has ended early.
     pub gaps: Vec<Gap>,
 }
 
-impl Judged {
-    /// Shrinks a violation of the scenario `searched`, and looks for its signature. `searched` is `original` with the fixes of known
-    /// defects. The case gets the original one if the trace does not need these fixes.
-    pub fn of(found: Found, (searched, original): (&Scenario, &Scenario), tries_max: u64) -> Self {
+/// Shrinks violations, and looks for their causes.
+#[derive(Clone, Copy)]
+pub struct Judge<'j> {
+    /// The scenario without the fixes that a search has added.
+    pub original: &'j Scenario,
+    /// Maximum replays in a round of shrinking.
+    pub tries_max: u64,
+    /// Ends shrinking and searches early.
+    pub is_stopped: &'j (dyn Fn() -> bool + Sync),
+    /// With it, the bugs that later releases have fixed count as known, too.
+    pub catalogue: Option<Catalogue>,
+}
+
+impl<'j> Judge<'j> {
+    pub fn of(original: &'j Scenario) -> Self {
+        Self {
+            original,
+            tries_max: TRIES_MAX,
+            is_stopped: &|| false,
+            catalogue: None,
+        }
+    }
+
+    /// Judges a violation of the scenario `searched`. The case gets the original scenario if the trace does not need the fixes.
+    pub fn judge(&self, found: Found, searched: &Scenario) -> Judged {
         let steps_before = found.decisions.len();
         let mut case = Case {
             scenario: searched.clone(),
             found,
         };
-        let minimal = case.shrink(tries_max);
-        Self {
-            known: identify(&case),
-            case: (searched != original)
-                .then(|| without_fixes(&case, original))
-                .flatten()
-                .unwrap_or(case),
+        let minimal = case.shrink(self.tries_max, self.is_stopped);
+        let known = self.identify(&case);
+        if searched.properties != self.original.properties {
+            let is_same_run = |plain: &Case| plain.found.decisions == case.found.decisions;
+            case = case
+                .with_properties_of(self.original)
+                .filter(is_same_run)
+                .unwrap_or(case);
+        }
+        if case.scenario != *self.original {
+            case = without_fixes(&case, self.original).unwrap_or(case);
+        }
+        Judged {
+            case,
+            known,
             steps_before,
             minimal,
         }
     }
 
-    /// Returns the scenario in which a search goes on after this violation of `searched`. `None` if the violation is unknown.
-    pub fn next_scenario(&self, searched: &Scenario) -> Option<Scenario> {
-        Some(self.known?.avoided_in(searched, self.case.property()))
+    /// Judges a case as it is, without shrinking it.
+    pub fn judge_whole(&self, case: &Case) -> Judged {
+        Judged {
+            case: case.clone(),
+            known: self.identify(case),
+            steps_before: case.found.decisions.len(),
+            minimal: Minimal::Unknown,
+        }
     }
 
-    /// Returns what a search of `searched` gives up to go on after this violation.
-    pub fn gaps(&self, searched: &Scenario) -> Vec<Gap> {
-        self.known
-            .map(|known| known.gaps(searched, self.case.property()))
-            .unwrap_or_default()
+    fn identify(&self, case: &Case) -> Option<&'static Known> {
+        let of_catalogue = || attribute(self.catalogue.filter(|_| Cause::of_settings(case).is_none())?, case);
+        identify(case).or_else(of_catalogue)
     }
+}
 
+impl Judged {
     /// Returns the name of the known defect, or else that of the violated property.
     pub fn name(&self) -> &'static str {
         self.known.map_or(self.case.property(), |known| &known.name)
@@ -111,19 +148,14 @@ fn without_fixes(case: &Case, original: &Scenario) -> Option<Case> {
 }
 
 impl Searched {
-    /// Whether it has seen all states of its scenario with the fixes of known defects, without giving up a fault, a setting or a property.
+    /// Whether it has seen all states of its scenario with the fixes of known defects.
     pub fn is_decided(&self) -> bool {
         matches!(self.coverage, Some(Coverage::AllStates(_))) && !self.is_reduced()
     }
 
-    /// Whether it has given up a fault, a setting or a property.
+    /// Whether it has ended the runs that met a known bug.
     pub fn is_reduced(&self) -> bool {
-        self.gaps.iter().any(|gap| {
-            matches!(
-                gap,
-                Gap::WithoutFault { .. } | Gap::WithoutProperty { .. } | Gap::WithoutSetting { .. }
-            )
-        })
+        self.gaps.iter().any(|gap| matches!(gap, Gap::EndedRuns(_)))
     }
 
     pub fn unknown(&self) -> Option<&Judged> {
@@ -136,42 +168,57 @@ impl Searched {
 /// # Errors
 /// If the scenario cannot be simulated.
 pub fn search(scenario: &Scenario, effort: Effort) -> Result<Searched, Refusal> {
-    search_from(scenario.clone(), scenario, effort)
+    search_from(&mut Remaining::of(scenario), Judge::of(scenario), effort)
 }
 
-/// Like [`search`], but begins with the scenario `first`, which is `original` with some fixes.
+/// Like [`search`], but begins with what remains after some known defects.
 ///
 /// # Errors
 /// If the scenario cannot be simulated.
-pub fn search_from(first: Scenario, original: &Scenario, effort: Effort) -> Result<Searched, Refusal> {
-    let (mut searched, mut next) = (Searched::default(), Some(first));
-    while let Some(scenario) = next.take() {
-        let built = build(&scenario, Some(TimeModel::Free))?;
+pub fn search_from(remaining: &mut Remaining, judge: Judge<'_>, effort: Effort) -> Result<Searched, Refusal> {
+    let mut searched = Searched::default();
+    loop {
+        let built = build(&remaining.scenario, Some(TimeModel::Free))?;
         if built.question().property_count() == 0 {
             break;
         }
-        match search_once(&built, effort, &mut searched.reads) {
+        match search_once(remaining, &built, effort, judge, &mut searched.reads) {
             Ok((coverage, exercise)) => {
                 searched.coverage = Some(coverage);
-                searched.gaps.extend(Gaps::of(&scenario, &built, exercise).all);
+                searched.gaps = Gaps::of(&remaining.scenario, &built, exercise).all;
+                break;
             }
             Err(found) => {
-                let judged = Judged::of(found, (&scenario, original), TRIES_MAX);
-                next = judged.next_scenario(&scenario);
-                searched.gaps.extend(judged.gaps(&scenario));
+                let judged = judge.judge(found, &remaining.scenario);
+                let goes_on = remaining.pass(&judged);
                 searched.violations.push(judged);
+                if !goes_on {
+                    break;
+                }
             }
         }
     }
+    searched.gaps.extend(remaining.gaps());
     Ok(searched)
 }
 
 /// Returns the coverage, or the first violation. Adds the switches that it reads to `reads`.
-fn search_once(built: &ClusterSetup, effort: Effort, reads: &mut u128) -> Result<(Coverage, Exercise), Found> {
-    let explored = explore_whole(&built.plan(), effort.seed, effort.events);
+fn search_once(
+    remaining: &Remaining,
+    built: &ClusterSetup,
+    effort: Effort,
+    judge: Judge<'_>,
+    reads: &mut u128,
+) -> Result<(Coverage, Exercise), Found> {
+    let options = Options {
+        events: Some(effort.events),
+        is_stopped: judge.is_stopped,
+        ..Options::default()
+    };
+    let explored = remaining.explore(built, &built.plan(), effort.seed, options);
     *reads |= explored.reads;
     explored.found.map_or(Ok(()), Err)?;
-    let exact = search_exactly(&built.plan(), effort.work);
+    let exact = search_exactly_until(&built.plan(), effort.work, judge.is_stopped);
     *reads |= built.config.reads.take();
     let exercise = Exercise {
         reached: Reached(explored.reached.0 | built.config.reads.take_exercised()),
@@ -179,7 +226,7 @@ fn search_once(built: &ClusterSetup, effort: Effort, reads: &mut u128) -> Result
     };
     match exact {
         Exact::Holds(states) => Ok((Coverage::AllStates(states), exercise)),
-        Exact::Undecided => Ok((Coverage::Events(explored.events), exercise)),
-        Exact::Violated(found) => Err(found),
+        Exact::Violated(found) if !remaining.ends_at_known(built, &found) => Err(found),
+        Exact::Violated(_) | Exact::Undecided => Ok((Coverage::Events(explored.events), exercise)),
     }
 }

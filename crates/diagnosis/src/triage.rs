@@ -5,11 +5,11 @@ use std::sync::Mutex;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 use checker::explore::{OnViolation, Part, Plan, Run, RunOutcome, Runner, SeedRunner, Source};
-use models::config::{Config, TimeModel};
-use sim_formats::build::build;
-use sim_formats::scenario::schema::Scenario;
+use models::config::Config;
+use sim_explorer::Options;
 
-use crate::search::Judged;
+use crate::remaining::Remaining;
+use crate::search::{Judge, Judged};
 
 /// How a seed becomes runs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -21,15 +21,15 @@ pub enum Strategy {
 
 /// A source of runs in which only unknown violations and expected ones count. It keeps the known defects for [`Triage::groups`].
 pub struct Triage<'t> {
-    pub scenario: &'t Scenario,
+    pub judge: Judge<'t>,
     pub plan: &'t Plan<'t>,
     pub strategy: Strategy,
-    /// Maximum replays in a round of shrinking.
-    pub tries_max: u64,
     /// Whether the scenario expects a violation of this property. Such a violation ends its seed, and is not judged.
     pub is_expected: &'t (dyn Fn(&str) -> bool + Sync),
     /// Ends an exploration early.
     pub is_stopped: &'t (dyn Fn() -> bool + Sync),
+    /// Gets each violation as soon as it is judged.
+    pub announce: &'t (dyn Fn(&Judged) + Sync),
     pub log: TriageLog,
 }
 
@@ -117,39 +117,47 @@ impl Triage<'_> {
 
     /// Judges the violation of a seed. While that is a known defect, runs the seed again with the fix.
     fn go_on(&self, mut outcome: RunOutcome, place: u64) -> RunOutcome {
-        let mut searched = self.scenario.clone();
+        let mut remaining = Remaining::of(self.judge.original);
+        if outcome
+            .found
+            .iter()
+            .any(|found| (self.is_expected)(found.violation.property))
+        {
+            return outcome;
+        }
         while let Some(found) = outcome.found.take() {
-            if searched == *self.scenario && (self.is_expected)(found.violation.property) {
-                outcome.found = Some(found);
+            let judged = self.judge.judge(found.clone(), &remaining.scenario);
+            (self.announce)(&judged);
+            let goes_on = remaining.pass(&judged);
+            outcome.found = judged.known.is_none().then_some(found);
+            self.log.add(place, judged);
+            if !goes_on {
                 break;
             }
-            let judged = Judged::of(found.clone(), (&searched, self.scenario), self.tries_max);
-            let next = judged.next_scenario(&searched);
-            self.log.add(place, judged);
-            let Some(next) = next else {
-                outcome.found = Some(found);
-                break;
-            };
-            searched = next;
-            outcome = self.run_again(&searched, outcome, place);
+            outcome = self.run_again(&remaining, outcome, place);
         }
         outcome
     }
 
-    /// Runs a seed in another scenario. The outcome covers the earlier run, too.
-    fn run_again(&self, scenario: &Scenario, earlier: RunOutcome, place: u64) -> RunOutcome {
-        let built = build(scenario, Some(TimeModel::Free)).expect("the same cluster was built with other switches");
-        if built.question().property_count() == 0 {
-            return earlier;
-        }
+    /// Runs a seed in what remains. The outcome covers the earlier run, too.
+    fn run_again(&self, remaining: &Remaining, earlier: RunOutcome, place: u64) -> RunOutcome {
+        let built = remaining.built();
         let plan = Plan {
             sampler: self.plan.sampler,
             steps_max: self.plan.steps_max,
             ..built.plan()
         };
+        let options = Options {
+            is_stopped: &|| self.is_over(place),
+            ..Options::default()
+        };
         let mut outcome = match self.strategy {
-            Strategy::Explorer => self.explore(&built.config, &plan, earlier.seed, place),
-            Strategy::Sampler => Runner::new(&built.config, &plan).run(earlier.seed, place),
+            Strategy::Explorer => remaining.explore(&built, &plan, earlier.seed, options),
+            Strategy::Sampler => {
+                let mut outcome = Runner::new(&built.config, &plan).run(earlier.seed, place);
+                outcome.found.take_if(|found| remaining.ends_at_known(&built, found));
+                outcome
+            }
         };
         outcome.events += earlier.events;
         outcome.reached.0 |= earlier.reached.0;
@@ -158,9 +166,8 @@ impl Triage<'_> {
         outcome
     }
 
-    fn explore(&self, config: &Config, plan: &Plan<'_>, seed: u64, place: u64) -> RunOutcome {
-        let is_stopped = || self.log.first_end.load(Ordering::Relaxed) < place || (self.is_stopped)();
-        sim_explorer::explore(config, plan, seed, &is_stopped)
+    fn is_over(&self, place: u64) -> bool {
+        self.log.first_end.load(Ordering::Relaxed) < place || (self.is_stopped)()
     }
 }
 
@@ -170,7 +177,7 @@ impl Source for Triage<'_> {
         Box::new(move |seed, place| {
             let outcome = match &mut sampler {
                 Some(sampler) => sampler.run(seed, place),
-                None => self.explore(config, self.plan, seed, place),
+                None => sim_explorer::explore(config, self.plan, seed, &|| self.is_over(place)),
             };
             let outcome = self.go_on(outcome, place);
             if outcome.found.is_some() && self.plan.on_violation == OnViolation::Stop {

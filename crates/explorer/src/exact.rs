@@ -26,6 +26,11 @@ pub enum Exact {
 
 /// Searches the cluster of a plan symbolically, with at most this much work.
 pub fn search_exactly(plan: &Plan<'_>, work: u64) -> Exact {
+    search_exactly_until(plan, work, &|| false)
+}
+
+/// Like [`search_exactly`], but also gives up as soon as `is_stopped` returns true.
+pub fn search_exactly_until(plan: &Plan<'_>, work: u64, is_stopped: &dyn Fn() -> bool) -> Exact {
     let question = Question {
         config: plan.config,
         properties: plan.properties,
@@ -41,7 +46,10 @@ pub fn search_exactly(plan: &Plan<'_>, work: u64) -> Exact {
         max_work: Some(work),
         ..ExactOptions::default()
     };
-    let (report, _) = exact::symbolic(&question, &options, &mut |_| ControlFlow::Continue(()));
+    let (report, _) = exact::symbolic(&question, &options, &mut |_| match is_stopped() {
+        true => ControlFlow::Break(()),
+        false => ControlFlow::Continue(()),
+    });
     match report.verdict {
         SearchVerdict::Holds => Exact::Holds(report.states),
         SearchVerdict::Inconclusive(_) => Exact::Undecided,

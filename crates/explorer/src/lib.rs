@@ -34,7 +34,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use checker::explore::{OnViolation, Plan, SeedRunner, Source};
 use models::config::Config;
 
-pub use exact::{Exact, search_exactly};
+pub use exact::{Exact, search_exactly, search_exactly_until};
 pub use exploration::{Options, explore, explore_whole, explore_with, ways_to_rare_states};
 pub use shrink::{shrink, shrink_until};
 

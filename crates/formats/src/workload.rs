@@ -247,7 +247,9 @@ fn changed_client(scenario: &Scenario, client: &Client, given: &Properties) -> R
     let requests = number(given, IN_FLIGHT);
     let names_it =
         |event: &Event| matches!(event, Event::Produce { client, .. } if client.as_deref().unwrap_or(FRESH) == id);
-    let stays_plain = requests.unwrap_or(1) == 1 || scenario.script.iter().any(names_it);
+    // A question about the requests in flight is one about the order, which a search checks only for a `KafkaProducer`.
+    let stays_plain =
+        requests.is_none_or(|requests| requests == 1 && scenario.has_time()) || scenario.script.iter().any(names_it);
     let (records, burst) = match &mut changed {
         Client::Producer {
             acks,

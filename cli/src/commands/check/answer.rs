@@ -4,6 +4,8 @@ use models::config::ClientKind;
 use models::terms::faults::Fault;
 use serde::Serialize;
 use sim_core::Budget;
+use sim_diagnosis::answer::text::Line;
+use sim_diagnosis::answer::{Answer, Threshold};
 use sim_formats::build::ClusterSetup;
 
 use super::loss::UncheckedLoss;
@@ -35,6 +37,10 @@ pub struct CheckReport<'b> {
     pub past_known: PastKnown,
     /// A loss that the selected properties allow, if there is no violation.
     pub unchecked_loss: Option<UncheckedLoss>,
+    pub threshold: Option<Threshold>,
+    /// What can happen to the records.
+    pub outcomes: Answer,
+    pub again: Line,
     pub exit: Exit,
 }
 

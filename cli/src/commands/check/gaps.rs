@@ -3,25 +3,56 @@
 use checker::properties::no_acked_loss;
 use models::config::TimeModel;
 use models::terms::faults::Fault;
-use sim_cluster::losses::Loss;
-use sim_diagnosis::known::kind_text;
-use sim_formats::build::{left_out, uncounted_losses};
+use sim_diagnosis::answer::Outcome;
+use sim_diagnosis::answer::text::Line;
+use sim_formats::build::left_out;
 use sim_search::engine::SearchVerdict;
-use sim_text::input::quote::quoted;
 
 use super::answer::CheckReport;
 use super::outcome::AcceptedLoss;
-use crate::commands::harmed;
-use crate::commands::search_report::{print_gaps, print_wrapped};
-use crate::process::output::{Output, counted};
+use crate::commands::search_report::print_wrapped;
+use crate::process::output::Output;
 
-pub fn print(out: &mut Output, searched: &CheckReport<'_>) {
-    print_decided(out, searched);
-    print_unchecked_loss(out, searched);
-    print_gaps(out, &searched.verdicts.gaps.all);
-    if searched.answer.reductions.contains(&"coarse") {
-        out.line("only       runs in which a fetch and its immediate response are one step (--reduce coarse)");
-    }
+/// Returns the limits that could change the answer.
+pub fn lines(searched: &CheckReport<'_>) -> Vec<Line> {
+    let mut lines = Vec::from_iter(decided(searched));
+    let holds = searched.answer.report.verdict == SearchVerdict::Holds
+        && !searched.outcomes.outcomes.iter().any(Outcome::is_loss);
+    let scenario = &searched.subject.scenario;
+    let limits = [
+        (
+            searched.answer.reductions.contains(&"coarse"),
+            "only",
+            "runs in which a fetch and its immediate response are one step (--reduce coarse)",
+        ),
+        (
+            searched.kills_only_brokers,
+            "only",
+            "crashes of brokers, and none of a controller or of ZooKeeper",
+        ),
+        (
+            holds && scenario.properties.is_empty(),
+            "unchecked",
+            "other faults, and more brokers or records",
+        ),
+        (
+            holds && !scenario.properties.is_empty(),
+            "unchecked",
+            "other faults, and the other outcomes, which this scenario does not ask about",
+        ),
+        (
+            holds && matches!(searched.answer.accepted_loss, AcceptedLoss::Undecided),
+            "",
+            "losses that the settings allow: `--property no-acked-loss`",
+        ),
+    ];
+    let applying = limits.into_iter().filter(|(applies, ..)| *applies);
+    lines.extend(applying.map(|(_, label, text)| Line::Prose(label, text.to_owned())));
+    lines
+}
+
+/// Prints the faults and the properties that were left out.
+pub fn print_left_out(out: &mut Output, searched: &CheckReport<'_>) {
     if !searched.subject.dropped_faults.is_empty() {
         let dropped = words(&searched.subject.dropped_faults);
         writeln!(
@@ -33,7 +64,7 @@ pub fn print(out: &mut Output, searched: &CheckReport<'_>) {
     let (promised, others): (Vec<_>, Vec<_>) = all
         .filter(|left| left.name != no_acked_loss::ABOUT.name)
         .partition(|left| left.is_promised);
-    let mut heading = "unchecked  ";
+    let mut heading = "left out   ";
     for (properties, kind) in [(promised, "properties promised by Kafka"), (others, "not promised")] {
         let names: Vec<&str> = properties.iter().map(|left| left.name).collect();
         if !names.is_empty() {
@@ -43,11 +74,11 @@ pub fn print(out: &mut Output, searched: &CheckReport<'_>) {
     }
 }
 
-/// Prints the largest fault budgets that an unfinished search has decided.
-fn print_decided(out: &mut Output, searched: &CheckReport<'_>) {
+/// Returns the largest fault budgets that an unfinished search has decided.
+fn decided(searched: &CheckReport<'_>) -> Option<Line> {
     let (Some(symbolic), SearchVerdict::Inconclusive(_)) = (&searched.answer.symbolic, &searched.answer.report.verdict)
     else {
-        return;
+        return None;
     };
     let budgets: Vec<String> = symbolic.decided_faults.iter().map(|budget| words(budget)).collect();
     let text = match &symbolic.decided_faults[..] {
@@ -58,41 +89,7 @@ fn print_decided(out: &mut Output, searched: &CheckReport<'_>) {
             budgets.join(" or ")
         ),
     };
-    print_wrapped(out, "decided    ", &text);
-}
-
-fn print_unchecked_loss(out: &mut Output, searched: &CheckReport<'_>) {
-    const INDENT: &str = "           ";
-    if let Some(loss) = &searched.unchecked_loss {
-        let found = &loss.found.case.found;
-        let steps = counted(found.decisions.len(), "step");
-        print_wrapped(
-            out,
-            "loss       ",
-            &format!("after {steps}, {}", found.violation.failure.reason),
-        );
-        let judgement = match (loss.premise, loss.known) {
-            (Some(premise), _) => format!("Kafka accepts it, because {premise}"),
-            (None, Some(known)) => format!("it is the {} {}: {}", kind_text(known), known.name, known.title),
-            (None, None) => "no excuse applies, and it is no known defect".to_owned(),
-        };
-        print_wrapped(out, INDENT, &judgement);
-        for sentence in harmed::of_case(&loss.found.case).iter().flat_map(Loss::sentences) {
-            print_wrapped(out, INDENT, &sentence);
-        }
-        if let Ok(path) = &loss.found.path {
-            writeln!(out, "{INDENT}why  sim explain {}", quoted(path));
-        }
-    } else if matches!(searched.answer.accepted_loss, AcceptedLoss::Undecided) {
-        let of_any_setting = || {
-            format!(
-                "losses that Kafka accepts are undecided: `--property {}`",
-                no_acked_loss::ABOUT.name
-            )
-        };
-        let text = uncounted_losses(&searched.subject.scenario).unwrap_or_else(of_any_setting);
-        writeln!(out, "loss       {text}");
-    }
+    Some(Line::Prose("decided", text))
 }
 
 /// Returns faults as `--faults` takes them.

@@ -8,8 +8,8 @@ use sim_formats::build::{left_out, uncounted_losses};
 use super::answer::{Bounds, CheckReport};
 use super::outcome::{AcceptedLoss, Cycles};
 use super::verdict::Verdict;
-use crate::commands::harmed;
 use crate::commands::search_report::gap_json;
+use crate::commands::{harmed, outcomes};
 use crate::report::{each, sparse};
 
 /// # JSON: sim.check/1
@@ -17,6 +17,7 @@ use crate::report::{each, sparse};
 /// The answer of `sim check` (see `docs/checking.md`).
 ///
 /// - `verdict`: `holds`, `violated` or `inconclusive`. It is `not-applicable`, with exit code 3, if no property applies.
+/// - `outcomes`, `helps`: See `docs/json.md#outcomes`.
 /// - `safety`, `liveness`: The verdict for each kind of property, or null if none was checked. `verdict` is the worse of the two.
 /// - `properties`: Each has its `name` and `verdict`, and the numbers `violating_states` and `violating_steps`.
 /// - `not_applicable`: The properties that do not apply to the scenario.
@@ -86,9 +87,18 @@ pub fn answer(searched: &CheckReport<'_>) -> Value {
         "left_out": each(left_out(scenario, TimeModel::Free), |left| json!({ "name": left.name, "promised": left.is_promised })),
         "dropped_faults": faults(&searched.subject.dropped_faults),
         "decided_faults": symbolic.map(|symbolic| each(&symbolic.decided_faults, |budget| faults(budget))),
+        "outcomes": outcomes::json(&searched.outcomes.outcomes),
+        "helps": outcomes::remedy_json(&searched.outcomes),
     });
     sparse(
-        &["not_applicable", "not_counted", "known", "promised_loss", "harmed"],
+        &[
+            "not_applicable",
+            "not_counted",
+            "known",
+            "promised_loss",
+            "harmed",
+            "helps",
+        ],
         json,
     )
 }

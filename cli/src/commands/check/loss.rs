@@ -1,13 +1,12 @@
 //! Judges a lost record that the selected properties allow: Kafka accepts the loss only if one of its excuses applies.
 
-use checker::losses::{Premise, premise};
+use checker::losses::Premise;
 use checker::properties::{no_acked_loss, no_committed_loss};
 use models::Kafka;
 use models::config::TimeModel;
-use models::settle::settled;
-use sim_core::trace::{Decision, perform};
-use sim_core::{Registered, Scratch, register};
-use sim_diagnosis::case::Case;
+use sim_core::trace::Decision;
+use sim_core::{Registered, register};
+use sim_diagnosis::case::{Case, checking};
 use sim_diagnosis::known::{Known, identify};
 use sim_formats::build::{build, left_out};
 use sim_formats::scenario::schema::Scenario;
@@ -49,15 +48,11 @@ impl UncheckedLoss {
         (property, trace): (&str, &[Decision<Kafka>]),
         name: &str,
     ) -> Result<Self, CallError> {
-        let scenario = Scenario {
-            properties: vec![property.to_owned()],
-            omit: Vec::new(),
-            ..scenario.clone()
-        };
+        let scenario = checking(scenario, &[property]);
         let built = build(&scenario, Some(TimeModel::Free)).expect("the same cluster was built with other properties");
         let found = shortened(call, &built, trace);
         let case = Case { scenario, found };
-        let premise = premise_of(&case);
+        let premise = case.premise();
         let kind = if premise.is_some() { "accepted-loss" } else { "loss" };
         Ok(Self {
             premise,
@@ -65,13 +60,4 @@ impl UncheckedLoss {
             found: save(call, &case.scenario, case.found, &format!("{name}-{kind}"))?,
         })
     }
-}
-
-fn premise_of(case: &Case) -> Option<Premise> {
-    let built = case.built();
-    let (mut world, mut scratch) = (settled(&built.config), Scratch::default());
-    for decision in &case.found.decisions {
-        perform(&mut world, decision, &mut scratch).expect("a search replays its own trace");
-    }
-    premise(&world, &case.found.violation.failure.about)
 }

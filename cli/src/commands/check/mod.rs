@@ -1,6 +1,7 @@
-//! `sim check`: searches every interleaving within bounds, and reports the verdict of each property.
+//! `sim check`: searches every interleaving within bounds, and reports what can happen to the records.
 
 mod answer;
+mod beside;
 mod checkpoint;
 mod counterexample;
 mod explicit;
@@ -26,24 +27,28 @@ use models::config::TimeModel;
 use models::rules::Exercised;
 use models::terms::Event;
 use sim_core::Action;
+use sim_diagnosis::answer::{Answer, Extent, Outcome, Threshold};
+use sim_diagnosis::case::Case;
+use sim_diagnosis::search::Judge;
 use sim_formats::build::{ClusterSetup, build};
 use sim_formats::expect::Verdict;
 use sim_formats::scenario::schema::Scenario;
 use sim_search::engine::{SearchVerdict, Stopped};
 
 use super::Call;
-use super::explore::{TOUR, expected_on_tour};
-use crate::args::{Check, Reduce};
+use super::explore::{TIME_TO_SHRINK, TOUR, expect_on_tour};
+use crate::args::{Check, Expect, Reduce};
 use crate::exit::{CallError, CommandResult, Exit};
-use crate::expected::ExpectedVerdict;
+use crate::expected::{ExpectedVerdict, exit_of, threshold};
 use crate::process::output::grouped;
 use crate::process::{crash, interrupt};
 use crate::{input, overrides, traces};
 use answer::{BROKER_KILL, CheckReport};
+use beside::Beside;
 use counterexample::{save, shortened};
 use loss::UncheckedLoss;
-use outcome::{AcceptedLoss, Counterexample, Cycles, SearchOutcome};
-use past_known::PastKnown;
+use outcome::{AcceptedLoss, Cycles, SearchOutcome};
+use past_known::{Continuation, PastKnown};
 use verdict::Verdicts;
 
 /// Maximum number of properties of one search, because a set of them has 32 bits.
@@ -54,10 +59,14 @@ pub fn run(call: &mut Call<'_>, args: &Check) -> CommandResult {
     apply_flags(call, args)?;
     let (faults, kills_only_brokers) = fault_words(&args.faults)?;
     let mut subject = subject::subject(call, args.scenario.as_deref(), &faults, &args.property, args.small)?;
-    let expected = match subject.given {
-        TOUR if args.scenario.is_some() => expected_on_tour(&mut subject.scenario, args.expect).0,
-        _ => ExpectedVerdict::of(&subject.scenario, args.expect),
-    };
+    if args.scenario.as_deref() == Some(TOUR) {
+        expect_on_tour(&mut subject.scenario);
+    }
+    let threshold = threshold(&subject.scenario, args.fail_on, args.expect);
+    let expected = ExpectedVerdict::of(
+        &subject.scenario,
+        threshold.as_ref().map_or(args.expect, |_| Some(Expect::Holds)),
+    );
     let scenario = &subject.scenario;
     let name = match call.settings.preset() {
         Some(preset) => format!("{}-{preset}-check", scenario.name),
@@ -67,32 +76,21 @@ pub fn run(call: &mut Call<'_>, args: &Check) -> CommandResult {
     crash::working_on(format!("{}, rules {}", scenario.name, scenario.preset));
     call.out
         .note(format_args!("searching {} under {}", scenario.name, scenario.preset));
-    let question = Question {
-        is_omitted: if kills_only_brokers { kills_no_broker } else { |_| false },
-        ..built.question()
+    let deadline = call.settings.deadline;
+    let judge = Judge {
+        original: scenario,
+        tries_max: call.settings.number("max-tries"),
+        is_stopped: &|| {
+            interrupt::is_requested() || deadline.is_some_and(|deadline| deadline.elapsed() > TIME_TO_SHRINK)
+        },
+        catalogue: threshold.as_ref().map(|_| scenarios::catalogued as _),
     };
-    let description = sim_formats::build::description(scenario) + if kills_only_brokers { BROKER_KILL } else { "" };
-    let mut answer = search(call, args, (scenario, &question), (&name, &description))?;
+    let mut beside = Beside::new(call, args, judge, &expected, kills_only_brokers);
+    let answer = search(call, args, (scenario, &built), &name, &mut beside)?;
     if let Some(own) = args.process.filter(|own| *own > 0) {
         return Ok(finish_worker(call, own, &answer));
     }
-    let (found, past_known) = counterexample(call, (scenario, &built), &mut answer, (&name, &expected))?.unzip();
-    let unchecked_loss = match (&answer.accepted_loss, &found) {
-        (AcceptedLoss::Found(property, trace), None) => {
-            Some(UncheckedLoss::save(call, scenario, (property, trace), &name)?)
-        }
-        _ => None,
-    };
-    let (verdicts, past_known) = (Verdicts::of(scenario, &built, &answer), past_known.unwrap_or_default());
-    let saved = found
-        .as_ref()
-        .or(unchecked_loss.as_ref().map(|loss| &loss.found))
-        .map(|found| &found.path);
-    let exit = match past_known.has_gone_on {
-        true => Exit::Unexpected,
-        false => traces::exit_with(saved, verdicts.exit(&answer, &expected)),
-    };
-    let searched = CheckReport {
+    let mut searched = CheckReport {
         args,
         settings: overrides::in_heading(&call.settings, &[], |key| key.starts_with("faults."))
             + &crate::steps::in_heading(scenario),
@@ -100,14 +98,24 @@ pub fn run(call: &mut Call<'_>, args: &Check) -> CommandResult {
         kills_only_brokers,
         built: &built,
         answer,
-        verdicts,
+        verdicts: Verdicts::default(),
         expected,
-        found,
-        past_known,
-        unchecked_loss,
-        exit,
+        threshold,
+        found: None,
+        past_known: PastKnown::default(),
+        unchecked_loss: None,
+        outcomes: Answer::new(scenario, Vec::new(), Extent::FirstViolation),
+        again: report::again(&call.settings, args),
+        exit: Exit::Expected,
     };
-    call.answer(&searched, exit)?;
+    counterexample(call, judge, &mut searched, &name)?;
+    if let (AcceptedLoss::Found(property, trace), None) = (&searched.answer.accepted_loss, &searched.found) {
+        searched.unchecked_loss = Some(UncheckedLoss::save(call, scenario, (property, trace), &name)?);
+    }
+    searched.verdicts = Verdicts::of(scenario, &built, &searched.answer);
+    searched.outcomes = beside.answer(call, &searched, &name)?;
+    searched.exit = exit(&searched);
+    let exit = call.answer(&searched, searched.exit)?;
     let of_loss = searched.unchecked_loss.map(|loss| loss.found);
     if let Some(Err(refusal)) = searched.found.or(of_loss).map(|found| found.path) {
         call.out.problems(&refusal.0);
@@ -122,6 +130,9 @@ fn apply_flags(call: &mut Call<'_>, args: &Check) -> Result<(), CallError> {
     call.settings.flag("jobs", args.jobs.map(|jobs| jobs.to_string()));
     call.settings
         .flag("max-mem", args.max_mem.map(|bytes| format!("{}KiB", bytes >> 10)));
+    call.settings.deadline = args
+        .budget
+        .and_then(|budget| std::time::Instant::now().checked_add(budget));
     call.settings.reduce_by(&args.reduce);
     if call.settings.reduces(Reduce::First) {
         call.out
@@ -163,14 +174,20 @@ fn setup(scenario: &Scenario, given: &str) -> Result<ClusterSetup, CallError> {
     Ok(built)
 }
 
-/// Searches all states with the engine that the call needs, and then the cycles. `names` has the base name of the files of the search, and
-/// a full description of its world.
+/// Searches all states with the engine that the call needs, and then the cycles. `name` is the base name of the files of the search.
 fn search(
     call: &mut Call<'_>,
     args: &Check,
-    (scenario, question): (&Scenario, &Question<'_>),
-    names: (&str, &str),
+    (scenario, built): (&Scenario, &ClusterSetup),
+    name: &str,
+    beside: &mut Beside<'_>,
 ) -> Result<SearchOutcome, CallError> {
+    let (_, kills_only_brokers) = fault_words(&args.faults)?;
+    let question = &Question {
+        is_omitted: if kills_only_brokers { kills_no_broker } else { |_| false },
+        ..built.question()
+    };
+    let description = sim_formats::build::description(scenario) + if kills_only_brokers { BROKER_KILL } else { "" };
     let mut losses = loss::unselected(scenario);
     let is_loss_in_question = !losses.is_empty();
     losses.truncate(PROPERTIES_MAX - question.property_count());
@@ -178,9 +195,11 @@ fn search(
     let mut answer = match is_symbolic {
         true => {
             state_graph::save_if_asked(call, args, question)?;
-            symbolic::search(call, question, &losses)?
+            let mut others = beside.open_properties();
+            others.truncate(PROPERTIES_MAX - question.property_count() - losses.len());
+            symbolic::search(call, question, &losses, &others, &mut || beside.known_violation())?
         }
-        false => explicit::search(call, args, question, &losses, names)?,
+        false => explicit::search(call, args, question, &losses, (name, &description))?,
     };
     if !is_loss_in_question {
         answer.accepted_loss = AcceptedLoss::NotInQuestion;
@@ -224,12 +243,13 @@ fn finish_worker(call: &mut Call<'_>, own: usize, answer: &SearchOutcome) -> Exi
 /// Saves the trace of the violation, if there is one, and goes on past a known defect. The verdict gets the trace as it is saved.
 fn counterexample(
     call: &mut Call<'_>,
-    (scenario, built): (&Scenario, &ClusterSetup),
-    answer: &mut SearchOutcome,
-    (name, expected): (&str, &ExpectedVerdict),
-) -> Result<Option<(Counterexample, PastKnown)>, CallError> {
+    judge: Judge<'_>,
+    searched: &mut CheckReport<'_>,
+    name: &str,
+) -> Result<(), CallError> {
+    let CheckReport { built, answer, .. } = searched;
     let SearchVerdict::Violated { property, trace } = &mut answer.report.verdict else {
-        return Ok(None);
+        return Ok(());
     };
     let found = match answer.needs_shortening && !matches!(answer.cycles, Cycles::Found(_)) {
         true => shortened(call, built, trace),
@@ -242,9 +262,39 @@ fn counterexample(
     if answer.symbolic.is_some() && answer.needs_shortening && !matches!(answer.cycles, Cycles::Found(_)) {
         *property = found.violation.property;
     }
-    let is_expected = expected.judge(Verdict::Violated(property)) == Exit::Expected;
+    let is_unbounded = symbolic::is_selected(&call.settings, searched.args) && !searched.kills_only_brokers;
+    let is_open = |threshold: &Threshold| {
+        let case = Case {
+            scenario: judge.original.clone(),
+            found: found.clone(),
+        };
+        let first = Outcome::of(&judge.judge_whole(&case), scenarios::catalogued);
+        threshold
+            .failing(&Answer::new(judge.original, vec![first], Extent::FirstViolation))
+            .is_none()
+    };
+    let continuation = match searched.expected.judge(Verdict::Violated(property)) {
+        _ if is_unbounded && searched.threshold.as_ref().is_some_and(is_open) => Continuation::Exhaustive,
+        Exit::Expected => Continuation::None,
+        _ => Continuation::Bounded,
+    };
     answer.count_violation(found.violation.property);
-    let mut found = save(call, scenario, found, name)?;
-    let past_known = PastKnown::search(call, (scenario, name), (&mut found, answer), is_expected)?;
-    Ok(Some((found, past_known)))
+    let mut found = save(call, judge.original, found, name)?;
+    searched.past_known = PastKnown::search(call, judge, name, (&mut found, answer), continuation)?;
+    searched.found = Some(found);
+    Ok(())
+}
+
+fn exit(searched: &CheckReport<'_>) -> Exit {
+    let exit = match &searched.threshold {
+        Some(_) if interrupt::is_requested() => Exit::Interrupted,
+        Some(threshold) => exit_of(threshold.judge(&searched.outcomes)),
+        None if searched.past_known.has_gone_on => Exit::Unexpected,
+        None => searched.verdicts.exit(&searched.answer, &searched.expected),
+    };
+    let saved = searched
+        .found
+        .as_ref()
+        .or(searched.unchecked_loss.as_ref().map(|loss| &loss.found));
+    traces::exit_with(saved.map(|found| &found.path), exit)
 }

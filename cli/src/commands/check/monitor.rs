@@ -1,7 +1,7 @@
-//! Shows the progress of a search, and ends it on Ctrl-C or at the memory limit of the process.
+//! Shows the progress of a search, and ends it on Ctrl-C, at the time limit, or at the memory limit of the process.
 
 use std::ops::ControlFlow;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use checker::exact::ExactProgress;
 use sim_search::engine::{SearchVerdict, Stopped};
@@ -18,6 +18,7 @@ use crate::settings::Settings;
 pub struct Monitor {
     progress: Progress,
     pub memory: MemoryLimit,
+    deadline: Option<Instant>,
 }
 
 impl Monitor {
@@ -25,6 +26,7 @@ impl Monitor {
         Self {
             progress: Progress::new(settings.verbosity),
             memory: MemoryLimit::new(settings.memory()),
+            deadline: settings.deadline,
         }
     }
 
@@ -48,6 +50,9 @@ impl Monitor {
         self.progress
             .tick(|seconds| format!("{}, {} MiB", text(seconds), grouped(memory.resident() >> 20)));
         interrupt::flow()?;
+        if self.deadline.is_some_and(|deadline| Instant::now() >= deadline) {
+            return ControlFlow::Break(());
+        }
         self.memory.check()
     }
 

@@ -27,6 +27,8 @@ pub struct SearchOutcome {
     pub reductions_note: Option<String>,
     pub cycles: Cycles,
     pub accepted_loss: AcceptedLoss,
+    /// The further properties that the search has covered in all states, each with a run that violates it, if there is one.
+    pub tolerated: Vec<(&'static str, Option<Vec<Decision<Kafka>>>)>,
     /// The witnesses that were never reached.
     pub unreached: Vec<&'static str>,
     pub exercise: Exercise,
@@ -80,6 +82,12 @@ pub enum AcceptedLoss {
 }
 
 impl SearchOutcome {
+    pub fn states(&self) -> u128 {
+        self.symbolic
+            .as_ref()
+            .map_or(self.report.states.into(), |symbolic| symbolic.states)
+    }
+
     /// Makes a fair cycle the verdict. The last `length` steps of the trace repeat for ever.
     pub fn set_cycle(&mut self, property: &'static str, trace: Vec<Decision<Kafka>>, length: usize) {
         (self.cycles, self.traces) = (Cycles::Found(length), Traces::AsFound);
@@ -121,6 +129,7 @@ impl SearchOutcome {
             reductions_note: None,
             cycles: Cycles::NotSearched,
             accepted_loss: AcceptedLoss::Undecided,
+            tolerated: Vec::new(),
             values,
             max_depth: None,
             max_states,

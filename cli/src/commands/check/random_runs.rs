@@ -1,4 +1,4 @@
-//! Runs the explorer beside the symbolic search of a scenario with faults of files.
+//! Runs the explorer beside the symbolic search of a scenario with faults of files, and tries known violations during a long one.
 //!
 //! Such a fault has dozens of variants, and does harm only after several restarts, so the symbolic search reaches the loss late.
 //! Its work decides when each seed runs, never the clock.
@@ -11,17 +11,23 @@ use models::terms::Fault;
 const WORK_OF_SEED: u64 = 1_000_000;
 /// After so many seeds, the symbolic search goes on alone.
 const SEEDS_MAX: u64 = 300;
+/// The work at which the shortcut is tried. By then, a breadth-first search has had its chance to find the shortest trace.
+const WORK_BEFORE_SHORTCUT: u64 = 32_000_000;
+
+/// Returns a violation of safety that is known without a search, such as the steps of a known bug.
+pub type Shortcut<'s> = &'s mut dyn FnMut() -> Option<Found>;
 
 /// The seeds that have run for a question.
 pub struct RandomRuns<'q> {
     question: &'q Question<'q>,
     next_seed: u64,
+    shortcut: Option<Shortcut<'q>>,
     /// The first violation of a safety property.
     pub found: Option<Found>,
 }
 
 impl<'q> RandomRuns<'q> {
-    pub fn new(question: &'q Question<'q>) -> Self {
+    pub fn new(question: &'q Question<'q>, shortcut: Shortcut<'q>) -> Self {
         let has_budget = |fault: &Fault| question.config.faults.left(*fault).allows();
         Self {
             question,
@@ -30,6 +36,7 @@ impl<'q> RandomRuns<'q> {
             } else {
                 SEEDS_MAX
             },
+            shortcut: Some(shortcut),
             found: None,
         }
     }
@@ -48,6 +55,12 @@ impl<'q> RandomRuns<'q> {
             let is_allowed = |found: &Found| !found.decisions.iter().any(|own| (question.is_omitted)(&own.action));
             self.found = found.filter(is_allowed);
             self.next_seed += 1;
+        }
+        if let Some(shortcut) = self
+            .shortcut
+            .take_if(|_| self.found.is_none() && work >= WORK_BEFORE_SHORTCUT)
+        {
+            self.found = shortcut();
         }
         self.found.is_some()
     }

@@ -1,33 +1,29 @@
-//! Prints the answer of `sim check`: the verdict and what it does not cover, bounds, explored states, each property, and the witnesses.
+//! Prints the answer of `sim check`, and with `-v` its bounds, states, properties and witnesses.
 
-use checker::narrate::{Layout, ReplayedTrace, Step, page};
 use checker::properties::applies::summary;
 use checker::witness;
 use models::rules::{Features, Truncation};
-use models::settle::settled;
 use serde_json::Value;
-use sim_core::Op;
+use sim_diagnosis::answer::text::{Line, Search};
+use sim_formats::expect;
 use sim_search::engine::{SearchVerdict, Stopped};
 use sim_search::search::Traces;
-use sim_text::input::quote::quoted;
 
 use super::answer::{Bounds, CheckReport};
-use super::outcome::{Counterexample, Cycles, SearchOutcome, SymbolicExtent};
+use super::outcome::{Counterexample, Cycles, SymbolicExtent};
 use super::verdict::Verdict;
 use super::{gaps, json};
 use crate::args::{Check, Order};
 use crate::commands::harmed;
+use crate::commands::outcomes::{self, Again};
 use crate::commands::search_report::{print_explored, print_property_lines, print_wrapped};
 use crate::commands::witnesses::RECORD_ACKED;
 use crate::exit::Exit;
 use crate::process::interrupt;
-use crate::process::output::{Output, Tone, Verbosity, counted, grouped};
+use crate::process::output::{Output, Verbosity, counted, grouped};
 use crate::report::Report;
+use crate::settings::Settings;
 
-/// Maximum steps of a counterexample that fit on the first screen.
-const STEPS_SHOWN: usize = 12;
-/// Maximum properties that do not apply and are named without `-v`.
-const NOT_APPLICABLE_NAMED: usize = 3;
 /// The expected number of states that collisions hide, in units of 10^-12, from which it is printed without `-v`.
 const NOTABLE_OMISSIONS_PPT: u64 = 1_000_000_000;
 
@@ -35,31 +31,18 @@ impl Report for CheckReport<'_> {
     const SCHEMA: &'static str = "sim.check/1";
 
     fn text(&self, out: &mut Output) {
-        let has_statistics = out.verbosity >= Verbosity::Verbose || self.args.coverage;
-        let (tone, headline) = headline(self, has_statistics);
-        let headline = out.paint(tone, &headline);
-        writeln!(out, "verdict    {headline}");
-        match &self.found {
-            Some(found) => print_wrapped(out, "           ", &found.case.found.violation.failure.reason),
-            None => gaps::print(out, self),
-        }
-        self.past_known.print(out);
-        writeln!(out, "bounds     {}{}", Bounds::of(self).text(), self.settings);
-        match &self.answer.symbolic {
-            Some(symbolic) => print_symbolic_extent(out, self, symbolic, has_statistics),
-            None if has_statistics => print_extent(out, self),
-            None => print_states(out, self),
-        }
-        print_properties(out, self, has_statistics);
-        if has_statistics {
-            print_witnesses(out, self);
-        }
-        print_expectation(out, self.args, self);
-        if self.args.coverage {
-            coverage(out, self);
-        }
-        if let Some(found) = &self.found {
-            counterexample(out, found);
+        let mut closing = if self.found.is_none() {
+            gaps::lines(self)
+        } else {
+            Vec::new()
+        };
+        closing.extend(remarks(self));
+        closing.push(self.again.clone());
+        outcomes::print(out, &self.outcomes.lines(Search::Check, scenarios::catalogued, closing));
+        if out.verbosity >= Verbosity::Verbose || self.args.coverage {
+            print_details(out, self);
+        } else if self.args.keep_going {
+            print_properties(out, self, false);
         }
     }
 
@@ -68,12 +51,61 @@ impl Report for CheckReport<'_> {
     }
 }
 
-fn print_symbolic_extent(
-    out: &mut Output,
-    searched: &CheckReport<'_>,
-    symbolic: &SymbolicExtent,
-    has_statistics: bool,
-) {
+/// Prints the violated properties, the bounds, and the statistics of the search.
+fn print_details(out: &mut Output, searched: &CheckReport<'_>) {
+    out.line("");
+    if let Some(Counterexample { case, .. }) = &searched.found {
+        let shortest = match searched.answer.cycles {
+            Cycles::Found(steps @ 1..) => format!(", the last {steps} in an endless loop"),
+            _ if searched.answer.traces == Traces::Shortest => ", the fewest possible".to_owned(),
+            _ => String::new(),
+        };
+        writeln!(
+            out,
+            "violated   {}, in {}{shortest}",
+            case.property(),
+            counted(case.found.decisions.len(), "step")
+        );
+        print_wrapped(out, "           ", &case.found.violation.failure.reason);
+    }
+    searched.past_known.print(out);
+    gaps::print_left_out(out, searched);
+    writeln!(out, "bounds     {}{}", Bounds::of(searched).text(), searched.settings);
+    match &searched.answer.symbolic {
+        Some(symbolic) => print_symbolic_extent(out, searched, symbolic),
+        None => print_extent(out, searched),
+    }
+    print_properties(out, searched, true);
+    print_witnesses(out, searched);
+    if searched.args.coverage {
+        coverage(out, searched);
+    }
+    let traced = searched
+        .found
+        .iter()
+        .chain(searched.unchecked_loss.iter().map(|loss| &loss.found));
+    traced.for_each(|found| harmed::print(out, &harmed::of_case(&found.case)));
+}
+
+pub fn again(settings: &Settings, args: &Check) -> Line {
+    let again = Again::new("check", args.scenario.as_deref(), settings).switch("small", args.small);
+    let again = again.list("faults", &args.faults).each("property", &args.property);
+    let again = again
+        .choice("expect", args.expect)
+        .choice("fail-on", args.fail_on)
+        .choice("search", args.search);
+    let again = again
+        .each("max-depth", args.max_depth)
+        .setting("max-states", settings)
+        .setting("max-mem", settings);
+    let again = again.setting("reduce", settings).budget(args.budget);
+    again
+        .switch("keep-going", args.keep_going)
+        .switch("exact", args.exact)
+        .line()
+}
+
+fn print_symbolic_extent(out: &mut Output, searched: &CheckReport<'_>, symbolic: &SymbolicExtent) {
     let report = &searched.answer.report;
     let extent = match report.verdict {
         SearchVerdict::Holds => "all",
@@ -81,9 +113,6 @@ fn print_symbolic_extent(
         SearchVerdict::Violated { .. } | SearchVerdict::Inconclusive(_) => "at least",
     };
     let (states, nodes) = (grouped(symbolic.states), counted(symbolic.nodes, "node"));
-    if !has_statistics {
-        return writeln!(out, "explored   {extent} {states} states");
-    }
     writeln!(
         out,
         "explored   {extent} {states} states, symbolically, as a diagram of {nodes}"
@@ -97,15 +126,6 @@ fn print_symbolic_extent(
         "           breadth-first: {states}, {transitions}, depth {}",
         report.depth()
     );
-}
-
-/// Prints the number of states of an explicit search, and the risk of its fingerprints unless that is negligible.
-fn print_states(out: &mut Output, searched: &CheckReport<'_>) {
-    let report = &searched.answer.report;
-    writeln!(out, "explored   {}", counted(report.states, "state"));
-    if report.expected_omissions_ppt() >= NOTABLE_OMISSIONS_PPT {
-        print_collisions(out, searched);
-    }
 }
 
 fn print_extent(out: &mut Output, searched: &CheckReport<'_>) {
@@ -127,18 +147,19 @@ fn print_extent(out: &mut Output, searched: &CheckReport<'_>) {
             "           reductions {reductions}   most values of one slot: {widest}"
         );
     }
-    print_collisions(out, searched);
+    if let (SearchVerdict::Inconclusive(_), Some(depth)) = (&report.verdict, report.complete_to) {
+        writeln!(out, "           deepest level complete {depth}");
+    }
+    if !report.exact {
+        writeln!(out, "           {}", collisions(report.expected_omissions_ppt()));
+    }
 }
 
-fn print_collisions(out: &mut Output, searched: &CheckReport<'_>) {
-    let report = &searched.answer.report;
-    if !report.exact {
-        writeln!(
-            out,
-            "           64-bit fingerprints: {} states missed by collisions on average (--exact compares whole states)",
-            omissions(report.expected_omissions_ppt())
-        );
-    }
+fn collisions(ppt: u64) -> String {
+    format!(
+        "64-bit fingerprints: {} states missed by collisions on average (--exact compares whole states)",
+        omissions(ppt)
+    )
 }
 
 /// Formats the expected number of omitted states, given in units of 10^-12.
@@ -153,76 +174,44 @@ fn omissions(ppt: u64) -> String {
     }
 }
 
-/// Returns the first line of the answer.
-fn headline(searched: &CheckReport<'_>, has_statistics: bool) -> (Tone, String) {
+/// Returns why a search without a violation has no verdict.
+pub fn why_inconclusive(searched: &CheckReport<'_>) -> Option<String> {
     let (answer, verdicts) = (&searched.answer, &searched.verdicts);
-    let open = |text: String| (Tone::Open, format!("INCONCLUSIVE: {text}"));
-    match &answer.report.verdict {
-        _ if verdicts.overall().is_none() => (Tone::Open, "NOT APPLICABLE: no property was checked".to_owned()),
-        SearchVerdict::Violated { property, trace } => {
-            let shortest = match answer.cycles {
-                Cycles::Found(steps @ 1..) => format!(", the last {steps} in an endless loop"),
-                _ if answer.traces == Traces::Shortest => ", the fewest possible".to_owned(),
-                _ => String::new(),
+    let has_time_limit = searched.args.budget.is_some() && !interrupt::is_requested();
+    Some(match &answer.report.verdict {
+        _ if verdicts.overall().is_none() => "NOT APPLICABLE: no property was checked".to_owned(),
+        SearchVerdict::Inconclusive(stopped) => {
+            let limit = match stopped {
+                Stopped::MaxStates => " (--max-states)",
+                Stopped::MaxDepth => " (--max-depth)",
+                Stopped::MaxMemory => " (--max-mem)",
+                Stopped::Interrupted if has_time_limit => " (--budget)",
+                Stopped::Interrupted => "",
             };
-            let steps = counted(trace.len(), "step");
-            (Tone::Bad, format!("VIOLATED: {property}, in {steps}{shortest}"))
+            format!("stopped at {} states{limit}", grouped(answer.states()))
         }
-        SearchVerdict::Inconclusive(stopped) => open(stop(answer, *stopped, has_statistics)),
         SearchVerdict::Holds if verdicts.missing.iter().any(|name| name == RECORD_ACKED) => {
-            open("no record is ever acknowledged with acks=all, so none can be lost".to_owned())
+            "no record is ever acknowledged with acks=all, so none can be lost".to_owned()
         }
         SearchVerdict::Holds if verdicts.missing.is_empty() && verdicts.is_hollow => {
-            open(verdicts.gaps.main_question.clone().unwrap_or_default())
+            verdicts.gaps.main_question.clone().unwrap_or_default()
         }
-        SearchVerdict::Holds if verdicts.is_hollow => open(format!(
+        SearchVerdict::Holds if verdicts.is_hollow => format!(
             "no run reaches {}, which the result depends on",
             verdicts.missing.join(", ")
-        )),
+        ),
         SearchVerdict::Holds if verdicts.liveness() == Some(Verdict::Inconclusive) => {
             let safety = verdicts.safety().map_or("", |_| "safety holds, but ");
             let why = match answer.cycles {
                 Cycles::Undecided if interrupt::is_requested() => "fair cycles are undecided (interrupted)",
+                Cycles::Undecided if has_time_limit => "fair cycles are undecided (--budget or --max-mem)",
                 Cycles::Undecided => "fair cycles are undecided (too many states for --max-mem)",
                 Cycles::NotSearched | Cycles::None | Cycles::Found(_) => "liveness was not judged in all states",
             };
-            open(format!("{safety}{why}"))
+            format!("{safety}{why}")
         }
-        SearchVerdict::Holds => holds(searched),
-    }
-}
-
-/// Returns the first line if all properties hold.
-fn holds(searched: &CheckReport<'_>) -> (Tone, String) {
-    const HOLDS: &str = "HOLDS within these bounds";
-    let gaps = searched.verdicts.gaps.all.len();
-    let but = match &searched.unchecked_loss {
-        Some(loss) if loss.premise.is_some() => ", but an acknowledged record is lost in a way that Kafka accepts",
-        Some(_) => ", but a record is lost that Kafka promises to keep, which no selected property checks",
-        None if gaps > 0 => &format!(", with {}", counted(gaps, "gap")),
-        None => return (Tone::Good, HOLDS.to_owned()),
-    };
-    (Tone::Open, format!("{HOLDS}{but}"))
-}
-
-/// Describes where a search has ended early.
-fn stop(answer: &SearchOutcome, stopped: Stopped, has_statistics: bool) -> String {
-    let report = &answer.report;
-    let why = match stopped {
-        Stopped::MaxStates => " (--max-states)",
-        Stopped::MaxDepth => " (--max-depth)",
-        Stopped::MaxMemory => " (--max-mem)",
-        Stopped::Interrupted => "",
-    };
-    if let Some(symbolic) = &answer.symbolic {
-        return format!("stopped at {} states{why}", grouped(symbolic.states));
-    }
-    if !has_statistics {
-        return format!("stopped at {} states{why}", grouped(report.states));
-    }
-    let deepest = report.complete_to.map_or("none".to_owned(), |depth| depth.to_string());
-    let (states, frontier) = (grouped(report.states), grouped(report.frontier));
-    format!("stopped at {states} states{why}, frontier {frontier}, deepest level complete {deepest}")
+        SearchVerdict::Holds | SearchVerdict::Violated { .. } => return None,
+    })
 }
 
 /// Prints the verdicts of safety and of liveness, each with its violated properties, or with all of them.
@@ -257,40 +246,54 @@ fn print_properties(out: &mut Output, searched: &CheckReport<'_>, has_all: bool)
             .collect();
         print_property_lines(out, &lines);
     }
-    match &searched.built.not_applicable[..] {
-        [] => {}
-        many if many.len() > NOT_APPLICABLE_NAMED && !has_all => {
-            writeln!(out, "           {} not applicable; -v lists all properties", many.len());
-        }
-        few => print_wrapped(out, "           ", &summary(few)),
+    if has_all && !searched.built.not_applicable.is_empty() {
+        print_wrapped(out, "           ", &summary(&searched.built.not_applicable));
     }
 }
 
-/// Explains how the verdict relates to the claim, if that is not obvious.
-fn print_expectation(out: &mut Output, args: &Check, searched: &CheckReport<'_>) {
-    if searched.exit == Exit::Unexpected {
-        let claim = searched.expected.claim();
-        writeln!(out, "           NOT expected: the expected result is {claim}");
+/// Returns the lines that only `check` has.
+fn remarks(searched: &CheckReport<'_>) -> Vec<Line> {
+    let mut lines = Vec::new();
+    let (scenario, report) = (&searched.subject.scenario, &searched.answer.report);
+    if !report.exact && report.expected_omissions_ppt() >= NOTABLE_OMISSIONS_PPT {
+        lines.push(Line::Prose("note", collisions(report.expected_omissions_ppt())));
     }
-    let scenario = &searched.subject.scenario;
-    let rules = scenario.rules_in_force().ok().map(|rules| rules.features.truncation);
-    let holds = matches!(searched.answer.report.verdict, SearchVerdict::Holds);
-    if args.scenario.is_none() && args.faults.is_empty() && holds && rules == Some(Truncation::HighWatermark) {
-        out.line("\nThese rules lose records only in a larger cluster: a loss needs three brokers and two kills.\n");
-        let switches = scenario
+    if !scenario.properties.is_empty() && !searched.built.not_applicable.is_empty() {
+        lines.push(Line::Prose("note", summary(&searched.built.not_applicable)));
+    }
+    // That no violation was expected goes without saying.
+    if searched.exit == Exit::Unexpected && searched.expected.judge(expect::Verdict::Holds) != Exit::Expected {
+        lines.push(Line::Prose(
+            "expected",
+            format!("{}, and not this result", searched.expected.claim()),
+        ));
+    }
+    lines.extend(
+        searched
+            .threshold
+            .as_ref()
+            .and_then(|threshold| threshold.line(&searched.outcomes)),
+    );
+    let is_smallest = searched.args.scenario.is_none() && searched.args.faults.is_empty();
+    let has_old_rules = scenario
+        .rules_in_force()
+        .is_ok_and(|rules| rules.features.truncation == Truncation::HighWatermark);
+    if is_smallest && has_old_rules && report.verdict == SearchVerdict::Holds {
+        let switches: String = scenario
             .switches
             .iter()
-            .map(|(switch, value)| format!(" --set {switch}={value}"));
-        let switches: String = switches.collect();
-        writeln!(
-            out,
-            "  see a loss  sim explore tour --preset {}{switches}",
-            scenario.preset
-        );
-    } else if args.scenario.is_none() && searched.verdicts.overall() == Some(Verdict::Holds) {
-        out.line("\nHOLDS means that no run within the bounds violates a property that was checked.");
-        out.line("`sim list properties` explains each property, and --property selects others.");
+            .map(|(switch, value)| format!(" --set {switch}={value}"))
+            .collect();
+        lines.push(Line::Prose(
+            "note",
+            "these rules lose a record with three brokers and two crashes".to_owned(),
+        ));
+        lines.push(Line::Whole(
+            "try",
+            format!("sim explore tour --release {}{switches}", scenario.preset),
+        ));
     }
+    lines
 }
 
 fn print_witnesses(out: &mut Output, searched: &CheckReport<'_>) {
@@ -341,33 +344,4 @@ fn coverage(out: &mut Output, searched: &CheckReport<'_>) {
         let heading = if at == 0 { "values" } else { "" };
         writeln!(out, "{heading:<11}{:<40}{}", slot.to_string(), grouped(*count));
     }
-}
-
-fn counterexample(out: &mut Output, found: &Counterexample) {
-    let config = &found.case.built().config;
-    let initial = settled(config).into_values();
-    let replayed_trace =
-        ReplayedTrace::of(config, &initial, &found.case.found.decisions).expect("a search replays its own trace");
-    out.line("");
-    let from = (replayed_trace.last() + 1).saturating_sub(STEPS_SHOWN).max(1);
-    // The faults of a trace say most about it, so none is left out, however early it is.
-    let is_fault = |step: &&Step| step.ops.iter().any(|(_, op)| matches!(op, Op::Spend(_)));
-    let faults = replayed_trace.steps()[..from - 1].iter().filter(is_fault);
-    let mut next = 1;
-    for number in faults.map(|step| step.number).chain([from]) {
-        if number > next {
-            writeln!(out, "    ({})", counted(number - next, "step"));
-        }
-        if number < from {
-            out.text(page(&replayed_trace, number, number, Layout::default()));
-        }
-        next = number + 1;
-    }
-    out.text(page(&replayed_trace, from, replayed_trace.last(), Layout::default()));
-    writeln!(out, "      {}", found.case.found.violation.failure.reason);
-    harmed::print(out, &harmed::of_case(&found.case));
-    let Ok(path) = &found.path else { return };
-    let trace = quoted(path);
-    writeln!(out, "\n  see it      sim replay {trace} --diff");
-    writeln!(out, "  why         sim explain {trace}");
 }

@@ -11,7 +11,7 @@ use sim_search::symbolic::FairCycles;
 
 use super::monitor::Monitor;
 use super::outcome::{AcceptedLoss, Cycles, SearchOutcome, SymbolicExtent};
-use super::random_runs::RandomRuns;
+use super::random_runs::{RandomRuns, Shortcut};
 use crate::args::{Check, Reduce};
 use crate::commands::Call;
 use crate::exit::CallError;
@@ -33,17 +33,20 @@ pub fn is_selected(settings: &Settings, args: &Check) -> bool {
     !(has_reduction || has_bound || is_shared || args.search.is_some() || args.exact || args.keep_going)
 }
 
-/// Searches all states, and then the fair cycles. `losses` are the properties of lost records that are not selected.
+/// Searches all states, and then the fair cycles. `losses` are the properties of lost records that are not selected, and `others` those
+/// of other outcomes. A search that takes long asks `shortcut` for a violation.
 pub fn search(
     call: &mut Call<'_>,
     question: &Question<'_>,
     losses: &[Registered<Kafka>],
+    others: &[Registered<Kafka>],
+    shortcut: Shortcut<'_>,
 ) -> Result<SearchOutcome, CallError> {
     let mut monitor = Monitor::new(&call.settings);
     let options = ExactOptions {
         threads: call.settings.jobs(),
         max_memory: Some(monitor.memory.of_symbolic_search()),
-        tolerated: losses.to_vec(),
+        tolerated: [losses, others].concat(),
         ..ExactOptions::default()
     };
     let mut announce = |states: u128| {
@@ -53,7 +56,7 @@ pub fn search(
         }
     };
     let before_cycles = (!question.liveness.is_empty()).then_some(&mut announce as &mut dyn FnMut(u128));
-    let (found, cycles) = with_random_runs(question, &options, &mut monitor, before_cycles)?;
+    let (found, cycles) = with_random_runs(question, &options, &mut monitor, before_cycles, shortcut)?;
     let mut report = found.summary();
     monitor.explain(&mut report.verdict);
     if monitor.memory.is_reached() {
@@ -83,6 +86,12 @@ pub fn search(
         None if !losses.is_empty() && symbolic.verdict == SearchVerdict::Holds => AcceptedLoss::None,
         None => AcceptedLoss::Undecided,
     };
+    let decided = others
+        .iter()
+        .filter(|other| symbolic.verdict == SearchVerdict::Holds || trace_of(other).is_some());
+    outcome.tolerated = decided
+        .map(|other| (other.name, trace_of(other).map(|(_, trace)| trace.clone())))
+        .collect();
     outcome.symbolic = Some(SymbolicExtent {
         states: symbolic.states,
         nodes: symbolic.nodes,
@@ -109,8 +118,9 @@ fn with_random_runs(
     options: &ExactOptions,
     monitor: &mut Monitor,
     before_cycles: Option<&mut dyn FnMut(u128)>,
+    shortcut: Shortcut<'_>,
 ) -> Result<(ExactReport, FairCycles<Kafka>), CallError> {
-    let mut runs = RandomRuns::new(question);
+    let mut runs = RandomRuns::new(question, shortcut);
     let mut watch = |reached| match reached {
         ExactProgress::Symbolic(progress) if runs.keep_up_with(progress.work) => ControlFlow::Break(()),
         _ => monitor.exact(reached),

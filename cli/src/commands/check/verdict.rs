@@ -41,6 +41,7 @@ pub struct PropertyVerdict {
 }
 
 /// The verdicts of a search.
+#[derive(Default)]
 pub struct Verdicts {
     pub properties: Vec<PropertyVerdict>,
     /// Witnesses without which the result is hollow, and which the search has not reached.
@@ -58,10 +59,14 @@ impl Verdicts {
         // A cluster in which nothing can happen exercises no property.
         missing.extend((answer.report.states == 1 && missing.is_empty()).then(|| SECOND_STATE.to_owned()));
         let has_seen_all = answer.report.verdict == SearchVerdict::Holds || matches!(answer.cycles, Cycles::Found(_));
-        let gaps = match answer.report.verdict {
+        let mut gaps = match answer.report.verdict {
             SearchVerdict::Holds => Gaps::of(scenario, built, answer.exercise),
             SearchVerdict::Violated { .. } | SearchVerdict::Inconclusive(_) => Gaps::default(),
         };
+        if answer.report.verdict == SearchVerdict::Holds {
+            gaps.all
+                .extend(sim_diagnosis::unmodelled::gaps(scenario, scenarios::catalogued));
+        }
         let is_exercised = missing.is_empty() && gaps.main_question.is_none();
         // A search lists the liveness properties last. One of them also has a check of states, under the same name.
         let first_of_liveness = answer.report.properties.len().saturating_sub(built.liveness.len());

@@ -1,17 +1,15 @@
 //! Shrinks and saves the runs that are worth a look: the first violation, and the plays with most lost or repeated records.
 
-use checker::causality::{Causality, loss_of};
 use checker::explore::{Found, Run};
-use checker::narrate::ReplayedTrace;
 use checker::properties::no_acked_loss;
 use checker::shrink::Minimal;
-use models::settle::settled;
 use sim_cluster::losses::Loss;
 use sim_cluster::play::{FailingPlay, Played, Removable, Script};
+use sim_diagnosis::answer::{Outcome, timed};
 use sim_diagnosis::case::Case;
 use sim_diagnosis::known::Known;
-use sim_diagnosis::search::Judged;
-use sim_formats::scenario::event::Event;
+use sim_diagnosis::search::{Judge, Judged};
+use sim_formats::scenario::load::event_to_ron;
 use sim_formats::scenario::schema::{Faults, Scenario};
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 
@@ -34,8 +32,9 @@ pub struct FoundViolation {
     pub steps: usize,
     /// Whether the trace was shrunk.
     pub shrunk: bool,
-    /// The lost record, or the reason of another violation.
-    pub what: String,
+    pub reason: String,
+    /// The shrunk run, unless it has a clock.
+    pub judged: Option<Judged>,
     /// The acknowledged records that harm to files has cost in it.
     pub harmed: Vec<Loss>,
     /// The path of the saved trace.
@@ -44,11 +43,9 @@ pub struct FoundViolation {
     pub play: Option<NeededFaults>,
 }
 
-/// The faults with which a script has its violation.
+/// A run of a script with only the faults that its violation needs.
 pub struct NeededFaults {
-    pub events: Vec<Event>,
-    /// Their number before shrinking.
-    pub before: usize,
+    pub outcomes: Vec<Outcome>,
     pub scenario: SavedPlay,
     /// The partitions with an unclean election, so that Kafka allows losses.
     pub unclean_elections: Vec<String>,
@@ -65,33 +62,35 @@ pub struct SavedPlay {
 /// The plays that are worth a look without a violation of their own.
 #[derive(Default)]
 pub struct NotablePlays {
-    /// The play in which most acknowledged records are gone, and its trace for `no-acked-loss`.
-    pub lost: Option<(SavedPlay, Vec<Loss>, Option<String>)>,
+    /// The play in which most acknowledged records are gone.
+    pub lost: Option<(SavedPlay, Vec<Loss>, Vec<Outcome>)>,
     /// The play in which a group has read most records again, with the group, their number, and its trace.
     pub repeated: Option<(SavedPlay, (String, u64), Option<String>)>,
     /// The number of plays in which the cluster did not settle.
     pub restless: u64,
 }
 
-/// Returns true if a violation of this property is a lost record.
-pub fn is_loss(property: &str) -> bool {
-    property == "no-committed-loss"
-}
-
-/// Shrinks a violation, saves its trace, and describes what was lost. A violation without a seed was found by a search.
+/// Shrinks a violation, and saves its trace. A violation without a seed was found by a search.
 pub fn run(
     call: &mut Call<'_>,
     args: &Explore,
-    scenario: &Scenario,
+    judge: Judge<'_>,
     (file, seed): (&str, Option<u64>),
     found: &Found,
 ) -> Result<FoundViolation, CallError> {
-    if args.no_shrink {
-        let (scenario, found) = (scenario.clone(), found.clone());
-        return save(call, &Case { scenario, found }, file, seed);
+    let shrunk = judge.judge(found.clone(), judge.original);
+    if !args.no_shrink {
+        return judged(call, &shrunk, file, seed);
     }
-    let shrunk = Judged::of(found.clone(), (scenario, scenario), call.settings.number("max-tries"));
-    judged(call, &shrunk, file, seed)
+    let case = Case {
+        scenario: judge.original.clone(),
+        found: found.clone(),
+    };
+    // Only a shrunk run tells its cause.
+    Ok(FoundViolation {
+        judged: Some(shrunk),
+        ..save(call, &case, file, seed)?
+    })
 }
 
 /// Like [`run`], for a violation that is shrunk already.
@@ -106,16 +105,15 @@ pub fn judged(
         steps_before: judged.steps_before,
         shrunk: true,
         known: judged.known,
+        judged: Some(judged.clone()),
         ..save(call, &judged.case, file, seed)?
     })
 }
 
 fn save(call: &mut Call<'_>, case: &Case, file: &str, seed: Option<u64>) -> Result<FoundViolation, CallError> {
-    let (built, found) = (case.built(), &case.found);
+    let found = &case.found;
     let trace = traces::record(&case.scenario, seed.unwrap_or(0), found)?;
     let folder = call.settings.out().to_owned();
-    let replayed_trace = ReplayedTrace::of(&built.config, settled(&built.config).values(), &found.decisions)
-        .map_err(|stuck| internal_error(&stuck.to_string()))?;
     Ok(FoundViolation {
         seed,
         property: found.violation.property,
@@ -123,7 +121,8 @@ fn save(call: &mut Call<'_>, case: &Case, file: &str, seed: Option<u64>) -> Resu
         steps_before: found.decisions.len(),
         steps: found.decisions.len(),
         shrunk: false,
-        what: violation_text(&replayed_trace, found),
+        reason: found.violation.failure.reason.clone(),
+        judged: None,
         harmed: harmed::of_case(case),
         trace: traces::keep(&trace, &folder, file, call.out),
         play: None,
@@ -146,6 +145,8 @@ pub fn play(
         small = shrunk.found;
     }
     let played = small.play();
+    let trace = save_trace(call, &played, file);
+    let outcomes = outcomes_of(&played, trace.as_ref().ok());
     Ok(FoundViolation {
         seed: Some(seed),
         property: small.violation.property,
@@ -153,17 +154,17 @@ pub fn play(
         steps_before: first.decisions.len(),
         steps: played.decisions.len(),
         shrunk: !args.no_shrink,
-        what: played.reasons.first().cloned().unwrap_or_default(),
+        judged: None,
+        reason: played.reasons.first().cloned().unwrap_or_default(),
         harmed: played
             .losses
             .iter()
             .filter(|loss| !loss.harms.is_empty())
             .cloned()
             .collect(),
-        trace: save_trace(call, &played, file),
+        trace,
         play: Some(NeededFaults {
-            events: played.scenario.meanwhile.clone(),
-            before: first.scenario.meanwhile.len(),
+            outcomes,
             scenario: save_scenario(call, &played, file),
             unclean_elections: played.unclean_elections(),
         }),
@@ -195,7 +196,8 @@ pub fn save_notable(
         };
         let failing = FailingPlay::of(&counting, played.seed);
         let trace = failing.and_then(|failing| save_trace(call, &failing.play(), &name).ok());
-        (save_scenario(call, &played, &name), played.losses, trace)
+        let outcomes = outcomes_of(&played, trace.as_ref());
+        (save_scenario(call, &played, &name), played.losses, outcomes)
     });
     let repeated = most(|run| run.repeated, "repeats").and_then(|(played, name)| {
         let group = played.repeated.iter().rev().max_by_key(|(_, count)| *count)?;
@@ -207,6 +209,17 @@ pub fn save_notable(
         repeated,
         restless: runs.iter().filter(|run| run.is_restless).count() as u64,
     }
+}
+
+/// Returns the outcomes of a play, each with the added faults as its story.
+fn outcomes_of(played: &Played, trace: Option<&String>) -> Vec<Outcome> {
+    let mut outcomes = timed::outcomes(played, scenarios::catalogued);
+    for outcome in &mut outcomes {
+        let faults = played.scenario.meanwhile.iter().map(event_to_ron);
+        outcome.story = faults.chain([outcome.reason.clone()]).collect();
+        outcome.trace = trace.cloned();
+    }
+    outcomes
 }
 
 fn save_scenario(call: &mut Call<'_>, played: &Played, name: &str) -> SavedPlay {
@@ -235,20 +248,4 @@ fn hint_at_more_tries(call: &mut Call<'_>, minimal: Minimal) {
 fn internal_error(why: &str) -> CallError {
     let message = format!("a trace does not replay right after it was found: {why}");
     Diagnostic::error(Kind::Internal, message).into()
-}
-
-/// Describes a lost record as `m1 at offset 0, acknowledged at step 6`. Returns the reason of any other violation.
-fn violation_text(replayed_trace: &ReplayedTrace<'_>, found: &Found) -> String {
-    let failure = &found.violation.failure;
-    let story = loss_of(replayed_trace, &Causality::of(replayed_trace), &failure.about);
-    match story.filter(|_| is_loss(found.violation.property)) {
-        Some(story) => match story.acked {
-            Some((step, ..)) => format!(
-                "{} at offset {}, acknowledged at step {step}",
-                story.record, story.offset
-            ),
-            None => format!("{} at offset {}", story.record, story.offset),
-        },
-        None => failure.reason.clone(),
-    }
 }

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use serde_json::Value;
+use sim_diagnosis::search::Judged;
 use sim_diagnosis::triage::Group;
 
 use super::findings::{self, FoundViolation};
@@ -19,9 +20,10 @@ pub struct SeedGroup {
     /// The places of the seeds among those of the call.
     pub places: Vec<u64>,
     pub first: SavedViolation,
+    pub judged: Judged,
 }
 
-/// Saves a trace for each group. Also returns the violation of the first group, for the table.
+/// Saves a trace for each group. Also returns the violation of the first group.
 pub fn save(
     call: &mut Call<'_>,
     set: &RuleSet,
@@ -40,6 +42,7 @@ pub fn save(
             first_seed: seed,
             places,
             first: SavedViolation::at(&first, &set.scenario, violation.trace.clone()),
+            judged: first,
         });
         headline.get_or_insert(violation);
     }
@@ -51,20 +54,12 @@ pub fn places(groups: &[SeedGroup]) -> BTreeSet<u64> {
     groups.iter().flat_map(|group| &group.places).copied().collect()
 }
 
-/// Prints the groups of so many seeds. A single unknown violation is only in the table.
+/// Prints the groups of so many seeds.
 pub fn print(out: &mut Output, groups: &[SeedGroup], seeds: u64) {
-    let has_known = groups.iter().any(|group| group.first.known.is_some());
-    if !has_known && groups.len() <= 1 {
-        return;
-    }
-    out.line("");
     for group in groups {
         let (own, all) = (grouped(group.places.len()), counted(seeds, "seed"));
         let extent = format!(" in {own} of {all}, first with seed {}", group.first_seed);
         group.first.print(out, group.first.label(), &extent);
-    }
-    if groups.iter().all(|group| group.first.known.is_some()) {
-        out.line("These seeds ran again without what is known, and found no other violation. This is not a proof.");
     }
 }
 

@@ -28,6 +28,11 @@ pub(super) fn uses_explorer(settings: &Settings, args: &Explore, scenario: &Scen
         && (settings.sampler() == sim_explorer::NAME || (settings.sampler() == "auto" && !counts_runs))
 }
 
+/// Whether the call leaves the way of searching open, so that other searches may come before the seeds.
+pub(super) fn is_default_search(settings: &Settings, args: &Explore, scenario: &Scenario) -> bool {
+    settings.sampler() == "auto" && uses_explorer(settings, args, scenario)
+}
+
 /// Returns the number of seeds of a call without a time limit.
 pub(super) fn seeds(settings: &Settings, args: &Explore, set: &RuleSet) -> u64 {
     match settings.source("runs") {

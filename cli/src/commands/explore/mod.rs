@@ -1,4 +1,4 @@
-//! `sim explore`: runs many seeds, then shrinks and saves the trace of the lowest seed with a violation. If the runs miss a
+//! `sim explore`: runs many seeds between some short searches, and saves a trace for each outcome. If the runs miss a
 //! catalogued bug, searches its small world.
 
 mod classes;
@@ -14,14 +14,19 @@ mod row;
 mod rules;
 mod session;
 mod small_world;
+mod survey;
 
 use std::fmt::Display;
+use std::sync::Once;
 use std::time::{Duration, Instant};
 
 use checker::explore::{FromState, OnViolation, Part, Plan, Run, Source, Tried, explore_source};
 use models::config::TimeModel;
 use models::settle::settled;
 use sim_cluster::play::Script;
+use sim_diagnosis::answer::{Harm, Outcome};
+use sim_diagnosis::search::{Judge, Judged};
+use sim_diagnosis::survey::{Proof, Survey};
 use sim_diagnosis::triage::{Strategy, Triage, TriageLog};
 use sim_explorer::Explorer;
 use sim_formats::build::{ClusterSetup, build};
@@ -32,7 +37,7 @@ use super::Call;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::expected::worst;
 use crate::parts::Parts;
-use crate::process::output::grouped;
+use crate::process::output::{Verbosity, grouped, to_stderr};
 use crate::process::progress::Progress;
 use crate::process::{crash, interrupt};
 use crate::{input, traces};
@@ -42,8 +47,11 @@ use rules::RuleSet;
 
 use crate::args::Explore;
 use limits::apply_flags;
-use limits::{STEPS_MAX, refuse_explorer, sampler, seeds, uses_explorer};
-pub use rules::{TOUR, expected_on_tour, refuse_ignored_fields};
+use limits::{STEPS_MAX, is_default_search, refuse_explorer, sampler, seeds, uses_explorer};
+pub use rules::{TOUR, expect_on_tour, refuse_ignored_fields};
+
+/// Shrinking may last so much longer than `--budget`, because only a shrunk trace tells its cause.
+pub const TIME_TO_SHRINK: Duration = Duration::from_secs(1);
 
 /// Explores one scenario, or the tour.
 pub fn run(call: &mut Call<'_>, args: &Explore) -> CommandResult {
@@ -128,7 +136,7 @@ fn answer(
     Ok((exit, rows))
 }
 
-/// Runs the seeds of one set of rules.
+/// Explores one set of rules.
 fn row(
     call: &mut Call<'_>,
     args: &Explore,
@@ -147,29 +155,135 @@ fn row(
     crash::working_on(format!("{}, rules {}", set.scenario.name, set.label));
     call.out
         .note(format_args!("exploring {} under {}", set.scenario.name, set.label));
-    let plan = plan(call, args, &set, &built);
+    let deadline = args
+        .budget
+        .and_then(|budget| Instant::now().checked_add(budget / set.of));
+    let is_late = |by: Duration| interrupt::is_requested() || deadline.is_some_and(|deadline| deadline.elapsed() > by);
+    let judge = Judge {
+        original: &set.scenario,
+        tries_max: call.settings.number("max-tries"),
+        is_stopped: &|| is_late(TIME_TO_SHRINK),
+        catalogue: set.threshold.as_ref().map(|_| scenarios::catalogued as _),
+    };
+    let is_default = is_default_search(&call.settings, args, &set.scenario);
+    let announcer = Announcer::new(call, is_default && (given != TOUR || args.budget.is_some()));
+    let mut survey = (!set.has_script()).then(|| Survey::new(judge, scenarios::catalogued, args.seed));
+    let announce = |survey: &Survey<'_>| {
+        survey
+            .loss()
+            .into_iter()
+            .for_each(|loss| announcer.announce(|| loss.clone()))
+    };
+    let proof = survey
+        .as_mut()
+        .filter(|_| is_default)
+        .and_then(|survey| survey::before_seeds(survey, &set, &announce));
+    let mut plan = plan(call, args, &set, &built);
+    if proof.is_some() {
+        plan.runs = 0;
+    }
+    let seeds = Seeds {
+        set: &set,
+        built: &built,
+        plan: &plan,
+        judge,
+        deadline,
+        announcer: &announcer,
+        proof: proof.as_ref(),
+    };
+    let (mut row, runs) = run_seeds(call, args, &seeds, runs, progress)?;
+    if let Some(survey) = &mut survey {
+        // Without a violation, a scenario that expects one gets its other outcomes after all.
+        let is_watched = is_default && set.expected.judge(Verdict::NoneFound) == Exit::Expected;
+        let repeats_first = !is_watched && row.tried.first.is_none();
+        survey::after_seeds(survey, &row, &plan, &runs[..row.tried.runs as usize], repeats_first);
+        if is_default {
+            survey.reduce_faults();
+        }
+        if is_watched {
+            survey::correct_green(call, survey, &mut row, args.seed)?;
+        }
+    }
+    row.judge(runs, args.save.is_some());
+    let answer = match &survey {
+        Some(survey) => survey.answer(
+            row.extent(),
+            &proof.map_or_else(|| survey.open_properties(), |proof| proof.watched),
+        ),
+        None => survey::answer_of_plays(&row),
+    };
+    let adviser = survey.as_ref().filter(|_| is_default && set.of == 1);
+    survey::conclude(call, &mut row, answer, adviser, args.seed)?;
+    Ok(row)
+}
+
+/// Names the first loss on stderr, because a long search goes on after it.
+struct Announcer(Option<Once>);
+
+impl Announcer {
+    fn new(call: &Call<'_>, is_long: bool) -> Self {
+        Self((is_long && call.settings.verbosity != Verbosity::Quiet).then(Once::new))
+    }
+
+    fn announce(&self, loss: impl FnOnce() -> Outcome) {
+        if let Some(once) = &self.0 {
+            once.call_once(|| to_stderr(format_args!("found so far: {}\n", loss().possibility())));
+        }
+    }
+}
+
+/// The seeds of one set of rules.
+struct Seeds<'s> {
+    set: &'s RuleSet,
+    built: &'s ClusterSetup,
+    plan: &'s Plan<'s>,
+    judge: Judge<'s>,
+    deadline: Option<Instant>,
+    announcer: &'s Announcer,
+    proof: Option<&'s Proof>,
+}
+
+/// Runs the seeds, and saves their violations.
+fn run_seeds(
+    call: &mut Call<'_>,
+    args: &Explore,
+    seeds: &Seeds<'_>,
+    runs: &mut Runs<'_>,
+    progress: &mut Progress,
+) -> Result<(Row, Vec<Run>), CallError> {
+    let Seeds {
+        set,
+        built,
+        plan,
+        judge,
+        deadline,
+        announcer,
+        proof,
+    } = *seeds;
     let script = set
         .has_script()
         .then(|| Script::new(&set.scenario, plan.sampler, args.seed));
     let script = script.transpose().map_err(|problem| script_error(args, *problem))?;
-    let deadline = args
-        .budget
-        .and_then(|budget| Instant::now().checked_add(budget / set.of));
     let is_stopped = || interrupt::is_requested() || deadline.is_some_and(|deadline| Instant::now() >= deadline);
     // A call that accepts any outcome does not wait for one violation. If it has a time limit, a known defect must not end it.
     let is_hunt = args.budget.is_some() && set.expected.is_any();
     let is_expected = |property: &str| !is_hunt && set.expected.judge(Verdict::Violated(property)) == Exit::Expected;
     let is_explored = uses_explorer(&call.settings, args, &set.scenario);
+    let announce = |judged: &Judged| {
+        if judged.known.is_some() && Harm::of(judged.case.property()) == Harm::Lost {
+            announcer.announce(|| Outcome::of(judged, scenarios::catalogued));
+        }
+    };
     // A signature describes a shrunk trace without a clock.
     let triage = (script.is_none() && !args.no_shrink).then(|| Triage {
-        scenario: &set.scenario,
-        plan: &plan,
+        judge,
+        plan,
         strategy: if is_explored {
             Strategy::Explorer
         } else {
             Strategy::Sampler
         },
-        tries_max: call.settings.number("max-tries"),
+        announce: &announce,
         is_expected: &is_expected,
         is_stopped: &is_stopped,
         log: TriageLog::default(),
@@ -178,22 +292,21 @@ fn row(
     let source: &dyn Source = match (&script, &triage) {
         (Some(script), _) => script,
         (None, Some(triage)) => triage,
-        (None, None) if is_explored => &Explorer::new(&plan, &is_stopped),
+        (None, None) if is_explored => &Explorer::new(plan, &is_stopped),
         (None, None) => {
             start = settled(&built.config).into_values();
-            &FromState(&plan, &start)
+            &FromState(plan, &start)
         }
     };
-    let (part, searched) = sample_or_search(call, args, &set, (&plan, source, triage.as_ref()), runs, progress)?;
-    let tried = Tried::of(&plan, &part);
+    let (part, searched) = sample_or_search(call, args, seeds, (source, triage.as_ref()), runs, progress)?;
+    let tried = Tried::of(plan, &part);
     let last_place = part.runs[..tried.runs as usize].last().map_or(0, |run| run.at);
     let groups = triage.map(|triage| triage.groups(last_place)).unwrap_or_default();
-    let mut row = Row::new(set.clone(), &built, tried, is_explored);
-    (row.groups, row.lost) = groups::save(call, &set, args.seed, groups)?;
+    let mut row = Row::new(set.clone(), built, tried, is_explored, proof);
+    (row.groups, row.lost) = groups::save(call, set, args.seed, groups)?;
     row.searched = searched;
-    save_findings(call, args, &mut row, script.as_ref(), &part.runs)?;
-    row.judge(part.runs, args.save.is_some());
-    Ok(row)
+    save_findings(call, args, &mut row, judge, script.as_ref(), &part.runs)?;
+    Ok((row, part.runs))
 }
 
 /// Saves the first violation unless it is in a group, and the notable plays of a script.
@@ -201,6 +314,7 @@ fn save_findings(
     call: &mut Call<'_>,
     args: &Explore,
     row: &mut Row,
+    judge: Judge<'_>,
     script: Option<&Script<'_>>,
     runs: &[Run],
 ) -> Result<(), CallError> {
@@ -211,14 +325,17 @@ fn save_findings(
     let first = match (&row.tried.first, script, of_search) {
         _ if has_unknown_group => None,
         (Some((seed, _)), Some(script), _) => Some(findings::play(call, args, script, &file(seed), *seed)?),
-        (Some((seed, found)), None, _) => Some(findings::run(
+        (Some((seed, found)), None, _) => Some(findings::run(call, args, judge, (&file(seed), Some(*seed)), found)?),
+        (None, _, Some((world, found))) => Some(findings::run(
             call,
             args,
-            &set.scenario,
-            (&file(seed), Some(*seed)),
+            Judge {
+                original: world,
+                ..judge
+            },
+            (&file(&"check"), None),
             found,
         )?),
-        (None, _, Some((world, found))) => Some(findings::run(call, args, world, (&file(&"check"), None), found)?),
         (None, _, None) => None,
     };
     row.lost = first.or(row.lost.take());
@@ -244,12 +361,14 @@ fn script_error(args: &Explore, problem: Diagnostic) -> CallError {
 fn sample_or_search(
     call: &mut Call<'_>,
     args: &Explore,
-    set: &RuleSet,
-    (plan, source, triage): (&Plan<'_>, &dyn Source, Option<&Triage<'_>>),
+    &Seeds {
+        set, plan, deadline, ..
+    }: &Seeds<'_>,
+    (source, triage): (&dyn Source, Option<&Triage<'_>>),
     runs: &mut Runs<'_>,
     progress: &mut Progress,
 ) -> Result<(Part, Option<small_world::SmallWorldSearch>), CallError> {
-    let end = args.budget.map(|budget| progress.elapsed() + budget / set.of);
+    let end = deadline.map(|deadline| progress.elapsed() + deadline.saturating_duration_since(Instant::now()));
     let bug = small_world::bug_to_search(args, set).filter(|_| plan.runs > 0 && !set.has_script());
     let mut part = match runs {
         Runs::Sampled if end.is_some() && bug.is_some() => {

@@ -1,31 +1,29 @@
-//! Prints the answer of `sim explore` as text or JSON: the table, the coverage, and the next commands.
+//! Prints the answer of `sim explore` as text or JSON.
 
 use std::time::Duration;
 
 use checker::properties::applies::summary;
-use checker::properties::no_acked_loss;
 use checker::witness;
 use models::terms::faults::Fault;
 use scenarios::bugs::embedded_bug;
+use scenarios::catalogued;
 use serde_json::{Value, json};
-use sim_cluster::losses::Loss;
-use sim_diagnosis::known::kind_text;
-use sim_formats::build::corrected;
-use sim_formats::scenario::load::event_to_ron;
+use sim_diagnosis::answer::text::{self, Line, Search};
+use sim_diagnosis::answer::{Answer, Outcome};
+use sim_formats::expect::Verdict;
 use sim_text::input::quote::quoted;
 
-use super::findings::{FoundViolation, NotablePlays, SavedPlay, is_loss};
+use super::findings::SavedPlay;
 use super::row::Row;
-use super::rules::CLAIMED;
 use super::small_world::SmallWorldSearch;
-use super::{groups, seeds};
+use super::{groups, is_default_search, seeds};
 use crate::args::Explore;
 use crate::commands::harmed;
+use crate::commands::outcomes::{self, Again};
 use crate::commands::search_report::gap_json;
 use crate::exit::Exit;
-use crate::overrides;
 use crate::process::output::Output;
-use crate::process::output::{Tone, Verbosity, counted, grouped};
+use crate::process::output::{Verbosity, counted, grouped};
 use crate::report::{Report, each, sparse};
 use crate::settings::Settings;
 use crate::settings::Timing;
@@ -54,19 +52,22 @@ impl Report for ExploreReport<'_> {
 
     fn text(&self, out: &mut Output) {
         let (args, rows) = (self.args, self.rows);
-        head(out, self.settings, args, rows);
-        table(out, rows);
-        rows.iter().for_each(|row| needed_faults(out, row));
-        let found = rows.iter().filter_map(|row| row.lost.as_ref());
-        found.for_each(|lost| harmed::print(out, &lost.harmed));
-        rows.iter()
-            .for_each(|row| groups::print(out, &row.groups, row.tried.runs));
-        verdicts(out, rows);
-        rows.iter().for_each(|row| notable_plays(out, row));
+        let again = again(self.settings, args, rows).line();
+        let lines = match rows {
+            [] => Vec::new(),
+            [row] => row
+                .answer
+                .lines(Search::Explore, catalogued, [remarks(self, row), vec![again]].concat()),
+            [first, ..] => {
+                let note = strategy_note(self, first).filter(|_| rows.iter().any(|row| row.lost.is_none()));
+                comparison(rows, note.into_iter().chain([again]))
+            }
+        };
+        outcomes::print(out, &lines);
         if out.verbosity >= Verbosity::Verbose {
+            out.line("");
+            rows.iter().for_each(|row| print_violations(out, row));
             print_coverage(out, rows);
-        } else if args.scenario.is_none() {
-            print_legend(out, rows);
         }
         if let Some(milliseconds) = self.milliseconds() {
             let speed = grouped(self.events() * 1000 / milliseconds.max(1));
@@ -75,7 +76,6 @@ impl Report for ExploreReport<'_> {
                 "Time (differs from run to run): {milliseconds} ms, {speed} events/s."
             );
         }
-        next(out, args, rows);
     }
 
     /// # JSON: sim.explore/1
@@ -97,264 +97,168 @@ impl Report for ExploreReport<'_> {
     }
 }
 
-fn head(out: &mut Output, settings: &Settings, args: &Explore, rows: &[Row]) {
-    let Some(first) = rows.first() else { return };
-    let scenario = &first.set.scenario;
-    let about = scenario
-        .about
-        .as_ref()
-        .map(|about| about.en.trim_end_matches('.'))
-        .unwrap_or_default();
-    let mut letters = about.chars();
-    let about: String = letters
-        .next()
-        .into_iter()
-        .flat_map(char::to_lowercase)
-        .chain(letters)
-        .collect();
-    let runs = seeds(settings, args, &first.set);
-    let seeds = match args.budget {
-        Some(_) => format!("{}..", args.seed),
-        None => format!("{}..={}", args.seed, args.seed.wrapping_add(runs - 1)),
-    };
-    let part = args
-        .shard
-        .map(|(part, of)| format!(", part {part} of {of}"))
-        .unwrap_or_default();
-    let about = corrected(&about, scenario);
-    let changed = overrides::in_heading(settings, &args.faults, |key| about.contains(&format!("{key}=")));
-    let changed = changed + &crate::steps::in_heading(scenario);
-    let name = match about.is_empty() {
-        true => format!("{}{changed}", scenario.name),
-        false => format!("{}: {about}{changed}", scenario.name),
-    };
-    writeln!(out, "{name}      seeds {seeds}{part}");
-    out.line("");
+/// Returns the answer for several sets of rules: one table, and the steps of its first outcome.
+fn comparison(rows: &[Row], closing: impl Iterator<Item = Line>) -> Vec<Line> {
+    let answers: Vec<(&str, &Answer)> = rows.iter().map(|row| (row.set.label.as_str(), &row.answer)).collect();
+    let unmet = rows.iter().filter(|row| row.exit != Exit::Expected);
+    let unmet = unmet.filter_map(|row| {
+        Some(Line::Prose(
+            "expected",
+            format!("of {}: {}", row.set.label, unmet_claim(row)?),
+        ))
+    });
+    text::comparison(&answers, unmet.chain(closing).collect())
 }
 
-/// Prints the table. Pads all columns but the last.
-fn table(out: &mut Output, rows: &[Row]) {
-    let lost = rows
-        .iter()
-        .filter_map(|row| row.lost.as_ref())
-        .all(|lost| is_loss(lost.property));
-    let what = if lost { "what was lost" } else { "what does not hold" };
-    let head = ["rules", "verdict", "first seed", "events (shrunk)", what].map(str::to_owned);
-    let mut table = vec![(head, Tone::Strong)];
-    table.extend(rows.iter().map(|row| {
-        let label = row.set.label.clone();
-        match &row.lost {
-            None if row.checks_nothing => (
-                [
-                    label,
-                    "not applicable".into(),
-                    format!("{:>8}", "-"),
-                    String::new(),
-                    "-".into(),
-                ],
-                Tone::Open,
+/// Says how the result differs from the violation that was expected, or from `--expect holds`.
+fn unmet_claim(row: &Row) -> Option<String> {
+    let claim = row.set.expected.claim();
+    match (&row.lost, row.exit) {
+        _ if row.set.threshold.is_some() => None,
+        (Some(lost), Exit::Unexpected) => Some(format!("{claim}, but {} is violated", lost.property)),
+        (None, Exit::Inconclusive) if !row.checks_nothing && row.hollow().is_none() => {
+            Some(format!("{claim}, but no run has one. That is INCONCLUSIVE"))
+        }
+        _ => None,
+    }
+}
+
+/// Returns the lines that only `explore` has.
+fn remarks(report: &ExploreReport<'_>, row: &Row) -> Vec<Line> {
+    let (args, set) = (report.args, &row.set);
+    let mut lines = Vec::new();
+    let play = row.lost.as_ref().and_then(|lost| Some(&lost.play.as_ref()?.scenario));
+    let play = play.or(row.notable.lost.as_ref().map(|(play, ..)| play));
+    lines.extend(play.and_then(run_command).map(|command| Line::Whole("run it", command)));
+    if let Some((play, (group, count), trace)) = &row.notable.repeated {
+        lines.push(Line::Prose(
+            "repeated",
+            format!("group {group} has read up to {} again", counted(*count, "record")),
+        ));
+        let only = quoted(&format!("client:{group}")).to_string();
+        let requests = trace
+            .iter()
+            .map(|trace| format!("sim replay {} --only {only}", quoted(trace)));
+        lines.extend(
+            run_command(play)
+                .into_iter()
+                .chain(requests)
+                .map(|command| Line::Whole("", command)),
+        );
+    }
+    if row.notable.restless > 0 {
+        lines.push(Line::Prose(
+            "unsettled",
+            format!("the cluster did not settle in {}", counted(row.notable.restless, "run")),
+        ));
+    }
+    if args.keep_going && row.tried.failing > 0 {
+        lines.push(Line::Prose(
+            "seeds",
+            format!(
+                "{} of {} seeds have a violation",
+                grouped(row.tried.failing),
+                grouped(row.tried.runs)
             ),
-            None => {
-                let events = format!("{:>9} run", grouped(row.tried.events));
-                let (verdict, tone) = match row.hollow() {
-                    Some(_) => ("inconclusive", Tone::Open),
-                    None => ("none found", Tone::Good),
-                };
-                ([label, verdict.into(), format!("{:>8}", "-"), events, "-".into()], tone)
-            }
-            Some(lost) => {
-                let verdict = if is_loss(lost.property) { "LOST" } else { "VIOLATED" };
-                let seed = lost.seed.map_or("-".to_owned(), |seed| seed.to_string());
-                let before = grouped(lost.steps_before);
-                let events = if lost.shrunk && lost.steps < lost.steps_before {
-                    format!("{before:>8} -> {}", lost.steps)
-                } else {
-                    format!("{before:>8}")
-                };
-                let what = if is_loss(lost.property) {
-                    lost.what.clone()
-                } else {
-                    format!("{}: {}", lost.property, lost.what)
-                };
-                ([label, verdict.into(), format!("{seed:>8}"), events, what], Tone::Bad)
-            }
-        }
-    }));
-    let gaps = [3, 2, 3, 3, 0];
-    let widths: Vec<usize> = (0..head_width(&table)).map(|at| width(&table, at) + gaps[at]).collect();
-    for (at, (cells, tone)) in table.iter().enumerate() {
-        let mut line = String::from("  ");
-        for (column, cell) in cells.iter().enumerate() {
-            let padded = format!("{cell:<width$}", width = widths[column]);
-            let verdict = column == 1 && at > 0;
-            line.push_str(&if verdict { out.paint(*tone, &padded) } else { padded });
-        }
-        out.line(line);
+        ));
     }
-}
-
-type Cells = ([String; 5], Tone);
-
-fn head_width(table: &[Cells]) -> usize {
-    table.first().map_or(0, |(cells, _)| cells.len())
-}
-
-fn width(table: &[Cells], column: usize) -> usize {
-    table
-        .iter()
-        .map(|(cells, _)| cells[column].chars().count())
-        .max()
-        .unwrap_or(0)
-}
-
-/// Prints the faults with which a script has its violation.
-fn needed_faults(out: &mut Output, row: &Row) {
-    let Some((lost, play)) = row.lost.as_ref().and_then(|lost| Some((lost, lost.play.as_ref()?))) else {
-        return;
-    };
-    let needs = match (play.events.len(), play.before) {
-        (0, _) => "the script needs no fault for that.".to_owned(),
-        (left, before) if left < before => format!("it needs {left} of {before} events:"),
-        (all, _) => format!("it has {}:", counted(all, "event")),
-    };
-    let (word, seed) = (out.paint(Tone::Bad, "VIOLATED"), lost.seed.unwrap_or_default());
-    writeln!(out, "\n{word} {}, seed {seed}; {needs}", lost.property);
-    for event in &play.events {
-        writeln!(out, "  {}", event_to_ron(event));
+    lines.extend(
+        row.searched
+            .as_ref()
+            .map(|searched| Line::Prose("note", searched.to_string())),
+    );
+    let is_green = row.lost.is_none() && !row.answer.outcomes.iter().any(Outcome::is_loss);
+    lines.extend(strategy_note(report, row).filter(|_| is_green));
+    if !set.scenario.properties.is_empty() && !row.not_applicable.is_empty() && !row.checks_nothing {
+        lines.push(Line::Prose("unchecked", summary(&row.not_applicable)));
     }
-    if let Some((first, others)) = play.unclean_elections.split_first() {
-        let others = match others.len() {
-            0 => String::new(),
-            count => format!(" and {}", counted(count, "other partition")),
+    // That no violation was expected goes without saying.
+    let expects_violation = set.expected.judge(Verdict::NoneFound) != Exit::Expected;
+    lines.extend(
+        unmet_claim(row)
+            .filter(|_| expects_violation)
+            .map(|text| Line::Prose("expected", text)),
+    );
+    lines.extend(set.threshold.as_ref().and_then(|threshold| threshold.line(&row.answer)));
+    lines.extend(suggest_exhaustive_search(args, row));
+    lines
+}
+
+/// Warns that flags have turned off a part of the default search.
+fn strategy_note(report: &ExploreReport<'_>, row: &Row) -> Option<Line> {
+    let text = match (row.is_explored, report.settings.sampler()) {
+        _ if row.set.has_script() || is_default_search(report.settings, report.args, &row.set.scenario) => return None,
+        (false, "auto") => "with --runs, each seed is a single run, and the steps of known bugs are not tried",
+        _ => "with --sampler, the steps of known bugs are not tried",
+    };
+    Some(Line::Prose("note", text.to_owned()))
+}
+
+fn again(settings: &Settings, args: &Explore, rows: &[Row]) -> Again {
+    let again = Again::new("explore", args.scenario.as_deref(), settings)
+        .list("faults", &args.faults)
+        .each("property", &args.property);
+    let again = again.choice("expect", args.expect).choice("fail-on", args.fail_on);
+    let again = again
+        .switch("keep-going", args.keep_going)
+        .switch("no-shrink", args.no_shrink);
+    // A time limit gives each machine another number of seeds, so the command names the seed that has ended the search.
+    if let ([row], Some(_)) = (rows, args.budget)
+        && let Some((seed, _)) = &row.tried.first
+    {
+        let sampler = if row.is_explored {
+            sim_explorer::NAME
+        } else {
+            settings.sampler()
+        };
+        return again.each("sampler", [sampler]).each("seed", [seed]).each("runs", [1]);
+    }
+    let single_runs = rows
+        .first()
+        .filter(|row| !row.is_explored && !row.set.has_script() && args.budget.is_none());
+    let again = match single_runs {
+        Some(row) => again.each("runs", [seeds(settings, args, &row.set)]),
+        None if args.budget.is_some() => again.budget(args.budget),
+        None => again.setting("runs", settings),
+    };
+    let shard = args.shard.map(|(part, of)| format!("{part}/{of}"));
+    again
+        .setting("sampler", settings)
+        .each("shard", shard)
+        .each("seed", [args.seed])
+}
+
+/// Prints the violated properties with their seeds and events.
+fn print_violations(out: &mut Output, row: &Row) {
+    let label = &row.set.label;
+    let runs = counted(row.tried.runs, row.unit());
+    writeln!(out, "{label}: {} in {runs}.", counted(row.tried.events, "event"));
+    if let Some(lost) = &row.lost {
+        let seed = lost.seed.map(|seed| format!(" with seed {seed}")).unwrap_or_default();
+        let shrunk = if lost.shrunk {
+            format!(", shrunk to {}", lost.steps)
+        } else {
+            String::new()
         };
         writeln!(
             out,
-            "Kafka allows losses here: the election of {first}{others} was unclean."
+            "{label}: {} is violated{seed}, in {}{shrunk}: {}",
+            lost.property,
+            counted(lost.steps_before, "event"),
+            lost.reason
         );
+        harmed::print(out, &lost.harmed);
     }
-}
-
-/// Prints the lost and the repeated records of plays, and the plays that did not settle.
-fn notable_plays(out: &mut Output, row: &Row) {
-    if let (Some((play, losses, _)), Some((losing, _))) = (&row.notable.lost, row.tried.losing) {
-        let (losing, runs, seed) = (grouped(losing), counted(row.tried.runs, "play"), play.seed);
+    groups::print(out, &row.groups, row.tried.runs);
+    if let Some((losing, seed)) = row.tried.losing {
         writeln!(
             out,
-            "Acknowledged records are gone in {losing} of {runs}, most of them with seed {seed}:"
+            "{label}: acknowledged records are gone in {} of {runs}, first with seed {seed}.",
+            grouped(losing)
         );
-        for line in losses.iter().flat_map(Loss::sentences) {
-            writeln!(out, "  {line}");
-        }
     }
-    if let Some((SavedPlay { seed, .. }, (group, count), _)) = &row.notable.repeated {
-        let records = counted(*count, "record");
-        writeln!(out, "Group {group} has read up to {records} again, with seed {seed}.");
-    }
-    if row.notable.restless > 0 {
-        let restless = counted(row.notable.restless, "play");
-        writeln!(out, "The cluster did not settle in {restless}.");
-    }
-}
-
-/// Prints whether each violation was expected.
-fn verdicts(out: &mut Output, rows: &[Row]) {
-    out.line("");
-    let found: Vec<&Row> = rows.iter().filter(|row| row.lost.is_some()).collect();
-    let (expected, others): (Vec<&Row>, Vec<&Row>) = found.iter().partition(|row| row.exit == Exit::Expected);
-    let reasons: Vec<String> = expected
-        .iter()
-        .map(|row| format!("{} {}", subject(row), row.set.why))
-        .collect();
-    match expected.len() {
-        0 => {}
-        1 if found.len() == 1 => writeln!(out, "This was expected: {}.", reasons[0]),
-        2 if others.is_empty() => writeln!(out, "Both losses were expected: {}.", reasons.join(", ")),
-        _ => writeln!(out, "Expected: {}.", reasons.join(", ")),
-    }
-    for row in others {
-        let property = row.lost.as_ref().map_or("", |lost| lost.property);
-        writeln!(out, "NOT expected: {} violates {property}.", subject(row));
-    }
-    for (row, known) in expected.iter().filter_map(|row| Some((row, row.lost.as_ref()?.known?))) {
-        let (label, kind) = (&row.set.label, kind_text(known));
-        writeln!(out, "{label} shows the {kind} {}: {}", known.name, known.page);
-    }
-    rows.iter().for_each(|row| gaps(out, row));
-    summary_of_runs(out, rows);
-}
-
-/// Prints what the runs of a row do not cover.
-fn gaps(out: &mut Output, row: &Row) {
     if !row.not_applicable.is_empty() {
-        let (label, summary) = (&row.set.label, summary(&row.not_applicable));
-        writeln!(out, "{label}: {summary}.");
-    }
-    if let Some((losing, seed)) = row.tried.losing.filter(|_| row.notable.lost.is_none()) {
-        let (label, losing, runs) = (&row.set.label, grouped(losing), grouped(row.tried.runs));
-        let unit = if row.is_explored { row.unit() } else { "run" };
-        let property = no_acked_loss::ABOUT.name;
-        writeln!(
-            out,
-            "{label}: acknowledged records are gone in {losing} of {runs} {unit}s, first with seed {seed}. \
-                 `--property {property}` counts them."
-        );
-    } else if let Some(sentence) = row.not_counted() {
-        writeln!(out, "{}: none found; {sentence}.", row.set.label);
-    }
-    for gap in &row.gaps.all {
-        writeln!(out, "{}: {gap}.", row.set.label);
-    }
-    if let Some(why) = row.hollow() {
-        writeln!(out, "Inconclusive: {why}.");
-    } else if row.exit == Exit::Inconclusive && !row.checks_nothing {
-        writeln!(
-            out,
-            "Inconclusive: {} should violate a property, but no run did.",
-            subject(row)
-        );
-    }
-}
-
-/// Prints how many runs there were, and how many of them have a violation.
-fn summary_of_runs(out: &mut Output, rows: &[Row]) {
-    if rows.iter().all(|row| row.lost.is_none() && row.exit == Exit::Expected) {
-        let runs: u64 = rows.iter().map(|row| row.tried.runs).sum();
-        let runs = counted(runs, rows.first().map_or("run", Row::unit));
-        writeln!(
-            out,
-            "No violation found in {runs}. This is not a proof: other runs exist."
-        );
-    }
-    for searched in rows.iter().filter_map(|row| row.searched.as_ref()) {
-        out.line(searched);
-    }
-    for row in rows.iter().filter(|row| row.tried.failing > 1) {
-        let (failing, runs) = (grouped(row.tried.failing), grouped(row.tried.runs));
-        writeln!(out, "{}: {failing} of {runs} seeds have a violation.", row.set.label);
-    }
-}
-
-/// Returns `the scenario` for a scenario of the user, or else the name of the rules.
-fn subject(row: &Row) -> &str {
-    if row.set.why == CLAIMED {
-        "the scenario"
-    } else {
-        &row.set.label
-    }
-}
-
-/// Explains the table of the default scenario, which is the first output that a new user sees.
-fn print_legend(out: &mut Output, rows: &[Row]) {
-    if rows.len() > 1 {
-        out.line("Each row is one release or setting of Kafka under random faults. \"none found\" is not a proof.");
-    }
-    let mut found = rows.iter().filter_map(|row| row.lost.as_ref());
-    if let Some(lost) = found.find(|lost| lost.shrunk && lost.steps < lost.steps_before) {
-        let (before, after) = (grouped(lost.steps_before), lost.steps);
-        writeln!(
-            out,
-            "\"{before} -> {after}\" means that the run had {before} events, and that {after} suffice for the same result."
-        );
+        writeln!(out, "{label}: {}.", summary(&row.not_applicable));
     }
 }
 
@@ -404,61 +308,6 @@ fn print_coverage(out: &mut Output, rows: &[Row]) {
     ));
 }
 
-/// Suggests the next commands. Each of them exists and exits with 0.
-fn next(out: &mut Output, args: &Explore, rows: &[Row]) {
-    let first = rows.iter().find_map(|row| Some((row, row.lost.as_ref()?)));
-    let mut commands = match first {
-        Some((row, lost)) => about_violation(args, row, lost),
-        None => suggest_exhaustive_search(args, rows).into_iter().collect(),
-    };
-    for NotablePlays { lost, repeated, .. } in rows.iter().map(|row| &row.notable) {
-        if let Some((play, _, trace)) = lost {
-            commands.extend(
-                trace
-                    .iter()
-                    .map(|trace| ("why lost", format!("sim explain {}", quoted(trace)))),
-            );
-            commands.extend(run_command(play).map(|command| ("see a loss", command)));
-        }
-        if let Some((play, (group, _), trace)) = repeated {
-            let only = quoted(&format!("client:{group}")).to_string();
-            commands.extend(
-                trace
-                    .iter()
-                    .map(|trace| ("requests", format!("sim replay {} --only {only}", quoted(trace)))),
-            );
-            commands.extend(run_command(play).map(|command| ("repeated", command)));
-        }
-    }
-    if first.is_some() || !commands.is_empty() {
-        out.line("");
-    }
-    for (label, command) in commands {
-        writeln!(out, "  {label:<11} {command}");
-    }
-}
-
-fn about_violation(args: &Explore, row: &Row, lost: &FoundViolation) -> Vec<(&'static str, String)> {
-    let Ok(trace) = lost.trace.as_deref().map(quoted) else {
-        return Vec::new();
-    };
-    let played = lost.play.as_ref().and_then(|play| run_command(&play.scenario));
-    let mut commands = vec![
-        ("see it", played.unwrap_or_else(|| format!("sim replay {trace} --diff"))),
-        ("why", format!("sim explain {trace}")),
-    ];
-    if !lost.shrunk || lost.play.is_some() {
-        commands.push(("smaller", format!("sim shrink {trace}")));
-    }
-    if args.scenario.is_none() && row.exit == Exit::Expected && args.faults.is_empty() {
-        commands.push((
-            "exhaustive",
-            format!("sim check two-kills --preset {}", models::rules::NEWEST),
-        ));
-    }
-    commands
-}
-
 fn run_command(play: &SavedPlay) -> Option<String> {
     let file = quoted(play.file.as_ref()?);
     Some(match play.seed {
@@ -468,14 +317,11 @@ fn run_command(play: &SavedPlay) -> Option<String> {
 }
 
 /// Suggests an exhaustive search if no run showed a bug of the catalogue.
-fn suggest_exhaustive_search(args: &Explore, rows: &[Row]) -> Option<(&'static str, String)> {
+fn suggest_exhaustive_search(args: &Explore, row: &Row) -> Option<Line> {
     let name = args.scenario.as_ref()?;
-    let is_complete = |row: &Row| row.searched.as_ref().is_some_and(|searched| searched.is_complete);
-    let is_missed = rows
-        .iter()
-        .any(|row| row.exit == Exit::Inconclusive && !row.checks_nothing && !is_complete(row));
-    let is_open = is_missed && embedded_bug(name).is_some();
-    is_open.then(|| ("exhaustive", format!("sim check {} --small", quoted(name))))
+    let is_complete = row.searched.as_ref().is_some_and(|searched| searched.is_complete);
+    let is_open = row.exit == Exit::Inconclusive && !row.checks_nothing && !is_complete && embedded_bug(name).is_some();
+    is_open.then(|| Line::Whole("try", format!("sim check {} --small", quoted(name))))
 }
 
 /// # JSON: sim.explore/1
@@ -485,6 +331,8 @@ fn suggest_exhaustive_search(args: &Explore, rows: &[Row]) -> Option<(&'static s
 /// - `rule_set`: The release.
 /// - `verdict`: `violated`, `none-found`, `inconclusive` or `not-applicable`. The last has exit code 3, and means that no property
 ///   applies.
+/// - `outcomes`, `helps`: See `docs/json.md#outcomes`.
+/// - `all_states`: Their number, if a search of all states has replaced the runs.
 /// - `hollow`: The reason for `inconclusive`.
 /// - `gaps`: See `docs/json.md#gaps`.
 /// - `expected`: Whether the scenario expects this verdict.
@@ -536,12 +384,17 @@ fn row_json(row: &Row) -> Value {
         "hollow": row.hollow(),
         "gaps": each(&row.gaps.all, gap_json),
         "explorations": row.is_explored.then_some(row.tried.runs),
+        "all_states": row.all_states.map(|states| u64::try_from(states).unwrap_or(u64::MAX)),
+        "outcomes": outcomes::json(&row.answer.outcomes),
+        "helps": outcomes::remedy_json(&row.answer),
     });
     sparse(&OPTIONAL, json)
 }
 
 /// The keys that the JSON of a row has only with a value.
-const OPTIONAL: [&str; 15] = [
+const OPTIONAL: [&str; 17] = [
+    "all_states",
+    "helps",
     "harmed",
     "gaps",
     "known",

@@ -1,8 +1,12 @@
 //! The result of `sim explore` for one set of rules, with its exit code.
 
 use checker::explore::{Run, Tried};
-use checker::properties::applies::NotApplicable;
+use checker::properties::applies::{NotApplicable, summary};
+use sim_diagnosis::answer::{Answer, Extent};
 use sim_diagnosis::gaps::{Exercise, Gaps};
+use sim_diagnosis::remaining::Remaining;
+use sim_diagnosis::survey::Proof;
+use sim_diagnosis::unmodelled;
 use sim_formats::build::{ClusterSetup, uncounted_losses};
 use sim_formats::expect::Verdict;
 
@@ -12,6 +16,7 @@ use super::rules::RuleSet;
 use super::small_world::SmallWorldSearch;
 use crate::commands::witnesses::required_witnesses;
 use crate::exit::Exit;
+use crate::process::output::counted;
 
 /// The result for one set of rules.
 pub struct Row {
@@ -37,31 +42,38 @@ pub struct Row {
     pub checks_nothing: bool,
     /// Properties of `--property` that do not apply to the scenario.
     pub not_applicable: Vec<NotApplicable>,
+    /// The number of states, if a search of all of them has made the seeds needless.
+    pub all_states: Option<u128>,
+    pub answer: Answer,
     /// The exit code for this set of rules.
     pub exit: Exit,
 }
 
 impl Row {
     /// Creates the row of these runs, without their findings.
-    pub fn new(set: RuleSet, built: &ClusterSetup, tried: Tried, is_explored: bool) -> Self {
+    pub fn new(set: RuleSet, built: &ClusterSetup, tried: Tried, is_explored: bool, proof: Option<&Proof>) -> Self {
+        let fired = tried.thoroughness.faults.iter().filter(|(_, has_fired)| *has_fired);
+        let of_runs = Exercise {
+            reached: tried.thoroughness.reached,
+            fired: fired.fold(0, |bits, (fault, _)| bits | 1 << *fault as u32),
+        };
+        let exercise = proof.map_or(of_runs, |proof| proof.exercise);
         // A few single runs may miss a witness by chance. An exploration has hundreds of them.
         let mut missing = if is_explored {
             required_witnesses(&set.scenario, built)
         } else {
             Vec::new()
         };
-        missing.retain(|name| !tried.thoroughness.reached.has(name));
-        let fired = tried.thoroughness.faults.iter().filter(|(_, has_fired)| *has_fired);
-        let exercise = Exercise {
-            reached: tried.thoroughness.reached,
-            fired: fired.fold(0, |bits, (fault, _)| bits | 1 << *fault as u32),
-        };
-        let mut gaps = match set.has_script() || tried.runs == 0 {
+        missing.retain(|name| !exercise.reached.has(name));
+        let mut gaps = match set.has_script() || tried.runs == 0 && proof.is_none() {
             true => Gaps::default(),
             false => Gaps::of(&set.scenario, built, exercise),
         };
         gaps.main_question.take_if(|_| !is_explored);
+        gaps.all.extend(unmodelled::gaps(&set.scenario, scenarios::catalogued));
         Self {
+            all_states: proof.map(|proof| proof.states),
+            answer: Answer::new(&set.scenario, Vec::new(), Extent::FirstViolation),
             gaps,
             set,
             is_explored,
@@ -91,6 +103,7 @@ impl Row {
         self.complete_gaps();
         self.runs = if are_saved { runs } else { Vec::new() };
         self.exit = match &self.lost {
+            Some(_) if self.has_only_tolerated_bug() => self.set.expected.judge(Verdict::NoneFound),
             _ if !self.groups.is_empty() && !self.set.expected.is_any() => Exit::Unexpected,
             Some(lost) => self.set.expected.judge(Verdict::Violated(lost.property)),
             None if self.checks_nothing || self.hollow().is_some() => self.set.expected.judge(Verdict::Inconclusive),
@@ -98,17 +111,43 @@ impl Row {
         };
     }
 
-    /// Adds what the seeds have given up after known defects. Runs that have ended at another violation claim nothing, so they
-    /// have no gaps.
+    fn has_only_tolerated_bug(&self) -> bool {
+        let mut causes = self
+            .groups
+            .iter()
+            .map(|group| group.first.known)
+            .chain(self.lost.iter().map(|lost| lost.known));
+        let is_unexpected = self.set.expected.judge(Verdict::NoneFound) == Exit::Expected;
+        is_unexpected && causes.all(|known| known.is_some_and(|known| Some(known.name.as_str()) == self.set.tolerated))
+    }
+
+    /// Whether the search has ended at an unknown violation, or at an expected one.
+    fn has_ended_early(&self) -> bool {
+        self.tried.first.is_some() || self.lost.as_ref().is_some_and(|lost| lost.known.is_none())
+    }
+
+    /// Adds the runs that have ended at known defects. A search that has ended early claims nothing, so it has no gaps.
     fn complete_gaps(&mut self) {
-        let known: Option<Vec<_>> = self.groups.iter().map(|group| group.first.known).collect();
-        let Some(known) = known.filter(|known| !known.is_empty() || self.lost.is_none()) else {
+        if self.has_ended_early() {
             return self.gaps = Gaps::default();
-        };
-        for (known, group) in known.into_iter().zip(&self.groups) {
-            self.gaps
-                .all
-                .extend(known.gaps(&self.set.scenario, group.first.property));
+        }
+        for group in &self.groups {
+            let mut remaining = Remaining::of(&self.set.scenario);
+            remaining.pass(&group.judged);
+            self.gaps.all.extend(remaining.gaps());
+        }
+    }
+
+    /// Returns how far the search has looked.
+    pub fn extent(&self) -> Extent {
+        match (self.hollow(), self.all_states) {
+            _ if self.checks_nothing => {
+                Extent::Inconclusive(format!("no property was checked; {}", summary(&self.not_applicable)))
+            }
+            (Some(why), _) => Extent::Inconclusive(why),
+            (None, Some(states)) => Extent::AllStates(states),
+            (None, None) if self.has_ended_early() => Extent::FirstViolation,
+            (None, None) => Extent::Sample(counted(self.tried.runs, self.unit())),
         }
     }
 
@@ -116,7 +155,7 @@ impl Row {
     pub fn hollow(&self) -> Option<String> {
         match &self.missing[..] {
             _ if self.lost.is_some() || self.checks_nothing => None,
-            _ if self.tried.events == 0 && self.tried.runs > 0 => {
+            _ if self.tried.events == 0 && self.tried.runs > 0 || self.all_states == Some(1) => {
                 Some("nothing can happen in this scenario".to_owned())
             }
             [] => self.gaps.main_question.clone(),
@@ -126,11 +165,7 @@ impl Row {
 
     /// Returns the word for the work of one seed.
     pub fn unit(&self) -> &'static str {
-        match (self.set.has_script(), self.is_explored) {
-            (true, _) => "play",
-            (false, true) => "seed",
-            (false, false) => "run",
-        }
+        if self.is_explored { "seed" } else { "run" }
     }
 
     /// Describes the losses that the settings allow, if no violation was found.

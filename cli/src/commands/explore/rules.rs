@@ -1,8 +1,11 @@
 //! Selects the sets of rules to explore: the scenario's own, or those of the tour.
 
+use checker::properties::applies::Need;
 use models::config::TimeModel;
 use models::rules::Truncation;
 use scenarios::builtin;
+use sim_diagnosis::answer::Threshold;
+use sim_formats::build::meets_need;
 use sim_formats::scenario::schema::{Expectation, Faults, Scenario, Start};
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 use sim_text::input::quote::quoted;
@@ -10,11 +13,13 @@ use sim_text::input::quote::quoted;
 use super::Call;
 use crate::args::{Expect, Explore};
 use crate::exit::CallError;
-use crate::expected::ExpectedVerdict;
+use crate::expected::{ExpectedVerdict, threshold};
 use crate::{input, overrides, steps};
 
 /// The default scenario.
 pub const TOUR: &str = "tour";
+/// With the faults of the tour, each release with KRaft loses a record by this bug.
+const BUG_OF_TOUR: &str = "forgotten-proposal";
 
 /// One scenario under one set of rules.
 #[derive(Clone)]
@@ -27,13 +32,32 @@ pub struct RuleSet {
     pub scenario: Scenario,
     /// The claimed verdict.
     pub expected: ExpectedVerdict,
-    /// Why a violation is expected. The text continues a sentence after the label.
-    pub why: &'static str,
+    /// It decides the exit code in place of `expected`, which then claims no violation, so that the search goes on past known bugs.
+    pub threshold: Option<Threshold>,
+    /// A known bug that does not change the exit code.
+    pub tolerated: Option<&'static str>,
     /// Number of sets in this call.
     pub of: u32,
 }
 
 impl RuleSet {
+    fn new(args: &Explore, label: String, file: String, scenario: Scenario) -> Self {
+        let threshold = threshold(&scenario, args.fail_on, args.expect);
+        let is_tour = args.scenario.as_deref().is_none_or(|given| given == TOUR);
+        Self {
+            expected: ExpectedVerdict::of(
+                &scenario,
+                threshold.as_ref().map_or(args.expect, |_| Some(Expect::Holds)),
+            ),
+            tolerated: (is_tour && args.faults.is_empty() && args.expect.is_none()).then_some(BUG_OF_TOUR),
+            threshold,
+            label,
+            file,
+            scenario,
+            of: 1,
+        }
+    }
+
     /// Returns true if its runs are plays.
     pub fn has_script(&self) -> bool {
         !self.scenario.script.is_empty()
@@ -44,7 +68,13 @@ impl RuleSet {
 pub fn of(call: &mut Call<'_>, args: &Explore) -> Result<Vec<RuleSet>, CallError> {
     let given = args.scenario.as_deref().unwrap_or(TOUR);
     let own = call.settings.preset().is_none();
-    if given == TOUR && own {
+    // The tour compares rules for one producer and three replicas. With others, the question is about the newest release.
+    let mut keys = call
+        .settings
+        .overrides
+        .iter()
+        .filter_map(|word| Some(word.split_once('=')?.0));
+    if given == TOUR && own && !keys.any(|key| sim_formats::workload::KEYS.contains(&key)) {
         let tour = builtin::tour();
         let of = tour.len() as u32;
         return tour
@@ -91,27 +121,16 @@ fn allows_faults(scenario: &Scenario, given: &str) -> Result<(), CallError> {
 fn set_of(call: &Call<'_>, args: &Explore, mut scenario: Scenario) -> RuleSet {
     let given = args.scenario.as_deref().unwrap_or(TOUR);
     let own = call.settings.preset().is_none();
-    let (expected, why) = match given {
-        TOUR => expected_on_tour(&mut scenario, args.expect),
-        _ => (ExpectedVerdict::of(&scenario, args.expect), CLAIMED),
-    };
+    if given == TOUR {
+        expect_on_tour(&mut scenario);
+    }
     let file = match (given, own) {
         (TOUR, _) => scenario.preset.clone(),
         (_, true) => scenario.name.clone(),
         (_, false) => format!("{}-{}", scenario.name, scenario.preset),
     };
-    RuleSet {
-        label: scenario.preset.clone(),
-        file,
-        scenario,
-        expected,
-        why,
-        of: 1,
-    }
+    RuleSet::new(args, scenario.preset.clone(), file, scenario)
 }
-
-/// Why a violation of a user's scenario is expected.
-pub const CLAIMED: &str = "declares it";
 
 fn stop_of_the_tour(
     call: &mut Call<'_>,
@@ -121,15 +140,9 @@ fn stop_of_the_tour(
 ) -> Result<RuleSet, CallError> {
     let scenario = input::apply_overrides(stop.scenario, TOUR, &call.settings, changes(args), call.out)?;
     overrides::applicable(&scenario, &args.property, TimeModel::Free)?;
-    let expected = ExpectedVerdict::of(&scenario, args.expect);
-    let (label, file) = (stop.name.to_owned(), stop.name.to_owned());
     Ok(RuleSet {
-        label,
-        file,
-        scenario,
-        expected,
-        why: stop.why,
         of,
+        ..RuleSet::new(args, stop.name.to_owned(), stop.name.to_owned(), scenario)
     })
 }
 
@@ -146,19 +159,14 @@ const LOSS: &str = "no-committed-loss";
 
 /// Sets the claim for the tour. Rules that truncate logs to the high watermark must lose records. Under all others,
 /// a loss is a bug to report.
-pub fn expected_on_tour(scenario: &mut Scenario, flag: Option<Expect>) -> (ExpectedVerdict, &'static str) {
+pub fn expect_on_tour(scenario: &mut Scenario) {
     let features = models::rules::preset(&scenario.preset).map(|preset| preset.features);
     let loses = features.is_some_and(|features| features.truncation == Truncation::HighWatermark);
-    scenario.expect = if loses {
+    scenario.expect = if loses && meets_need(scenario, TimeModel::Free, Need::AcksAll) {
         Expectation::Violates(LOSS.to_owned())
     } else {
         Expectation::Holds
     };
-    let why = match loses {
-        true => "has the rules before KIP-101",
-        false => "has known bugs",
-    };
-    (ExpectedVerdict::of(scenario, flag), why)
 }
 
 /// Refuses fields of a scenario that a search would ignore.

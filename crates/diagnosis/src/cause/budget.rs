@@ -2,11 +2,12 @@
 
 use checker::explore::Found;
 use models::config::TimeModel;
-use sim_explorer::{Exact, explore_whole, search_exactly};
+use sim_explorer::{Exact, Options, explore_whole, search_exactly};
 use sim_formats::build::{ClusterSetup, build};
 use sim_formats::scenario::schema::Scenario;
 
-use crate::search::{Coverage, Effort, Judged};
+use crate::remaining::Remaining;
+use crate::search::{Coverage, Effort, Judge, Judged};
 
 /// Maximum replays in a round of shrinking a violation that a search has found.
 const TRIES_MAX: u64 = 1_000;
@@ -36,23 +37,36 @@ impl Budget {
         counts: &dyn Fn(&Judged) -> bool,
     ) -> Result<Coverage, Box<Judged>> {
         let original = scenario.clone();
+        let judge = Judge {
+            tries_max: TRIES_MAX,
+            ..Judge::of(&original)
+        };
+        let mut remaining = Remaining::of(scenario);
         loop {
             let built = build(scenario, Some(TimeModel::Free)).ok();
             let Some(built) = built.filter(|built| built.question().property_count() > 0) else {
                 return Ok(Coverage::Events(0));
             };
-            let (explored, found) = self.explore(&built, events);
-            let found = match found.map_or_else(|| self.search_exactly(&built, work), Exact::Violated) {
+            let options = Options {
+                events: Some(events.min(self.left.events)),
+                ..Options::default()
+            };
+            let explored = remaining.explore(&built, &built.plan(), self.left.seed, options);
+            self.left.events = self.left.events.saturating_sub(explored.events);
+            let found = match explored
+                .found
+                .map_or_else(|| self.search_exactly(&built, work), Exact::Violated)
+            {
                 Exact::Holds(states) => return Ok(Coverage::AllStates(states)),
-                Exact::Undecided => return Ok(Coverage::Events(explored)),
-                Exact::Violated(found) => found,
+                Exact::Violated(found) if !remaining.ends_at_known(&built, &found) => found,
+                Exact::Violated(_) | Exact::Undecided => return Ok(Coverage::Events(explored.events)),
             };
             self.left.events = self.left.events.saturating_sub(SHRINK_EVENTS);
-            let judged = Judged::of(found, (scenario, &original), TRIES_MAX);
-            match judged.next_scenario(scenario) {
-                Some(next) if !counts(&judged) => *scenario = next,
-                Some(_) | None => return Err(Box::new(judged)),
+            let judged = judge.judge(found, scenario);
+            if counts(&judged) || !remaining.pass(&judged) {
+                return Err(Box::new(judged));
             }
+            scenario.clone_from(&remaining.scenario);
         }
     }
 

@@ -160,12 +160,12 @@ fn shrunk(case: &Case) -> Case {
     let mut shrunk = case.clone();
     // A replay that ends in a cycle is slow, and most traces are shrunk already. The first replays try to remove the faults.
     if case.ends_in_a_cycle() {
-        shrunk.shrink(CYCLE_TRIES);
+        shrunk.shrink(CYCLE_TRIES, &|| false);
         if shrunk.found.decisions == case.found.decisions {
             return shrunk;
         }
     }
-    shrunk.shrink(crate::search::TRIES_MAX);
+    shrunk.shrink(crate::search::TRIES_MAX, &|| false);
     shrunk
 }
 

@@ -37,7 +37,7 @@ pub struct Compared {
     pub violations: Vec<(Effect, Judged)>,
     /// Whether the searches have seen all states, with all faults and properties.
     pub is_decided: bool,
-    /// Whether the search under the new rules has given up a fault or a property.
+    /// Whether the search under the new rules has ended the runs that met a known bug.
     pub is_reduced: bool,
     /// The gaps of that search.
     pub gaps: Vec<Gap>,

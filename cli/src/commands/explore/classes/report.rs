@@ -16,7 +16,6 @@ use sim_text::input::quote::quoted;
 
 use crate::args::Explore;
 use crate::classes::in_model_json;
-use crate::commands::explore::findings::is_loss;
 use crate::commands::known::SavedViolation;
 use crate::commands::search_report::{print_gaps, print_wrapped};
 use crate::commands::witnesses::required_witnesses;
@@ -169,7 +168,7 @@ impl<'r> ClassesReport<'r> {
         };
         match (self.saved.first(), self.hollow()) {
             (Some(first), _) => {
-                let word = if is_loss(first.finding.violation.property) {
+                let word = if first.finding.violation.property == "no-committed-loss" {
                     "LOST"
                 } else {
                     "VIOLATED"

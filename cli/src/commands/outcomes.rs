@@ -1,0 +1,178 @@
+//! Saves and prints the outcomes of an answer, and builds the command that repeats it.
+
+use std::fmt::Display;
+
+use clap::ValueEnum;
+use serde_json::{Value, json};
+use sim_diagnosis::answer::text::Line;
+use sim_diagnosis::answer::{Answer, Cause, Outcome};
+use sim_diagnosis::case::Case;
+use sim_text::input::quote::quoted;
+
+use crate::call::Call;
+use crate::exit::CallError;
+use crate::process::output::{Output, Tone};
+use crate::report::each;
+use crate::settings::{Settings, Source};
+use crate::traces;
+
+/// Gives each outcome a trace. `saved` has the runs that have a file already. Without any, the worst outcome gets the plain name.
+pub fn save(
+    call: &mut Call<'_>,
+    answer: &mut Answer,
+    saved: &[(&Case, &str)],
+    name: &str,
+    seed: u64,
+) -> Result<(), CallError> {
+    for (position, outcome) in answer.outcomes.iter_mut().enumerate() {
+        let Some(case) = &outcome.case else { continue };
+        if let Some((_, path)) = saved
+            .iter()
+            .find(|(other, _)| other.found.decisions == case.found.decisions)
+        {
+            outcome.trace = Some((*path).to_owned());
+            continue;
+        }
+        let file = match &outcome.cause {
+            _ if position == 0 && saved.is_empty() && outcome.is_loss() => name.to_owned(),
+            Cause::Bug { known, .. } => format!("{name}-{}", known.name),
+            Cause::Allowed { .. } | Cause::New => {
+                format!("{name}-{}", json!(outcome.harm).as_str().unwrap_or_default())
+            }
+        };
+        let trace = traces::record(&case.scenario, seed, &case.found)?;
+        // No exit code rests on such a trace, so a folder without write access only costs its line in the answer.
+        outcome.trace = traces::keep_quietly(&trace, call.settings.out(), &file).ok();
+    }
+    Ok(())
+}
+
+/// Prints the lines of an answer. A terminal gets its own width, and the verdict in colour.
+pub fn print(out: &mut Output, lines: &[Line]) {
+    for line in lines {
+        let text = match line {
+            Line::Prose(label, text) if out.wraps() => Line::Whole(label, text.clone()).to_string(),
+            line => line.to_string(),
+        };
+        match line {
+            Line::Prose("verdict", verdict) => {
+                let word = verdict.split(':').next().unwrap_or_default();
+                let tone = match word {
+                    "HOLDS" | "none found" => Tone::Good,
+                    "INCONCLUSIVE" => Tone::Open,
+                    _ => Tone::Bad,
+                };
+                out.line(text.replacen(word, &out.paint(tone, word), 1));
+            }
+            _ => out.line(text),
+        }
+    }
+}
+
+/// Returns outcomes as JSON.
+///
+/// # JSON: Outcomes
+///
+/// `outcomes` lists what can happen to the records, the worst first (see `docs/checking.md`). It also has what Kafka allows, which
+/// `verdict` does not count. Each has these keys.
+///
+/// - `outcome`: `lost`, `duplicated`, `reordered`, `read-then-gone`, `broken-transaction`, `skipped-offset` or `stuck`. It is
+///   `broken-invariant` if no search has reached a harm from a violation.
+/// - `cause`, `name`, `allowed_by`: `allowed`, `known-bug` or `new`, the name of the bug or the accepted risk, and what allows it.
+/// - `counts`: Whether `--fail-on` counts it. False if the scenario's properties ask about something else, unless it is a loss or new.
+/// - `faults`, `further_crashes`: The faults of its run by kind, and how many of its crashes exceed the fault budget.
+/// - `property`, `reason`, `story`, `trace`: The property that its run violates and how, its main steps, and the path of its trace.
+pub fn json(outcomes: &[Outcome]) -> Value {
+    each(outcomes, |outcome| {
+        let (cause, allowed_by) = match &outcome.cause {
+            Cause::Allowed { by, .. } => ("allowed", Some(by)),
+            Cause::Bug { .. } => ("known-bug", None),
+            Cause::New => ("new", None),
+        };
+        let faults = outcome
+            .faults
+            .listed()
+            .map(|(fault, number)| (fault.name().to_owned(), json!(number)));
+        json!({
+            "outcome": outcome.harm,
+            "cause": cause,
+            "name": outcome.cause.name(),
+            "allowed_by": allowed_by,
+            "counts": outcome.counts(),
+            "faults": Value::Object(faults.collect()),
+            "further_crashes": outcome.further_crashes,
+            "property": outcome.property,
+            "reason": outcome.reason,
+            "story": outcome.story,
+            "trace": outcome.trace,
+        })
+    })
+}
+
+/// Returns the change that prevents the first outcome.
+///
+/// # JSON: Outcomes
+///
+/// Beside them, `helps` has the `flags` with which a search no longer finds the first outcome, and whether it was `exhaustive`.
+pub fn remedy_json(answer: &Answer) -> Option<Value> {
+    let remedy = answer.remedy.as_ref()?;
+    Some(json!({ "flags": remedy.flags, "exhaustive": remedy.is_exhaustive }))
+}
+
+/// The command that repeats a search. It spells out what variables and `sim.ron` have set, so it also works elsewhere.
+pub struct Again(String);
+
+impl Again {
+    pub fn new(verb: &str, scenario: Option<&str>, settings: &Settings) -> Self {
+        let scenario = scenario.map(|given| format!(" {}", quoted(given))).unwrap_or_default();
+        Self(format!("sim {verb}{scenario}"))
+            .each("release", settings.named_preset())
+            .each("set", &settings.overrides)
+    }
+
+    /// Adds a flag once for each value.
+    pub fn each(mut self, flag: &str, values: impl IntoIterator<Item = impl Display>) -> Self {
+        for value in values {
+            self.0 += &format!(" --{flag} {}", quoted(&value.to_string()));
+        }
+        self
+    }
+
+    pub fn list(self, flag: &str, values: &[String]) -> Self {
+        self.each(flag, (!values.is_empty()).then(|| values.join(",")))
+    }
+
+    pub fn choice(self, flag: &str, value: Option<impl ValueEnum>) -> Self {
+        let value = value.and_then(|value| value.to_possible_value());
+        self.each(flag, value.as_ref().map(|value| value.get_name()))
+    }
+
+    /// Adds the flag of a setting that does not have its default.
+    pub fn setting(self, name: &str, settings: &Settings) -> Self {
+        self.each(
+            name,
+            (*settings.source(name) != Source::Default).then(|| settings.get(name)),
+        )
+    }
+
+    pub fn switch(mut self, flag: &str, is_on: bool) -> Self {
+        if is_on {
+            self.0 += &format!(" --{flag}");
+        }
+        self
+    }
+
+    pub fn budget(self, time: Option<std::time::Duration>) -> Self {
+        self.each(
+            "budget",
+            time.map(|time| match time.subsec_millis() {
+                0 => format!("{}s", time.as_secs()),
+                _ => format!("{}ms", time.as_millis()),
+            }),
+        )
+    }
+
+    pub fn line(self) -> Line {
+        Line::Whole("again", self.0)
+    }
+}

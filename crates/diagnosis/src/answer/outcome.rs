@@ -1,0 +1,257 @@
+//! One thing that can happen to a user's records, with its cause.
+
+use checker::losses::Premise;
+use checker::properties::applies::Need;
+use models::config::TimeModel;
+use models::state::ledger::Excuse;
+use serde::Serialize;
+use sim_formats::build::meets_need;
+use sim_formats::scenario::schema::{FailOn, Faults};
+
+use super::story::story;
+use crate::case::Case;
+use crate::catalogue::Catalogue;
+use crate::known::{Known, KnownKind};
+use crate::search::Judged;
+use crate::small::small_scenario;
+
+/// What happens, the worst first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Harm {
+    Lost,
+    Duplicated,
+    Reordered,
+    ReadThenGone,
+    BrokenTransaction,
+    SkippedOffset,
+    Stuck,
+    /// A rule of the protocol is broken, and no search has reached a harm from there.
+    BrokenInvariant,
+}
+
+/// Why it happens.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Cause {
+    /// Kafka does not promise otherwise with these settings and faults.
+    Allowed {
+        /// The setting or the circumstance, such as `acks=1`.
+        by: String,
+        why: String,
+        risk: Option<&'static Known>,
+    },
+    Bug {
+        known: &'static Known,
+        fixed_in: Option<&'static str>,
+    },
+    New,
+}
+
+/// A harm with its cause, and a run that shows it.
+#[derive(Clone, Debug)]
+pub struct Outcome {
+    pub harm: Harm,
+    pub cause: Cause,
+    /// The property that the run violates, and how.
+    pub property: String,
+    pub reason: String,
+    /// The record, or whatever else the harm is about.
+    pub subject: String,
+    /// The faults of the run.
+    pub faults: Faults,
+    /// The crashes among them for which the fault budget has no room.
+    pub further_crashes: u8,
+    /// Whether the properties of the scenario ask about it.
+    pub is_asked: bool,
+    pub story: Vec<String>,
+    /// The run, if it is one of the model without a clock.
+    pub case: Option<Case>,
+    /// The path of its trace, once that is saved.
+    pub trace: Option<String>,
+}
+
+impl Harm {
+    /// Returns what a violation of a property means for a user.
+    pub fn of(property: &str) -> Self {
+        let is_liveness = |entry: &checker::properties::Entry| entry.end.or(entry.hosted.end).is_some();
+        match property {
+            "no-committed-loss" | "no-acked-loss" | "no-promised-loss" | "no-sent-loss" => Self::Lost,
+            "tiered-readable" | "retention-kept" | "topics-kept" => Self::Lost,
+            "no-duplicate" | "no-duplicate-idempotent" => Self::Duplicated,
+            "order-per-key" => Self::Reordered,
+            "reads-stable" | "no-read-loss" => Self::ReadThenGone,
+            "exactly-once" => Self::BrokenTransaction,
+            "nothing-skipped" | "no-silent-skip" => Self::SkippedOffset,
+            _ if checker::properties::find(property).is_some_and(is_liveness) => Self::Stuck,
+            _ => Self::BrokenInvariant,
+        }
+    }
+}
+
+impl Cause {
+    pub fn allowed(by: &str, why: &str) -> Self {
+        Self::Allowed {
+            by: by.to_owned(),
+            why: why.to_owned(),
+            risk: None,
+        }
+    }
+
+    /// Returns the cause of a loss that Kafka allows.
+    pub fn of_premise(premise: Premise) -> Self {
+        match premise {
+            Premise::NotCommitted => Self::allowed("acks=1", "with acks=1, the leader does not wait for its followers"),
+            Premise::Committed(Excuse::UncleanElection) => Self::allowed(
+                "unclean election",
+                "an unclean election chooses a leader that is not in sync, and its log then counts",
+            ),
+            Premise::Committed(Excuse::CopiesDestroyed { promised: 1, .. }) => Self::allowed(
+                "only one copy promised",
+                "these settings promise only one copy of a record, and a disk has lost it",
+            ),
+            Premise::Committed(Excuse::CopiesDestroyed { promised, .. }) => Self::allowed(
+                "all promised copies destroyed",
+                &format!("min.insync.replicas promises {promised} copies of a record, and as many disks have lost it"),
+            ),
+            Premise::Committed(Excuse::UncleanShutdowns { promised, .. }) => Self::allowed(
+                "too many unclean shutdowns",
+                &format!("after unclean shutdowns of {promised} in-sync replicas, Kafka elects the last known leader"),
+            ),
+            other => Self::allowed("silent damage", &other.to_string()),
+        }
+    }
+
+    /// Returns the cause that an entry of `known.ron` or of the catalogue stands for.
+    pub fn of_known(known: Option<&'static Known>, catalogue: Catalogue) -> Self {
+        let Some(known) = known else { return Self::New };
+        if known.kind != KnownKind::Defect {
+            return Self::allowed(&known.name, &known.title).with_risk(known);
+        }
+        let mut same = catalogue()
+            .iter()
+            .filter(|bug| bug.known.name == known.name || bug.known.page == known.page);
+        Self::Bug {
+            known,
+            fixed_in: same.find_map(|bug| bug.fixed_in.as_deref()),
+        }
+    }
+
+    /// Returns the cause of a violation if the settings allow it. That is so whichever bugs the run has met on its way.
+    pub(crate) fn of_settings(case: &Case) -> Option<Self> {
+        let has_plain_producer = || meets_need(&case.scenario, TimeModel::Free, Need::NotIdempotent);
+        let lacks_idempotence = || has_plain_producer() && !case.is_of_idempotent_producer();
+        match case.property() {
+            "no-sent-loss" => Some(Self::allowed(
+                "acks=0",
+                "with acks=0, the producer does not learn whether a broker has its record",
+            )),
+            "no-duplicate" if lacks_idempotence() => Some(Self::allowed(
+                "enable.idempotence=false",
+                "without idempotence, a leader cannot tell a retry from a new record",
+            )),
+            "order-per-key" if lacks_idempotence() => Some(Self::allowed(
+                "enable.idempotence=false",
+                "without idempotence, a later request can overtake one that has failed",
+            )),
+            _ => case.premise().map(Self::of_premise),
+        }
+    }
+
+    fn with_risk(mut self, known: &'static Known) -> Self {
+        if let Self::Allowed { risk, .. } = &mut self {
+            *risk = Some(known);
+        }
+        self
+    }
+
+    /// Returns the name of the bug or of the accepted risk.
+    pub fn name(&self) -> Option<&'static str> {
+        match self {
+            Self::Allowed { risk, .. } => risk.map(|known| known.name.as_str()),
+            Self::Bug { known, .. } => Some(&known.name),
+            Self::New => None,
+        }
+    }
+
+    pub fn is_allowed(&self) -> bool {
+        matches!(self, Self::Allowed { .. })
+    }
+
+    pub fn fails(&self, threshold: FailOn) -> bool {
+        match self {
+            Self::Allowed { .. } => threshold == FailOn::Any,
+            Self::Bug { .. } => threshold != FailOn::New,
+            Self::New => true,
+        }
+    }
+}
+
+impl Outcome {
+    /// Creates the outcome of a violation, without its run.
+    pub fn new(property: &str, subject: &str, reason: &str, cause: Cause) -> Self {
+        Self {
+            harm: Harm::of(property),
+            cause,
+            property: property.to_owned(),
+            reason: reason.to_owned(),
+            subject: subject.to_owned(),
+            faults: Faults::default(),
+            further_crashes: 0,
+            is_asked: true,
+            story: Vec::new(),
+            case: None,
+            trace: None,
+        }
+    }
+
+    /// Returns the outcome that a judged trace ends with.
+    pub fn of(judged: &Judged, catalogue: Catalogue) -> Self {
+        let case = &judged.case;
+        let cause = match (Cause::of_settings(case), judged.known) {
+            (Some(allowed), Some(risk)) if risk.kind != KnownKind::Defect => allowed.with_risk(risk),
+            (Some(allowed), _) => allowed,
+            (None, known) => Cause::of_known(
+                known.or_else(|| crate::catalogue::attribute(catalogue, case)),
+                catalogue,
+            ),
+        };
+        let reason = case.reason();
+        Self {
+            faults: small_scenario(case).faults,
+            story: story(case, &reason),
+            case: Some(case.clone()),
+            ..Self::new(case.property(), &case.found.violation.failure.about, &reason, cause)
+        }
+    }
+
+    /// Whether it counts for the verdict. A loss and anything new do so even if the scenario asks about something else.
+    pub fn counts(&self) -> bool {
+        self.is_asked || self.harm == Harm::Lost || self.cause == Cause::New
+    }
+
+    /// Whether the run loses a record within the fault budget.
+    pub fn is_loss(&self) -> bool {
+        self.harm == Harm::Lost && self.further_crashes == 0
+    }
+
+    /// Whether it is no loss, and the settings allow it. Most clusters with retries and without idempotence have such an outcome.
+    pub fn is_minor(&self) -> bool {
+        self.cause.is_allowed() && self.harm != Harm::Lost
+    }
+
+    pub(crate) fn fault_count(&self) -> usize {
+        self.faults.listed().map(|(_, number)| usize::from(number)).sum()
+    }
+
+    /// Orders the outcomes of an answer. Of two with the same harm, the one with fewer faults is the more likely one.
+    pub(crate) fn rank(&self) -> impl Ord + use<> {
+        let relevance = (self.cause != Cause::New, !self.is_asked, self.is_minor());
+        (
+            relevance,
+            self.harm,
+            self.further_crashes,
+            self.fault_count(),
+            !self.cause.is_allowed(),
+        )
+    }
+}

@@ -1,0 +1,164 @@
+//! Faults, releases and clusters in ordinary words.
+
+use std::collections::BTreeSet;
+
+use models::rules::{plane, preset};
+use models::terms::Fault;
+use sim_core::words::{counted, joined, prose_list};
+use sim_formats::build::corrected;
+use sim_formats::scenario::changes::switch_of;
+use sim_formats::scenario::event::AdminCommand;
+use sim_formats::scenario::schema::{Control, Faults, Scenario};
+
+use crate::catalogue::Catalogue;
+
+/// Returns the noun for so many faults of a kind.
+fn noun(fault: Fault, number: u8) -> &'static str {
+    let (one, several) = match fault {
+        Fault::Kill => ("crash", "crashes"),
+        Fault::Power => ("power loss", "power losses"),
+        Fault::PowerAll => ("power loss of all brokers", "power losses of all brokers"),
+        Fault::Wipe => ("wiped disk", "wiped disks"),
+        Fault::Pause => ("pause", "pauses"),
+        Fault::Stop => ("clean shutdown", "clean shutdowns"),
+        Fault::Reset => ("broken connection", "broken connections"),
+        Fault::Cut => ("cut link", "cut links"),
+        Fault::CutOneWay => ("link cut one way", "links cut one way"),
+        Fault::Late => ("late request", "late requests"),
+        Fault::SlowDisk => ("stalled disk", "stalled disks"),
+        Fault::DirFail => ("failed log directory", "failed log directories"),
+        Fault::FullDisk => ("full disk", "full disks"),
+        Fault::Expiry => ("timeout", "timeouts"),
+        Fault::Admin => ("operator command", "operator commands"),
+        Fault::Snapshot => ("metadata snapshot", "metadata snapshots"),
+        Fault::Store => ("error of the remote store", "errors of the remote store"),
+        Fault::Damage => ("damaged batch", "damaged batches"),
+        Fault::Shorten => ("shortened segment", "shortened segments"),
+        Fault::RemoveFile => ("removed file", "removed files"),
+        Fault::SpoilFile => ("malformed file", "malformed files"),
+        Fault::Restore => ("restored backup", "restored backups"),
+        Fault::Roll => ("new segment", "new segments"),
+    };
+    if number == 1 { one } else { several }
+}
+
+fn phrases(faults: &Faults, numeral: fn(u8) -> String) -> Vec<String> {
+    let phrase = |(fault, number)| {
+        let noun = match (fault, &faults.admin[..]) {
+            (Fault::Admin, [AdminCommand::Reassign { .. }]) => "reassignment",
+            (Fault::Admin, [AdminCommand::Elect { .. }]) => "requested election",
+            (Fault::Admin, [AdminCommand::AlterConfig { .. }]) => "changed setting",
+            _ => noun(fault, number),
+        };
+        format!("{} {noun}", numeral(number))
+    };
+    faults.listed().map(phrase).collect()
+}
+
+fn spelled(number: u8) -> String {
+    let word = ["no", "one", "two", "three", "four", "five", "six"].get(usize::from(number));
+    word.map_or_else(|| number.to_string(), ToString::to_string)
+}
+
+/// Returns the faults of a run: `one power loss and two timeouts`.
+pub fn spent(faults: &Faults) -> String {
+    match phrases(faults, spelled) {
+        none if none.is_empty() => "the order of events alone".to_owned(),
+        some => prose_list(some, "and"),
+    }
+}
+
+/// Returns `one more crash`.
+pub fn further_crashes(number: u8) -> String {
+    format!("{} more {}", spelled(number), noun(Fault::Kill, number))
+}
+
+/// Returns a fault budget: `up to 2 crashes`. A long list is only counted.
+pub fn budget(faults: &Faults) -> String {
+    const KINDS_NAMED: usize = 4;
+    let mut kinds = phrases(faults, |number| number.to_string());
+    let of_consumers = faults.consumer_kill.saturating_add(faults.consumer_pause);
+    kinds.extend((of_consumers > 0).then(|| counted(of_consumers, "consumer failure")));
+    match kinds.len() {
+        0 => "no faults".to_owned(),
+        1..=KINDS_NAMED => format!("up to {}", prose_list(kinds, "and")),
+        many => format!("{many} kinds of faults"),
+    }
+}
+
+/// Returns the name of a bug as Kafka writes it: `KIP-101`, but `full-disk`.
+pub fn bug_name(name: &str) -> String {
+    match name.split_once('-') {
+        Some(("kip" | "kafka", number)) if number.parse::<u32>().is_ok() => name.to_uppercase(),
+        _ => name.to_owned(),
+    }
+}
+
+/// Returns `Kafka 4.3 (KRaft) without the fix of KIP-101`. A release with changed rules never has its plain name.
+pub fn release(scenario: &Scenario, catalogue: Catalogue) -> String {
+    let control = match scenario.control {
+        Control::ZooKeeper { .. } if scenario.migration.is_some() => "migrating to KRaft",
+        Control::ZooKeeper { .. } => "ZooKeeper",
+        Control::Kraft { .. } | Control::KraftCombined { .. } => "KRaft",
+    };
+    let mut text = match (plane(&scenario.preset), scenario.preset.split_once('-')) {
+        (Some(_), Some((_, version))) => format!("Kafka {version} ({control})"),
+        _ => format!(
+            "Kafka ({control}) with the {}",
+            preset(&scenario.preset).map_or("", |rules| rules.about)
+        ),
+    };
+    let stock = Scenario {
+        switches: Default::default(),
+        ..scenario.clone()
+    };
+    let mut changed = scenario.switches.clone();
+    changed.retain(|switch, _| switch_of(scenario, switch) != switch_of(&stock, switch));
+    if !changed.is_empty()
+        && let Some(bug) = catalogue().iter().find(|bug| bug.known.name == scenario.name)
+        && !bug.known.missing_fixes(scenario).is_empty()
+        && bug.known.missing_fixes(&stock).is_empty()
+    {
+        changed.retain(|switch, _| !bug.known.fix().contains_key(switch));
+        text += &format!(" without the fix of {}", bug_name(&bug.known.name));
+        text += if changed.is_empty() { "" } else { "," };
+    }
+    let switches = changed.iter().map(|(switch, value)| format!("{switch}={value}"));
+    let others = scenario
+        .broker_presets
+        .iter()
+        .map(|(broker, preset)| format!("broker {broker} on {preset}"));
+    match prose_list(switches.chain(others), "and") {
+        none if none.is_empty() => text,
+        changes => format!("{text} with {changes}"),
+    }
+}
+
+/// Returns the replicas and the settings that decide about a loss: `3 replicas`, `acks=all` and `min.insync.replicas=2`.
+pub fn settings(scenario: &Scenario) -> Vec<String> {
+    let topics = scenario.topics.iter();
+    let replicas: BTreeSet<u64> = topics.map(|topic| scenario.replication_of(topic)).collect();
+    let mut parts = Vec::new();
+    if replicas.last() != Some(&(scenario.brokers.len() as u64)) {
+        parts.push(counted(scenario.brokers.len(), "broker"));
+    }
+    parts.extend((!replicas.is_empty()).then(|| counted(joined(replicas, "/"), "replica")));
+    let keys = [
+        "acks",
+        "min.insync.replicas",
+        "unclean.leader.election.enable",
+        "flush.messages",
+    ];
+    let values = keys.map(|key| corrected(&format!("{key}="), scenario));
+    parts.extend(values.into_iter().filter(|setting| !setting.ends_with('=')));
+    parts
+}
+
+/// Returns `model of Kafka 4.4 (KRaft), 3 replicas, acks=all, min.insync.replicas=2`.
+pub fn cluster(scenario: &Scenario, catalogue: Catalogue) -> String {
+    format!(
+        "model of {}, {}",
+        release(scenario, catalogue),
+        settings(scenario).join(", ")
+    )
+}

@@ -1,0 +1,578 @@
+//! Words an answer. Scripts search for `LOST`, `VIOLATED`, `HOLDS`, `INCONCLUSIVE` and `none found`, so these words stay.
+
+use std::fmt;
+
+use checker::properties::no_committed_loss;
+use sim_core::words::{counted, grouped, plural, prose_list};
+use sim_text::input::quote::quoted;
+use sim_text::input::wrap;
+
+use super::phrases::{self, bug_name};
+use super::{Answer, Cause, Extent, Harm, Outcome, Threshold};
+use crate::catalogue::Catalogue;
+use crate::gaps::Gap;
+
+/// The size of an ordinary answer.
+const LINES_MAX: usize = 20;
+const COLUMNS_MAX: usize = 100;
+const LABEL_WIDTH: usize = 11;
+/// A story may have this many lines, however long the rest of the answer is.
+const STORY_LINES_MIN: usize = 6;
+
+/// A paragraph of an answer, behind its label.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Line {
+    /// It is wrapped.
+    Prose(&'static str, String),
+    /// It has a command or a path, and stays in one line.
+    Whole(&'static str, String),
+    /// It has no label, such as a step or the row of a table.
+    Bare(String),
+}
+
+impl fmt::Display for Line {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Prose(label, text) => {
+                let lines = wrap::lines(text, COLUMNS_MAX - LABEL_WIDTH);
+                write!(
+                    f,
+                    "{label:LABEL_WIDTH$}{}",
+                    lines.join(&format!("\n{:LABEL_WIDTH$}", ""))
+                )
+            }
+            Self::Whole(label, text) => write!(f, "{label:LABEL_WIDTH$}{text}"),
+            Self::Bare(text) => f.write_str(text),
+        }
+    }
+}
+
+/// The kind of search, which decides the first word of a verdict.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Search {
+    Explore,
+    Check,
+}
+
+impl Harm {
+    pub fn word(self) -> &'static str {
+        match self {
+            Self::Lost => "lost",
+            Self::Duplicated => "duplicated",
+            Self::Reordered => "reordered",
+            Self::ReadThenGone => "read, then gone",
+            Self::BrokenTransaction => "broken transaction",
+            Self::SkippedOffset => "skipped",
+            Self::Stuck => "stuck",
+            Self::BrokenInvariant => "violated",
+        }
+    }
+}
+
+impl Cause {
+    /// Returns `allowed: acks=1`, `known bug KIP-966` or `NEW`.
+    pub fn label(&self) -> String {
+        match self {
+            Self::Allowed { by, .. } => format!("allowed: {by}"),
+            Self::Bug { known, .. } if known.is_withdrawn() => format!("error of the model: {}", known.name),
+            Self::Bug { known, .. } => format!("known bug {}", bug_name(&known.name)),
+            Self::New => "NEW".to_owned(),
+        }
+    }
+
+    /// Like [`label`](Self::label), with the first release that has a fix.
+    pub fn label_with_fix(&self) -> String {
+        let fixed_in = match self {
+            Self::Bug { fixed_in, .. } => fixed_in.and_then(|releases| releases.split([' ', ',', ';']).next()),
+            Self::Allowed { .. } | Self::New => None,
+        };
+        fixed_in.map_or_else(
+            || self.label(),
+            |release| format!("{}, fixed in {release}", self.label()),
+        )
+    }
+
+    /// Returns the end of a verdict.
+    fn ending(&self) -> String {
+        match self {
+            Self::Allowed { by, risk, .. } if risk.is_some_and(|risk| risk.name == *by) => {
+                ". Kafka does not promise otherwise.".to_owned()
+            }
+            Self::Allowed { .. } => ". Your settings allow this.".to_owned(),
+            Self::Bug { .. } => format!(" ({})", self.label()),
+            Self::New => " (NEW: not allowed, and no known bug)".to_owned(),
+        }
+    }
+
+    /// Returns the lines `why` and `fixed`.
+    pub fn lines(&self) -> Vec<Line> {
+        match self {
+            Self::Allowed { why, .. } => vec![Line::Prose("why", why.clone())],
+            Self::Bug { known, fixed_in } => {
+                let more = format!("More: `sim list bugs {}`", known.name);
+                let fixed = match fixed_in {
+                    Some(releases) => Line::Whole("fixed", format!("in {releases}. {more}")),
+                    None => Line::Whole("", more),
+                };
+                vec![Line::Prose("why", known.title.clone()), fixed]
+            }
+            Self::New => Vec::new(),
+        }
+    }
+}
+
+impl Outcome {
+    /// Returns the first word of its verdict.
+    pub fn word(&self) -> String {
+        match self.further_crashes {
+            0 => self.harm.word().to_uppercase(),
+            _ => "VIOLATED".to_owned(),
+        }
+    }
+
+    /// Returns what faults can do, such as `lose an acknowledged record`.
+    fn effect(&self) -> String {
+        let effect = match (self.harm, self.property.as_str()) {
+            (_, "no-sent-loss") => "lose a record that was sent",
+            (Harm::Lost, _) => "lose an acknowledged record",
+            (Harm::Duplicated, _) => "store a record twice",
+            (Harm::Reordered, _) => "change the order of a producer's records",
+            (Harm::ReadThenGone, _) => "remove a record that a consumer has read",
+            (Harm::BrokenTransaction, _) => "break a transaction",
+            (Harm::SkippedOffset, _) => "make a consumer skip a record",
+            (_, "write-answered") => "leave a write without a response",
+            (_, "leader-returns" | "partition-recovers" | "complete-replica-leads") => {
+                "leave a partition without a leader"
+            }
+            (_, "isr-recovers" | "replica-rebuilds") => "keep a replica out of the ISR",
+            (_, "reads-catch-up" | "intact-records-readable") => "keep a consumer from reading a record",
+            (_, "reassignment-completes") => "keep a reassignment from completing",
+            (_, "shutdown-ends") => "keep a broker from shutting down",
+            (_, "rebalance-ends") => "keep a rebalance from ending",
+            (_, "transaction-ends") => "leave a transaction open",
+            (Harm::Stuck, _) => "keep the cluster from recovering",
+            (Harm::BrokenInvariant, property) => return format!("break the property {property}"),
+        };
+        effect.to_owned()
+    }
+
+    /// Words it as the result of a search: `one crash can lose an acknowledged record. Your settings allow this.`
+    pub fn possibility(&self) -> String {
+        let has_prelude = self.case.as_ref().is_some_and(|case| case.scenario.prelude.is_some());
+        let subject = match self.further_crashes {
+            0 if self.case.is_none() && self.fault_count() == 0 => "a run can".to_owned(),
+            0 if has_prelude => format!("after these steps, {} can", phrases::spent(&self.faults)),
+            0 => format!("{} can", phrases::spent(&self.faults)),
+            further => format!("{} would", phrases::further_crashes(further)),
+        };
+        format!("{subject} {}{}", self.effect(), self.cause.ending())
+    }
+
+    /// Words it as the result of a single run: `LOST: m1 was acknowledged, and is gone (known bug KIP-101, fixed in 0.11.0)`.
+    pub fn event(&self) -> String {
+        let what = match self.property.as_str() {
+            "no-committed-loss" | "no-acked-loss" | "no-promised-loss" => {
+                format!("{} was acknowledged, and is gone", self.subject)
+            }
+            _ => self.reason.clone(),
+        };
+        format!("{}: {what} ({})", self.word(), self.cause.label_with_fix())
+    }
+
+    /// Returns `lost (known bug KIP-966)`.
+    pub fn summary(&self) -> String {
+        let what = match (self.harm, self.further_crashes) {
+            (Harm::BrokenInvariant, _) => format!("{} violated", self.property),
+            (harm, 0) => harm.word().to_owned(),
+            (harm, further) => format!("{} after {}", harm.word(), phrases::further_crashes(further)),
+        };
+        format!("{what} ({})", self.cause.label())
+    }
+
+    /// Returns its numbered steps between empty lines. Short steps share a line if there would be more than `lines_max`.
+    pub fn story_lines(&self, lines_max: usize) -> Vec<Line> {
+        const TEXT_WIDTH: usize = COLUMNS_MAX - "  1  ".len();
+        let mut steps = self.story.clone();
+        while steps.len() > lines_max {
+            let widths = steps.windows(2).map(|pair| pair[0].len() + "; ".len() + pair[1].len());
+            let narrowest = widths.enumerate().min_by_key(|(_, width)| *width);
+            let Some((first, _)) = narrowest.filter(|(_, width)| *width <= TEXT_WIDTH) else {
+                break;
+            };
+            let second = steps.remove(first + 1);
+            steps[first] += &format!("; {second}");
+        }
+        let numbered = (1..)
+            .zip(&steps)
+            .map(|(number, step)| format!("{number:>3}  {}", wrap::lines(step, TEXT_WIDTH).join("\n     ")));
+        let margin = (!steps.is_empty()).then(String::new);
+        margin
+            .clone()
+            .into_iter()
+            .chain(numbered)
+            .chain(margin)
+            .map(Line::Bare)
+            .collect()
+    }
+}
+
+/// Gives only the first of some lines a label.
+fn under(
+    label: &'static str,
+    texts: impl IntoIterator<Item = String>,
+    line: fn(&'static str, String) -> Line,
+) -> impl Iterator<Item = Line> {
+    let labels = std::iter::once(label).chain(std::iter::repeat(""));
+    labels.zip(texts).map(move |(label, text)| line(label, text))
+}
+
+impl Answer {
+    /// Returns the outcome of the first line. A limit comes before all outcomes, and so does a proof before a minor one.
+    pub fn head(&self, search: Search) -> Option<&Outcome> {
+        let first = self.counted().next();
+        match (&self.extent, search) {
+            _ if self.violated.is_some() => first,
+            (Extent::Inconclusive(_), _) => None,
+            (_, Search::Check) => first.filter(|outcome| !outcome.is_minor()),
+            (_, Search::Explore) => first,
+        }
+    }
+
+    /// Returns the first word of the verdict.
+    pub fn word(&self, search: Search) -> String {
+        match (self.head(search), &self.extent, search) {
+            (_, _, Search::Check) if self.violated.is_some() => "VIOLATED".to_owned(),
+            (Some(head), ..) => head.word(),
+            (None, Extent::Inconclusive(_), _) => "INCONCLUSIVE".to_owned(),
+            (None, _, Search::Check) => "HOLDS".to_owned(),
+            (None, _, Search::Explore) => "none found".to_owned(),
+        }
+    }
+
+    /// Returns all lines. The caller's `closing` lines come last, and count towards the size.
+    pub fn lines(&self, search: Search, catalogue: Catalogue, closing: Vec<Line>) -> Vec<Line> {
+        let head = self.head(search);
+        let sentence = head.map_or_else(|| self.without_outcome(), Outcome::possibility);
+        let mut top = vec![Line::Prose("verdict", format!("{}: {sentence}", self.word(search)))];
+        top.extend(self.other_harms(head).map(|text| Line::Prose("", text)));
+        top.push(Line::Prose("cluster", self.cluster(head, catalogue)));
+
+        let mut rest = head.map(|head| head.cause.lines()).unwrap_or_default();
+        rest.extend(self.remedy_line(head));
+        let others = self
+            .outcomes
+            .iter()
+            .filter(|outcome| head.is_none_or(|head| !std::ptr::eq(head, *outcome)));
+        rest.extend(under("also", others.flat_map(with_trace), Line::Whole));
+        rest.extend(self.violation_line(search));
+        rest.extend(self.extent_line(head, search));
+        // Another bug or an unused fault cannot undo a loss that was found.
+        let matters =
+            |gap: &&Gap| !head.is_some_and(Outcome::is_loss) || matches!(gap, Gap::EndedRuns(_) | Gap::Omitted(_));
+        rest.extend(under(
+            "gaps",
+            self.gaps.iter().filter(matters).map(Gap::to_string),
+            Line::Prose,
+        ));
+        let trace = head.and_then(|head| head.trace.as_deref());
+        rest.extend(trace.map(|trace| Line::Whole("see it", format!("sim replay {}", quoted(trace)))));
+        rest.extend(closing);
+
+        let used: usize = top
+            .iter()
+            .chain(&rest)
+            .map(|line| line.to_string().lines().count())
+            .sum();
+        let room = LINES_MAX.saturating_sub(used + 2).max(STORY_LINES_MIN);
+        [top, head.map(|head| head.story_lines(room)).unwrap_or_default(), rest].concat()
+    }
+
+    fn asks_about_losses(&self) -> bool {
+        let named = &self.scenario.properties;
+        self.watched.contains(&Harm::Lost)
+            && (named.is_empty() || named.iter().any(|name| Harm::of(name) == Harm::Lost))
+    }
+
+    fn claim(&self) -> String {
+        match &self.scenario.properties[..] {
+            _ if self.asks_about_losses() => "no acknowledged record is lost".to_owned(),
+            [only] => format!("{only} is not violated"),
+            _ => "no checked property is violated".to_owned(),
+        }
+    }
+
+    fn without_outcome(&self) -> String {
+        let claim = self.claim();
+        let budget = phrases::budget(&self.scenario.faults);
+        match &self.extent {
+            Extent::AllStates(_) => format!("with {budget}, {claim}, in any order of events"),
+            Extent::Sample(runs) => format!("with {budget}, {claim} in {runs}"),
+            Extent::FirstViolation => unreachable!("a violation has an outcome"),
+            Extent::Inconclusive(why) => why.clone(),
+        }
+    }
+
+    /// Returns the second line, which answers for the other harms. After a loss, they can wait for the line `also`.
+    fn other_harms(&self, head: Option<&Outcome>) -> Option<String> {
+        if head.is_some_and(Outcome::is_loss) {
+            return None;
+        }
+        let mut possible: Vec<&Outcome> = self
+            .outcomes
+            .iter()
+            .filter(|outcome| outcome.further_crashes == 0)
+            .collect();
+        let mut absent = self.watched.clone();
+        absent.retain(|harm| possible.iter().all(|outcome| outcome.harm != *harm) && *harm != Harm::BrokenInvariant);
+        absent.retain(|harm| *harm != Harm::Lost || head.is_some() || !self.asks_about_losses());
+        possible.retain(|outcome| {
+            head.is_none_or(|head| head.harm != outcome.harm) && outcome.harm != Harm::BrokenInvariant
+        });
+        possible.sort_by_key(|outcome| outcome.harm);
+        possible.dedup_by_key(|outcome| outcome.harm);
+        let mut sentences = Vec::new();
+        if !possible.is_empty() {
+            let start = if head.is_some() {
+                "Faults can also"
+            } else {
+                "But faults can"
+            };
+            sentences.push(format!(
+                "{start} {}.",
+                prose_list(possible.iter().map(|outcome| outcome.effect()), "and")
+            ));
+        }
+        let nouns = prose_list(absent.iter().map(|harm| noun(*harm)), "or");
+        // A search past a known bug has its fix, so it proves nothing about the release.
+        let is_proved = matches!(self.extent, Extent::AllStates(_)) && self.violated.is_none();
+        match &self.extent {
+            Extent::FirstViolation | Extent::Inconclusive(_) => {}
+            _ if absent.is_empty() => {}
+            _ if is_proved => sentences.push(format!("There is no {nouns}.")),
+            Extent::AllStates(_) | Extent::Sample(_) => {
+                sentences.push(format!("No {nouns} was found with these faults."))
+            }
+        }
+        if head.is_none_or(Outcome::is_minor) && !self.gaps.is_empty() {
+            sentences.push(format!("See the {} below.", plural(self.gaps.len(), "gap", "gaps")));
+        }
+        (!sentences.is_empty()).then(|| sentences.join(" "))
+    }
+
+    fn cluster(&self, head: Option<&Outcome>, catalogue: Catalogue) -> String {
+        let scenario = &self.scenario;
+        let mut parts = vec![phrases::cluster(scenario, catalogue)];
+        let records: u64 = scenario
+            .clients
+            .iter()
+            .filter_map(|client| Some(client.writes()?.1))
+            .sum();
+        parts.extend((head.is_none() && records > 0).then(|| counted(records, "record")));
+        // The verdict names the budget of a green, and the faults of an outcome.
+        let is_named = head.map_or(!matches!(self.extent, Extent::Inconclusive(_)), |head| {
+            head.faults == scenario.faults
+        });
+        parts.extend((!is_named).then(|| phrases::budget(&scenario.faults)));
+        let steps = scenario
+            .prelude
+            .as_ref()
+            .map(|prelude| counted(prelude.decisions.len(), "step"));
+        parts.extend(steps.map(|steps| format!("after the {steps} of its lines")));
+        let shown = head.and_then(|head| head.case.as_ref()).map(|case| &case.scenario);
+        let is_simpler =
+            shown.is_some_and(|shown| shown.control != scenario.control || shown.clients != scenario.clients);
+        parts.join(", ")
+            + if is_simpler {
+                ". The trace has a simpler cluster"
+            } else {
+                ""
+            }
+    }
+
+    fn remedy_line(&self, head: Option<&Outcome>) -> Option<Line> {
+        let (remedy, head) = self.remedy.as_ref().zip(head)?;
+        let result = match remedy.is_exhaustive {
+            true => format!("no {} in any order of events", noun(head.harm)),
+            false => format!("no {} in a short random search", noun(head.harm)),
+        };
+        Some(Line::Prose("helps", format!("{}: {result}", remedy.flags)))
+    }
+
+    /// Names the violated property, which decides the exit code, unless the verdict has said as much.
+    fn violation_line(&self, search: Search) -> Option<Line> {
+        let property = self.violated.as_ref()?;
+        let is_loss = property == no_committed_loss::ABOUT.name;
+        let word = if is_loss && search == Search::Explore {
+            "LOST"
+        } else {
+            "VIOLATED"
+        };
+        (!is_loss || self.word(search) != word).then(|| Line::Prose("property", format!("{word} {property}")))
+    }
+
+    fn extent_line(&self, head: Option<&Outcome>, search: Search) -> Option<Line> {
+        const NO_PROOF: &str = "A random search is not a proof";
+        let has_bug = self.counted().any(|outcome| matches!(outcome.cause, Cause::Bug { .. }));
+        let (label, text) = match (&self.extent, head) {
+            (_, Some(head)) if head.cause == Cause::New => return None,
+            (Extent::Inconclusive(_) | Extent::FirstViolation, None) => return None,
+            (Extent::Inconclusive(why), Some(_)) => ("new bugs", format!("INCONCLUSIVE: {why}")),
+            (Extent::FirstViolation, Some(_)) => (
+                "new bugs",
+                "not searched: --fail-on new goes on after this result".to_owned(),
+            ),
+            (Extent::AllStates(states), None) => ("searched", format!("all {}", counted(*states, "state"))),
+            (Extent::AllStates(states), Some(_)) if search == Search::Check && self.violated.is_none() => (
+                "searched",
+                format!("all {} states. Each checked property HOLDS", grouped(states)),
+            ),
+            (Extent::AllStates(states), Some(_)) => {
+                let fixes = if has_bug && self.violated.is_some() {
+                    ", with the known bugs fixed"
+                } else {
+                    ""
+                };
+                (
+                    "new bugs",
+                    format!("none found in all {} states{fixes}", grouped(states)),
+                )
+            }
+            (Extent::Sample(runs), None) => ("searched", format!("{runs}. {NO_PROOF}")),
+            (Extent::Sample(runs), Some(_)) => ("new bugs", format!("none found in {runs}. {NO_PROOF}")),
+        };
+        Some(Line::Prose(label, text))
+    }
+}
+
+impl Threshold {
+    /// Says why an answer does not pass, unless its verdict is the reason.
+    pub fn line(&self, answer: &Answer) -> Option<Line> {
+        let text = match (self.failing(answer), &self.expected) {
+            (Some(outcome), Some(expected)) => format!("{expected}, and not: {}", outcome.summary()),
+            (Some(_), None) => return None,
+            (None, _) => format!("{}, which was not found", self.missing(answer)?),
+        };
+        Some(Line::Prose("expected", text))
+    }
+}
+
+fn noun(harm: Harm) -> &'static str {
+    match harm {
+        Harm::Lost => "loss",
+        Harm::Duplicated => "duplicate",
+        Harm::Reordered => "reordering",
+        Harm::ReadThenGone => "vanished read",
+        Harm::BrokenTransaction => "broken transaction",
+        Harm::SkippedOffset => "skipped record",
+        Harm::Stuck => "lasting outage",
+        Harm::BrokenInvariant => "violation",
+    }
+}
+
+/// Returns the summary of an outcome with its trace, in two lines if one is too narrow.
+fn with_trace(outcome: &Outcome) -> Vec<String> {
+    let summary = outcome.summary();
+    match &outcome.trace {
+        Some(trace) if LABEL_WIDTH + summary.len() + 3 + trace.len() <= COLUMNS_MAX => {
+            vec![format!("{summary}   {trace}")]
+        }
+        Some(trace) => vec![summary, format!("  {trace}")],
+        None => vec![summary],
+    }
+}
+
+/// Returns the lines for one scenario under several sets of rules, each with its name: a table, and the steps of its first outcome.
+pub fn comparison(answers: &[(&str, &Answer)], closing: Vec<Line>) -> Vec<Line> {
+    const STORY_LINES_MAX: usize = 7;
+    let Some((_, first)) = answers.first() else {
+        return closing;
+    };
+    let heads = || {
+        answers
+            .iter()
+            .filter_map(|(name, answer)| Some((name, answer.head(Search::Explore)?)))
+    };
+    let worst = heads().min_by_key(|(_, head)| (head.cause != Cause::New, head.harm));
+    let is_open = answers
+        .iter()
+        .any(|(_, answer)| matches!(answer.extent, Extent::Inconclusive(_)));
+    let verdict = match worst {
+        Some((_, worst)) => {
+            let count = heads().filter(|(_, head)| head.effect() == worst.effect()).count();
+            let share = if count == answers.len() {
+                "each".to_owned()
+            } else {
+                count.to_string()
+            };
+            format!(
+                "{}: faults can {} under {share} of these rules",
+                worst.word(),
+                worst.effect()
+            )
+        }
+        None if is_open => "INCONCLUSIVE: see the table".to_owned(),
+        None => format!("none found: {} under these rules", first.claim()),
+    };
+    let cluster = format!(
+        "{}, {}",
+        phrases::settings(&first.scenario).join(", "),
+        phrases::budget(&first.scenario.faults)
+    );
+    let switches = first
+        .scenario
+        .switches
+        .iter()
+        .map(|(switch, value)| format!(", {switch}={value}"));
+    let mut lines = vec![
+        Line::Prose("verdict", verdict),
+        Line::Prose("model", cluster + &switches.collect::<String>()),
+    ];
+    lines.push(Line::Bare(String::new()));
+    lines.extend(table(answers));
+    lines.push(Line::Bare(String::new()));
+    if let Some((name, head)) = worst {
+        lines.push(Line::Bare(format!("With {name}:")));
+        lines.extend(head.story_lines(STORY_LINES_MAX).into_iter().skip(1));
+        for trace in head.trace.iter().map(|trace| quoted(trace)) {
+            lines.push(Line::Whole("see it", format!("sim replay {trace}")));
+            lines.push(Line::Whole("why", format!("sim explain {trace}")));
+        }
+    }
+    let green = answers
+        .iter()
+        .filter(|(_, answer)| !answer.outcomes.iter().any(Outcome::is_loss));
+    let gaps = green.flat_map(|(name, answer)| answer.gaps.iter().map(move |gap| format!("{name}: {gap}")));
+    lines
+        .into_iter()
+        .chain(under("gaps", gaps, Line::Prose))
+        .chain(closing)
+        .collect()
+}
+
+/// Returns a row for each answer. Rows with equal results are joined.
+fn table(answers: &[(&str, &Answer)]) -> Vec<Line> {
+    let mut rows = vec![["rules", "verdict", "after", "cause"].map(str::to_owned)];
+    for (name, answer) in answers {
+        let [after, cause] = match (answer.head(Search::Explore), &answer.extent) {
+            (Some(head), _) => [phrases::spent(&head.faults), head.cause.label_with_fix()],
+            (None, Extent::AllStates(_)) => ["any order of events".to_owned(), "-".to_owned()],
+            (None, Extent::Sample(runs)) => [runs.clone(), "a random search is not a proof".to_owned()],
+            (None, _) => ["-".to_owned(), answer.without_outcome()],
+        };
+        let row = [(*name).to_owned(), answer.word(Search::Explore), after, cause];
+        match rows.iter_mut().find(|earlier| earlier[1..] == row[1..]) {
+            Some(earlier) => earlier[0] += &format!(", {name}"),
+            None => rows.push(row),
+        }
+    }
+    let width = |column: usize| rows.iter().map(|row| row[column].len()).max().unwrap_or(0);
+    let line = |[rules, verdict, after, cause]: &[String; 4]| {
+        Line::Bare(format!(
+            "  {rules:0$}  {verdict:1$}  {after:2$}  {cause}",
+            width(0),
+            width(1),
+            width(2)
+        ))
+    };
+    rows.iter().map(line).collect()
+}

@@ -1,0 +1,113 @@
+//! Tries to settle a small scenario with a search of all its states, which is then quicker than random runs.
+
+use std::ops::ControlFlow;
+
+use checker::exact::{self, ExactOptions};
+use checker::witness::{self, Reached};
+use models::Kafka;
+use models::settle::settled;
+use sim_core::trace::Decision;
+use sim_search::engine::SearchVerdict;
+use sim_search::symbolic::FairCycles;
+
+use super::Survey;
+use crate::case::checking;
+use crate::gaps::Exercise;
+use crate::remaining::Remaining;
+use crate::search::TRIES_MAX;
+
+/// The work by the number of faults. One fault takes at most about a second. Two end that soon only if one of them is harmless.
+const WORK: [u64; 3] = [5_000_000, 5_000_000, 1_000_000];
+/// In a larger cluster, even the runs without a fault have too many orders.
+const REPLICAS_MAX: usize = 8;
+const BYTES_MAX: u64 = 256 << 20;
+/// The states of the breadth-first search beside the symbolic one.
+const STATES_MAX: u64 = 1_000;
+/// A search keeps a set of properties in 32 bits.
+const PROPERTIES_MAX: usize = 32;
+
+/// No state and no fair cycle violates a selected property.
+pub struct Proof {
+    pub states: u128,
+    pub exercise: Exercise,
+    /// The other properties that the search has covered.
+    pub watched: Vec<&'static str>,
+}
+
+impl Survey<'_> {
+    /// Searches all states if that is quick, and adds the outcomes that it meets.
+    pub fn prove(&mut self) -> Option<Proof> {
+        self.prove_with(&self.open_properties())
+    }
+
+    pub(super) fn prove_with(&mut self, others: &[&str]) -> Option<Proof> {
+        let built = Remaining::of(self.scenario()).built();
+        let faults: usize = self
+            .scenario()
+            .faults
+            .listed()
+            .map(|(_, number)| usize::from(number))
+            .sum();
+        let replicas: usize = built
+            .config
+            .partitions
+            .iter()
+            .map(|partition| partition.hosts.len())
+            .sum();
+        let options = ExactOptions {
+            max_memory: Some(BYTES_MAX),
+            max_work: Some(*WORK.get(faults)?),
+            max_states: Some(STATES_MAX),
+            tolerated: others
+                .iter()
+                .filter_map(|name| checker::properties::find(name)?.states)
+                .collect(),
+            ..ExactOptions::default()
+        };
+        let question = built.question();
+        if replicas > REPLICAS_MAX || !(1..=PROPERTIES_MAX - others.len()).contains(&question.property_count()) {
+            return None;
+        }
+        let mut watch = |_| match (self.judge.is_stopped)() {
+            true => ControlFlow::Break(()),
+            false => ControlFlow::Continue(()),
+        };
+        let mut nothing = |_| {};
+        let with_cycles = (!built.liveness.is_empty()).then_some(&mut nothing as &mut dyn FnMut(u128));
+        let (report, cycles) = exact::search_with_cycles(&question, &options, &mut watch, with_cycles).ok()?;
+        let exercised = built.config.reads.take_exercised();
+        if let SearchVerdict::Violated { property, trace } = report.summary().verdict {
+            self.add_trace(property, &trace);
+        }
+        let symbolic = report.symbolic.as_ref()?;
+        for (property, trace) in &symbolic.tolerated {
+            self.add_trace(property, trace);
+        }
+        let unreached = report.unreached();
+        let reached = witness::ALL
+            .iter()
+            .enumerate()
+            .filter(|(_, (name, _))| !unreached.contains(name));
+        let holds =
+            symbolic.verdict == SearchVerdict::Holds && (built.liveness.is_empty() || cycles == FairCycles::None);
+        holds.then(|| Proof {
+            states: symbolic.states,
+            exercise: Exercise {
+                reached: Reached(reached.fold(exercised, |bits, (position, _)| bits | 1 << position)),
+                fired: exact::fired(&built.config, &symbolic.decided),
+            },
+            watched: options.tolerated.iter().map(|property| property.name).collect(),
+        })
+    }
+
+    /// Adds the run with which an exhaustive search has violated a property.
+    ///
+    /// # Panics
+    /// If the run does not violate it.
+    pub fn add_trace(&mut self, property: &str, trace: &[Decision<Kafka>]) {
+        let built = Remaining::of(&checking(self.scenario(), &[property])).built();
+        let watch = built.watch(&settled(&built.config));
+        let found = checker::reduction::shortened(&built.config, &watch, trace, TRIES_MAX);
+        self.add_found(found.expect("a search replays its own trace to the violation"));
+    }
+}

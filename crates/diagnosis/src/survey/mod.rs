@@ -1,0 +1,274 @@
+//! Collects the outcomes of a scenario. The main search of a command reports the violations of the selected properties, and the short
+//! searches here find the rest. Events and work bound them, so each machine gives the same answer.
+//!
+//! | module | job |
+//! |---|---|
+//! | `exact` | all states of a small scenario |
+//! | `harm` | from a broken invariant on to its harm, and from a harm to fewer faults |
+//! | `known_steps` | the steps of the known bugs of the release |
+//! | `remedy` | a setting or a release that prevents the first outcome |
+
+mod exact;
+mod harm;
+mod known_steps;
+mod remedy;
+
+use checker::explore::Found;
+use checker::properties::PROPERTIES;
+use models::config::TimeModel;
+use sim_explorer::Options;
+use sim_formats::build::{ClusterSetup, meets_need};
+use sim_formats::scenario::schema::Scenario;
+
+pub use exact::Proof;
+
+use crate::answer::{Answer, Cause, Extent, Harm, Outcome};
+use crate::case::{checking, property_names};
+use crate::catalogue::Catalogue;
+use crate::remaining::{NO_PROMISED_LOSS, Remaining};
+use crate::search::{Judge, Judged};
+
+/// The properties whose violation the settings can allow.
+const ALLOWABLE: [&str; 5] = [
+    "no-acked-loss",
+    "no-sent-loss",
+    "no-duplicate",
+    "order-per-key",
+    "no-read-loss",
+];
+/// The events of a short search. It takes some hundredths of a second.
+const EVENTS: u64 = 10_000;
+
+/// Searches the cluster of what remains, and returns its first violation.
+pub type Probe<'p> = &'p dyn Fn(&Remaining, &ClusterSetup) -> Option<Found>;
+
+/// The outcomes of a scenario so far.
+pub struct Survey<'s> {
+    judge: Judge<'s>,
+    catalogue: Catalogue,
+    seed: u64,
+    /// The properties that the scenario checks.
+    selected: Vec<&'static str>,
+    outcomes: Vec<Outcome>,
+    /// The violations behind them, as they were found.
+    violations: Vec<Judged>,
+}
+
+impl<'s> Survey<'s> {
+    pub fn new(judge: Judge<'s>, catalogue: Catalogue, seed: u64) -> Self {
+        Self {
+            selected: property_names(&Remaining::of(judge.original).built()),
+            judge: Judge {
+                catalogue: Some(catalogue),
+                ..judge
+            },
+            catalogue,
+            seed,
+            outcomes: Vec::new(),
+            violations: Vec::new(),
+        }
+    }
+
+    fn scenario(&self) -> &'s Scenario {
+        self.judge.original
+    }
+
+    /// Returns the first loss so far.
+    pub fn loss(&self) -> Option<&Outcome> {
+        self.outcomes.iter().find(|outcome| outcome.is_loss())
+    }
+
+    /// Returns the properties that apply to the scenario, and that it does not omit.
+    fn applicable(&self, is_wanted: impl Fn(&str) -> bool) -> Vec<&'static str> {
+        let scenario = self.scenario();
+        let wanted = PROPERTIES.iter().filter(|entry| is_wanted(entry.about.name));
+        let applying = wanted.filter(|entry| {
+            entry
+                .needs
+                .iter()
+                .all(|need| meets_need(scenario, TimeModel::Free, *need))
+        });
+        let names = applying.map(|entry| entry.about.name);
+        names
+            .filter(|name| scenario.omit.iter().all(|omission| omission.property != *name))
+            .collect()
+    }
+
+    /// Returns the properties about the fate of records that the scenario does not select, and that no run has violated yet.
+    pub fn open_properties(&self) -> Vec<&'static str> {
+        let is_found = |name: &str| {
+            self.outcomes
+                .iter()
+                .any(|outcome| outcome.property == name && outcome.cause.is_allowed())
+        };
+        let is_about_records = |name: &str| ALLOWABLE.contains(&name) || name == "no-duplicate-idempotent";
+        self.applicable(|name| is_about_records(name) && !self.selected.contains(&name) && !is_found(name))
+    }
+
+    /// Adds a violation. From a broken invariant, it first searches on for the harm.
+    pub fn add(&mut self, judged: &Judged) {
+        let property = judged.case.property();
+        // After an allowed loss, that property stands for the selected one.
+        let is_selected =
+            self.selected.contains(&property) || property == NO_PROMISED_LOSS && self.asks_about(Harm::Lost);
+        let mut outcome = Outcome::of(judged, self.catalogue);
+        self.violations.push(judged.clone());
+        if outcome.harm == Harm::BrokenInvariant {
+            match self.harm_after(&judged.case, &outcome.cause, is_selected) {
+                Some(harm) => outcome = harm,
+                None if is_selected => {}
+                None => return,
+            }
+        }
+        outcome.is_asked = is_selected || self.asks_about(outcome.harm);
+        self.keep(outcome);
+    }
+
+    /// Shrinks and adds a violation in the cluster of the scenario, whichever property it has.
+    pub fn add_found(&mut self, found: Found) {
+        let searched = checking(self.scenario(), &[found.violation.property]);
+        self.add(&self.judged(found, &searched));
+    }
+
+    /// Judges a violation of the scenario `searched`. Its case checks only the violated property, so that its trace ends there.
+    fn judged(&self, found: Found, searched: &Scenario) -> Judged {
+        let only = [found.violation.property];
+        let original = Scenario {
+            switches: self.scenario().switches.clone(),
+            ..checking(searched, &only)
+        };
+        let judge = Judge {
+            original: &original,
+            ..self.judge
+        };
+        judge.judge(found, &checking(searched, &only))
+    }
+
+    fn asks_about(&self, harm: Harm) -> bool {
+        let named = &self.scenario().properties;
+        named.is_empty() || named.iter().any(|name| Harm::of(name) == harm)
+    }
+
+    /// Keeps one outcome for each harm and cause: the one with the fewest faults, and of those the latest.
+    fn keep(&mut self, mut outcome: Outcome) {
+        let is_same = |other: &&mut Outcome| other.harm == outcome.harm && other.cause.label() == outcome.cause.label();
+        let Some(earlier) = self.outcomes.iter_mut().find(is_same) else {
+            return self.outcomes.push(outcome);
+        };
+        outcome.is_asked |= earlier.is_asked;
+        earlier.is_asked = outcome.is_asked;
+        if outcome.rank() <= earlier.rank() {
+            *earlier = outcome;
+        }
+    }
+
+    /// Runs a probe for these properties again and again, each time past what it has found.
+    pub fn watch_with(&mut self, mut properties: Vec<&'static str>, probe: Probe<'_>) {
+        let mut remaining = Remaining::of(self.scenario());
+        while !properties.is_empty() && !(self.judge.is_stopped)() {
+            remaining.scenario = checking(&remaining.scenario, &properties);
+            let Some(found) = probe(&remaining, &remaining.built()) else {
+                return;
+            };
+            let property = found.violation.property;
+            let judged = self.judged(found, &remaining.scenario);
+            self.add(&judged);
+            // The main search has the properties that Kafka promises, so one example of an allowed outcome is enough here.
+            if Cause::of_settings(&judged.case).is_some() || !remaining.pass(&judged) {
+                let count = properties.len();
+                properties.retain(|name| *name != property);
+                if properties.len() == count {
+                    return;
+                }
+            }
+        }
+    }
+
+    /// Runs a short search for these properties.
+    fn watch(&mut self, properties: Vec<&'static str>, events: u64) {
+        let seed = self.seed;
+        let options = Options {
+            events: Some(events),
+            is_stopped: self.judge.is_stopped,
+            ..Options::default()
+        };
+        self.watch_with(properties, &|remaining, built| {
+            remaining.explore(built, &built.plan(), seed, options).found
+        });
+    }
+
+    /// Looks for records that are lost, duplicated, reordered, or gone after they were read.
+    pub fn watch_records(&mut self) {
+        self.watch(self.open_properties(), EVENTS);
+    }
+
+    /// Like [`watch_records`](Self::watch_records), but only for lost records.
+    pub fn watch_losses(&mut self) {
+        let mut properties = self.open_properties();
+        properties.retain(|name| Harm::of(name) == Harm::Lost);
+        self.watch(properties, EVENTS);
+    }
+
+    /// Looks for the harms behind the promises that the scenario does not select. An invariant breaks long before a record is lost,
+    /// so it leads the way.
+    pub fn watch_other_promises(&mut self) {
+        let all = Scenario {
+            properties: Vec::new(),
+            ..self.scenario().clone()
+        };
+        let mut properties = property_names(&Remaining::of(&all).built());
+        properties.retain(|name| !self.selected.contains(name));
+        self.watch(properties, EVENTS);
+    }
+
+    /// Returns a run of the short searches that violates a selected property, too, and that `is_wanted` accepts.
+    pub fn selected_violation(&self, is_wanted: impl Fn(&Judged) -> bool) -> Option<Judged> {
+        let mut outcomes: Vec<&Outcome> = self
+            .outcomes
+            .iter()
+            .filter(|outcome| outcome.further_crashes == 0)
+            .collect();
+        outcomes.sort_by_key(|outcome| outcome.rank());
+        let cases = outcomes.into_iter().filter_map(|outcome| outcome.case.as_ref());
+        cases
+            .chain(self.violations.iter().map(|judged| &judged.case))
+            .find_map(|case| {
+                let case = case.with_properties_of(self.scenario())?;
+                let judge = Judge {
+                    original: &case.scenario,
+                    catalogue: None,
+                    ..self.judge
+                };
+                Some(judge.judge(case.found.clone(), &case.scenario)).filter(&is_wanted)
+            })
+    }
+
+    /// Returns the answer. `watched` has the properties that were searched within the extent, beside the selected ones.
+    pub fn answer(&self, extent: Extent, watched: &[&str]) -> Answer {
+        // An invariant needs no row of its own if its cause has a harm.
+        let has_harm = |cause: &Cause| {
+            self.outcomes
+                .iter()
+                .any(|other| other.cause == *cause && other.harm != Harm::BrokenInvariant && other.is_asked)
+        };
+        let mut outcomes = self.outcomes.clone();
+        outcomes.retain(|outcome| outcome.harm != Harm::BrokenInvariant || !has_harm(&outcome.cause));
+        let mut answer = Answer::new(self.scenario(), outcomes, extent);
+        // A selected property exempts what Kafka allows, so it alone does not rule its harm out.
+        let unwatched: Vec<Harm> = self
+            .open_properties()
+            .into_iter()
+            .filter(|name| !watched.contains(name))
+            .map(Harm::of)
+            .collect();
+        let harms = self.selected.iter().chain(watched).map(|name| Harm::of(name));
+        answer.watched = harms.filter(|harm| !unwatched.contains(harm)).collect();
+        // A single liveness property is only one of the ways to be stuck.
+        answer
+            .watched
+            .retain(|harm| *harm != Harm::Stuck || self.scenario().properties.is_empty());
+        answer.watched.sort_unstable();
+        answer.watched.dedup();
+        answer
+    }
+}
