@@ -2,8 +2,10 @@
 //! world is quiescent or repeats itself. Liveness properties are checked there.
 
 use std::collections::BTreeSet;
+use std::rc::Rc;
 
 use models::settle::{ends_a_fault, needs_nobody};
+use models::state::slots::Value;
 use models::{Kafka, World};
 use sim_core::{Action, Candidate, Enabled, Fingerprint, Scratch, SmallVec, Stream};
 
@@ -96,20 +98,43 @@ pub fn is_for_good(world: &World<'_>, is_so: impl Fn(&World<'_>) -> bool) -> boo
     let mut scratch = Scratch::default();
     let first = Fingerprint::of(world);
     let mut known = BTreeSet::from([first.value()]);
-    let mut waiting = vec![(world.clone(), first)];
-    while let Some((world, fingerprint)) = waiting.pop() {
+    // A copy of the world for each step would take most of the time. So the states share their values, and one world visits them.
+    let mut current: Vec<Rc<Value>> = world.values().iter().cloned().map(Rc::new).collect();
+    let mut waiting = vec![(current.clone(), first)];
+    let mut world = world.clone();
+    let mut enabled = Enabled::new(&world);
+    let mut buffer = None;
+    while let Some((state, fingerprint)) = waiting.pop() {
+        let changed: Vec<usize> = (0..state.len())
+            .filter(|place| !Rc::ptr_eq(&state[*place], &current[*place]))
+            .collect();
+        current = state;
+        for &place in &changed {
+            world.set(place, Value::clone(&current[place]));
+        }
         if !is_so(&world) || known.len() > SITUATIONS_MAX {
             return false;
         }
-        let (enabled, mut candidates) = (Enabled::new(&world), Vec::new());
-        enabled.affordable(&world, &mut candidates);
-        for candidate in candidates.into_iter().filter(|candidate| goes_on(candidate)) {
-            let offer = world.find(&candidate.action).expect("a listed action is possible");
-            let mut next = world.clone();
-            next.apply_default(&offer, &mut scratch);
+        enabled.update(&world, &changed);
+        for candidate in enabled.candidates().filter(|candidate| goes_on(candidate)) {
+            let offer = world
+                .find_in(&candidate.action, &mut buffer)
+                .expect("a listed action is possible");
+            world.apply_default(offer, &mut scratch);
+            let written = &mut scratch.written;
+            written.sort_unstable();
+            written.dedup();
+            written.retain(|place| world.values()[*place] != *current[*place]);
             let mut of_next = fingerprint.clone();
-            if known.insert(of_next.after(&next, &scratch.written)) {
+            if known.insert(of_next.after(&world, written)) {
+                let mut next = current.clone();
+                for &place in &*written {
+                    next[place] = Rc::new(world.values()[place].clone());
+                }
                 waiting.push((next, of_next));
+            }
+            for &place in &*written {
+                world.set(place, Value::clone(&current[place]));
             }
         }
     }

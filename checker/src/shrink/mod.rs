@@ -3,6 +3,9 @@
 mod passes;
 mod replay;
 
+use std::collections::BTreeMap;
+use std::sync::Mutex;
+
 use models::config::Config;
 use models::state::slots::Value;
 use models::terms::actions::Event;
@@ -26,6 +29,8 @@ pub struct Shrinker<'c> {
     /// Whether the original run ends in a cycle. Only then may a smaller run end in one too.
     circles: bool,
     is_stopped: &'c (dyn Fn() -> bool + Sync),
+    /// The results of [`Watch::for_good`], by fingerprint. Each is a search, and many attempts end in the same state.
+    judged: Mutex<BTreeMap<u64, Option<Violation>>>,
 }
 
 impl<'c> Shrinker<'c> {
@@ -38,6 +43,7 @@ impl<'c> Shrinker<'c> {
             tries_max,
             circles: false,
             is_stopped: &|| false,
+            judged: Mutex::default(),
         }
     }
 
@@ -74,7 +80,7 @@ impl<'c> Shrinker<'c> {
     }
 
     /// Replays these decisions and skips those that no longer fit. Returns the remaining ones if the violation occurs.
-    fn replay(&self, decisions: &[Decision<Kafka>], wanted: &Violation) -> Option<Found> {
+    fn replay(&self, decisions: &[Decision<Kafka>], wanted: &Violation, limit: usize) -> Option<Found> {
         let mut replay = LenientReplay::new(self.config, &self.initial, self.watch);
         for decision in decisions {
             if replay.apply(decision)
@@ -86,7 +92,7 @@ impl<'c> Shrinker<'c> {
                 });
             }
         }
-        self.attempt_to_rest(&mut replay.world, replay.applied, wanted)
+        self.attempt_to_rest(&mut replay.world, replay.applied, wanted, limit)
     }
 
     /// Runs the world without new faults, then checks the wanted liveness property.
@@ -95,6 +101,7 @@ impl<'c> Shrinker<'c> {
         world: &mut World<'_>,
         mut kept: Vec<Decision<Kafka>>,
         wanted: &Violation,
+        limit: usize,
     ) -> Option<Found> {
         if !self.watch.ends.iter().any(|property| property.name == wanted.property) {
             return None;
@@ -108,49 +115,54 @@ impl<'c> Shrinker<'c> {
                 None => Alone::GoesOn,
             }
         });
-        if ending == Ending::Open || (ending == Ending::Circle && !self.circles) {
-            return None;
+        match ending {
+            Ending::Rest => Some(Found {
+                violation: self
+                    .watch
+                    .for_good(world)
+                    .filter(|violation| violation.is_like(wanted))?,
+                decisions: kept,
+            }),
+            Ending::Circle if self.circles && left_alone_at < limit => {
+                kept.truncate(limit - 1);
+                self.cut_before_the_circle(&start, left_alone_at, kept, wanted)
+            }
+            Ending::Circle | Ending::Open => None,
         }
-        let violation = self.watch.for_good(world)?;
-        let found = Found {
-            violation,
-            decisions: kept,
-        };
-        if !found.violation.is_like(wanted) {
-            return None;
-        }
-        Some(match ending {
-            Ending::Circle => self.cut_before_the_circle(&start, left_alone_at, found),
-            Ending::Rest | Ending::Open => found,
-        })
     }
 
-    /// Shortens a run that ends in a cycle. Keeps only the steps up to the point from which on the property fails for
-    /// good. Bisection works, because the property then fails for good in all later states as well.
-    fn cut_before_the_circle(&self, start: &World<'_>, left_alone_at: usize, found: Found) -> Found {
-        let missing_after = |steps: usize| {
+    /// Shortens a run that leads to a cycle. Keeps only the steps up to the point from which on the property fails for
+    /// good, if there is one. Bisection works, because the property then fails for good in all later states as well.
+    fn cut_before_the_circle(
+        &self,
+        start: &World<'_>,
+        left_alone_at: usize,
+        mut decisions: Vec<Decision<Kafka>>,
+        wanted: &Violation,
+    ) -> Option<Found> {
+        let violation_after = |steps: usize| {
             let (mut world, mut scratch) = (start.clone(), Scratch::default());
-            for decision in &found.decisions[left_alone_at..][..steps] {
+            for decision in &decisions[left_alone_at..steps] {
                 let offer = world.find(&decision.action).expect("it was possible before");
                 world.apply(&offer, &mut Recorded::new(&decision.choices), &mut scratch);
             }
-            let missing = self.watch.for_good(&world);
-            missing.filter(|missing| missing.is_like(&found.violation))
+            let mut judged = self.judged.lock().expect("no search has panicked");
+            let violation = judged
+                .entry(world.fingerprint())
+                .or_insert_with(|| self.watch.for_good(&world));
+            violation.clone().filter(|violation| violation.is_like(wanted))
         };
-        let (mut from, mut to) = (0, found.decisions.len() - left_alone_at);
-        let mut shortest = found.clone();
+        let (mut from, mut to) = (left_alone_at, decisions.len());
+        let mut violation = violation_after(to)?;
         while from < to {
             let half = usize::midpoint(from, to);
-            match missing_after(half) {
-                Some(violation) => {
-                    to = half;
-                    shortest.violation = violation;
-                    shortest.decisions.truncate(left_alone_at + half);
-                }
+            match violation_after(half) {
+                Some(earlier) => (to, violation) = (half, earlier),
                 None => from = half + 1,
             }
         }
-        shortest
+        decisions.truncate(to);
+        Some(Found { violation, decisions })
     }
 }
 
@@ -163,10 +175,14 @@ impl Experiment for Shrinker<'_> {
     }
 
     fn attempt(&self, decisions: &[Decision<Kafka>], wanted: &Found) -> Option<Found> {
+        self.attempt_below(usize::MAX, decisions, wanted)
+    }
+
+    fn attempt_below(&self, limit: usize, decisions: &[Decision<Kafka>], wanted: &Found) -> Option<Found> {
         if (self.is_stopped)() {
             return None;
         }
-        self.replay(decisions, &wanted.violation)
+        self.replay(decisions, &wanted.violation, limit)
     }
 
     fn is_fault(decision: &Decision<Kafka>) -> bool {

@@ -12,6 +12,12 @@ pub trait Experiment {
     /// Runs with these inputs. Returns the run if its violation is like that of `wanted`.
     fn attempt(&self, inputs: &[Self::Input], wanted: &Self::Failing) -> Option<Self::Failing>;
 
+    /// Like [`attempt`](Self::attempt), but may give up a run that uses `limit` inputs or more.
+    #[doc(hidden)]
+    fn attempt_below(&self, _limit: usize, inputs: &[Self::Input], wanted: &Self::Failing) -> Option<Self::Failing> {
+        self.attempt(inputs, wanted)
+    }
+
     fn is_fault(input: &Self::Input) -> bool;
 
     /// Returns true if the later input ends the fault.
@@ -133,7 +139,7 @@ impl<'e, E: Experiment> ShrinkState<'e, E> {
             return false;
         }
         self.tries += 1;
-        let found = self.experiment.attempt(inputs, &self.best);
+        let found = self.experiment.attempt_below(limit, inputs, &self.best);
         let better = found.filter(|found| E::inputs(found).len() < limit);
         better.map(|found| self.best = found).is_some()
     }
