@@ -25,13 +25,15 @@ impl View {
         self
     }
 
-    /// Returns the symptoms in ascending order.
-    fn symptoms(&self) -> impl Iterator<Item = usize> {
-        self.0.into_iter().enumerate().flat_map(|(word_index, word)| {
-            let rests = std::iter::successors(Some(word), |rest| Some(rest & rest.wrapping_sub(1)));
-            let bits = rests.take_while(|rest| *rest != 0).map(u64::trailing_zeros);
-            bits.map(move |bit| word_index * 64 + bit as usize)
-        })
+    /// Replaces the list by the symptoms, in ascending order.
+    fn list(&self, symptoms: &mut Vec<usize>) {
+        symptoms.clear();
+        for (index, mut word) in self.0.into_iter().enumerate() {
+            while word != 0 {
+                symptoms.push(index * 64 + word.trailing_zeros() as usize);
+                word &= word - 1;
+            }
+        }
     }
 }
 
@@ -73,6 +75,8 @@ pub struct Archive<T> {
     pairs: Vec<Pair>,
     /// The indexes of the pairs that were seen.
     seen: Vec<usize>,
+    /// Those of the latest new view.
+    symptoms: Vec<usize>,
 }
 
 impl<T> Archive<T> {
@@ -82,6 +86,7 @@ impl<T> Archive<T> {
             views: FxHashMap::default(),
             pairs: Vec::new(),
             seen: Vec::new(),
+            symptoms: Vec::new(),
         }
     }
 
@@ -121,7 +126,8 @@ impl<T> Archive<T> {
     /// Returns whether the entry has become the state of a pair.
     fn add_pairs(&mut self, view: &View, (price, entry): (u32, EntryId), replaces_equal: bool) -> bool {
         let row = |symptom: usize| symptom * (symptom + 1) / 2;
-        let symptoms: Vec<usize> = view.symptoms().collect();
+        view.list(&mut self.symptoms);
+        let symptoms = &self.symptoms;
         let size = symptoms.last().map_or(0, |last| row(last + 1));
         self.pairs.resize(size.max(self.pairs.len()), UNSEEN);
         let mut is_kept = false;

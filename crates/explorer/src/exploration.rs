@@ -225,7 +225,7 @@ impl<'c, 's> Exploration<'c, 's> {
             snapshot: simulation.snapshot(),
             departures: departures.clone(),
             parent: self.latest,
-            steps: std::mem::take(&mut simulation.steps),
+            steps: simulation.steps.split_off(0),
             depth,
         });
         self.latest = kept.unwrap_or(self.latest);

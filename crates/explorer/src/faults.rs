@@ -4,14 +4,16 @@ use models::state::slots::Slot;
 use models::terms::faults::FaultTarget;
 use models::terms::{Event, Fault, Node, Timer};
 use models::{Kafka, World, authority};
-use sim_core::{Action, Candidate, Model, Offers};
+use sim_core::{Action, Model};
 
 use crate::random::Random;
 use crate::scope::Scope;
-use crate::simulation::Simulation;
+use crate::simulation::{ActionId, Simulation};
 
 /// A fault that concerns the partition of the scope is this many times as likely as another one.
 const RELEVANT_WEIGHT: u32 = 5;
+/// A small cluster offers fewer faults of one kind.
+const FAULTS_USUAL: usize = 32;
 
 /// For each kind of fault, the indexes of the slots that can offer one.
 pub struct FaultSites(Vec<Vec<usize>>);
@@ -35,39 +37,27 @@ impl FaultSites {
         });
         while let Some(kind) = random.weighted(&kinds) {
             kinds[kind] = 0;
-            let possible = self.possible(simulation, scope, Fault::ALL[kind]);
-            let share = |(_, action): &(usize, Action<Kafka>)| match is_relevant(&simulation.world, scope, action) {
-                true => RELEVANT_WEIGHT,
-                false => 1,
-            };
+            let fault = Fault::ALL[kind];
+            let mut possible = Vec::with_capacity(FAULTS_USUAL);
+            for &place in &self.0[kind] {
+                simulation.list_faults(place, fault, &mut possible);
+            }
+            possible.retain(|(_, id)| scope.allows(simulation.action(*id)));
+            let share =
+                |(_, id): &(usize, ActionId)| match is_relevant(&simulation.world, scope, simulation.action(*id)) {
+                    true => RELEVANT_WEIGHT,
+                    false => 1,
+                };
             let mut shares: Vec<u32> = possible.iter().map(share).collect();
             while let Some(chosen) = random.weighted(&shares) {
                 shares[chosen] = 0;
-                let (place, action) = &possible[chosen];
-                if simulation.inject(*place, action, random) {
+                let (place, id) = possible[chosen];
+                if simulation.inject(place, fault, id, random) {
                     return true;
                 }
             }
         }
         false
-    }
-
-    /// Returns the possible actions that spend this fault, each with the index of its slot.
-    fn possible(&self, simulation: &Simulation<'_>, scope: &Scope, fault: Fault) -> Vec<(usize, Action<Kafka>)> {
-        let world = &simulation.world;
-        let (mut possible, mut offered) = (Vec::new(), Vec::<Candidate<Kafka>>::new());
-        for &place in &self.0[fault as usize] {
-            let (slot, value) = (world.slots()[place], simulation.offering_value(place));
-            Kafka::offers(world.config(), slot, value.as_ref(), &mut Offers::names(&mut offered));
-            let of_kind = offered.drain(..).filter(|candidate| candidate.spends == Some(fault));
-            let actions = of_kind.map(|candidate| candidate.action);
-            possible.extend(
-                actions
-                    .filter(|action| scope.allows(action))
-                    .map(|action| (place, action)),
-            );
-        }
-        possible
     }
 }
 

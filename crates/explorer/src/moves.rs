@@ -84,10 +84,10 @@ impl<'c, 's> Walk<'c, 's> {
 
     /// Performs one move.
     pub fn depart(&mut self) {
-        let possible: SmallVec<[FreeAction; 16]> = self.simulation.free_actions().collect();
+        let possible = || self.simulation.free_actions();
         let held = &mut self.departures.held;
-        held.retain(|id| possible.iter().any(|free| free.id == *id));
-        let has_client = possible.iter().any(|free| free.class == Class::Client);
+        held.retain(|id| possible().any(|free| free.id == *id));
+        let has_client = possible().any(|free| free.class == Class::Client);
         let has_fault =
             self.departures.faults < FAULTS_MAX && self.simulation.budget.iter().any(|(_, left)| left.allows());
         let weights = [(has_fault, 5), (!held.is_empty(), 3), (has_client, 2)];
@@ -155,8 +155,8 @@ impl<'c, 's> Walk<'c, 's> {
             }
             self.performed.resize(self.performed.len().max(next.id.index() + 1), 0);
             self.performed[next.id.index()] += 1;
-            let of_slot = self.simulation.free_actions_of(next.place);
-            let merge = of_slot.iter().copied().find(|other| other.class == Class::Merge);
+            let is_merge = |other: &FreeAction| other.class == Class::Merge && other.place == next.place;
+            let merge = self.simulation.free_actions().find(is_merge);
             let action = merge.filter(|_| self.random.percent(merge_percent)).unwrap_or(next);
             self.simulation.perform(action, &mut self.random);
         }

@@ -1,7 +1,6 @@
 //! A world that can be saved and restored cheaply. It checks the properties after each action, and records its decisions.
 
 use std::borrow::Cow;
-use std::rc::Rc;
 
 use checker::explore::Plan;
 use checker::watch::{Checked, Violation, Watch};
@@ -12,14 +11,17 @@ use models::settle::{ends_a_fault, settled};
 use models::state::slots::{Slot, Value};
 use models::terms::{Event, Fault, Faults, Timer};
 use models::{Kafka, World};
-use rustc_hash::FxBuildHasher;
+use rustc_hash::{FxBuildHasher, FxHashMap};
 use sim_core::trace::Decision;
-use sim_core::{Action, Enabled, Offer, Offers, Recorded, Scratch, SmallVec};
+use sim_core::{Action, Candidate, Enabled, Model, Offer, Offers, Recorded, Scratch, SmallVec};
 
 use crate::random::Random;
 
+/// The effects of an action are kept for so many values of its slot.
+const OFFERS_MAX: usize = 8;
+
 /// The number of an action, in the order in which the simulation has met them.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct ActionId(u32);
 
 impl ActionId {
@@ -84,8 +86,26 @@ pub struct Step {
 /// A state. It shares the values of unchanged slots with the state before it.
 #[derive(Clone)]
 pub struct Snapshot {
-    values: Vec<Rc<Value>>,
+    /// By slot: an index of [`Simulation::saved`].
+    values: Vec<u32>,
+    free: Vec<FreeAction>,
     budget: Faults,
+}
+
+/// The value of a slot in some snapshots.
+struct Saved {
+    value: Box<Value>,
+    /// The faults that it offers, once a run has asked for them.
+    faults: Option<Vec<(Fault, ActionId)>>,
+}
+
+impl Saved {
+    fn new(value: &Value) -> Self {
+        Self {
+            value: Box::new(value.clone()),
+            faults: None,
+        }
+    }
 }
 
 pub struct Simulation<'c> {
@@ -102,12 +122,19 @@ pub struct Simulation<'c> {
     pub reached: Reached,
     /// The kinds of faults that have happened, one bit each.
     pub fired: u32,
+    /// Lists the actions of written slots. Its other lists are outdated after a restore.
     enabled: Enabled<Kafka>,
-    /// The actions of `enabled`, by slot.
-    free: Vec<Vec<FreeAction>>,
+    /// In the order of their slots.
+    free: Vec<FreeAction>,
     actions: IndexSet<Action<Kafka>, FxBuildHasher>,
-    /// The values at the last snapshot or restore, and whether each slot was written since then.
-    shared: Vec<(Rc<Value>, bool)>,
+    /// By slot: the action that it has offered last. Most slots offer the same one again.
+    usual: Vec<Option<FreeAction>>,
+    saved: Vec<Saved>,
+    /// By slot: the index of its value at the last snapshot or restore, and whether it was written since then.
+    shared: Vec<(u32, bool)>,
+    /// The effects of the faults and starts of brokers, which reach all their connections, each with the value that has offered it.
+    offers: FxHashMap<ActionId, Vec<(Value, Offer<Kafka>)>>,
+    candidates: Vec<Candidate<Kafka>>,
     scratch: Scratch<Kafka>,
     checked: Checked,
     buffer: Option<Offer<Kafka>>,
@@ -127,7 +154,6 @@ impl<'c> Simulation<'c> {
         }
         world.set(world.index(Slot::Faults), Value::Faults(Faults::default()));
         let watch = Watch::new(&world, plan.properties, plan.step_properties).ending(plan.liveness);
-        let shared = world.values().iter().map(|value| (Rc::new(value.clone()), false));
         let mut simulation = Self {
             violation: watch.of(&world),
             watch,
@@ -137,9 +163,13 @@ impl<'c> Simulation<'c> {
             reached: Reached::default(),
             fired: 0,
             enabled: Enabled::new(&world),
-            free: vec![Vec::new(); world.slots().len()],
+            free: Vec::new(),
             actions: IndexSet::default(),
-            shared: shared.collect(),
+            usual: vec![None; world.slots().len()],
+            saved: world.values().iter().map(Saved::new).collect(),
+            shared: (0..world.slots().len()).map(|place| (place as u32, false)).collect(),
+            offers: FxHashMap::default(),
+            candidates: Vec::new(),
             scratch,
             checked: Checked::default(),
             buffer: None,
@@ -155,38 +185,75 @@ impl<'c> Simulation<'c> {
 
     /// Returns all possible actions that spend no fault, in canonical order.
     pub fn free_actions(&self) -> impl Iterator<Item = FreeAction> {
-        self.enabled.busy().flat_map(|place| self.free[place].iter().copied())
-    }
-
-    /// Returns those of one slot.
-    pub fn free_actions_of(&self, place: usize) -> &[FreeAction] {
-        &self.free[place]
+        self.free.iter().copied()
     }
 
     pub fn perform(&mut self, free: FreeAction, random: &mut Random) {
-        let offer = self
-            .world
-            .listed(free.place, &self.actions[free.id.index()], &mut self.buffer);
-        self.world.apply(offer, random, &mut self.scratch);
+        if matches!(free.class, Class::Start | Class::Repair) {
+            self.apply_without_spending(free.place, free.id, random);
+        } else {
+            let action = &self.actions[free.id.index()];
+            let offer = self.world.listed(free.place, action, &mut self.buffer);
+            self.world.apply(offer, random, &mut self.scratch);
+        }
         self.record(free.id);
     }
 
-    /// Returns the value from which a slot offers its faults. The budget itself offers a power loss of all hosts.
-    pub fn offering_value(&self, place: usize) -> Cow<'_, Value> {
-        match &self.world.values()[place] {
-            Value::Faults(_) => Cow::Owned(Value::Faults(self.budget.clone())),
-            value => Cow::Borrowed(value),
+    fn apply_without_spending(&mut self, place: usize, id: ActionId, random: &mut Random) {
+        let slot = self.world.slots()[place];
+        let value = offering_value(&self.world, &self.budget, place);
+        let find = || {
+            let offer = Offers::find(self.world.config(), slot, value.as_ref(), &self.actions[id.index()]);
+            Offer {
+                spends: None,
+                ..offer.expect("the slot has listed this action")
+            }
+        };
+        if !matches!(slot, Slot::Life(_) | Slot::Links | Slot::Faults) {
+            let offer = find();
+            return self.world.apply(&offer, random, &mut self.scratch);
+        }
+        let known = self.offers.entry(id).or_default();
+        let position = known.iter().position(|(known, _)| *known == *value).unwrap_or_else(|| {
+            known.truncate(OFFERS_MAX - 1);
+            known.push((Value::clone(&value), find()));
+            known.len() - 1
+        });
+        self.world.apply(&known[position].1, random, &mut self.scratch);
+    }
+
+    /// Adds the actions of a slot that spend this fault, each with the index of the slot.
+    pub fn list_faults(&mut self, place: usize, fault: Fault, possible: &mut Vec<(usize, ActionId)>) {
+        let slot = self.world.slots()[place];
+        let (index, is_written) = self.shared[place];
+        let saved = &mut self.saved[index as usize];
+        let is_saved = !is_written && !matches!(slot, Slot::Faults);
+        if !is_saved || saved.faults.is_none() {
+            let value = offering_value(&self.world, &self.budget, place);
+            self.candidates.clear();
+            Kafka::offers(
+                self.world.config(),
+                slot,
+                value.as_ref(),
+                &mut Offers::names(&mut self.candidates),
+            );
+        }
+        let mut id = |candidate: &Candidate<Kafka>| number(&mut self.actions, &candidate.action);
+        let candidates = self.candidates.iter();
+        if is_saved {
+            let faults = candidates.filter_map(|candidate| Some((candidate.spends?, id(candidate))));
+            let faults = saved.faults.get_or_insert_with(|| faults.collect()).iter();
+            possible.extend(faults.filter(|(kind, _)| *kind == fault).map(|(_, id)| (place, *id)));
+        } else {
+            let faults = candidates.filter(|candidate| candidate.spends == Some(fault));
+            possible.extend(faults.map(|candidate| (place, id(candidate))));
         }
     }
 
     /// Performs a fault or an operator's command that this slot offers. Returns false, and records nothing, if a command had no effect.
-    pub fn inject(&mut self, place: usize, action: &Action<Kafka>, random: &mut Random) -> bool {
-        let (slot, value) = (self.world.slots()[place], self.offering_value(place));
-        let mut offer =
-            Offers::find(self.world.config(), slot, value.as_ref(), action).expect("the slot has listed this action");
-        let fault = offer.spends.take().expect("the action is a fault");
-        let before = (fault == Fault::Admin).then(|| value.into_owned());
-        self.world.apply(&offer, random, &mut self.scratch);
+    pub fn inject(&mut self, place: usize, fault: Fault, id: ActionId, random: &mut Random) -> bool {
+        let before = (fault == Fault::Admin).then(|| self.world.values()[place].clone());
+        self.apply_without_spending(place, id, random);
         let has_left_others =
             self.scratch.ops.is_empty() && self.scratch.written.iter().all(|written| *written == place);
         if has_left_others && before.is_some_and(|before| before == self.world.values()[place]) {
@@ -194,7 +261,6 @@ impl<'c> Simulation<'c> {
         }
         self.budget.spend(fault);
         self.fired |= 1 << fault as u32;
-        let id = number(&mut self.actions, action);
         self.record(id);
         true
     }
@@ -216,42 +282,52 @@ impl<'c> Simulation<'c> {
     }
 
     fn list_renewed(&mut self) {
-        for &place in self.enabled.renewed() {
-            self.free[place].clear();
-            self.free[place].extend(self.enabled.of(place).iter().map(|candidate| FreeAction {
-                id: number(&mut self.actions, &candidate.action),
-                class: Class::of(&candidate.action),
-                place,
-            }));
+        let renewed = self.enabled.renewed();
+        self.free.retain(|free| !renewed.contains(&free.place));
+        for &place in renewed {
+            for Candidate { action, .. } in self.enabled.of(place) {
+                let usual = self.usual[place].filter(|usual| self.actions[usual.id.index()] == *action);
+                let free = usual.unwrap_or_else(|| FreeAction {
+                    id: number(&mut self.actions, action),
+                    class: Class::of(action),
+                    place,
+                });
+                self.usual[place] = Some(free);
+                let position = self.free.partition_point(|other| other.place <= place);
+                self.free.insert(position, free);
+            }
         }
     }
 
     pub fn snapshot(&mut self) -> Snapshot {
-        for ((shared, is_written), value) in self.shared.iter_mut().zip(self.world.values()) {
-            if std::mem::take(is_written) && **shared != *value {
-                *shared = Rc::new(value.clone());
+        for ((index, is_written), value) in self.shared.iter_mut().zip(self.world.values()) {
+            if std::mem::take(is_written) && *self.saved[*index as usize].value != *value {
+                *index = self.saved.len() as u32;
+                self.saved.push(Saved::new(value));
             }
         }
         Snapshot {
-            values: self.shared.iter().map(|(shared, _)| Rc::clone(shared)).collect(),
+            values: self.shared.iter().map(|(index, _)| *index).collect(),
+            free: self.free.clone(),
             budget: self.budget.clone(),
         }
     }
 
     pub fn restore(&mut self, snapshot: &Snapshot) {
-        let mut changed = Vec::new();
-        for (place, ((shared, is_written), wanted)) in self.shared.iter_mut().zip(&snapshot.values).enumerate() {
-            if std::mem::take(is_written) || !Rc::ptr_eq(shared, wanted) {
-                *shared = Rc::clone(wanted);
-                self.world.set(place, Value::clone(wanted));
-                changed.push(place);
+        for (place, (shared, &index)) in self.shared.iter_mut().zip(&snapshot.values).enumerate() {
+            if std::mem::replace(shared, (index, false)) != (index, false) {
+                let wanted = &*self.saved[index as usize].value;
+                // Most queues are empty again, and a comparison is cheaper than a copy.
+                if self.world.values()[place] != *wanted {
+                    self.world.set(place, wanted.clone());
+                }
             }
         }
-        (self.budget, self.checked) = (snapshot.budget.clone(), Checked::default());
+        self.free.clone_from(&snapshot.free);
+        self.budget.clone_from(&snapshot.budget);
+        self.checked = Checked::default();
         self.steps.clear();
         self.violation = None;
-        self.enabled.update(&self.world, &changed);
-        self.list_renewed();
     }
 
     /// Returns a step as a trace stores it.
@@ -265,6 +341,14 @@ impl<'c> Simulation<'c> {
             action: self.action(step.action).clone(),
             choices: step.choices[..length].to_vec(),
         }
+    }
+}
+
+/// Returns the value from which a slot offers its faults. The budget itself offers a power loss of all hosts.
+fn offering_value<'w>(world: &'w World<'_>, budget: &Faults, place: usize) -> Cow<'w, Value> {
+    match &world.values()[place] {
+        Value::Faults(_) => Cow::Owned(Value::Faults(budget.clone())),
+        value => Cow::Borrowed(value),
     }
 }
 

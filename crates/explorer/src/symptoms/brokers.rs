@@ -7,12 +7,12 @@ use models::metadata::{BrokerState, PartitionState};
 use models::state::broker::Stage;
 use models::state::log::Log;
 use models::state::replica::{FetchState, Replica, Role};
-use models::state::slots::{Slot, Value};
+use models::state::slots::Value;
 use models::state::zk::{Phase, RequestPurpose, Then};
 use models::terms::BrokerId;
 
-use super::state::{Age, LogDifference, State, Symptoms};
-use super::threads::{OfThreads, of_threads};
+use super::state::{Age, Broker, Key, LogDifference, State, Symptoms};
+use super::threads::of_threads;
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 pub enum OfCluster {
@@ -62,7 +62,7 @@ pub enum OfBroker {
     OldPartitionEpoch,
     NotFetching(Discriminant<FetchState>),
     Controller(OfController),
-    Threads(OfThreads),
+    Threads(Key),
     /// Its log without tiers has rolled.
     HasClosedSegment,
     HasSilentDamage,
@@ -120,15 +120,18 @@ pub fn of_cluster(state: &State<'_>) -> Symptoms<OfCluster> {
 }
 
 /// Whether a broker has or had a replica of the partition, or is the controller.
-pub fn is_concerned(state: &State<'_>, id: BrokerId) -> bool {
+pub fn is_concerned(state: &State<'_>, broker: &Broker<'_>) -> bool {
     let is_used = |(replica, log): (&Replica, &Log)| replica.role != Role::Offline || log.end().0 > 0;
-    state.replica(id).is_some_and(is_used)
-        || state.current.is_none_or(|current| current.replicas.contains(&id))
-        || state.metadata.controller() == Some(id)
+    broker.replica.is_some_and(is_used)
+        || state
+            .current
+            .is_none_or(|current| current.replicas.contains(&broker.id))
+        || state.metadata.controller() == Some(broker.id)
 }
 
-pub fn of_broker(state: &State<'_>, id: BrokerId) -> Symptoms<OfBroker> {
-    let (life, mut found) = (state.life(id), Symptoms::new());
+pub fn of_broker(state: &State<'_>, broker: &Broker<'_>) -> Symptoms<OfBroker> {
+    let Broker { id, life, .. } = *broker;
+    let mut found = Symptoms::new();
     if let Some(current) = state.current {
         found.add(OfBroker::Standing(standing(current, id)));
         let is_left_over = current.isr.contains(&id) && !current.replicas.contains(&id);
@@ -148,10 +151,10 @@ pub fn of_broker(state: &State<'_>, id: BrokerId) -> Symptoms<OfBroker> {
     found.add_if(is_old, OfBroker::OldRegistration);
     found.add_if(life.clean_marker.is_some(), OfBroker::StoppedCleanly);
     found.add_if(state.ledger.is_lossy(id), OfBroker::HasLostData);
-    if let Some(Value::Image(image)) = state.slot(Slot::Image(id)).filter(|_| life.is_up()) {
+    if let Some(Value::Image(image)) = broker.image.filter(|_| life.is_up()) {
         let has_old_settings = || image.0.topic(state.topic()) != state.metadata.topic(state.topic());
         found.add_if(
-            state.replica(id).is_some() && has_old_settings(),
+            broker.replica.is_some() && has_old_settings(),
             OfBroker::OldTopicSettings,
         );
         found.add_if(
@@ -159,27 +162,27 @@ pub fn of_broker(state: &State<'_>, id: BrokerId) -> Symptoms<OfBroker> {
             OfBroker::OldRegistrationsOfOthers,
         );
     }
-    if let Some((replica, log)) = state.replica(id) {
+    if let Some((replica, log)) = broker.replica {
         add_log(state, log, &mut found);
         add_replica(state, replica, &mut found);
-        for symptom in of_threads(state, replica, log) {
+        for &symptom in of_threads(state, replica, log).keys() {
             found.add(OfBroker::Threads(symptom));
         }
     }
-    add_controller(state, id, &mut found);
-    add_disks(state, id, &mut found);
+    add_controller(state, broker, &mut found);
+    add_disks(state, broker, &mut found);
     found
 }
 
-fn add_disks(state: &State<'_>, id: BrokerId, found: &mut Symptoms<OfBroker>) {
+fn add_disks(state: &State<'_>, broker: &Broker<'_>, found: &mut Symptoms<OfBroker>) {
     let has_rolled = |log: &Log| log.local_segments().is_none() && log.segment_bases().nth(1).is_some();
     found.add_if(
-        state.replica(id).is_some_and(|(_, log)| has_rolled(log)),
+        broker.replica.is_some_and(|(_, log)| has_rolled(log)),
         OfBroker::HasClosedSegment,
     );
     let mut damaged = state.ledger.damaged_brokers(state.partition);
-    found.add_if(damaged.any(|broker| broker == id), OfBroker::HasSilentDamage);
-    if let Some(directories) = &state.life(id).directories {
+    found.add_if(damaged.any(|id| id == broker.id), OfBroker::HasSilentDamage);
+    if let Some(directories) = &broker.life.directories {
         let mut all = directories.all.iter();
         found.add_if(
             all.any(|own| own.is_full || own.is_offline),
@@ -236,13 +239,13 @@ fn add_replica(state: &State<'_>, replica: &Replica, found: &mut Symptoms<OfBrok
     found.add_some(state.age(replica.leader_epoch), OfBroker::OldLeaderEpoch);
 }
 
-fn add_controller(state: &State<'_>, id: BrokerId, found: &mut Symptoms<OfBroker>) {
-    let Some(Value::KafkaController(controller)) = state.slot(Slot::KafkaController(id)) else {
+fn add_controller(state: &State<'_>, broker: &Broker<'_>, found: &mut Symptoms<OfBroker>) {
+    let Some(Value::KafkaController(controller)) = broker.controller else {
         return;
     };
     let Some(active) = &controller.active else { return };
     let mut add = |symptom| found.add(OfBroker::Controller(symptom));
-    add(match state.metadata.controller() == Some(id) {
+    add(match state.metadata.controller() == Some(broker.id) {
         true => OfController::Elected,
         false => OfController::Replaced,
     });
@@ -265,11 +268,12 @@ fn add_controller(state: &State<'_>, id: BrokerId, found: &mut Symptoms<OfBroker
     }
 }
 
-pub fn between(state: &State<'_>, one: BrokerId, other: BrokerId) -> Symptoms<Between> {
+pub fn between(state: &State<'_>, one: &Broker<'_>, other: &Broker<'_>) -> Symptoms<Between> {
     let mut found = Symptoms::new();
-    let Some(((replica, log), (other_replica, other_log))) = state.replica(one).zip(state.replica(other)) else {
+    let Some(((replica, log), (other_replica, other_log))) = one.replica.zip(other.replica) else {
         return found;
     };
+    let other = other.id;
     found.add_some(LogDifference::of(log.batches(), other_log.batches()), Between::Log);
     if replica.role != Role::Offline && other_replica.role != Role::Offline {
         found.add_order(replica.leader_epoch, other_replica.leader_epoch, Between::LeaderEpoch);

@@ -2,10 +2,10 @@
 
 use std::cmp::Ordering;
 
-use models::state::client::Work;
-use models::terms::{BrokerId, ClientId, Offset};
+use models::state::client::{Client, Work};
+use models::terms::{ClientId, Offset};
 
-use super::state::{Age, State, Symptoms};
+use super::state::{Age, Broker, State, Symptoms};
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 pub enum OfClient {
@@ -75,14 +75,17 @@ pub fn of_client(state: &State<'_>, id: ClientId) -> Symptoms<OfClient> {
     found
 }
 
-pub fn at_broker(state: &State<'_>, id: ClientId, broker: BrokerId) -> Symptoms<AtBroker> {
-    let (client, mut found) = (state.client(id), Symptoms::new());
+pub fn at_broker(state: &State<'_>, client: &Client, broker: &Broker<'_>) -> Symptoms<AtBroker> {
+    let Broker {
+        id: broker, replica, ..
+    } = *broker;
+    let mut found = Symptoms::new();
     found.add_if(
         client.leader.is_some_and(|(leader, _)| leader == broker),
         AtBroker::IsLeader,
     );
     found.add_if(client.waits_for == Some(broker), AtBroker::Awaited);
-    let Some((_, log)) = state.replica(broker) else {
+    let Some((_, log)) = replica else {
         return found;
     };
     match &client.work {

@@ -8,7 +8,7 @@ use models::state::slots::{Slot, Value};
 use models::terms::{Lane, Node, Timer};
 use sim_core::Action;
 
-use super::state::{Age, State};
+use super::state::{Age, Key, State};
 use crate::simulation::{ActionId, Simulation};
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
@@ -39,29 +39,32 @@ pub enum Waiting {
     Other(Discriminant<Msg>),
 }
 
-/// All that waits, each with its sender and its receiver. A timer has its node as both.
-pub struct InFlight(Vec<(Node, Node, Waiting)>);
+/// All that waits.
+#[derive(Default)]
+pub struct InFlight {
+    /// With the sender and the receiver. A timer has its node as both.
+    of_links: Vec<([Node; 2], Key)>,
+    /// The timers of each node, and its messages from and to the control plane.
+    of_nodes: Vec<(Node, Key)>,
+}
 
 impl InFlight {
-    pub fn of(state: &State<'_>, simulation: &Simulation<'_>, held: &[ActionId]) -> Self {
-        let mut all = Vec::new();
+    /// Replaces the lists by those of this state.
+    pub fn read(&mut self, state: &State<'_>, simulation: &Simulation<'_>, held: &[ActionId]) {
+        self.of_links.clear();
+        self.of_nodes.clear();
         for free in simulation.free_actions() {
             match (simulation.action(free.id), &state.world.values()[free.place]) {
-                (Action::Deliver(Slot::Queue(from, to, lane)), Value::Queue(queue)) => {
+                (&Action::Deliver(Slot::Queue(from, to, lane)), Value::Queue(queue)) => {
                     let head = queue.messages().first();
-                    all.push((
-                        *from,
-                        *to,
-                        head.map_or(Waiting::Disconnect, |head| of_message(state, *from, *lane, head)),
-                    ));
+                    let waiting = head.map_or(Waiting::Disconnect, |head| of_message(state, from, lane, head));
+                    self.add(from, to, waiting);
                 }
-                (Action::DeliverOverdue(Slot::Queue(from, to, lane)), Value::Queue(queue)) => {
-                    all.push((*from, *to, Waiting::Overdue));
-                    all.extend(
-                        queue
-                            .overdue()
-                            .map(|late| (*from, *to, of_message(state, *from, *lane, late))),
-                    );
+                (&Action::DeliverOverdue(Slot::Queue(from, to, lane)), Value::Queue(queue)) => {
+                    self.add(from, to, Waiting::Overdue);
+                    if let Some(late) = queue.overdue() {
+                        self.add(from, to, of_message(state, from, lane, late));
+                    }
                 }
                 (Action::Fire(node, timer), _) if held.contains(&free.id) => {
                     // The end of a session concerns its broker.
@@ -70,51 +73,52 @@ impl InFlight {
                     } else {
                         *node
                     };
-                    all.push((node, node, Waiting::Timer(discriminant(timer))));
+                    self.add(node, node, Waiting::Timer(discriminant(timer)));
                 }
                 _ => {}
             }
         }
-        Self(all)
     }
 
-    /// Returns the timers of a node, and its messages from and to the control plane.
-    pub fn at(&self, node: Node) -> impl Iterator<Item = Waiting> {
-        self.0.iter().filter_map(move |&(from, to, waiting)| {
-            let is_own = match waiting {
-                Waiting::Timer(_) | Waiting::Metadata | Waiting::LeaderAndIsr(_) | Waiting::StopReplica => to == node,
-                Waiting::FromZooKeeper | Waiting::IsrAccepted | Waiting::IsrRefused => to == node,
-                Waiting::ToControlPlane | Waiting::IsrProposal | Waiting::OldIsrProposal => from == node,
-                Waiting::Overdue => from == node && matches!(to, Node::Controller | Node::ZooKeeper),
-                _ => false,
-            };
-            is_own.then_some(waiting)
-        })
+    fn add(&mut self, from: Node, to: Node, waiting: Waiting) {
+        let key = Key::of(waiting);
+        self.of_links.push(([from, to], key));
+        let node = match waiting {
+            Waiting::Timer(_) | Waiting::Metadata | Waiting::LeaderAndIsr(_) | Waiting::StopReplica => to,
+            Waiting::FromZooKeeper | Waiting::IsrAccepted | Waiting::IsrRefused => to,
+            Waiting::ToControlPlane | Waiting::IsrProposal | Waiting::OldIsrProposal => from,
+            Waiting::Overdue if matches!(to, Node::Controller | Node::ZooKeeper) => from,
+            _ => return,
+        };
+        self.of_nodes.push((node, key));
     }
 
-    pub fn between(&self, sender: Node, receiver: Node) -> impl Iterator<Item = Waiting> {
-        let of_link = self
-            .0
+    pub fn at(&self, node: Node) -> impl Iterator<Item = &Key> {
+        self.of_nodes
             .iter()
-            .filter(move |(from, to, _)| (*from, *to) == (sender, receiver));
-        of_link.map(|(.., waiting)| *waiting)
+            .filter(move |(at, _)| *at == node)
+            .map(|(_, key)| key)
+    }
+
+    pub fn between(&self, sender: Node, receiver: Node) -> impl Iterator<Item = &Key> {
+        self.of_links
+            .iter()
+            .filter(move |(link, _)| *link == [sender, receiver])
+            .map(|(_, key)| key)
     }
 }
 
 fn of_message(state: &State<'_>, from: Node, lane: Lane, message: &Msg) -> Waiting {
-    let log = if let Node::Broker(id) = from {
-        state.replica(id).map(|(_, log)| log)
-    } else {
-        None
-    };
     match message {
         Msg::Fetch(fetch) if fetch.partition == state.partition => {
-            match log.is_some_and(|log| fetch.from > log.end()) {
+            match state.log(from).is_some_and(|log| fetch.from > log.end()) {
                 true => Waiting::FetchBeyondEnd,
                 false => Waiting::Fetch(fetch.epoch.and_then(|epoch| state.age(epoch))),
             }
         }
-        Msg::Fetched(fetched) if fetched.partition == state.partition => of_fetch_response(state, fetched, log),
+        Msg::Fetched(fetched) if fetched.partition == state.partition => {
+            of_fetch_response(state, fetched, state.log(from))
+        }
         Msg::AlterPartition(proposal) if proposal.partition == state.partition => {
             match state
                 .current

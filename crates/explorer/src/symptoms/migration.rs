@@ -5,6 +5,8 @@ use models::state::migration::{ControllerKind, DriverState};
 use models::terms::Partition;
 use models::world::migration::MigrationView;
 
+use super::state::Symptoms;
+
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 pub(super) enum OfMigration {
     /// Each planned step makes a state new, so that the exploration gets to the end of a long procedure.
@@ -16,21 +18,20 @@ pub(super) enum OfMigration {
     TreeBehind,
 }
 
-pub(super) fn of_migration(world: &World<'_>, partition: Partition) -> Vec<OfMigration> {
+pub(super) fn of_migration(world: &World<'_>, partition: Partition) -> Symptoms<OfMigration> {
+    let mut found = Symptoms::new();
     let Some(MigrationView {
         status, driver, tree, ..
     }) = MigrationView::of(world)
     else {
-        return Vec::new();
+        return found;
     };
     let is_behind = status.ruler == ControllerKind::Kraft
         && tree.cluster.partition(partition) != status.cluster.partition(partition);
-    let mut symptoms = vec![
-        OfMigration::StepsDone(status.steps_done),
-        OfMigration::Driver(driver.memory.state),
-    ];
-    symptoms.extend((status.failovers > 0).then_some(OfMigration::FailedOver));
-    symptoms.extend(driver.memory.has_failed.then_some(OfMigration::WriteFailed));
-    symptoms.extend(is_behind.then_some(OfMigration::TreeBehind));
-    symptoms
+    found.add(OfMigration::StepsDone(status.steps_done));
+    found.add(OfMigration::Driver(driver.memory.state));
+    found.add_if(status.failovers > 0, OfMigration::FailedOver);
+    found.add_if(driver.memory.has_failed, OfMigration::WriteFailed);
+    found.add_if(is_behind, OfMigration::TreeBehind);
+    found
 }

@@ -21,207 +21,226 @@ mod quorum;
 mod state;
 mod threads;
 
-use indexmap::IndexSet;
 use models::World;
 use models::state::slots::Slot;
-use models::terms::{BrokerId, Node, Partition};
-use rustc_hash::FxBuildHasher;
+use models::terms::{Node, Partition};
+use rustc_hash::FxHashMap;
 
 use crate::archive::View;
 use crate::simulation::{ActionId, Simulation};
 use in_flight::InFlight;
-use state::State;
+use state::{BrokerSlots, Key, State};
 
 /// The position of a node in a view.
-#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy)]
 enum Side {
     First,
     Second,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, Hash)]
-enum Symptom {
-    Cluster(brokers::OfCluster),
-    Migration(migration::OfMigration),
-    Broker(Side, brokers::OfBroker),
-    Replicas(brokers::Between),
-    Client(clients::OfClient),
-    ClientAtBroker(clients::AtBroker),
-    Member(Side, quorum::OfMember),
-    Members(quorum::Between),
-    Coordinator(coordinators::OfCoordinator),
-    Application(coordinators::OfApplication),
+/// What a symptom describes.
+#[derive(Clone, Copy)]
+enum Kind {
+    Cluster,
+    Migration,
+    Broker,
+    Replicas,
+    Client,
+    ClientAtBroker,
+    Member,
+    Members,
+    Coordinator,
+    Application,
     /// Something waits for a node, or in a request of it to the control plane.
-    Waiting(Side, in_flight::Waiting),
+    Waiting,
     /// A message from this node to the other one.
-    Sent(Side, in_flight::Waiting),
+    Sent,
 }
 
 /// Gives each symptom a number, in the order of their first appearance.
 #[derive(Default)]
-struct Numbers(IndexSet<Symptom, FxBuildHasher>);
+struct Numbers {
+    by_kind_and_side: [[FxHashMap<Key, usize>; 2]; Kind::Sent as usize + 1],
+    count: usize,
+}
 
 impl Numbers {
-    fn view(&mut self, symptoms: impl IntoIterator<Item = Symptom>) -> View {
-        let mut view = View::default();
-        for symptom in symptoms {
-            view.insert(self.0.insert_full(symptom).0);
+    /// Adds symptoms to a view. Those that belong to no node count for the first side.
+    fn add<'k>(&mut self, view: &mut View, kind: Kind, side: Side, keys: impl IntoIterator<Item = &'k Key>) {
+        let numbers = &mut self.by_kind_and_side[kind as usize][side as usize];
+        for key in keys {
+            view.insert(numbers.get(key).copied().unwrap_or_else(|| {
+                numbers.insert(*key, self.count);
+                self.count += 1;
+                self.count - 1
+            }));
         }
-        view
-    }
-
-    /// Returns the view of a node, with what waits for it.
-    fn node(
-        &mut self,
-        (side, node): (Side, Node),
-        own: impl IntoIterator<Item = Symptom>,
-        in_flight: &InFlight,
-    ) -> View {
-        let waiting = in_flight.at(node).map(|waiting| Symptom::Waiting(side, waiting));
-        self.view(own.into_iter().chain(waiting))
-    }
-
-    /// Returns the view of a relation, with the messages between its nodes.
-    fn relation(
-        &mut self,
-        [first, second]: [Node; 2],
-        own: impl IntoIterator<Item = Symptom>,
-        in_flight: &InFlight,
-    ) -> View {
-        let there = in_flight
-            .between(first, second)
-            .map(|sent| Symptom::Sent(Side::First, sent));
-        let back = in_flight
-            .between(second, first)
-            .map(|sent| Symptom::Sent(Side::Second, sent));
-        self.view(own.into_iter().chain(there).chain(back))
     }
 }
 
 /// Finds the views of the states of one exploration.
 pub struct Diagnosis {
     partition: Partition,
-    /// The brokers that can have a replica of the partition, or be ZooKeeper's controller.
-    brokers: Vec<BrokerId>,
+    brokers: Vec<BrokerSlots>,
     /// The slots of the members of the quorum, and those of the coordinators.
     others: Vec<Slot>,
-    numbers: Numbers,
-    views: Vec<View>,
+    views: Views,
 }
 
 impl Diagnosis {
     pub fn new(world: &World<'_>, partition: Partition) -> Self {
         let is_other = |slot: &&Slot| matches!(slot, Slot::RaftManager(_) | Slot::Coordinator(..));
+        let ids = world.config().broker_ids();
         Self {
             partition,
-            brokers: world.config().broker_ids().collect(),
+            brokers: ids.map(|id| BrokerSlots::new(world, id, partition)).collect(),
             others: world.slots().iter().filter(is_other).copied().collect(),
-            numbers: Numbers::default(),
-            views: Vec::new(),
+            views: Views::default(),
         }
     }
 
     /// Returns all views of the present state. `held` has the actions that are held back.
     pub fn views(&mut self, simulation: &Simulation<'_>, held: &[ActionId]) -> &[View] {
-        let state = State::new(&simulation.world, self.partition);
-        let in_flight = InFlight::of(&state, simulation, held);
-        self.views.clear();
-        self.add_brokers_and_clients(&state, &in_flight);
-        self.add_members(&state, &in_flight);
-        self.add_coordinators(&state, &in_flight);
-        let cluster = self
-            .numbers
-            .view(brokers::of_cluster(&state).into_iter().map(Symptom::Cluster));
-        let of_migration = migration::of_migration(state.world, self.partition).into_iter();
-        let cluster = cluster.union(&self.numbers.view(of_migration.map(Symptom::Migration)));
-        self.views.push(View::default());
-        self.views.iter_mut().for_each(|view| *view = view.union(&cluster));
-        &self.views
+        let state = State::new(&simulation.world, self.partition, &self.brokers);
+        let views = &mut self.views;
+        views.in_flight.read(&state, simulation, held);
+        views.all.clear();
+        views.add_brokers_and_clients(&state);
+        views.add_members(&state, &self.others);
+        views.add_coordinators(&state, &self.others);
+        views.add_cluster(&state);
+        &views.all
+    }
+}
+
+/// The views of the latest state.
+#[derive(Default)]
+struct Views {
+    all: Vec<View>,
+    numbers: Numbers,
+    in_flight: InFlight,
+}
+
+impl Views {
+    /// Returns the view of a node, with what waits for it.
+    fn node(&mut self, kind: Kind, side: Side, node: Node, symptoms: &[Key]) -> View {
+        let mut view = View::default();
+        self.numbers.add(&mut view, kind, side, symptoms);
+        self.numbers
+            .add(&mut view, Kind::Waiting, side, self.in_flight.at(node));
+        view
     }
 
-    fn add_brokers_and_clients(&mut self, state: &State<'_>, in_flight: &InFlight) {
-        let numbers = &mut self.numbers;
-        let concerned = self.brokers.iter().filter(|id| brokers::is_concerned(state, **id));
-        let described = concerned.map(|&id| {
-            let own = brokers::of_broker(state, id);
-            let view = |side| {
-                let symptoms = own.iter().map(|symptom| Symptom::Broker(side, *symptom));
-                numbers.node((side, Node::Broker(id)), symptoms, in_flight)
-            };
-            (id, [Side::First, Side::Second].map(view))
-        });
-        let described: Vec<(BrokerId, [View; 2])> = described.collect();
+    fn both_sides(&mut self, kind: Kind, node: Node, symptoms: &[Key]) -> [View; 2] {
+        [
+            self.node(kind, Side::First, node, symptoms),
+            self.node(kind, Side::Second, node, symptoms),
+        ]
+    }
+
+    /// Adds a view that has the symptoms of two nodes, those of their relation, and the messages between them.
+    fn add_relation(&mut self, of_nodes: View, kind: Kind, [first, second]: [Node; 2], symptoms: &[Key]) {
+        self.all.push(of_nodes);
+        let view = self.all.last_mut().expect("a view was just added");
+        self.numbers.add(view, kind, Side::First, symptoms);
+        self.numbers
+            .add(view, Kind::Sent, Side::First, self.in_flight.between(first, second));
+        self.numbers
+            .add(view, Kind::Sent, Side::Second, self.in_flight.between(second, first));
+    }
+
+    fn add_brokers_and_clients(&mut self, state: &State<'_>) {
+        let mut described = Vec::new();
+        for broker in state
+            .brokers
+            .iter()
+            .filter(|broker| brokers::is_concerned(state, broker))
+        {
+            let symptoms = brokers::of_broker(state, broker);
+            let sides = self.both_sides(Kind::Broker, Node::Broker(broker.id), symptoms.keys());
+            described.push((broker, sides));
+        }
         for (one, [first, _]) in &described {
-            for (other, [_, second]) in described.iter().filter(|(other, _)| other != one) {
-                let between = brokers::between(state, *one, *other).into_iter().map(Symptom::Replicas);
-                let between = numbers.relation([*one, *other].map(Node::Broker), between, in_flight);
-                self.views.push(between.union(first).union(second));
+            for (other, [_, second]) in described.iter().filter(|(other, _)| other.id != one.id) {
+                let between = brokers::between(state, one, other);
+                let nodes = [one.id, other.id].map(Node::Broker);
+                self.add_relation(first.union(second), Kind::Replicas, nodes, between.keys());
             }
         }
         if let [(_, [only, _])] = &described[..] {
-            self.views.push(*only);
+            self.all.push(*only);
         }
-        for client in state.world.config().client_ids() {
-            let own = clients::of_client(state, client);
-            if own.is_empty() {
+        for id in state.world.config().client_ids() {
+            let symptoms = clients::of_client(state, id);
+            if symptoms.is_empty() {
                 continue;
             }
-            let own = numbers.view(own.into_iter().map(Symptom::Client));
+            let client = state.client(id);
+            let mut of_client = View::default();
+            self.numbers
+                .add(&mut of_client, Kind::Client, Side::First, symptoms.keys());
             for (broker, [first, _]) in &described {
-                let at_broker = clients::at_broker(state, client, *broker);
-                let nodes = [Node::Broker(*broker), Node::Client(client)];
-                let between = numbers.relation(nodes, at_broker.into_iter().map(Symptom::ClientAtBroker), in_flight);
-                if between != View::default() {
-                    self.views.push(between.union(first).union(&own));
-                }
+                let at_broker = clients::at_broker(state, client, broker);
+                let nodes = [Node::Broker(broker.id), Node::Client(id)];
+                let unrelated = first.union(&of_client);
+                self.add_relation(unrelated, Kind::ClientAtBroker, nodes, at_broker.keys());
+                self.all.pop_if(|view| *view == unrelated);
             }
         }
     }
 
-    fn add_members(&mut self, state: &State<'_>, in_flight: &InFlight) {
-        let ids = self.others.iter().filter_map(|slot| match slot {
-            Slot::RaftManager(id) => Some(*id),
+    fn add_members(&mut self, state: &State<'_>, slots: &[Slot]) {
+        let members = slots.iter().filter_map(|slot| match *slot {
+            Slot::RaftManager(id) => Some((id, quorum::manager(state, id))),
             _ => None,
         });
-        let described = ids.map(|id| {
-            let (own, node) = (quorum::of_member(state, id), state.world.config().roster().node(id));
-            let view = |side| {
-                let symptoms = own.iter().map(|symptom| Symptom::Member(side, *symptom));
-                self.numbers.node((side, node), symptoms, in_flight)
-            };
-            (id, node, [Side::First, Side::Second].map(view))
-        });
-        let described: Vec<_> = described.collect();
-        for (one, one_node, [first, _]) in &described {
-            for (other, other_node, [_, second]) in described.iter().filter(|(other, ..)| other != one) {
-                let between = quorum::between(state, *one, *other).into_iter().map(Symptom::Members);
-                let between = self.numbers.relation([*one_node, *other_node], between, in_flight);
-                self.views.push(between.union(first).union(second));
+        let Some(highest) = members.clone().map(|(_, manager)| manager.member.epoch()).max() else {
+            return;
+        };
+        let mut described = Vec::with_capacity(slots.len());
+        for (id, manager) in members {
+            let node = state.world.config().roster().node(id);
+            let symptoms = quorum::of_member(state, id, highest.0.into());
+            described.push((id, manager, node, self.both_sides(Kind::Member, node, symptoms.keys())));
+        }
+        for (one, manager, one_node, [first, _]) in &described {
+            for (other, other_manager, other_node, [_, second]) in described.iter().filter(|(other, ..)| other != one) {
+                let between = quorum::between(manager, *other, other_manager);
+                let nodes = [*one_node, *other_node];
+                self.add_relation(first.union(second), Kind::Members, nodes, between.keys());
             }
         }
     }
 
-    fn add_coordinators(&mut self, state: &State<'_>, in_flight: &InFlight) {
-        for slot in &self.others {
+    fn add_coordinators(&mut self, state: &State<'_>, slots: &[Slot]) {
+        for slot in slots {
             let Slot::Coordinator(broker, partition) = *slot else {
                 continue;
             };
-            let own = coordinators::of_coordinator(state, broker, partition);
-            if own.is_empty() {
+            let symptoms = coordinators::of_coordinator(state, broker, partition);
+            if symptoms.is_empty() {
                 continue;
             }
             let node = Node::Broker(broker);
-            let own = self.numbers.node(
-                (Side::First, node),
-                own.into_iter().map(Symptom::Coordinator),
-                in_flight,
-            );
+            let of_coordinator = self.node(Kind::Coordinator, Side::First, node, symptoms.keys());
             for client in state.world.config().client_ids() {
-                let of_application = coordinators::of_application(state, client, (broker, partition));
-                let symptoms = of_application.into_iter().map(Symptom::Application);
-                let between = self.numbers.relation([node, Node::Client(client)], symptoms, in_flight);
-                self.views.push(between.union(&own));
+                let symptoms = coordinators::of_application(state, client, (broker, partition));
+                let nodes = [node, Node::Client(client)];
+                self.add_relation(of_coordinator, Kind::Application, nodes, symptoms.keys());
             }
         }
+    }
+
+    /// Adds the symptoms of the cluster to each view, and as a view of their own.
+    fn add_cluster(&mut self, state: &State<'_>) {
+        let of_cluster = brokers::of_cluster(state);
+        let of_migration = migration::of_migration(state.world, state.partition);
+        let mut cluster = View::default();
+        self.numbers
+            .add(&mut cluster, Kind::Cluster, Side::First, of_cluster.keys());
+        self.numbers
+            .add(&mut cluster, Kind::Migration, Side::First, of_migration.keys());
+        self.all.iter_mut().for_each(|view| *view = view.union(&cluster));
+        self.all.push(cluster);
     }
 }

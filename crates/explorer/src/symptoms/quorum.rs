@@ -37,18 +37,17 @@ pub enum Between {
     NotedEnd(Ordering),
 }
 
-fn manager<'w>(state: &State<'w>, id: NodeId) -> &'w RaftManager {
+pub fn manager<'w>(state: &State<'w>, id: NodeId) -> &'w RaftManager {
     let Value::RaftManager(manager) = state.world.get(Slot::RaftManager(id)) else {
         panic!("each member has a log")
     };
     manager
 }
 
-pub fn of_member(state: &State<'_>, id: NodeId) -> Symptoms<OfMember> {
+/// `highest` is the highest epoch of all members.
+pub fn of_member(state: &State<'_>, id: NodeId, highest: u16) -> Symptoms<OfMember> {
     let (RaftManager { member, log, .. }, mut found) = (manager(state, id), Symptoms::new());
     let roster = state.world.config().roster();
-    let highest = roster.members().map(|other| manager(state, other).member.epoch()).max();
-    let highest = highest.unwrap_or(member.epoch()).0.into();
     found.add(OfMember::Role(discriminant(&member.role)));
     found.add_if(!roster.is_controller(id), OfMember::Observer);
     found.add_some(Age::of(member.epoch().0.into(), highest), OfMember::OldEpoch);
@@ -64,8 +63,8 @@ pub fn of_member(state: &State<'_>, id: NodeId) -> Symptoms<OfMember> {
     found
 }
 
-pub fn between(state: &State<'_>, one: NodeId, other: NodeId) -> Symptoms<Between> {
-    let (own, theirs, mut found) = (manager(state, one), manager(state, other), Symptoms::new());
+pub fn between(own: &RaftManager, other: NodeId, theirs: &RaftManager) -> Symptoms<Between> {
+    let mut found = Symptoms::new();
     found.add_some(LogDifference::of(own.log.entries(), theirs.log.entries()), Between::Log);
     found.add_order(own.member.epoch(), theirs.member.epoch(), Between::Epoch);
     found.add_if(theirs.log.end() < own.log.high_watermark(), Between::LacksCommitted);

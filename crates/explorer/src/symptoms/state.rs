@@ -1,6 +1,8 @@
 //! Typed access to the slots that symptoms read, and the comparisons that all symptoms share.
 
 use std::cmp::Ordering;
+use std::hash::{Hash, Hasher};
+use std::marker::PhantomData;
 
 use models::metadata::{Cluster, PartitionState};
 use models::state::broker::Life;
@@ -9,24 +11,40 @@ use models::state::ledger::Ledger;
 use models::state::log::Log;
 use models::state::replica::Replica;
 use models::state::slots::{Slot, Value};
-use models::terms::{BrokerId, ClientId, LeaderEpoch, Offset, Partition, TopicIndex};
+use models::terms::{BrokerId, ClientId, LeaderEpoch, Node, Offset, Partition, TopicIndex};
 use models::{World, authority};
+use rustc_hash::FxHasher;
 use sim_core::SmallVec;
 
+/// The hash of a symptom, which stands for it. The compiler computes most of them, and a collision only makes the archive coarser.
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+pub struct Key(u64);
+
+impl Key {
+    #[inline(always)]
+    pub fn of(symptom: impl Hash) -> Self {
+        // With the seed 0, leading first variants would not change the hash.
+        let mut hasher = FxHasher::with_seed(1);
+        symptom.hash(&mut hasher);
+        Self(hasher.finish())
+    }
+}
+
 /// The symptoms of one node or relation.
-pub struct Symptoms<T>(SmallVec<[T; 12]>);
+pub struct Symptoms<T>(SmallVec<[Key; 12]>, PhantomData<T>);
 
-impl<T> Symptoms<T> {
+impl<T: Hash> Symptoms<T> {
     pub fn new() -> Self {
-        Self(SmallVec::new())
+        Self(SmallVec::new(), PhantomData)
     }
 
+    #[inline(always)]
     pub fn add(&mut self, symptom: T) {
-        self.0.push(symptom);
+        self.0.push(Key::of(symptom));
     }
 
+    #[inline(always)]
     pub fn add_if(&mut self, condition: bool, symptom: T) {
-        // Not `extend`, which is a call even for a symptom that is absent, as most are.
         if condition {
             self.add(symptom);
         }
@@ -47,17 +65,8 @@ impl<T> Symptoms<T> {
         self.0.is_empty()
     }
 
-    pub fn iter(&self) -> impl Iterator<Item = &T> {
-        self.0.iter()
-    }
-}
-
-impl<T> IntoIterator for Symptoms<T> {
-    type Item = T;
-    type IntoIter = <SmallVec<[T; 12]> as IntoIterator>::IntoIter;
-
-    fn into_iter(self) -> Self::IntoIter {
-        self.0.into_iter()
+    pub fn keys(&self) -> &[Key] {
+        &self.0
     }
 }
 
@@ -99,6 +108,59 @@ impl LogDifference {
     }
 }
 
+/// The indexes of a broker's slots, which would otherwise be looked up many times for each state.
+pub struct BrokerSlots {
+    id: BrokerId,
+    life: usize,
+    image: Option<usize>,
+    controller: Option<usize>,
+    replica_and_log: Option<(usize, usize)>,
+}
+
+impl BrokerSlots {
+    pub fn new(world: &World<'_>, id: BrokerId, partition: Partition) -> Self {
+        let find = |slot| world.has(slot).then(|| world.index(slot));
+        Self {
+            id,
+            life: world.index(Slot::Life(id)),
+            image: find(Slot::Image(id)),
+            controller: find(Slot::KafkaController(id)),
+            replica_and_log: find(Slot::Replica(id, partition)).zip(find(Slot::Log(id, partition))),
+        }
+    }
+}
+
+/// The values of those slots.
+pub struct Broker<'w> {
+    pub id: BrokerId,
+    pub life: &'w Life,
+    pub image: Option<&'w Value>,
+    pub controller: Option<&'w Value>,
+    /// Its replica of the partition, and the log. `None` if it can never have one.
+    pub replica: Option<(&'w Replica, &'w Log)>,
+}
+
+impl<'w> Broker<'w> {
+    fn new(slots: &BrokerSlots, values: &'w [Value]) -> Self {
+        let Value::Life(life) = &values[slots.life] else {
+            panic!("each broker has a process")
+        };
+        Self {
+            id: slots.id,
+            life,
+            image: slots.image.map(|place| &values[place]),
+            controller: slots.controller.map(|place| &values[place]),
+            replica: match slots
+                .replica_and_log
+                .map(|(replica, log)| (&values[replica], &values[log]))
+            {
+                Some((Value::Replica(replica), Value::Log(log))) => Some((replica, log)),
+                _ => None,
+            },
+        }
+    }
+}
+
 /// A world, seen from one partition.
 pub struct State<'w> {
     pub world: &'w World<'w>,
@@ -107,23 +169,26 @@ pub struct State<'w> {
     pub metadata: &'w Cluster,
     /// The partition in that metadata. `None` while its topic does not exist.
     pub current: Option<&'w PartitionState>,
+    pub brokers: Vec<Broker<'w>>,
     pub ledger: &'w Ledger,
     /// The offset after the last committed record.
     pub committed: Offset,
 }
 
 impl<'w> State<'w> {
-    pub fn new(world: &'w World<'w>, partition: Partition) -> Self {
+    pub fn new(world: &'w World<'w>, partition: Partition, brokers: &[BrokerSlots]) -> Self {
         let Value::Ledger(ledger) = world.get(Slot::Ledger) else {
             panic!("the slot of the ledger has a ledger")
         };
         let has_partition = !world.config().partitions.is_empty();
         let last = has_partition.then(|| ledger.promises(partition).committed.keys().next_back());
+        let metadata = authority(world);
         Self {
             world,
             partition,
-            metadata: authority(world),
-            current: has_partition.then(|| authority(world).partition(partition)).flatten(),
+            metadata,
+            current: has_partition.then(|| metadata.partition(partition)).flatten(),
+            brokers: brokers.iter().map(|slots| Broker::new(slots, world.values())).collect(),
             ledger,
             committed: last.flatten().map_or(Offset(0), |last| Offset(last.0 + 1)),
         }
@@ -143,22 +208,10 @@ impl<'w> State<'w> {
         self.world.has(slot).then(|| self.world.get(slot))
     }
 
-    pub fn life(&self, id: BrokerId) -> &'w Life {
-        let Value::Life(life) = self.world.get(Slot::Life(id)) else {
-            panic!("each broker has a process")
-        };
-        life
-    }
-
-    /// Returns the replica of the partition on a broker, and its log. `None` if the broker can never have one.
-    pub fn replica(&self, id: BrokerId) -> Option<(&'w Replica, &'w Log)> {
-        match (
-            self.slot(Slot::Replica(id, self.partition))?,
-            self.world.get(Slot::Log(id, self.partition)),
-        ) {
-            (Value::Replica(replica), Value::Log(log)) => Some((replica, log)),
-            _ => None,
-        }
+    /// Returns the log of the partition on a node, if it can have one.
+    pub fn log(&self, node: Node) -> Option<&'w Log> {
+        let broker = self.brokers.iter().find(|broker| Node::Broker(broker.id) == node)?;
+        broker.replica.map(|(_, log)| log)
     }
 
     pub fn client(&self, id: ClientId) -> &'w Client {
