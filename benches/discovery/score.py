@@ -8,11 +8,13 @@ Each line of a table turns one bug on in one of them:
   fix               the rules that cure it
   omit              properties that fail with the fix, too
 
-A bug counts if a violation is found and its trace replays. Times are processor times. The script needs Linux.
+A bug counts if a violation is found and its trace replays. After a known defect that no switch fixes, the search goes on with the
+next seed. Times are processor times. The script needs Linux.
 """
 
 import argparse
 import json
+import math
 import os
 import re
 import resource
@@ -26,8 +28,9 @@ from typing import TypedDict
 HERE = Path(__file__).resolve().parent
 LIMITS = (1, 5)
 # The known defects that no switch of these scenarios fixes. They count for no bug. `sim explain` needs searches to name one, so it is
-# asked only if the replay has this error code, request or violated property.
+# asked only if the replay has this error code, request, setting or violated property.
 UNFIXED = {
+    "forgotten-elr": "min.insync.replicas=",
     "late-proposal": "INELIGIBLE_REPLICA",
     "late-stop-replica": "StopReplica",
     "unchecked-minimum": "write-answered",
@@ -63,16 +66,21 @@ def known_defect(sim: Path, trace: Path) -> str | None:
     return str(known["name"]) if known else None
 
 
-def seconds_to_find(sim: Path, text: str, flags: list[str], seeds: int | None) -> float | None:
+def seconds_to_find(sim: Path, text: str, sampler: str, seed: int, seeds: int | None, spent: float = 0) -> float | None:
     """Returns the processor time until the first violation, or None if there is none within the last limit or the seeds."""
+    if seeds == 0 or (seeds is None and spent >= LIMITS[-1]):
+        return None
+    flags = ["--sampler", sampler, "--seed", str(seed)]
     with tempfile.TemporaryDirectory() as folder:
         Path(folder, "world.ron").write_text(text)
         limit = ["--runs", str(seeds)] if seeds else ["--budget", "10min"]
         command = [str(sim), "explore", "world.ron", "--no-config", "--jobs", "1", *limit, "--no-shrink", *flags]
         process = subprocess.Popen(command, cwd=folder, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
         if not seeds:
-            resource.prlimit(process.pid, resource.RLIMIT_CPU, (LIMITS[-1], LIMITS[-1]))
+            left = math.ceil(LIMITS[-1] - spent)
+            resource.prlimit(process.pid, resource.RLIMIT_CPU, (left, left))
         _, status, used = os.wait4(process.pid, 0)
+        spent += used.ru_utime + used.ru_stime
         if seeds and status == 0:
             return None
         # The limit ends the process with one of these signals. Any other one is a crash.
@@ -85,8 +93,10 @@ def seconds_to_find(sim: Path, text: str, flags: list[str], seeds: int | None) -
         if not replay.stdout or not json.loads(replay.stdout)["violated"]:
             sys.exit(f"the trace does not replay:\n{traces[0].read_text()}")
         if any(words in replay.stdout for words in UNFIXED.values()) and known_defect(sim, traces[0]) in UNFIXED:
-            return None
-        return used.ru_utime + used.ru_stime
+            next_seed = int(re.findall(r"\d+", traces[0].name)[-1]) + 1
+            seeds_left = None if seeds is None else seed + seeds - next_seed
+            return seconds_to_find(sim, text, sampler, next_seed, seeds_left, spent)
+        return spent if seeds or spent <= LIMITS[-1] else None
 
 
 def main() -> None:
@@ -95,7 +105,7 @@ def main() -> None:
     parser.add_argument("sim", type=Path)
     parser.add_argument("--table", type=Path, default=HERE / "bugs.jsonl")
     parser.add_argument("--samplers", default="explorer,swarm,pos,pct", help="the strategies, which take turns")
-    parser.add_argument("--seed", default="0", help="the first seed")
+    parser.add_argument("--seed", type=int, default=0, help="the first seed")
     parser.add_argument("--seeds", type=int, help="try so many seeds without a time limit, which finds the same bugs on each machine")
     parser.add_argument("--fixed", action="store_true", help="search each scenario with the fix of the bug")
     parser.add_argument("--at-least", type=int, default=0, metavar="N", help="fail if a strategy finds fewer bugs")
@@ -106,8 +116,7 @@ def main() -> None:
     for bug in bugs:
         cells = ""
         for sampler, found in times.items():
-            flags = ["--sampler", sampler, "--seed", given.seed]
-            seconds = seconds_to_find(given.sim.resolve(), scenario(bug, given.fixed), flags, given.seeds)
+            seconds = seconds_to_find(given.sim.resolve(), scenario(bug, given.fixed), sampler, given.seed, given.seeds)
             found.extend([] if seconds is None else [seconds])
             cells += f"{'-' if seconds is None else f'{seconds:.2f} s':>10}"
         print(f"{bug['bug']:22}{cells}", flush=True)
