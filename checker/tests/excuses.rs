@@ -235,6 +235,25 @@ fn a_last_known_leader_without_a_promised_copy_is_an_excuse_only_if_that_copy_ha
     assert_eq!(elected(emptied()), None);
 }
 
+/// A reassignment to one replica lowers the promise to the copy of broker 1, which is in the ELR.
+#[test]
+fn a_last_known_leader_has_the_same_excuse_if_it_failed_before_it_applied_its_first_election() {
+    let mut config = Config::small(Features::KRAFT_4_4, 3, 1);
+    config.faults = fragile().faults;
+    let emptied = || {
+        let mut world = settled(&config);
+        finish(&mut world);
+        let elected = Bench(world).electable(2, 1, &[1, 2]);
+        let one_copy = elected.told(CONTROLLER, Fact::Limited(Partition(0), Limit::Replicas(Some(1))));
+        one_copy.electable(0, 2, &[1]).loses_m1(2).registers(2)
+    };
+    let elected = |bench: Bench<'_>, id| bench.electable(0, 2, &[]).elects_last_known(id).excuse_of_m1();
+    let crashed = || emptied().told(broker(1), Fact::Crashed);
+    assert!(matches!(elected(crashed(), 2), Some(Excuse::UncleanShutdowns { .. })));
+    assert_eq!(elected(crashed(), 3), None, "its disk has lost nothing");
+    assert_eq!(elected(emptied(), 2), None, "the promised copy had no unclean shutdown");
+}
+
 #[test]
 fn an_unclean_election_excuses_the_records_before_it_and_not_those_after_it() {
     let config = config();

@@ -171,11 +171,22 @@ impl Failures {
             self.count_loss(promises, broker, stored);
         } else {
             self.unnoticed.insert((broker, stored));
-            let is_offline = matches!(promises.decided, Some((_, None)));
-            if is_offline && promised > 0 && promises.led.is_some_and(|(_, leader)| leader == broker) {
+            if promised > 0 && self.may_be_last_leader(promises, broker) {
                 self.lost_by_last_leader.insert((broker, stored));
             }
         }
+    }
+
+    /// Whether a partition is offline, and the controller may have this broker as its last known leader.
+    fn may_be_last_leader(&self, promises: &Promises, broker: BrokerId) -> bool {
+        let (Some((offline_epoch, None)), Some((led_epoch, leader))) = (promises.decided, promises.led) else {
+            return false;
+        };
+        // The ledger does not keep a leader that failed before it applied its election, so that can be any broker. Their losses
+        // distinguish states, so they are kept only after a command that can leave more replicas in the ELR than were promised.
+        let has_unapplied_election = led_epoch.0 + 1 < offline_epoch.0;
+        let has_limit = self.asked_minimum.is_some() || self.asked_replicas.is_some();
+        leader == broker || has_unapplied_election && has_limit
     }
 
     /// From now on the controller knows that the broker has a new process, so it must not admit it on the strength of its old log.
