@@ -18,7 +18,7 @@ use models::terms::{Batch, Header, Stamp, Timer};
 use sim_core::{Action, Failure, Scratch};
 
 use crate::coordinators::{CLASSIC, DATA, HOME, finish, group, idempotent, transaction};
-use crate::properties::{Bench, PRODUCER, broker, committed, decided, fails, in_the_end};
+use crate::properties::{Bench, PRODUCER, acked, broker, committed, decided, fails, in_the_end};
 
 const WRITER: Producer = Producer { id: 9, epoch: 0 };
 
@@ -47,6 +47,16 @@ impl<'c> Bench<'c> {
     /// Only the ledger learns of this commit, so the logs lack the record.
     fn commits(self, partition: Partition, epoch: u16, offset: u32, record: u32) -> Self {
         self.told(broker(2), about(partition, committed(epoch, &[2], offset, record)))
+    }
+
+    /// Only the ledger learns of this deletion.
+    fn deletes_below(self, offset: u32) -> Self {
+        let deletion = Fact::Purged {
+            partition: DATA,
+            topic: Default::default(),
+            below: Offset(offset),
+        };
+        self.told(broker(2), deletion)
     }
 
     fn edit_log(self, id: u32, partition: Partition, edit: impl FnOnce(&mut Log)) -> Self {
@@ -101,6 +111,35 @@ fn offset_commit(config: &Config, offset: Option<i64>) -> Header {
     let mut commit = stored.offsets.committed[&name].clone();
     commit.offset = offset.unwrap_or_default();
     Header::Group(GroupIndex(0), vec![Entry::Offset(name, offset.map(|_| commit))])
+}
+
+#[test]
+fn a_deletion_excuses_the_deleted_record_and_not_a_later_one_at_its_offset() {
+    let config = Config::small(Features::KRAFT_4_4, 2, 3);
+    let hidden = || {
+        let elected = Bench::with_m1(&config).deletes_below(1).elects_uncleanly(DATA, 2, 1);
+        let replaced = elected.commits(DATA, 1, 0, 2).log(2, &[(1, 2)], 1);
+        replaced.edit_log(2, DATA, |log| log.delete_below(Offset(1)))
+    };
+    // The acknowledgement of the deleted record arrives last.
+    let answered = |bench| Bench::told(bench, PRODUCER, acked(0, 2)).told(PRODUCER, acked(0, 1));
+    let reason = "m2 was acknowledged at offset 0, but leader 2 starts at offset 1";
+    fails(answered(hidden()).judge("no-committed-loss"), "m2", reason);
+    for property in [
+        "no-committed-loss",
+        "no-promised-loss",
+        "leader-complete",
+        "isr-complete",
+    ] {
+        assert!(answered(hidden()).judge(property).is_err(), "{property}");
+        assert_eq!(answered(hidden()).log(2, &[(1, 2)], 1).judge(property), Ok(()));
+        assert_eq!(answered(hidden()).deletes_below(1).judge(property), Ok(()));
+        let elected = Bench::with_m1(&config).deletes_below(1).elects_uncleanly(DATA, 2, 1);
+        let retried = elected.commits(DATA, 1, 0, 1).told(PRODUCER, acked(0, 1));
+        assert_eq!(retried.log(2, &[], 0).judge(property), Ok(()));
+        let late_commit = hidden().deletes_below(1).commits(DATA, 0, 0, 3);
+        assert_eq!(answered(late_commit).judge(property), Ok(()));
+    }
 }
 
 #[test]

@@ -79,6 +79,13 @@ fn a_famous_loss_is_named_under_the_plain_name_of_its_release() {
 }
 
 #[test]
+fn a_record_below_a_kept_log_start_is_a_named_loss() {
+    let case = stored("kept-log-start");
+    assert_eq!(case.property(), "no-committed-loss");
+    assert_eq!(identify(&case).unwrap().name, "kept-log-start");
+}
+
+#[test]
 fn an_election_from_the_elr_is_recognised_if_the_same_step_empties_the_isr() {
     let text = include_str!("known/emptied-and-elected.trace.ron");
     let case = case_of(&TraceFile::parse("emptied-and-elected", text).unwrap());

@@ -61,7 +61,8 @@ impl ExcusedLosses {
     pub(super) fn include(&self, leader: &OneReplica<'_>, record: RecordId) -> bool {
         let mut deleted = leader.promises().committed.range(..self.deleted_below);
         let has_excuse = |offset: &Offset| leader.ledger.excuse(leader.partition, *offset, record).is_some();
-        deleted.any(|(_, known)| known.stored.record == record) || self.offsets.iter().any(has_excuse)
+        deleted.any(|(offset, known)| known.stored.record == record || has_excuse(offset))
+            || self.offsets.iter().any(has_excuse)
     }
 
     /// Whether the log has lost records, and each one with an excuse.
@@ -106,6 +107,17 @@ pub(super) fn may_have_lost_records(ledger: &Ledger, partition: Partition) -> bo
     let has_deleted = was_made_again(promises) || promises.purged > Offset::ZERO;
     let has_failures = !is_intact(promises) || ledger.damaged_brokers(partition).next().is_some();
     has_deleted || has_failures && promises.committed.keys().any(is_declared)
+}
+
+/// Whether the record at an offset has replaced another one, even if it was deleted since.
+pub(super) fn was_replaced(ledger: &Ledger, partition: Partition, offset: Offset) -> bool {
+    let promises = ledger.promises(partition);
+    let is_other = |record| {
+        promises
+            .committed_at(offset)
+            .is_some_and(|stored| stored.record != record)
+    };
+    promises.gave_way.contains(&offset) || ledger.forfeited_at(partition, offset).any(is_other)
 }
 
 /// Whether the record at an offset was committed before an election that may have lost it, and not again since then.

@@ -34,7 +34,13 @@ impl Property<Kafka> for NoReadLoss {
         if !at.leads() {
             return Ok(());
         }
-        let mut read = at.promises().read.range(at.promises().purged..);
+        let promises = at.promises();
+        let after_deletion = promises
+            .committed_after_deletion()
+            .map(|stored| (&stored.offset, &stored.record));
+        let mut read = after_deletion
+            .filter(|(offset, record)| promises.read.get(offset) == Some(record))
+            .chain(promises.read.range(promises.purged..));
         read.try_for_each(|(offset, record)| at.must_hold(*offset, *record, "read by a consumer", "leader"))
     }
 }

@@ -9,6 +9,7 @@ use models::terms::ids::{BrokerId, Listed, Partition};
 use sim_core::Failure;
 
 use super::About;
+use super::excused_losses::was_replaced;
 use super::shared::{Quiet, is_governed, ledger, partitions};
 
 /// Claim, formula and assumptions of the property.
@@ -69,6 +70,7 @@ fn is_stranded(world: &World<'_>, partition: Partition, state: &PartitionState) 
 
 /// Whether as many disks lost a committed record as were promised to hold it.
 fn loss_is_declared(world: &World<'_>, partition: Partition) -> bool {
-    let promises = ledger(world.get(Slot::Ledger)).promises(partition);
-    !promises.gave_way.is_empty() || promises.committed.values().any(|known| known.copies.are_lost())
+    let ledger = ledger(world.get(Slot::Ledger));
+    let mut committed = ledger.promises(partition).committed.iter();
+    committed.any(|(offset, known)| known.copies.are_lost() || was_replaced(ledger, partition, *offset))
 }

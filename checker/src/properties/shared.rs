@@ -163,7 +163,11 @@ impl OneReplica<'_> {
                 .excuse(self.partition, stored.offset, stored.record)
                 .is_none()
         };
-        for stored in committed.map(|(_, known)| &known.stored).filter(is_promised) {
+        let after_deletion = self.promises().committed_after_deletion();
+        for stored in after_deletion
+            .chain(committed.map(|(_, known)| &known.stored))
+            .filter(is_promised)
+        {
             if self.record_at(stored.offset) != Some((stored.record, stored.epoch)) {
                 return Err(self.lacks(
                     stored.offset,
@@ -178,7 +182,7 @@ impl OneReplica<'_> {
 
     /// Returns the record at an offset. A tiered log stands for the remote records of its epochs; `tiered-readable` looks into the store.
     pub(super) fn record_at(&self, offset: Offset) -> Option<(RecordId, LeaderEpoch)> {
-        if self.log.local_segments().is_some() && offset < self.log.start() {
+        if self.hides(offset) {
             return None;
         }
         self.log.at(offset).or_else(|| {
@@ -188,8 +192,17 @@ impl OneReplica<'_> {
         })
     }
 
+    /// Whether the log start offset hides a promised record, even if a segment still has it.
+    fn hides(&self, offset: Offset) -> bool {
+        let follows_deletion = || offset < self.promises().purged && self.promises().gave_way.contains(&offset);
+        offset < self.log.start() && (self.log.local_segments().is_some() || follows_deletion())
+    }
+
     fn lacks(&self, offset: Offset, record: RecordId, was: &str, role: &str) -> Failure {
-        let found = found(self.log, offset);
+        let found = match self.hides(offset) {
+            true => format!("starts at offset {}", self.log.start()),
+            false => found(self.log, offset),
+        };
         let broker = self.broker;
         Failure::new(
             record.to_string(),

@@ -28,7 +28,7 @@ use sim_formats::build::ClusterSetup;
 
 use crate::case::ends_in_a_cycle;
 use crate::migration_marks::{MigrationMark, MigrationMarks};
-use crate::skips::Skips;
+use crate::skips::{Skips, log};
 
 /// A kind of event in a trace.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
@@ -133,6 +133,8 @@ pub enum Mark {
     OtherDirectory,
     /// A disk damages, loses or misstates a record without an error, in another way than by its offset.
     DamagedRecord,
+    /// The record of the violation was committed after a deletion, and an electable replica still has that log start offset above it.
+    BelowKeptLogStart,
 }
 
 impl Mark {
@@ -288,6 +290,8 @@ impl Marks {
             .extend(awaits_unclean_election(world).then_some(Mark::UncleanElectionIsDue));
         let is_skipped = self.skips.leader_has_skipped(world, subject);
         self.found.extend(is_skipped.then_some(Mark::SkippedByLeader));
+        self.found
+            .extend(is_below_kept_log_start(world, subject).then_some(Mark::BelowKeptLogStart));
         self.found.extend(match premise(world, subject) {
             Some(Premise::NotCommitted) => Some(Mark::NotCommitted),
             Some(Premise::Committed(Excuse::CopiesDestroyed { .. })) => Some(Mark::CopiesLost),
@@ -298,6 +302,29 @@ impl Marks {
         });
         self.found
     }
+}
+
+fn is_below_kept_log_start(world: &World<'_>, record: &str) -> bool {
+    authority(world).partitions().any(|(partition, state)| {
+        let promises = ledger(world).promises(partition);
+        let log_of = |id: &BrokerId| log(world, *id, partition);
+        let mut named = promises
+            .committed_after_deletion()
+            .filter(|stored| stored.record.to_string() == record);
+        named.any(|stored| {
+            let hides = |log: &Log| stored.offset < log.start() && log.start() <= promises.purged;
+            let has_record = |log: &Log| {
+                stored.offset < log.local_base() || log.at(stored.offset) == Some((stored.record, stored.epoch))
+            };
+            // A follower that hides the record does not explain why the leader lacks it.
+            let leader = state.leader.filter(|id| !ledger(world).is_lossy(*id));
+            let is_leader_explained = leader
+                .iter()
+                .filter_map(log_of)
+                .all(|log| hides(log) || has_record(log));
+            is_leader_explained && promises.electable.iter().filter_map(log_of).any(hides)
+        })
+    })
 }
 
 pub(crate) fn drops_proposal(before: &World<'_>, action: &Action<Kafka>, after: &World<'_>) -> bool {

@@ -3,7 +3,8 @@
 use std::collections::BTreeMap;
 
 use checker::properties::shared::ledger;
-use models::state::slots::Slot;
+use models::state::log::Log;
+use models::state::slots::{Slot, Value};
 use models::terms::{BrokerId, Offset, Partition};
 use models::{World, authority};
 
@@ -25,5 +26,14 @@ impl Skips {
             let mut skipped = committed.range(..*start).map(|(_, known)| known.stored.record);
             leader == Some(*id) && skipped.any(|own| own.to_string() == record)
         })
+    }
+}
+
+/// Returns the log of a replica, if the broker can have one.
+pub(crate) fn log<'w>(world: &'w World<'_>, id: BrokerId, partition: Partition) -> Option<&'w Log> {
+    let slot = Slot::Log(id, partition);
+    match world.has(slot).then(|| world.get(slot)) {
+        Some(Value::Log(log)) => Some(log),
+        _ => None,
     }
 }

@@ -134,6 +134,11 @@ impl Failures {
             .or_else(|| damaged().map(|broker| Excuse::SilentDamage { broker }))
     }
 
+    pub(super) fn forfeited_at(&self, offset: Offset) -> impl Iterator<Item = RecordId> + '_ {
+        let keys = (offset, RecordId(0))..=(offset, RecordId(u32::MAX));
+        self.forfeited.range(keys).map(|((_, record), _)| *record)
+    }
+
     /// Returns the committed records whose excuse is silent damage, including those that another record has replaced.
     pub(super) fn damaged_records(&self, promises: &Promises) -> Vec<(Stored, Brokers)> {
         let was_committed = |stored: &Stored| {
@@ -297,7 +302,12 @@ impl Failures {
                 return;
             }
             let is_excused = self.excuse(promises, known.offset, known.record);
-            if is_excused.is_some() || overruled.is_some() {
+            let gives_way = match stored.offset < promises.purged {
+                // A deleted record stays deleted if this commit is overruled, or is that of its own retry.
+                true => is_excused.is_some() && known.record != stored.record,
+                false => is_excused.is_some() || overruled.is_some(),
+            };
+            if gives_way {
                 promises.gave_way.insert(stored.offset);
             }
             let Some(excuse) = is_excused else {

@@ -13,7 +13,7 @@ pub use super::promises::{Commitment, Copies, Promise, Promises};
 use crate::config::Config;
 use crate::fact::{DiskFact, Fact, Stored};
 use crate::terms::disks::DiskEffect;
-use crate::terms::{BrokerId, Brokers, Choice, LeaderEpoch, Node, Offset, Partition, RecordId};
+use crate::terms::{Acks, BrokerId, Brokers, Choice, LeaderEpoch, Node, Offset, Partition, RecordId};
 
 /// The promises about all partitions.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
@@ -56,6 +56,14 @@ impl Ledger {
         let none = Failures::default();
         let failures = self.remarks.failures.get(&partition).unwrap_or(&none);
         failures.excuse(self.promises(partition), offset, record)
+    }
+
+    /// The records that a leader may lack at this offset with an excuse, including those that another one has replaced.
+    pub fn forfeited_at(&self, partition: Partition, offset: Offset) -> impl Iterator<Item = RecordId> + '_ {
+        let failures = self.remarks.failures.get(&partition);
+        failures
+            .into_iter()
+            .flat_map(move |failures| failures.forfeited_at(offset))
     }
 
     /// Whether the loss of a record at this offset is declared: it has an [excuse](Self::excuse), or an operator deleted it. Also
@@ -148,7 +156,7 @@ impl Ledger {
                 acks,
                 base,
                 records,
-            } => self.of(*partition).acknowledged(*acks, *base, records),
+            } => self.acknowledge(*partition, *acks, *base, records),
             Fact::Delivered {
                 partition,
                 records,
@@ -172,6 +180,15 @@ impl Ledger {
             }),
             Fact::Progress(progress) => self.remarks.commits.record(node, *progress),
             Fact::Ended | Fact::Upgrade(_) | Fact::Tier(..) | Fact::Dropped(_) | Fact::WrittenBy { .. } => {}
+        }
+    }
+
+    /// Records a successful produce response.
+    fn acknowledge(&mut self, partition: Partition, acks: Acks, base: Offset, records: &[RecordId]) {
+        for (at, record) in records.iter().enumerate() {
+            let offset = base.plus(at);
+            let is_forfeited = self.forfeited_at(partition, offset).any(|other| other == *record);
+            self.of(partition).answered(acks, offset, *record, is_forfeited);
         }
     }
 
@@ -259,7 +276,7 @@ impl Ledger {
 mod tests {
     use super::*;
     use crate::rules::Features;
-    use crate::terms::{Acks, ClientId, TopicId};
+    use crate::terms::{ClientId, TopicId};
 
     const P: Partition = Partition(0);
     const M1: Stored = stored(0, 1);

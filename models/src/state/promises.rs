@@ -65,7 +65,8 @@ pub struct Promises {
     pub committed: BTreeMap<Offset, Commitment>,
     /// Records that a disk lost before their commit. Such a disk does not count as a copy.
     pub lost_early: BTreeSet<(Offset, RecordId, BrokerId)>,
-    /// Offsets at which a record was replaced. Some logs may still have the earlier one.
+    /// Offsets at which a record was replaced. Some logs may still have the earlier one. A deletion removes its offsets, so
+    /// one below `purged` has a record that was committed after the deletion.
     pub gave_way: BTreeSet<Offset>,
     /// Records acknowledged under acks=all, by offset.
     pub acked: BTreeMap<Offset, Promise>,
@@ -87,7 +88,7 @@ pub struct Promises {
     pub topic: TopicId,
     /// Committed records of earlier topics. Their acknowledgements may still be in flight.
     pub buried: BTreeSet<RecordId>,
-    /// The offset below which an operator has deleted records. Promises about them have ended.
+    /// The offset below which an operator has deleted records. Promises about them have ended, but not about those that replace them.
     pub purged: Offset,
     /// A shortcut for [`Self::are_all_in`]. It is public only because a literal with `..Default::default()` needs that.
     #[doc(hidden)]
@@ -101,15 +102,6 @@ impl Promises {
         Self {
             sum: CommittedSum::empty(),
             ..Self::default()
-        }
-    }
-
-    /// Records a successful produce response.
-    pub(super) fn acknowledged(&mut self, acks: Acks, base: Offset, records: &[RecordId]) {
-        for (at, record) in records.iter().enumerate() {
-            if !self.buried.contains(record) {
-                self.answered(acks, base.plus(at), *record);
-            }
         }
     }
 
@@ -142,6 +134,12 @@ impl Promises {
         self.committed.get(&offset).map(|known| &known.stored)
     }
 
+    /// The records that a leader with a shorter log has committed at the offsets of deleted ones.
+    pub fn committed_after_deletion(&self) -> impl Iterator<Item = &Stored> {
+        let offsets = self.gave_way.range(..self.purged);
+        offsets.filter_map(|offset| self.committed_at(*offset))
+    }
+
     /// Ends all promises, because the topic is deleted.
     pub(super) fn bury(&mut self) {
         let mut buried = core::mem::take(&mut self.buried);
@@ -156,6 +154,7 @@ impl Promises {
     /// Ends the promises about deleted records. Committed records stay, because they show how far the log has reached.
     pub(super) fn purge(&mut self, below: Offset) {
         self.purged = self.purged.max(below);
+        self.gave_way.retain(|offset| *offset >= below);
         self.acked.retain(|offset, _| *offset >= below);
         self.acked_alone.retain(|offset, _| *offset >= below);
     }
@@ -178,12 +177,14 @@ impl Promises {
         self.sum.0.commit(stored.offset, stored.record, stored.epoch);
     }
 
-    /// Records the acknowledgement of one record.
-    fn answered(&mut self, acks: Acks, offset: Offset, record: RecordId) {
+    /// Records the acknowledgement of one record. `is_forfeited` says whether a leader may lack it with an excuse.
+    pub(super) fn answered(&mut self, acks: Acks, offset: Offset, record: RecordId, is_forfeited: bool) {
         // A deletion ends the promise for the record that was committed there, but not for another one with the same offset.
         let is_other_record = self.committed_at(offset).is_some_and(|stored| stored.record != record);
-        let is_misplaced = acks == Acks::All && is_other_record && !self.gave_way.contains(&offset);
-        if offset < self.purged && !is_misplaced {
+        let is_misplaced = acks == Acks::All && is_other_record && !is_forfeited;
+        let is_replacement = !is_other_record && self.gave_way.contains(&offset);
+        let is_deleted = offset < self.purged && !is_misplaced && !is_replacement;
+        if is_deleted || self.buried.contains(&record) {
             return;
         }
         match acks {

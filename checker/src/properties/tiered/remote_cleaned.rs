@@ -2,13 +2,14 @@
 //! Formula, assumptions and source: [`ABOUT`].
 
 use models::World;
+use models::state::tiered::RemoteSegment;
 use models::terms::Offset;
 use models::terms::tiered::Extent;
 use sim_core::Failure;
 
 use super::view::serving_leaders;
 use crate::properties::About;
-use crate::properties::excused_losses::is_forfeited_by_election;
+use crate::properties::excused_losses::{is_forfeited_by_election, was_replaced};
 use crate::properties::shared::{OneReplica, elections_were_clean};
 
 /// Claim, formula, assumptions and source.
@@ -39,9 +40,10 @@ pub(in crate::properties) fn check(world: &World<'_>) -> Result<(), Failure> {
             .map(|extent| extent.base)
             .min();
         let waits_for_watermark = at.store.expired.by_time > old_below;
-        let mut expired = extents().filter(|extent| first_kept.is_none_or(|base| extent.base < base));
-        let left = expired.find(|extent| !may_be_of_another_lineage(&at.replica(), *extent));
-        if let Some(extent) = left.filter(|_| !waits_for_watermark) {
+        let segments = at.store.metadata.segments();
+        let mut expired = segments.filter(|segment| first_kept.is_none_or(|base| segment.extent.base < base));
+        let left = expired.find(|segment| !may_be_of_another_lineage(&at.replica(), segment));
+        if let Some(RemoteSegment { extent, .. }) = left.filter(|_| !waits_for_watermark) {
             let (partition, leader) = (at.partition, at.broker);
             let reason = format!(
                 "the records of {partition} below offset {limit} have expired, but leader {leader} keeps remote segment {extent}"
@@ -53,8 +55,17 @@ pub(in crate::properties) fn check(world: &World<'_>) -> Result<(), Failure> {
 }
 
 /// Whether an election may have replaced a record at the offsets of a segment.
-fn may_be_of_another_lineage(leader: &OneReplica<'_>, extent: Extent) -> bool {
+fn may_be_of_another_lineage(leader: &OneReplica<'_>, segment: &RemoteSegment) -> bool {
     let promises = leader.promises();
-    let is_replaced = |offset| promises.gave_way.contains(&offset) || is_forfeited_by_election(leader, offset);
-    !elections_were_clean(promises) && (extent.base.0..extent.end.0).map(Offset).any(is_replaced)
+    let is_replaced =
+        |offset| was_replaced(leader.ledger, leader.partition, offset) || is_forfeited_by_election(leader, offset);
+    // A retry can replace a record by itself, in a later epoch.
+    let has_other_epoch = |(epoch, part): (_, Extent)| {
+        let deleted = (part.base.0..part.end.min(promises.purged).0).map(Offset);
+        deleted
+            .filter_map(|offset| promises.committed_at(offset))
+            .any(|stored| stored.epoch != epoch)
+    };
+    let mut offsets = (segment.extent.base.0..segment.extent.end.0).map(Offset);
+    !elections_were_clean(promises) && (offsets.any(is_replaced) || segment.parts().any(has_other_epoch))
 }
