@@ -225,6 +225,26 @@ fn a_transaction_may_end_wrongly_only_if_a_record_was_lost_between_its_markers()
 }
 
 #[test]
+fn the_lost_or_deleted_record_of_another_producer_excuses_no_transaction() {
+    let mut config = transaction(Fault::Kill);
+    config.clients.push(config.clients[0].clone());
+    let data = config.records_of(config.client_ids().last().unwrap()).start;
+    for (record, is_marker) in [(data, false), (100, true)] {
+        let earlier = || confirmed(&config).commits(DATA, 0, 0, record);
+        let lost = || earlier().elects_uncleanly(DATA, 2, 1);
+        let deleted = earlier()
+            .told(Node::Controller, decided(2, 1, &[2], Choice::Clean))
+            .deletes_below(1);
+        for bench in [lost(), lost().commits(DATA, 1, 0, 1), deleted] {
+            let aborted = bench
+                .appends(DATA, 1, 1, in_transaction())
+                .appends(DATA, 1, 101, abort());
+            assert_eq!(aborted.judge("exactly-once").is_ok(), is_marker);
+        }
+    }
+}
+
+#[test]
 fn a_transaction_may_end_wrongly_if_its_coordinator_had_an_entry_to_lose() {
     let config = transaction(Fault::Kill);
     let aborted = || {
@@ -244,6 +264,10 @@ fn a_transaction_may_hang_only_if_its_marker_or_an_entry_of_a_coordinator_may_be
     let hangs = |bench: Bench<'_>| bench.in_the_end("transaction-ends").is_err();
     assert!(hangs(open().elects_uncleanly(DATA, 2, 1).elects_uncleanly(HOME, 1, 1)));
     assert!(!hangs(open().commits(DATA, 0, 3, 61).elects_uncleanly(DATA, 2, 1)));
+    assert!(
+        hangs(open().commits(DATA, 0, 3, 1).elects_uncleanly(DATA, 2, 1)),
+        "m1 is no marker"
+    );
     assert!(!hangs(open().commits(HOME, 0, 50, 61).elects_uncleanly(HOME, 1, 1)));
 
     let lost = open().commits(DATA, 0, 3, 61).elects_uncleanly(DATA, 2, 1);

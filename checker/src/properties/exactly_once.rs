@@ -90,7 +90,7 @@ impl Property<Kafka> for ExactlyOnce {
         if !at.leads() || was_made_again(at.promises()) {
             return Ok(());
         }
-        let in_doubt = ExcusedLosses::of(&at).records_without_their_marker(at.log);
+        let in_doubt = ExcusedLosses::of(&at).records_without_their_marker(config, &at);
         let mut decided = decided(at.log.batches(), at.log.high_watermark());
         decided.retain(|(record, _)| !in_doubt.contains(record) && !has_lost_its_state(config, at.ledger, *record));
         let (visible, commits) = (visible(&decided), at.ledger.commits());

@@ -6,8 +6,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
+use models::config::Config;
 use models::state::ledger::Ledger;
-use models::state::log::Log;
 use models::terms::Header;
 use models::terms::ids::{Offset, Partition, RecordId};
 
@@ -52,6 +52,23 @@ impl ExcusedLosses {
         !offsets.is_empty() && (offsets.start < self.deleted_below || self.offsets.range(offsets).next().is_some())
     }
 
+    /// Whether a record was lost at one of these offsets, and the losses are not only records of producers.
+    pub(super) fn may_include_marker(&self, config: &Config, leader: &OneReplica<'_>, offsets: Range<Offset>) -> bool {
+        let is_data = |record: RecordId| config.client_ids().any(|id| config.records_of(id).contains(&record.0));
+        if !self.is_within(offsets.clone()) {
+            return false;
+        }
+        let deleted = (offsets.start.0..self.deleted_below.0).map(Offset);
+        // Logs that have diverged have their markers at different offsets, so a lost one counts wherever it was.
+        let mut lost = deleted.chain(self.offsets.iter().copied());
+        lost.any(|offset| {
+            // A long run forgets the deleted records. Markers share their ids, so one that replaces another leaves no other trace.
+            let committed = leader.promises().committed_at(offset);
+            committed.is_none_or(|stored| !is_data(stored.record))
+                || !leader.ledger.forfeited_at(leader.partition, offset).all(is_data)
+        })
+    }
+
     /// Whether the log has lost any record with an excuse.
     pub(super) fn exist(&self) -> bool {
         self.is_within(Offset::ZERO..Offset(u32::MAX))
@@ -72,13 +89,21 @@ impl ExcusedLosses {
 
     /// Returns the transactional records of a log that may belong to another marker than the one that follows them.
     ///
-    /// If a record was lost between two markers of a producer, it may have been a third marker. Without it, two transactions merge,
+    /// If a marker was lost between two markers of a producer, it may have been a third one of these. Without it, two transactions merge,
     /// or the leader accepts a write of a producer that the marker had fenced. The next marker of that producer ends the doubt.
-    pub(super) fn records_without_their_marker(&self, log: &Log) -> BTreeSet<RecordId> {
+    pub(super) fn records_without_their_marker(&self, config: &Config, leader: &OneReplica<'_>) -> BTreeSet<RecordId> {
+        let mut affected = BTreeSet::new();
+        let mut note = |offsets: Range<Offset>, records: Vec<RecordId>| {
+            if self.may_include_marker(config, leader, offsets.clone()) {
+                affected.extend(records);
+            } else if self.is_within(offsets) {
+                // The leader may store the retry of a deleted record again.
+                affected.extend(records.into_iter().filter(|record| self.include(leader, *record)));
+            }
+        };
         // For each producer: the offset after its last marker, and its records since then.
         let mut open: BTreeMap<i64, (Offset, Vec<RecordId>)> = BTreeMap::new();
-        let mut affected = BTreeSet::new();
-        for batch in log.batches() {
+        for batch in leader.log.batches() {
             match batch.header.as_deref() {
                 Some(Header::Data(stamp)) if stamp.transactional => {
                     open.entry(stamp.producer.id).or_default().1.extend(&batch.records);
@@ -86,16 +111,14 @@ impl ExcusedLosses {
                 Some(Header::Marker(marker, _)) => {
                     let ended = open.insert(marker.producer.id, (batch.end(), Vec::new()));
                     let (since, records) = ended.unwrap_or_default();
-                    if self.is_within(since..batch.end()) {
-                        affected.extend(records);
-                    }
+                    note(since..batch.end(), records);
                 }
                 Some(Header::Data(_) | Header::Group(..) | Header::Transaction(..) | Header::Offsets(..)) | None => {}
             }
         }
-        let unended = open.into_values();
-        let unended = unended.filter(|(since, _)| self.is_within(*since..Offset(u32::MAX)));
-        affected.extend(unended.flat_map(|(_, records)| records));
+        for (since, records) in open.into_values() {
+            note(since..Offset(u32::MAX), records);
+        }
         affected
     }
 }

@@ -2,6 +2,7 @@
 //! Formula, assumptions and source: [`ABOUT`].
 
 use models::World;
+use models::config::Config;
 use models::config::coordination::Coordinated;
 use models::coordinator::txn::{Metadata, Transaction, TransactionState};
 use models::decisions::producers::{last_stable_offset, states};
@@ -96,7 +97,7 @@ fn unfinished(quiet: &Quiet<'_, '_>) -> Option<Failure> {
             let mut all = known.iter().filter_map(|(_, own)| own.metadata.as_ref());
             all.any(|own| own.producer.id == id && own.partitions.contains(&name))
         };
-        hanging(log.batches(), has_owner).find(|id| !may_have_lost_marker(&leader, *id))?;
+        hanging(log.batches(), has_owner).find(|id| !may_have_lost_marker(config, &leader, *id))?;
         let stable = last_stable_offset(log.batches(), log.high_watermark());
         let reason = format!(
             "{name} has an open transaction that no coordinator will end; its last stable offset stays at {stable}"
@@ -119,11 +120,12 @@ fn leader_of<'w>(quiet: &Quiet<'w, '_>, partition: Partition) -> Option<OneRepli
     })
 }
 
-/// Whether the leader has lost a record with an excuse since the last marker of this producer id.
-fn may_have_lost_marker(leader: &OneReplica<'_>, producer_id: i64) -> bool {
+/// Whether the leader may have lost a marker with an excuse since the last one of this producer id.
+fn may_have_lost_marker(config: &Config, leader: &OneReplica<'_>, producer_id: i64) -> bool {
     let is_marker = |batch: &&Batch| matches!(batch.header.as_deref(), Some(Header::Marker(marker, _)) if marker.producer.id == producer_id);
     let last_marker = leader.log.batches().iter().rfind(is_marker);
-    ExcusedLosses::of(leader).is_within(last_marker.map_or(Offset::ZERO, Batch::end)..Offset(u32::MAX))
+    let since = last_marker.map_or(Offset::ZERO, Batch::end);
+    ExcusedLosses::of(leader).may_include_marker(config, leader, since..Offset(u32::MAX))
 }
 
 /// Returns the reason why no timeout and no request can end the state of a transactional id.
