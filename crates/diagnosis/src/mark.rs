@@ -135,6 +135,10 @@ pub enum Mark {
     DamagedRecord,
     /// The record of the violation was committed after a deletion, and an electable replica still has that log start offset above it.
     BelowKeptLogStart,
+    /// A voter of a static quorum votes with a replaced disk, or forgets with its disk an epoch that another voter has not reached.
+    WipedVoter,
+    /// After that, an epoch of the quorum has two leaders, or a committed entry is lost.
+    BrokenQuorum,
 }
 
 impl Mark {
@@ -213,6 +217,11 @@ impl Marks {
             (Mark::IgnoredOffsets, has_ignored_offsets(after)),
             (Mark::GapAfterPowerLoss, leaves_gap(scratch, after)),
             (Mark::OfflineInIsr, admits_offline_replica(before, after)),
+            (Mark::WipedVoter, has_wiped_voter(before, after)),
+            (
+                Mark::BrokenQuorum,
+                self.found.contains(&Mark::WipedVoter) && is_quorum_broken(after),
+            ),
         ];
         self.found
             .extend(conditions.into_iter().filter(|(_, holds)| *holds).map(|(mark, _)| mark));
@@ -532,6 +541,40 @@ fn has_larger_partition(world: &World<'_>) -> bool {
         let first = first.and_then(|first| cluster.partition(first));
         first.is_some_and(|first| first.replicas.len() < state.replicas.len())
     })
+}
+
+fn has_wiped_voter(before: &World<'_>, after: &World<'_>) -> bool {
+    let config = after.config();
+    let voters = config.quorum.iter().flat_map(|roster| roster.controllers());
+    let slots = voters.map(|(id, _)| Slot::RaftManager(id));
+    let members: Vec<_> = slots
+        .filter_map(|slot| match (before.get(slot), after.get(slot)) {
+            (Value::RaftManager(old), Value::RaftManager(new)) if !new.has_logged_voters(config) => {
+                Some((&old.member, &new.member))
+            }
+            _ => None,
+        })
+        .collect();
+    members.iter().any(|(old, new)| {
+        let has_voted = new.directory != Default::default() && new.state().voted.is_some();
+        // It can then acknowledge the entries of a leader that its vote has deposed.
+        let forgets_epoch =
+            new.directory != old.directory && members.iter().any(|(other, _)| other.epoch() < old.epoch());
+        has_voted || forgets_epoch
+    })
+}
+
+fn is_quorum_broken(world: &World<'_>) -> bool {
+    let names = ["one-controller-per-epoch", "metadata-complete", "metadata-agreement"];
+    let properties = names
+        .into_iter()
+        .filter_map(|name| checker::properties::find(name)?.states);
+    properties
+        .flat_map(|property| (property.instances)(world.config()))
+        .any(|instance| {
+            let values: Vec<&Value> = instance.slots.iter().map(|slot| world.get(*slot)).collect();
+            (instance.check)(world.config(), &values).is_err()
+        })
 }
 
 fn has_observer_ahead(world: &World<'_>) -> bool {
