@@ -7,9 +7,11 @@ use checker::losses::{CopyLossCause, Premise, Removal, premise};
 use checker::quiescence::{Alone, Order, let_alone};
 use models::client::{Client, Work};
 use models::coordinator::CoordinatorError;
+use models::coordinator::group::Request;
 use models::coordinator::group::member::Stage;
 use models::fact::{DiskFact, Fact};
 use models::levels::Feature;
+use models::message::coordination::Call;
 use models::message::upgrade::UpgradeCommand;
 use models::message::{Command, Msg};
 use models::settle::settled;
@@ -139,6 +141,8 @@ pub enum Mark {
     WipedVoter,
     /// After that, an epoch of the quorum has two leaders, or a committed entry is lost.
     BrokenQuorum,
+    /// The `ConsumerGroupHeartbeat` with which a member joins is handled after its connection has closed.
+    LateFirstHeartbeat,
 }
 
 impl Mark {
@@ -442,7 +446,12 @@ fn of_action(world: &World<'_>, action: &Action<Kafka>) -> Vec<Mark> {
         }
         Action::DeliverOverdue(Slot::Queue(_, _, Lane::Channel)) => vec![Mark::LateControllerRequest],
         Action::DeliverOverdue(Slot::Queue(_, _, Lane::Alter(_))) => vec![Mark::LateProposal],
-        Action::DeliverOverdue(Slot::Queue(Node::Client(_), ..)) => vec![Mark::LateClientRequest],
+        Action::DeliverOverdue(slot @ Slot::Queue(Node::Client(_), ..)) => match world.get(*slot) {
+            Value::Queue(queue) if queue.overdue().is_some_and(is_first_heartbeat) => {
+                vec![Mark::LateClientRequest, Mark::LateFirstHeartbeat]
+            }
+            _ => vec![Mark::LateClientRequest],
+        },
         Action::Fire(Node::Client(id), Timer::ReadReplica) => match world.get(Slot::Client(*id)) {
             Value::Client(client) if !client.is_idle() => vec![Mark::ReadReplicaExpiredInFlight],
             _ => Vec::new(),
@@ -455,6 +464,11 @@ fn of_action(world: &World<'_>, action: &Action<Kafka>) -> Vec<Mark> {
         Action::Environment(Event::Wipe(_)) => vec![Mark::Wipe, Mark::EmptyReplica, Mark::OtherDirectory],
         _ => Vec::new(),
     }
+}
+
+fn is_first_heartbeat(message: &Msg) -> bool {
+    let Msg::Call(call) = message else { return false };
+    matches!(&**call, Call::Group(_, _, Request::ConsumerHeartbeat(heartbeat)) if heartbeat.epoch == 0)
 }
 
 fn of_effect(op: &Op<Kafka>) -> Option<Mark> {
