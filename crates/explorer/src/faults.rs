@@ -6,6 +6,7 @@ use models::terms::{Event, Fault, Node, Timer};
 use models::{Kafka, World, authority};
 use sim_core::{Action, Model};
 
+use crate::aim;
 use crate::random::Random;
 use crate::scope::Scope;
 use crate::simulation::{ActionId, Simulation};
@@ -35,6 +36,7 @@ impl FaultSites {
             let fault = Fault::ALL[index];
             u32::from(simulation.budget.left(fault).allows()) * fault.weight()
         });
+        let aims = scope.aims(random);
         while let Some(kind) = random.weighted(&kinds) {
             kinds[kind] = 0;
             let fault = Fault::ALL[kind];
@@ -43,6 +45,11 @@ impl FaultSites {
                 simulation.list_faults(place, fault, &mut possible);
             }
             possible.retain(|(_, id)| scope.allows(simulation.action(*id)));
+            if aims {
+                possible.retain(|(place, id)| {
+                    aim::is_aimed(&simulation.world, scope.partition, *place, simulation.action(*id))
+                });
+            }
             let share =
                 |(_, id): &(usize, ActionId)| match is_relevant(&simulation.world, scope, simulation.action(*id)) {
                     true => RELEVANT_WEIGHT,

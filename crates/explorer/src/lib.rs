@@ -12,11 +12,13 @@
 //! | `exploration` | its loop of runs |
 //! | `exact` | the search of all states of the smallest parts |
 //! | `moves`, `faults`, `ending` | the departures of a run, and the check of liveness at its end |
+//! | `aim` | the departures that concern the partition, in a large cluster |
 //! | `simulation` | a world that can be saved and restored |
 //! | `symptoms` | how a state differs from a healthy cluster |
 //! | `archive` | the states from which runs start. It sees symptoms only as numbers |
 //! | `shrink` | smaller traces |
 
+mod aim;
 mod archive;
 mod ending;
 mod exact;
@@ -28,6 +30,8 @@ mod scope;
 mod shrink;
 mod simulation;
 mod symptoms;
+#[cfg(test)]
+mod tests;
 
 use std::sync::atomic::{AtomicU64, Ordering};
 

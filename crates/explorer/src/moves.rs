@@ -5,6 +5,7 @@
 
 use sim_core::SmallVec;
 
+use crate::aim;
 use crate::faults::{self, FaultSites};
 use crate::random::Random;
 use crate::scope::Scope;
@@ -127,10 +128,14 @@ impl<'c, 's> Walk<'c, 's> {
     /// Lets one client make a request, or a few in a row: after a fault, its first one often only asks for the leader.
     pub fn let_a_client_act(&mut self, schedule: Schedule) {
         let mut client = None;
+        let aims = self.scope.aims(&mut self.random);
         for _ in 0..self.random.one_of([1, 1, 2, 3]) {
             let is_own =
                 |free: &FreeAction| free.class == Class::Client && client.is_none_or(|place| place == free.place);
-            let requests: SmallVec<[FreeAction; 8]> = self.simulation.free_actions().filter(is_own).collect();
+            let mut requests: SmallVec<[FreeAction; 8]> = self.simulation.free_actions().filter(is_own).collect();
+            if aims && requests.iter().any(|free| self.is_aimed(*free)) {
+                requests.retain(|free| self.is_aimed(*free));
+            }
             let Some(request) = self.random.pick(&requests).filter(|_| !self.is_violated()) else {
                 return;
             };
@@ -184,9 +189,17 @@ impl<'c, 's> Walk<'c, 's> {
         rest
     }
 
+    fn is_aimed(&self, free: FreeAction) -> bool {
+        let action = self.simulation.action(free.id);
+        aim::is_aimed(&self.simulation.world, self.scope.partition, free.place, action)
+    }
+
     fn holds_back(&mut self, free: FreeAction, schedule: Schedule) -> bool {
         if matches!(free.class, Class::Start | Class::Repair | Class::Overdue) {
             return self.random.percent(schedule.hold_repair);
+        }
+        if self.scope.aims(&mut self.random) && !self.is_aimed(free) {
+            return false;
         }
         let is_relevant = || faults::is_relevant(&self.simulation.world, self.scope, self.simulation.action(free.id));
         self.random.percent(schedule.hold) && (is_relevant() || self.random.percent(20))

@@ -9,6 +9,7 @@ use models::message::Command;
 use models::terms::{Fault, Faults, Node, Partition};
 use sim_core::{Action, Budget, Purpose};
 
+use crate::aim;
 use crate::random::Random;
 
 /// The share of the seeds that explore only a part of the faults.
@@ -25,6 +26,8 @@ pub struct Scope {
     omitted: Vec<Command>,
     /// The partition whose replicas the symptoms describe.
     pub partition: Partition,
+    /// Whether the cluster is so large that most departures are aimed at that partition.
+    is_aimed: bool,
     /// The exploration ends with the first run after this many events.
     pub events: u64,
     /// Whether the part is so small that the exact search follows.
@@ -51,10 +54,16 @@ impl Scope {
 
     fn with_all_faults(config: &Config, random: &mut Random, events: u64) -> Self {
         let partitions: Vec<Partition> = config.all_partitions().collect();
+        let is_aimed = aim::is_large(config) && !partitions.is_empty();
+        let prefers_written = is_aimed && random.percent(aim::AIMED_PERCENT);
+        let written = prefers_written
+            .then(|| aim::written_partition(config, random))
+            .flatten();
         Self {
             faults: config.faults.clone(),
             omitted: Vec::new(),
-            partition: random.pick(&partitions).unwrap_or(Partition(0)),
+            partition: written.or_else(|| random.pick(&partitions)).unwrap_or(Partition(0)),
+            is_aimed,
             events,
             is_smallest: false,
         }
@@ -110,6 +119,11 @@ impl Scope {
                 self.omitted.retain(|command| *command != kept);
             }
         }
+    }
+
+    /// Decides whether the next selection is aimed at the partition. It draws no number in a small cluster.
+    pub fn aims(&self, random: &mut Random) -> bool {
+        self.is_aimed && random.percent(aim::AIMED_PERCENT)
     }
 
     pub fn allows(&self, action: &Action<Kafka>) -> bool {
