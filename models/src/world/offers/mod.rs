@@ -214,13 +214,14 @@ fn of_controller(config: &Config, controller: &Controller, out: &mut Offers<'_>)
         out,
     );
     // During a migration ZooKeeper offers the commands, for both controllers.
-    if config.migration.is_some() {
+    if config.migration.is_some() || config.admin.is_empty() || !out.takes(Fault::Admin) {
         return;
     }
     for command in config.admin.iter().filter(|command| command.is_for_controller()) {
         let action = Action::Command(Node::Controller, command.clone());
-        let order = Offer::new(action).step(Node::Controller, Input::Commanded(command.clone()));
-        out.push(order.spending(Fault::Admin));
+        out.add_in_place(action, Some(Fault::Admin), |offer| {
+            offer.steps.push((Node::Controller, Input::Commanded(command.clone())));
+        });
     }
 }
 

@@ -134,7 +134,13 @@ pub(super) fn of_controller(config: &Config, id: NodeId, controller: &QuorumCont
 /// Commands of an operator.
 pub(super) fn of_committed(config: &Config, out: &mut Offers<'_>) {
     let orders = config.admin.iter().filter(|command| command.is_for_controller());
-    out.extend(orders.map(|command| ordered(config, Node::Controller, command).spending(Fault::Admin)));
+    if !config.admin.is_empty() && out.takes(Fault::Admin) {
+        for command in orders {
+            let action = Action::Command(Node::Controller, command.clone());
+            let complete = |_| ordered(config, Node::Controller, command);
+            out.add(action, Some(Fault::Admin), complete);
+        }
+    }
 }
 
 /// Starts a process's member of the quorum.

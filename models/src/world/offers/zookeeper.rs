@@ -31,7 +31,13 @@ pub(super) fn of_tree(config: &Config, tree: &ZooKeeper, out: &mut Offers<'_>) {
         .admin
         .iter()
         .filter(|command| command.is_for_controller() && !matches!(command, Command::Migration(_)));
-    out.extend(orders.map(|command| ordered(config, Node::Controller, command).spending(Fault::Admin)));
+    if !config.admin.is_empty() && out.takes(Fault::Admin) {
+        for command in orders {
+            let action = Action::Command(Node::Controller, command.clone());
+            let complete = |_| ordered(config, Node::Controller, command);
+            out.add(action, Some(Fault::Admin), complete);
+        }
+    }
 }
 
 /// Stops or starts one server. Without a majority, requests wait and no session expires.
