@@ -67,7 +67,12 @@ impl Run for TimedRun<'_> {
             if let Some(action) = self.timed.advance(self.injection, &mut Seeded(&mut self.choices)) {
                 self.last = self.timed.now();
                 self.changed.extend_from_slice(&self.timed.scratch.written);
-                return Some(Candidate { action, spends: None });
+                // A timer that fires although its node is running spends a timeout.
+                let spends = self.timed.scratch.ops.iter().find_map(|(_, op)| match op {
+                    sim_core::Op::Spend(fault) => Some(*fault),
+                    _ => None,
+                });
+                return Some(Candidate { action, spends });
             }
             self.timed.wait_until(self.injection);
             if let Some(offer) = self.pick() {
