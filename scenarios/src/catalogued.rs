@@ -14,19 +14,17 @@ use crate::bugs::{embedded_card, embedded_release_trace};
 use crate::builtin::{self, FOLDERS};
 use crate::findings::{self, Finding};
 
-/// Further traces of a bug, which reach it with other faults than its own trace.
-const VARIANTS: &[(&str, &str)] = &[
-    (
-        "forgotten-proposal",
-        include_str!("../variants/three-crashes.trace.ron"),
-    ),
-    ("forgotten-proposal", include_str!("../variants/two-timeouts.trace.ron")),
-    ("forgotten-proposal", include_str!("../variants/plain-move.trace.ron")),
-    (
-        "forgotten-proposal",
-        include_str!("../variants/plain-move-one-crash.trace.ron"),
-    ),
-];
+macro_rules! variants {
+    ($($bug:literal: $($file:literal),*;)*) => {
+        /// Further traces of a bug, which reach it with other faults than its own trace.
+        const VARIANTS: &[(&str, &str)] = &[$($(($bug, include_str!(concat!("../variants/", $file, ".trace.ron"))),)*)*];
+    };
+}
+
+variants! {
+    "forgotten-proposal": "three-crashes", "three-cuts", "three-pauses", "three-shutdowns", "two-timeouts";
+    "forgotten-proposal": "plain-move", "plain-move-one-crash";
+}
 
 static CATALOGUED: LazyLock<Vec<Catalogued>> = LazyLock::new(|| {
     let mut cards: Vec<(&str, Card)> = FOLDERS

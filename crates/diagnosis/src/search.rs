@@ -76,6 +76,8 @@ pub struct Judge<'j> {
     pub original: &'j Scenario,
     /// Maximum replays in a round of shrinking.
     pub tries_max: u64,
+    /// Maximum estimated memory of a search of all states.
+    pub bytes_max: u64,
     /// Ends shrinking and searches early.
     pub is_stopped: &'j (dyn Fn() -> bool + Sync),
     /// With it, the bugs that later releases have fixed count as known, too.
@@ -87,6 +89,7 @@ impl<'j> Judge<'j> {
         Self {
             original,
             tries_max: TRIES_MAX,
+            bytes_max: u64::MAX,
             is_stopped: &|| false,
             catalogue: None,
         }
@@ -218,7 +221,7 @@ fn search_once(
     let explored = remaining.explore(built, &built.plan(), effort.seed, options);
     *reads |= explored.reads;
     explored.found.map_or(Ok(()), Err)?;
-    let exact = search_exactly_until(&built.plan(), effort.work, judge.is_stopped);
+    let exact = search_exactly_until(&built.plan(), effort.work, judge.bytes_max, judge.is_stopped);
     *reads |= built.config.reads.take();
     let exercise = Exercise {
         reached: Reached(explored.reached.0 | built.config.reads.take_exercised()),

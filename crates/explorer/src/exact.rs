@@ -26,11 +26,11 @@ pub enum Exact {
 
 /// Searches the cluster of a plan symbolically, with at most this much work.
 pub fn search_exactly(plan: &Plan<'_>, work: u64) -> Exact {
-    search_exactly_until(plan, work, &|| false)
+    search_exactly_until(plan, work, BYTES_MAX, &|| false)
 }
 
-/// Like [`search_exactly`], but also gives up as soon as `is_stopped` returns true.
-pub fn search_exactly_until(plan: &Plan<'_>, work: u64, is_stopped: &dyn Fn() -> bool) -> Exact {
+/// Like [`search_exactly`], but also gives up at this memory, and as soon as `is_stopped` returns true.
+pub fn search_exactly_until(plan: &Plan<'_>, work: u64, bytes_max: u64, is_stopped: &dyn Fn() -> bool) -> Exact {
     let question = Question {
         config: plan.config,
         properties: plan.properties,
@@ -42,7 +42,7 @@ pub fn search_exactly_until(plan: &Plan<'_>, work: u64, is_stopped: &dyn Fn() ->
         return Exact::Undecided;
     }
     let options = ExactOptions {
-        max_memory: Some(BYTES_MAX),
+        max_memory: Some(bytes_max.min(BYTES_MAX)),
         max_work: Some(work),
         ..ExactOptions::default()
     };

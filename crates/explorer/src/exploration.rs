@@ -193,6 +193,15 @@ impl<'c, 's> Exploration<'c, 's> {
         let start = self.archive.get(self.latest);
         self.walk.simulation.restore(&start.snapshot);
         self.walk.departures.clone_from(&start.departures);
+        if self.latest == EntryId::ROOT && !self.start.is_empty() {
+            // The steps of the caller have left messages in flight, and their prompt delivery would repair the state.
+            let waiting = self
+                .walk
+                .simulation
+                .free_actions()
+                .filter(|_| self.walk.random.percent(50));
+            self.walk.departures.held = waiting.map(|free| free.id).collect();
+        }
         let moves_max = if self.latest == EntryId::ROOT {
             3 * MOVES_MAX
         } else {

@@ -133,6 +133,7 @@ pub fn stand_in(name: &str) -> Option<String> {
         [_, Some(other)] if other != usual => {
             format!("{name} has the rules of the preset {usual}, or with KRaft those of {other}")
         }
+        _ if usual.strip_prefix("kraft-") == Some(name) => return None,
         _ => format!("{name} has the rules of the preset {usual}"),
     })
 }

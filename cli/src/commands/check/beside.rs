@@ -79,7 +79,8 @@ impl<'s> Beside<'s> {
             to_stderr(format_args!("found so far: {}\n", loss.possibility()));
         }
         self.survey
-            .selected_violation(is_usable)
+            .selected_violations()
+            .find(is_usable)
             .map(|judged| judged.case.found)
     }
 

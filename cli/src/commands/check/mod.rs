@@ -40,6 +40,7 @@ use super::explore::{TIME_TO_SHRINK, TOUR, expect_on_tour};
 use crate::args::{Check, Expect, Reduce};
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::expected::{ExpectedVerdict, exit_of, threshold};
+use crate::process::memory::MemoryLimit;
 use crate::process::output::grouped;
 use crate::process::{crash, interrupt};
 use crate::{input, overrides, traces};
@@ -80,6 +81,7 @@ pub fn run(call: &mut Call<'_>, args: &Check) -> CommandResult {
     let judge = Judge {
         original: scenario,
         tries_max: call.settings.number("max-tries"),
+        bytes_max: MemoryLimit::new(call.settings.memory()).of_symbolic_search(),
         is_stopped: &|| {
             interrupt::is_requested() || deadline.is_some_and(|deadline| deadline.elapsed() > TIME_TO_SHRINK)
         },

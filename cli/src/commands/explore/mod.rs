@@ -162,6 +162,7 @@ fn row(
     let judge = Judge {
         original: &set.scenario,
         tries_max: call.settings.number("max-tries"),
+        bytes_max: u64::MAX,
         is_stopped: &|| is_late(TIME_TO_SHRINK),
         catalogue: set.threshold.as_ref().map(|_| scenarios::catalogued as _),
     };
@@ -201,7 +202,7 @@ fn row(
             survey.reduce_faults();
         }
         if is_watched {
-            survey::correct_green(call, survey, &mut row, args.seed)?;
+            survey::add_missed_violation(call, survey, &mut row, args.seed)?;
         }
     }
     row.judge(runs, args.save.is_some());

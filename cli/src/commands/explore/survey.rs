@@ -1,5 +1,7 @@
 //! The short searches before and after the seeds, which turn the violations of a row into its answer.
 
+use std::cmp::Reverse;
+
 use checker::explore::{Found, Plan, Run, Runner};
 use sim_diagnosis::answer::text::Search;
 use sim_diagnosis::answer::{Answer, Extent, Harm};
@@ -11,8 +13,10 @@ use sim_formats::build::ClusterSetup;
 use sim_formats::expect::Verdict;
 
 use super::findings;
+use super::groups::SeedGroup;
 use super::row::Row;
 use super::rules::RuleSet;
+use crate::commands::known::SavedViolation;
 use crate::commands::{Call, outcomes};
 use crate::exit::{CallError, Exit};
 use crate::expected::exit_of;
@@ -121,21 +125,31 @@ fn violations(row: &Row) -> impl Iterator<Item = (&Judged, Option<&str>)> {
     of_groups.chain(first.filter(|(judged, _)| !is_grouped(judged)))
 }
 
-/// Makes a violation that only the short searches have found the verdict of the row.
-pub fn correct_green(call: &mut Call<'_>, survey: &Survey<'_>, row: &mut Row, seed: u64) -> Result<(), CallError> {
-    let is_tolerated = |judged: &Judged| judged.known.is_some() && Some(judged.name()) == row.set.tolerated;
-    if row.lost.is_none()
-        && let Some(judged) = survey
-            .selected_violation(|judged| !is_tolerated(judged))
-            .or_else(|| survey.selected_violation(is_tolerated))
-    {
-        row.lost = Some(findings::judged(
-            call,
-            &judged,
-            &format!("{}-{seed}", row.set.file),
-            Some(seed),
-        )?);
-    }
+/// Adds a violation that only the short searches have found, if it changes the verdict or the exit code, or is unknown.
+pub fn add_missed_violation(
+    call: &mut Call<'_>,
+    survey: &Survey<'_>,
+    row: &mut Row,
+    seed: u64,
+) -> Result<(), CallError> {
+    let weight = |judged: &Judged| (judged.known.is_none(), Some(judged.name()) != row.set.tolerated);
+    let of_seeds = violations(row).map(|(judged, _)| weight(judged)).max();
+    let worst = survey
+        .selected_violations()
+        .min_by_key(|judged| Reverse(weight(judged)));
+    let Some(judged) = worst.filter(|judged| row.tried.first.is_none() && Some(weight(judged)) > of_seeds) else {
+        return Ok(());
+    };
+    let suffix = of_seeds.map(|_| format!("-{}", judged.name())).unwrap_or_default();
+    let found = findings::judged(call, &judged, &format!("{}-{seed}{suffix}", row.set.file), Some(seed))?;
+    let group = SeedGroup {
+        first_seed: seed,
+        places: Vec::new(),
+        first: SavedViolation::at(&judged, &row.set.scenario, found.trace.clone()),
+        judged,
+    };
+    row.groups.insert(0, group);
+    row.lost = Some(found);
     Ok(())
 }
 

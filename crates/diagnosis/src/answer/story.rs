@@ -5,8 +5,7 @@ use std::collections::BTreeMap;
 use checker::losses::{Removal, can_read};
 use models::fact::{Ending, Fact, Progress};
 use models::settle::settled;
-use models::state::log::Log;
-use models::state::slots::{Slot, Value};
+use models::state::slots::Slot;
 use models::terms::disks::DiskEffect;
 use models::terms::{BrokerId, Choice, Node, Offset, Partition, RecordId};
 use models::{Kafka, World, authority};
@@ -18,6 +17,7 @@ use sim_steps::export::fault_sentences;
 use super::Harm;
 use crate::case::Case;
 use crate::mark::drops_proposal;
+use crate::skips::log;
 
 struct Sentence {
     step: usize,
@@ -86,12 +86,12 @@ fn plainer(fault: &str) -> String {
     ENDINGS.iter().find_map(reworded).unwrap_or_else(|| fault.to_owned())
 }
 
-fn log<'w>(world: &'w World<'_>, broker: BrokerId, partition: Partition) -> Option<&'w Log> {
-    let slot = Slot::Log(broker, partition);
-    match world.has(slot).then(|| world.get(slot)) {
-        Some(Value::Log(log)) => Some(log),
-        _ => None,
-    }
+/// Whether a reader can infer a sentence from the later ones, so that a long story may leave it out.
+pub(super) fn is_implied(sentence: &str, harm: Harm) -> bool {
+    let is_repair = [" is restored", " resumes"]
+        .iter()
+        .any(|ending| sentence.ends_with(ending));
+    !sentence.contains(',') && (is_repair || harm == Harm::Lost && sentence.contains(" appends "))
 }
 
 impl Story<'_> {
@@ -227,10 +227,13 @@ impl Story<'_> {
         let concerned = self.place.map(|(partition, ..)| partition).or(named);
         self.sentences.sort_by_key(|sentence| sentence.step);
         let mut texts: Vec<String> = Vec::new();
+        let mut last_named = None;
         for Sentence { partition, text, .. } in self.sentences {
             match (partition, concerned) {
                 (Some(partition), Some(concerned)) if partition != concerned => {}
-                (Some(partition), _) if config.partitions.len() > 1 => {
+                (Some(partition), _)
+                    if config.partitions.len() > 1 && last_named.replace(partition) != Some(partition) =>
+                {
                     texts.push(format!("{text} ({})", config.partition_name(partition)))
                 }
                 _ => texts.push(text),
@@ -244,7 +247,7 @@ impl Story<'_> {
     }
 }
 
-/// Joins two sentences in a row about the same broker: `broker 1 appends m1, and acknowledges m1`.
+/// Joins two sentences in a row about the same broker: `broker 1 appends m1, and acknowledges it`.
 fn joined_by_broker(texts: Vec<String>) -> Vec<String> {
     let mut joined: Vec<String> = Vec::new();
     for text in texts {
@@ -253,6 +256,11 @@ fn joined_by_broker(texts: Vec<String>) -> Vec<String> {
                 .last_mut()
                 .filter(|last| last.starts_with(&format!("broker {id} ")) && !last.contains(','))
         {
+            let repeats_record = |record: &&str| last.contains(" appends ") && last.contains(*record);
+            let rest = rest
+                .strip_prefix("acknowledges ")
+                .filter(repeats_record)
+                .map_or(rest, |_| "acknowledges it");
             *last = format!("{last}, and {rest}");
         } else {
             joined.push(text);

@@ -8,6 +8,7 @@ use sim_text::input::quote::quoted;
 use sim_text::input::wrap;
 
 use super::phrases::{self, bug_name};
+use super::story::is_implied;
 use super::{Answer, Cause, Extent, Harm, Outcome, Threshold};
 use crate::catalogue::Catalogue;
 use crate::gaps::Gap;
@@ -99,8 +100,7 @@ impl Cause {
                 ". Kafka does not promise otherwise.".to_owned()
             }
             Self::Allowed { .. } => ". Your settings allow this.".to_owned(),
-            Self::Bug { .. } => format!(" ({})", self.label()),
-            Self::New => " (NEW: not allowed, and no known bug)".to_owned(),
+            Self::Bug { .. } | Self::New => format!(" ({})", self.label()),
         }
     }
 
@@ -109,14 +109,17 @@ impl Cause {
         match self {
             Self::Allowed { why, .. } => vec![Line::Prose("why", why.clone())],
             Self::Bug { known, fixed_in } => {
-                let more = format!("More: `sim list bugs {}`", known.name);
+                let more = format!("sim list bugs {}", known.name);
                 let fixed = match fixed_in {
-                    Some(releases) => Line::Whole("fixed", format!("in {releases}. {more}")),
-                    None => Line::Whole("", more),
+                    Some(releases) => Line::Whole("fixed", format!("in {releases}. More: `{more}`")),
+                    None => Line::Whole("more", more),
                 };
                 vec![Line::Prose("why", known.title.clone()), fixed]
             }
-            Self::New => Vec::new(),
+            Self::New => vec![Line::Prose(
+                "why",
+                "the settings do not allow this, and it is no known bug of this release".to_owned(),
+            )],
         }
     }
 }
@@ -193,6 +196,9 @@ impl Outcome {
     pub fn story_lines(&self, lines_max: usize) -> Vec<Line> {
         const TEXT_WIDTH: usize = COLUMNS_MAX - "  1  ".len();
         let mut steps = self.story.clone();
+        if steps.len() > lines_max {
+            steps.retain(|step| !is_implied(step, self.harm));
+        }
         while steps.len() > lines_max {
             let widths = steps.windows(2).map(|pair| pair[0].len() + "; ".len() + pair[1].len());
             let narrowest = widths.enumerate().min_by_key(|(_, width)| *width);
@@ -317,6 +323,12 @@ impl Answer {
         if head.is_some_and(Outcome::is_loss) {
             return None;
         }
+        if head.is_some_and(|head| head.further_crashes > 0) && !self.outcomes.iter().any(Outcome::is_loss) {
+            return Some(format!(
+                "With {}, no loss was found.",
+                phrases::budget(&self.scenario.faults)
+            ));
+        }
         let mut possible: Vec<&Outcome> = self
             .outcomes
             .iter()
@@ -349,9 +361,7 @@ impl Answer {
             Extent::FirstViolation | Extent::Inconclusive(_) => {}
             _ if absent.is_empty() => {}
             _ if is_proved => sentences.push(format!("There is no {nouns}.")),
-            Extent::AllStates(_) | Extent::Sample(_) => {
-                sentences.push(format!("No {nouns} was found with these faults."))
-            }
+            Extent::AllStates(_) | Extent::Sample(_) => sentences.push(format!("No {nouns} was found.")),
         }
         if head.is_none_or(Outcome::is_minor) && !self.gaps.is_empty() {
             sentences.push(format!("See the {} below.", plural(self.gaps.len(), "gap", "gaps")));
@@ -368,11 +378,11 @@ impl Answer {
             .filter_map(|client| Some(client.writes()?.1))
             .sum();
         parts.extend((head.is_none() && records > 0).then(|| counted(records, "record")));
-        // The verdict names the budget of a green, and the faults of an outcome.
-        let is_named = head.map_or(!matches!(self.extent, Extent::Inconclusive(_)), |head| {
-            head.faults == scenario.faults
-        });
-        parts.extend((!is_named).then(|| phrases::budget(&scenario.faults)));
+        // The verdict names the budget of a green, and the faults of an outcome. Beside those, the budget is worth no second line.
+        let budget = phrases::budget(&scenario.faults);
+        let fits = LABEL_WIDTH + parts[0].len() + ", ".len() + budget.len() <= COLUMNS_MAX;
+        let is_inconclusive = matches!(self.extent, Extent::Inconclusive(_));
+        parts.extend(head.map_or(is_inconclusive, |_| fits).then_some(budget));
         let steps = scenario
             .prelude
             .as_ref()

@@ -7,6 +7,7 @@ use checker::witness::{self, Reached};
 use models::Kafka;
 use models::settle::settled;
 use sim_core::trace::Decision;
+use sim_formats::scenario::schema::{Acks, Client};
 use sim_search::engine::SearchVerdict;
 use sim_search::symbolic::FairCycles;
 
@@ -20,6 +21,8 @@ use crate::search::TRIES_MAX;
 const WORK: [u64; 3] = [5_000_000, 5_000_000, 1_000_000];
 /// In a larger cluster, even the runs without a fault have too many orders.
 const REPLICAS_MAX: usize = 8;
+/// A producer that does not wait for the followers multiplies the states with each record.
+const RECORDS_AHEAD_MAX: u64 = 2;
 const BYTES_MAX: u64 = 256 << 20;
 /// The states of the breadth-first search beside the symbolic one.
 const STATES_MAX: u64 = 1_000;
@@ -55,7 +58,7 @@ impl Survey<'_> {
             .map(|partition| partition.hosts.len())
             .sum();
         let options = ExactOptions {
-            max_memory: Some(BYTES_MAX),
+            max_memory: Some(self.judge.bytes_max.min(BYTES_MAX)),
             max_work: Some(*WORK.get(faults)?),
             max_states: Some(STATES_MAX),
             tolerated: others
@@ -65,7 +68,12 @@ impl Survey<'_> {
             ..ExactOptions::default()
         };
         let question = built.question();
-        if replicas > REPLICAS_MAX || !(1..=PROPERTIES_MAX - others.len()).contains(&question.property_count()) {
+        let mut writes = self.scenario().clients.iter().filter_map(Client::writes);
+        let runs_ahead = writes.any(|(acks, records)| acks != Acks::All && records > RECORDS_AHEAD_MAX);
+        if runs_ahead && faults > 0
+            || replicas > REPLICAS_MAX
+            || !(1..=PROPERTIES_MAX - others.len()).contains(&question.property_count())
+        {
             return None;
         }
         let mut watch = |_| match (self.judge.is_stopped)() {

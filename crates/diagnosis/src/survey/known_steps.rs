@@ -17,7 +17,7 @@ use models::state::slots::Slot;
 use models::terms::{BrokerId, ClientId, Event, Lane, Node, Partition, Timer};
 use models::{Kafka, World, authority};
 use sim_core::trace::Decision;
-use sim_core::{Action, Model, Offers};
+use sim_core::{Action, Enabled};
 use sim_formats::build::build;
 use sim_formats::scenario::nodes::has_quorum;
 use sim_formats::scenario::schema::{Client, Control, NodeId, Scenario};
@@ -55,7 +55,7 @@ impl Survey<'_> {
             let (Some(violated), Ok(theirs)) = (&trace.header.violated, trace.built()) else {
                 continue;
             };
-            if (self.judge.is_stopped)() || theirs.config.has_zookeeper() != built.config.has_zookeeper() {
+            if (self.judge.is_stopped)() || !has_parts_of(&built.config, &theirs.config) {
                 continue;
             }
             // If the last fault of a trace is not in the budget, another one may do the harm after the invariant has broken.
@@ -109,6 +109,14 @@ fn simplified(scenario: &Scenario) -> Scenario {
         true => scenario.clone(),
         false => simple,
     }
+}
+
+/// Whether a cluster has the control plane and the features of another one.
+fn has_parts_of(ours: &Config, theirs: &Config) -> bool {
+    let control = |config: &Config| (config.has_zookeeper(), config.has_quorum(), config.ensemble.is_some());
+    control(ours) == control(theirs)
+        && ours.migration.is_some() == theirs.migration.is_some()
+        && (theirs.tiers.is_empty() || !ours.tiers.is_empty())
 }
 
 fn partition_of(client: &ClientKind) -> Partition {
@@ -297,18 +305,13 @@ impl Roles {
 
 /// Returns the action itself if a search may take it, or else one that stands for it. A script may take more than a search.
 fn offered(world: &World<'_>, wanted: &Action<Kafka>) -> Option<Action<Kafka>> {
-    let slot = Some(Kafka::offered_by(world.config(), wanted)).filter(|slot| world.has(*slot))?;
+    let enabled = Enabled::new(world);
     let mut candidates = Vec::new();
-    Kafka::offers(
-        world.config(),
-        slot,
-        world.get(slot),
-        &mut Offers::names(&mut candidates),
-    );
+    enabled.affordable(world, &mut candidates);
     let actions = || candidates.iter().map(|candidate| &candidate.action);
-    let same = actions().filter(|action| *action == wanted);
-    let mut fitting = same.chain(actions().filter(|action| stands_for(action, wanted)));
-    fitting.find(|action| world.find(action).is_some()).cloned()
+    let same = actions().find(|action| *action == wanted);
+    same.or_else(|| actions().find(|action| stands_for(action, wanted)))
+        .cloned()
 }
 
 /// Whether an action can take the place of one that is not possible: a power loss is a crash, too, and a command may have other values.

@@ -221,8 +221,8 @@ impl<'s> Survey<'s> {
         self.watch(properties, EVENTS);
     }
 
-    /// Returns a run of the short searches that violates a selected property, too, and that `is_wanted` accepts.
-    pub fn selected_violation(&self, is_wanted: impl Fn(&Judged) -> bool) -> Option<Judged> {
+    /// Returns the runs so far that violate a selected property, those of the worst outcomes first.
+    pub fn selected_violations(&self) -> impl Iterator<Item = Judged> {
         let mut outcomes: Vec<&Outcome> = self
             .outcomes
             .iter()
@@ -232,14 +232,14 @@ impl<'s> Survey<'s> {
         let cases = outcomes.into_iter().filter_map(|outcome| outcome.case.as_ref());
         cases
             .chain(self.violations.iter().map(|judged| &judged.case))
-            .find_map(|case| {
+            .filter_map(|case| {
                 let case = case.with_properties_of(self.scenario())?;
                 let judge = Judge {
                     original: &case.scenario,
-                    catalogue: None,
+
                     ..self.judge
                 };
-                Some(judge.judge(case.found.clone(), &case.scenario)).filter(&is_wanted)
+                Some(judge.judge(case.found.clone(), &case.scenario))
             })
     }
 
