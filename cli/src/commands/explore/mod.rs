@@ -168,7 +168,9 @@ fn row(
     };
     let is_default = is_default_search(&call.settings, args, &set.scenario);
     let announcer = Announcer::new(call, is_default && (given != TOUR || args.budget.is_some()));
-    let mut survey = (!set.has_script()).then(|| Survey::new(judge, scenarios::catalogued, args.seed));
+    let also_asked = rules::asked_by_flags(&call.settings, args);
+    let mut survey =
+        (!set.has_script()).then(|| Survey::new(judge, scenarios::catalogued, args.seed).asking(also_asked));
     let announce = |survey: &Survey<'_>| {
         survey
             .loss()

@@ -4,9 +4,10 @@ use checker::properties::applies::Need;
 use models::config::TimeModel;
 use models::rules::Truncation;
 use scenarios::builtin;
-use sim_diagnosis::answer::Threshold;
+use sim_diagnosis::answer::{Harm, Threshold};
 use sim_formats::build::meets_need;
-use sim_formats::scenario::schema::{Expectation, Faults, Scenario, Start};
+use sim_formats::scenario::schema::{Client, Expectation, Faults, Reset, Scenario, Start, Wants};
+use sim_formats::workload::{IDEMPOTENCE, IN_FLIGHT, KEYS, RETRIES};
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 use sim_text::input::quote::quoted;
 
@@ -14,6 +15,7 @@ use super::Call;
 use crate::args::{Expect, Explore};
 use crate::exit::CallError;
 use crate::expected::{ExpectedVerdict, threshold};
+use crate::settings::Settings;
 use crate::{input, overrides, steps};
 
 /// The default scenario.
@@ -74,7 +76,7 @@ pub fn of(call: &mut Call<'_>, args: &Explore) -> Result<Vec<RuleSet>, CallError
         .overrides
         .iter()
         .filter_map(|word| Some(word.split_once('=')?.0));
-    if given == TOUR && own && !keys.any(|key| sim_formats::workload::KEYS.contains(&key)) {
+    if given == TOUR && own && !keys.any(|key| KEYS.contains(&key)) {
         let tour = builtin::tour();
         let of = tour.len() as u32;
         return tour
@@ -96,6 +98,18 @@ pub fn of(call: &mut Call<'_>, args: &Explore) -> Result<Vec<RuleSet>, CallError
     };
     overrides::applicable(&scenario, &args.property, pace)?;
     Ok(vec![set_of(call, args, scenario)])
+}
+
+/// Returns the harms that the flags ask about. Settings for retries decide about duplicates and the order, and not about a loss.
+pub fn asked_by_flags(settings: &Settings, args: &Explore) -> &'static [Harm] {
+    let mut keys = settings
+        .overrides
+        .iter()
+        .filter_map(|word| Some(word.split_once('=')?.0));
+    match args.property.is_empty() && keys.any(|key| [IDEMPOTENCE, RETRIES, IN_FLIGHT].contains(&key)) {
+        true => &[Harm::Duplicated, Harm::Reordered],
+        false => &[],
+    }
 }
 
 /// Reads a scenario that has no script.
@@ -146,10 +160,21 @@ fn stop_of_the_tour(
     })
 }
 
-/// Applies the flags of this command to a scenario.
+/// Applies the flags of this command to a scenario. A question about reads gives the tour a consumer.
 pub fn changes(args: &Explore) -> impl FnOnce(&mut Scenario) -> Result<(), CallError> + '_ {
     |scenario| {
         overrides::faults(scenario, &args.faults)?;
+        if args.scenario.as_deref().is_none_or(|given| given == TOUR)
+            && args.property.iter().any(|name| name == "no-read-loss")
+        {
+            scenario.clients.push(Client::Consumer {
+                id: "c2".to_owned(),
+                topic: scenario.topics[0].name.clone(),
+                reset: Reset::Earliest,
+                wants: Wants::Records,
+                rack: None,
+            });
+        }
         overrides::properties(scenario, &args.property)
     }
 }

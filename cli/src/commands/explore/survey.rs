@@ -38,6 +38,9 @@ pub fn before_seeds(survey: &mut Survey<'_>, set: &RuleSet, announce: &dyn Fn(&S
         announce(survey);
         survey.try_known_steps();
         announce(survey);
+        if survey.loss().is_none() {
+            survey.watch_records_longer();
+        }
     }
     survey.watch_other_promises();
     proof

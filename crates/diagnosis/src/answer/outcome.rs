@@ -63,6 +63,8 @@ pub struct Outcome {
     pub further_crashes: u8,
     /// Whether the properties of the scenario ask about it.
     pub is_asked: bool,
+    /// Whether a search has reached it only with a guide: the steps of a known bug, or a broken invariant.
+    pub needs_guide: bool,
     pub story: Vec<String>,
     /// The run, if it is one of the model without a clock.
     pub case: Option<Case>,
@@ -103,7 +105,7 @@ impl Cause {
             Premise::NotCommitted => Self::allowed("acks=1", "with acks=1, the leader does not wait for its followers"),
             Premise::Committed(Excuse::UncleanElection) => Self::allowed(
                 "unclean election",
-                "an unclean election chooses a leader that is not in sync, and its log then counts",
+                "an unclean election chooses a leader that is not in sync, and the others copy its log",
             ),
             Premise::Committed(Excuse::CopiesDestroyed { promised: 1, .. }) => Self::allowed(
                 "only one copy promised",
@@ -111,7 +113,7 @@ impl Cause {
             ),
             Premise::Committed(Excuse::CopiesDestroyed { promised, .. }) => Self::allowed(
                 "all promised copies destroyed",
-                &format!("min.insync.replicas promises {promised} copies of a record, and as many disks have lost it"),
+                &format!("min.insync.replicas promises {promised} copies of a record, and at least so many are gone"),
             ),
             Premise::Committed(Excuse::UncleanShutdowns { promised, .. }) => Self::allowed(
                 "too many unclean shutdowns",
@@ -198,6 +200,7 @@ impl Outcome {
             faults: Faults::default(),
             further_crashes: 0,
             is_asked: true,
+            needs_guide: false,
             story: Vec::new(),
             case: None,
             trace: None,
@@ -207,7 +210,7 @@ impl Outcome {
     /// Returns the outcome that a judged trace ends with.
     pub fn of(judged: &Judged, catalogue: Catalogue) -> Self {
         let case = &judged.case;
-        let cause = match (Cause::of_settings(case), judged.known) {
+        let mut cause = match (Cause::of_settings(case), judged.known) {
             (Some(allowed), Some(risk)) if risk.kind != KnownKind::Defect => allowed.with_risk(risk),
             (Some(allowed), _) => allowed,
             (None, known) => Cause::of_known(
@@ -215,9 +218,17 @@ impl Outcome {
                 catalogue,
             ),
         };
+        let faults = small_scenario(case).faults;
+        let is_unflushed = faults.power.max(faults.power_all) > 0 && faults.wipe == 0;
+        if let (Cause::Allowed { why, .. }, Some(Premise::Committed(Excuse::CopiesDestroyed { .. }))) =
+            (&mut cause, case.premise())
+            && is_unflushed
+        {
+            *why += ". A broker acknowledges a record before it flushes it";
+        }
         let reason = case.reason();
         Self {
-            faults: small_scenario(case).faults,
+            faults,
             story: story(case, &reason),
             case: Some(case.clone()),
             ..Self::new(case.property(), &case.found.violation.failure.about, &reason, cause)
@@ -243,13 +254,14 @@ impl Outcome {
         self.faults.listed().map(|(_, number)| usize::from(number)).sum()
     }
 
-    /// Orders the outcomes of an answer. Of two with the same harm, the one with fewer faults is the more likely one.
+    /// Orders the outcomes of an answer. Of two with the same harm, the more likely one needs no guide, or fewer faults.
     pub(crate) fn rank(&self) -> impl Ord + use<> {
         let relevance = (self.cause != Cause::New, !self.is_asked, self.is_minor());
         (
             relevance,
             self.harm,
             self.further_crashes,
+            self.needs_guide,
             self.fault_count(),
             !self.cause.is_allowed(),
         )

@@ -8,7 +8,8 @@ use sim_core::words::{counted, joined, prose_list};
 use sim_formats::build::corrected;
 use sim_formats::scenario::changes::switch_of;
 use sim_formats::scenario::event::AdminCommand;
-use sim_formats::scenario::schema::{Control, Faults, Scenario};
+use sim_formats::scenario::schema::{Client, Control, Faults, Scenario};
+use sim_formats::workload::{IDEMPOTENCE, IN_FLIGHT};
 
 use crate::catalogue::Catalogue;
 
@@ -151,6 +152,17 @@ pub fn settings(scenario: &Scenario) -> Vec<String> {
     ];
     let values = keys.map(|key| corrected(&format!("{key}="), scenario));
     parts.extend(values.into_iter().filter(|setting| !setting.ends_with('=')));
+    let of_producers = scenario.clients.iter().flat_map(|client| match client {
+        Client::Producer {
+            idempotent: Some(is_on),
+            ..
+        } => vec![(IDEMPOTENCE.to_owned(), is_on.to_string())],
+        _ => client.properties().unwrap_or_default(),
+    });
+    let named: BTreeSet<_> = of_producers
+        .filter(|(key, _)| key == IDEMPOTENCE || key == IN_FLIGHT)
+        .collect();
+    parts.extend(named.iter().map(|(key, value)| format!("{key}={value}")));
     parts
 }
 

@@ -3,9 +3,10 @@
 use std::collections::BTreeMap;
 
 use checker::losses::{Removal, can_read};
+use models::broker::Stage;
 use models::fact::{Ending, Fact, Progress};
 use models::settle::settled;
-use models::state::slots::Slot;
+use models::state::slots::{Slot, Value};
 use models::terms::disks::DiskEffect;
 use models::terms::{BrokerId, Choice, Node, Offset, Partition, RecordId};
 use models::{Kafka, World, authority};
@@ -27,7 +28,7 @@ struct Sentence {
 }
 
 struct Story<'c> {
-    harm: Harm,
+    property: &'static str,
     subject: &'c str,
     step: usize,
     sentences: Vec<Sentence>,
@@ -42,7 +43,7 @@ pub(super) fn story(case: &Case, reason: &str) -> Vec<String> {
     let case = &case.whole();
     let built = case.built();
     let mut story = Story {
-        harm: Harm::of(case.property()),
+        property: case.property(),
         subject: &case.found.violation.failure.about,
         step: 0,
         sentences: Vec::new(),
@@ -57,7 +58,7 @@ pub(super) fn story(case: &Case, reason: &str) -> Vec<String> {
         perform(&mut world, decision, &mut scratch).expect("each step with a sentence has been taken before");
         story.step += 1;
         if let Some(fault) = fault {
-            story.tell(None, plainer(&fault));
+            story.tell(None, plainer(&fault, story.subject));
         }
         story.tell_appends(&before, &decision.action, &world);
         story.tell_facts(&decision.action, &scratch, &world);
@@ -72,7 +73,7 @@ pub(super) fn story(case: &Case, reason: &str) -> Vec<String> {
 }
 
 /// Rewords a line of a file of steps for a reader who does not know its vocabulary.
-fn plainer(fault: &str) -> String {
+fn plainer(fault: &str, subject: &str) -> String {
     const ENDINGS: [(&str, &str); 4] = [
         (" is killed", " crashes"),
         (" starts", " restarts"),
@@ -80,6 +81,7 @@ fn plainer(fault: &str) -> String {
         (" lags", " lags for too long"),
     ];
     if let Some((host, records)) = fault.split_once(" power and ") {
+        let records = records.split(", ").find(|record| *record == subject).unwrap_or(records);
         return format!("{host} power, and {records} with it");
     }
     let reworded = |(ending, plain): &(&str, &str)| Some(format!("{}{plain}", fault.strip_suffix(ending)?));
@@ -92,6 +94,10 @@ pub(super) fn is_implied(sentence: &str, harm: Harm) -> bool {
         .iter()
         .any(|ending| sentence.ends_with(ending));
     !sentence.contains(',') && (is_repair || harm == Harm::Lost && sentence.contains(" appends "))
+}
+
+fn is_down(world: &World<'_>, broker: BrokerId) -> bool {
+    matches!(world.get(Slot::Life(broker)), Value::Life(life) if life.stage == Stage::Down)
 }
 
 impl Story<'_> {
@@ -132,7 +138,7 @@ impl Story<'_> {
                     let is_retry = self.place.replace((partition, offset, record)).is_some();
                     let copy = if is_retry { "a retry of " } else { "" };
                     self.tell(Some(partition), format!("broker {leader} appends {copy}{record}"));
-                } else if self.harm == Harm::Reordered {
+                } else if Harm::of(self.property) == Harm::Reordered {
                     self.tell(Some(partition), format!("broker {leader} appends {record}"));
                 }
             }
@@ -154,13 +160,8 @@ impl Story<'_> {
                     self.tell_acknowledgement(action);
                     continue;
                 }
-                Fact::GaveUp {
-                    first,
-                    code: None,
-                    last: None,
-                    ..
-                } if self.is_subject(*first) => {
-                    format!("the producer has sent {subject}, and waits for no response")
+                Fact::GaveUp { first, .. } if self.is_subject(*first) && self.property == "no-sent-loss" => {
+                    format!("the producer sends {subject}, and waits for no response")
                 }
                 Fact::Delivered { records, .. } if records.iter().any(|(_, record)| self.is_subject(*record)) => {
                     format!("a consumer reads {subject}")
@@ -200,6 +201,9 @@ impl Story<'_> {
         let left: Vec<&BrokerId> = old.isr.iter().filter(|id| !new.isr.contains(id)).collect();
         let joined = new.isr.iter().find(|id| !old.isr.contains(id));
         let text = match (new.leader, joined) {
+            (Some(leader), _) if old.leader != new.leader && is_down(after, leader) => {
+                format!("the controller elects broker {leader} before it notices that this broker is down")
+            }
             (Some(leader), _) if old.leader != new.leader => {
                 let how = if is_unclean { " in an unclean election" } else { "" };
                 format!(
@@ -242,7 +246,15 @@ impl Story<'_> {
         let is_said = texts
             .last()
             .is_some_and(|last| last.contains("the leader") && last.contains(", without "));
-        texts.extend((!is_said).then(|| reason.to_owned()));
+        let lacking_leader = concerned
+            .filter(|_| reason.contains("but leader"))
+            .and_then(|partition| {
+                let leader = authority(world).partition(partition)?.leader?;
+                reason
+                    .contains(" ends at offset ")
+                    .then(|| format!("the leader, broker {leader}, does not have {}", self.subject))
+            });
+        texts.extend((!is_said).then(|| lacking_leader.unwrap_or_else(|| reason.to_owned())));
         joined_by_broker(texts)
     }
 }
@@ -252,6 +264,7 @@ fn joined_by_broker(texts: Vec<String>) -> Vec<String> {
     let mut joined: Vec<String> = Vec::new();
     for text in texts {
         if let Some((id, rest)) = text.strip_prefix("broker ").and_then(|rest| rest.split_once(' '))
+            && !rest.contains(", and ")
             && let Some(last) = joined
                 .last_mut()
                 .filter(|last| last.starts_with(&format!("broker {id} ")) && !last.contains(','))

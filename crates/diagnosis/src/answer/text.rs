@@ -3,7 +3,8 @@
 use std::fmt;
 
 use checker::properties::no_committed_loss;
-use sim_core::words::{counted, grouped, plural, prose_list};
+use models::terms::Fault;
+use sim_core::words::{counted, grouped, labelled_list, plural, prose_list};
 use sim_text::input::quote::quoted;
 use sim_text::input::wrap;
 
@@ -259,8 +260,17 @@ impl Answer {
     pub fn lines(&self, search: Search, catalogue: Catalogue, closing: Vec<Line>) -> Vec<Line> {
         let head = self.head(search);
         let sentence = head.map_or_else(|| self.without_outcome(), Outcome::possibility);
-        let mut top = vec![Line::Prose("verdict", format!("{}: {sentence}", self.word(search)))];
-        top.extend(self.other_harms(head).map(|text| Line::Prose("", text)));
+        let verdict = format!("{}: {sentence}", self.word(search));
+        let mut top = match self.other_harms(head) {
+            None => vec![Line::Prose("verdict", verdict)],
+            Some(others) if LABEL_WIDTH + verdict.len() > COLUMNS_MAX => {
+                vec![Line::Prose(
+                    "verdict",
+                    format!("{}. {others}", verdict.trim_end_matches('.')),
+                )]
+            }
+            Some(others) => vec![Line::Prose("verdict", verdict), Line::Prose("", others)],
+        };
         top.push(Line::Prose("cluster", self.cluster(head, catalogue)));
 
         let mut rest = head.map(|head| head.cause.lines()).unwrap_or_default();
@@ -299,6 +309,13 @@ impl Answer {
             && (named.is_empty() || named.iter().any(|name| Harm::of(name) == Harm::Lost))
     }
 
+    fn unused_faults(&self) -> impl Iterator<Item = Fault> {
+        self.gaps.iter().filter_map(|gap| match gap {
+            Gap::Fault(fault) => Some(*fault),
+            _ => None,
+        })
+    }
+
     fn claim(&self) -> String {
         match &self.scenario.properties[..] {
             _ if self.asks_about_losses() => "no acknowledged record is lost".to_owned(),
@@ -309,10 +326,14 @@ impl Answer {
 
     fn without_outcome(&self) -> String {
         let claim = self.claim();
-        let budget = phrases::budget(&self.scenario.faults);
+        let mut happened = self.scenario.faults.clone();
+        for fault in self.unused_faults() {
+            happened.number_mut(fault).into_iter().for_each(|number| *number = 0);
+        }
+        let budget = phrases::budget(&happened);
         match &self.extent {
             Extent::AllStates(_) => format!("with {budget}, {claim}, in any order of events"),
-            Extent::Sample(runs) => format!("with {budget}, {claim} in {runs}"),
+            Extent::Sample(_) => format!("with {budget}, {claim} in random runs"),
             Extent::FirstViolation => unreachable!("a violation has an outcome"),
             Extent::Inconclusive(why) => why.clone(),
         }
@@ -342,8 +363,18 @@ impl Answer {
         });
         possible.sort_by_key(|outcome| outcome.harm);
         possible.dedup_by_key(|outcome| outcome.harm);
-        let mut sentences = Vec::new();
+        let never = |fault| match fault {
+            Fault::Wipe | Fault::Shorten | Fault::RemoveFile | Fault::SpoilFile | Fault::Restore => {
+                format!("The fault {fault} NEVER HAPPENED: it needs a stopped broker, as with kill=1 or stop=1.")
+            }
+            _ => format!("The fault {fault} NEVER HAPPENED."),
+        };
+        let mut sentences: Vec<String> = self.unused_faults().take(1).map(never).collect();
         if !possible.is_empty() {
+            let with_cause = |outcome: &&Outcome| match outcome.cause.is_allowed() {
+                true => outcome.effect(),
+                false => format!("{} ({})", outcome.effect(), outcome.cause.label()),
+            };
             let start = if head.is_some() {
                 "Faults can also"
             } else {
@@ -351,7 +382,7 @@ impl Answer {
             };
             sentences.push(format!(
                 "{start} {}.",
-                prose_list(possible.iter().map(|outcome| outcome.effect()), "and")
+                prose_list(possible.iter().map(with_cause), "and")
             ));
         }
         let nouns = prose_list(absent.iter().map(|harm| noun(*harm)), "or");
@@ -359,11 +390,21 @@ impl Answer {
         let is_proved = matches!(self.extent, Extent::AllStates(_)) && self.violated.is_none();
         match &self.extent {
             Extent::FirstViolation | Extent::Inconclusive(_) => {}
-            _ if absent.is_empty() => {}
+            _ if absent.is_empty() || self.gaps.iter().any(|gap| matches!(gap, Gap::Unmodelled { .. })) => {}
             _ if is_proved => sentences.push(format!("There is no {nouns}.")),
             Extent::AllStates(_) | Extent::Sample(_) => sentences.push(format!("No {nouns} was found.")),
         }
-        if head.is_none_or(Outcome::is_minor) && !self.gaps.is_empty() {
+        let named = self.gaps.iter().map(Gap::kind_and_name);
+        let bugs: Vec<String> = named
+            .filter(|(kind, _)| *kind == "bug")
+            .map(|(_, bug)| bug_name(bug))
+            .collect();
+        if !bugs.is_empty() {
+            sentences.push(format!(
+                "The search cannot reach the known {}.",
+                labelled_list("bug", bugs)
+            ));
+        } else if head.is_none_or(Outcome::is_minor) && !self.gaps.is_empty() {
             sentences.push(format!("See the {} below.", plural(self.gaps.len(), "gap", "gaps")));
         }
         (!sentences.is_empty()).then(|| sentences.join(" "))
@@ -429,7 +470,7 @@ impl Answer {
             (Extent::Inconclusive(why), Some(_)) => ("new bugs", format!("INCONCLUSIVE: {why}")),
             (Extent::FirstViolation, Some(_)) => (
                 "new bugs",
-                "not searched: --fail-on new goes on after this result".to_owned(),
+                "not searched, because the search ended here. `--fail-on new` searches on".to_owned(),
             ),
             (Extent::AllStates(states), None) => ("searched", format!("all {}", counted(*states, "state"))),
             (Extent::AllStates(states), Some(_)) if search == Search::Check && self.violated.is_none() => (

@@ -6,6 +6,7 @@ use checker::exact::{self, ExactOptions};
 use checker::witness::{self, Reached};
 use models::Kafka;
 use models::settle::settled;
+use models::terms::Fault;
 use sim_core::trace::Decision;
 use sim_formats::scenario::schema::{Acks, Client};
 use sim_search::engine::SearchVerdict;
@@ -23,6 +24,8 @@ const WORK: [u64; 3] = [5_000_000, 5_000_000, 1_000_000];
 const REPLICAS_MAX: usize = 8;
 /// A producer that does not wait for the followers multiplies the states with each record.
 const RECORDS_AHEAD_MAX: u64 = 2;
+/// With several requests in flight, a producer has so many states of its own that the same work takes far longer.
+const PIPELINE_COST: u64 = 10;
 const BYTES_MAX: u64 = 256 << 20;
 /// The states of the breadth-first search beside the symbolic one.
 const STATES_MAX: u64 = 1_000;
@@ -45,11 +48,18 @@ impl Survey<'_> {
 
     pub(super) fn prove_with(&mut self, others: &[&str]) -> Option<Proof> {
         let built = Remaining::of(self.scenario()).built();
+        let hosts = |fault| {
+            if fault == Fault::PowerAll {
+                built.config.brokers.len()
+            } else {
+                1
+            }
+        };
         let faults: usize = self
             .scenario()
             .faults
             .listed()
-            .map(|(_, number)| usize::from(number))
+            .map(|(fault, number)| hosts(fault) * usize::from(number))
             .sum();
         let replicas: usize = built
             .config
@@ -57,9 +67,14 @@ impl Survey<'_> {
             .iter()
             .map(|partition| partition.hosts.len())
             .sum();
+        let has_pipeline = built
+            .config
+            .senders
+            .values()
+            .any(|sender| sender.settings.in_flight > 1);
         let options = ExactOptions {
             max_memory: Some(self.judge.bytes_max.min(BYTES_MAX)),
-            max_work: Some(*WORK.get(faults)?),
+            max_work: Some(*WORK.get(faults)? / if has_pipeline { PIPELINE_COST } else { 1 }),
             max_states: Some(STATES_MAX),
             tolerated: others
                 .iter()

@@ -12,7 +12,7 @@ use crate::case::{Case, checking};
 use crate::remaining::NO_PROMISED_LOSS;
 use crate::small::small_scenario;
 
-/// The events of a search that continues a run. The harm is only a few moves away.
+/// The events of a search that continues a run. The harm is only a few moves away. The loss behind a verdict gets more.
 const EVENTS_TO_HARM: u64 = 3_000;
 /// A search adds at most so many crashes to the fault budget. With three replicas, each one has then been the leader.
 const FURTHER_CRASHES_MAX: u8 = 2;
@@ -48,7 +48,11 @@ impl Survey<'_> {
             let mut scenario = checking(&case.scenario, properties);
             scenario.faults.kill = scenario.faults.kill.saturating_add(further);
             let options = Options {
-                events: Some(EVENTS_TO_HARM),
+                events: Some(if may_exceed && *properties == losses {
+                    EVENTS
+                } else {
+                    EVENTS_TO_HARM
+                }),
                 start: &case.found.decisions,
                 ..Options::default()
             };

@@ -24,7 +24,7 @@ use sim_formats::scenario::schema::{Client, Control, NodeId, Scenario};
 use sim_formats::trace::TraceFile;
 
 use super::Survey;
-use crate::answer::Harm;
+use crate::answer::{Harm, Outcome};
 use crate::known::KnownKind;
 use crate::remaining::NO_PROMISED_LOSS;
 
@@ -67,7 +67,14 @@ impl Survey<'_> {
                     let loss = applicable
                         .contains(&NO_PROMISED_LOSS)
                         .then(|| roles.replay(trace, &start, NO_PROMISED_LOSS));
-                    self.add(&self.judged(loss.flatten().unwrap_or(found), scenario));
+                    let judged = self.judged(loss.flatten().unwrap_or(found), scenario);
+                    self.add_with(
+                        &judged,
+                        Outcome {
+                            needs_guide: true,
+                            ..Outcome::of(&judged, self.catalogue)
+                        },
+                    );
                 }
             }
         }

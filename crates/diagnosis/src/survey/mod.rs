@@ -49,6 +49,8 @@ pub struct Survey<'s> {
     seed: u64,
     /// The properties that the scenario checks.
     selected: Vec<&'static str>,
+    /// The harms that the user asks about, although no selected property does.
+    also_asked: &'static [Harm],
     outcomes: Vec<Outcome>,
     /// The violations behind them, as they were found.
     violations: Vec<Judged>,
@@ -64,9 +66,15 @@ impl<'s> Survey<'s> {
             },
             catalogue,
             seed,
+            also_asked: &[],
             outcomes: Vec::new(),
             violations: Vec::new(),
         }
+    }
+
+    #[must_use]
+    pub fn asking(self, also_asked: &'static [Harm]) -> Self {
+        Self { also_asked, ..self }
     }
 
     fn scenario(&self) -> &'s Scenario {
@@ -107,15 +115,24 @@ impl<'s> Survey<'s> {
 
     /// Adds a violation. From a broken invariant, it first searches on for the harm.
     pub fn add(&mut self, judged: &Judged) {
+        self.add_with(judged, Outcome::of(judged, self.catalogue));
+    }
+
+    fn add_with(&mut self, judged: &Judged, mut outcome: Outcome) {
         let property = judged.case.property();
         // After an allowed loss, that property stands for the selected one.
         let is_selected =
             self.selected.contains(&property) || property == NO_PROMISED_LOSS && self.asks_about(Harm::Lost);
-        let mut outcome = Outcome::of(judged, self.catalogue);
+
         self.violations.push(judged.clone());
         if outcome.harm == Harm::BrokenInvariant {
             match self.harm_after(&judged.case, &outcome.cause, is_selected) {
-                Some(harm) => outcome = harm,
+                Some(harm) => {
+                    outcome = Outcome {
+                        needs_guide: true,
+                        ..harm
+                    }
+                }
                 None if is_selected => {}
                 None => return,
             }
@@ -146,7 +163,7 @@ impl<'s> Survey<'s> {
 
     fn asks_about(&self, harm: Harm) -> bool {
         let named = &self.scenario().properties;
-        named.is_empty() || named.iter().any(|name| Harm::of(name) == harm)
+        named.is_empty() || self.also_asked.contains(&harm) || named.iter().any(|name| Harm::of(name) == harm)
     }
 
     /// Keeps one outcome for each harm and cause: the one with the fewest faults, and of those the latest.
@@ -156,7 +173,9 @@ impl<'s> Survey<'s> {
             return self.outcomes.push(outcome);
         };
         outcome.is_asked |= earlier.is_asked;
+        outcome.needs_guide &= earlier.needs_guide;
         earlier.is_asked = outcome.is_asked;
+        earlier.needs_guide = outcome.needs_guide;
         if outcome.rank() <= earlier.rank() {
             *earlier = outcome;
         }
@@ -200,6 +219,15 @@ impl<'s> Survey<'s> {
     /// Looks for records that are lost, duplicated, reordered, or gone after they were read.
     pub fn watch_records(&mut self) {
         self.watch(self.open_properties(), EVENTS);
+    }
+
+    /// Gives the outcomes other than a loss a longer search, because the main one does not watch for them.
+    pub fn watch_records_longer(&mut self) {
+        let mut properties = self.open_properties();
+        properties.retain(|name| {
+            Harm::of(name) != Harm::Lost && self.outcomes.iter().all(|outcome| outcome.property != *name)
+        });
+        self.watch(properties, 8 * EVENTS);
     }
 
     /// Like [`watch_records`](Self::watch_records), but only for lost records.
