@@ -57,6 +57,7 @@ mod not_modelled;
 mod old_traces;
 mod operators;
 mod outage;
+mod outcomes;
 mod plan;
 mod profiles;
 mod questions;

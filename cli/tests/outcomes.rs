@@ -1,0 +1,403 @@
+//! Tests that `explore` and `check` say what can happen to a record and why, and that a known cause hides no other one.
+
+use proptest::prelude::*;
+use serde_json::{Value, json};
+
+use crate::folder::{Folder, root};
+use crate::known::answer;
+
+/// The first seeds of the default strategy.
+const SHORT: &str = "--sampler explorer --runs 3";
+
+/// Returns a folder with the files of `cli/tests/outcomes`.
+fn folder() -> Folder {
+    let folder = Folder::new();
+    for entry in std::fs::read_dir(root().join("cli/tests/outcomes")).unwrap() {
+        let entry = entry.unwrap();
+        folder.write(
+            entry.file_name().to_str().unwrap(),
+            std::fs::read(entry.path()).unwrap(),
+        );
+    }
+    folder
+}
+
+/// Returns the JSON of `check`, or the only result of `explore`.
+#[track_caller]
+fn result(folder: &Folder, line: &str, code: i32) -> Value {
+    let whole = answer(folder, line, code);
+    whole.pointer("/results/0").unwrap_or(&whole).clone()
+}
+
+/// Returns each outcome with its cause, such as `lost: acks=1`.
+fn causes(result: &Value) -> Vec<String> {
+    let with_cause = |outcome: &Value| {
+        let cause = ["allowed_by", "name", "cause"]
+            .iter()
+            .find_map(|key| outcome[key].as_str());
+        format!("{}: {}", outcome["outcome"].as_str().unwrap(), cause.unwrap())
+    };
+    result["outcomes"].as_array().unwrap().iter().map(with_cause).collect()
+}
+
+/// Asserts the first outcomes of a command, and that the trace of each outcome replays to its violation.
+#[track_caller]
+fn check(line: &str, code: i32, expected: &[&str]) -> Value {
+    let folder = folder();
+    let result = result(&folder, line, code);
+    let found = causes(&result);
+    assert!(
+        found.iter().take(expected.len().max(1)).eq(expected),
+        "{line}: {found:?}"
+    );
+    for outcome in result["outcomes"].as_array().unwrap() {
+        let replayed = answer(&folder, &format!("replay {}", outcome["trace"].as_str().unwrap()), 0);
+        assert!(
+            replayed["violated"].is_object() && replayed["differs"].is_null(),
+            "{line}: {outcome}"
+        );
+    }
+    result
+}
+
+#[test]
+fn acks_one_loses_a_record_with_one_crash_and_keeps_its_verdict_and_exit_code() {
+    for (verb, verdict) in [("explore", "none-found"), ("check", "holds")] {
+        let line = format!("{verb} orders.ron --set acks=1 --faults kill=1");
+        let result = check(&line, 0, &["lost: acks=1", "duplicated: enable.idempotence=false"]);
+        assert_eq!(result["verdict"], verdict);
+        assert_eq!(
+            result["helps"],
+            json!({ "flags": "--set acks=all", "exhaustive": true })
+        );
+    }
+    check(
+        "explore orders.ron --set acks=1 --faults kill=1 --runs 300",
+        0,
+        &["lost: acks=1"],
+    );
+}
+
+#[test]
+fn an_answer_fits_a_screen_and_its_last_line_repeats_it() {
+    for line in [
+        "explore orders.ron --set acks=1 --faults kill=1",
+        "check orders.ron --faults reset=1",
+        "explore expected.ron --runs 50",
+    ] {
+        let folder = folder();
+        let text = folder.line(line).stdout;
+        assert!(
+            text.lines().count() <= 20 && text.lines().all(|line| line.len() <= 100),
+            "{text}"
+        );
+        let again = text.lines().last().unwrap().strip_prefix("again      sim ").unwrap();
+        assert_eq!(folder.line(again).stdout, text);
+    }
+}
+
+#[test]
+fn acks_zero_loses_a_record_with_a_broken_connection() {
+    let result = check("explore orders.ron --set acks=0 --faults reset=1", 0, &["lost: acks=0"]);
+    assert_eq!(result["outcomes"][0]["property"], "no-sent-loss");
+    check(
+        "check orders.ron --set acks=0 --faults kill=0 --property no-sent-loss",
+        0,
+        &[],
+    );
+}
+
+#[test]
+fn the_less_safe_setting_does_not_get_the_better_verdict() {
+    let safe = check(
+        "explore orders.ron --faults cut=3 --sampler explorer --runs 6",
+        1,
+        &["lost: forgotten-proposal"],
+    );
+    assert_eq!(safe["property"], "isr-complete");
+    let ran = folder().line(&format!("explore orders.ron --faults cut=3 --set acks=1 {SHORT}"));
+    assert!(ran.stdout.starts_with("verdict    LOST: "), "{}", ran.stdout);
+}
+
+#[test]
+fn flushing_changes_the_verdict_for_power_losses() {
+    let line = "explore two-kills --faults power-all=1";
+    let unflushed = check(line, 0, &["lost: all promised copies destroyed"]);
+    assert_eq!(unflushed["helps"]["flags"], "--set flush.messages=1");
+    let flushed = result(
+        &folder(),
+        &format!("{line} --set flush.messages=1 {SHORT} --fail-on any"),
+        0,
+    );
+    assert!(
+        causes(&flushed).iter().all(|outcome| !outcome.starts_with("lost")),
+        "{flushed}"
+    );
+}
+
+#[test]
+fn retries_without_idempotence_duplicate_and_reorder() {
+    let both = [
+        "duplicated: enable.idempotence=false",
+        "reordered: enable.idempotence=false",
+    ];
+    check(&format!("explore no-idempotence.ron --faults kill=1 {SHORT}"), 0, &both);
+    check(
+        "check orders.ron --faults reset=1 --property no-duplicate",
+        1,
+        &both[..1],
+    );
+    check(
+        "check orders.ron --faults reset=1 --set enable.idempotence=true --fail-on any",
+        0,
+        &[],
+    );
+}
+
+#[test]
+fn an_unclean_election_removes_a_record_that_was_read() {
+    let line = format!("explore vanishing-read.ron --property reads-stable {SHORT}");
+    let result = check(
+        &line,
+        0,
+        &["read-then-gone: unclean election", "lost: unclean election"],
+    );
+    assert_eq!(result["outcomes"][0]["property"], "no-read-loss");
+}
+
+#[test]
+fn a_broken_invariant_is_told_by_its_harm() {
+    let line = "check tour --faults expiry=1 --property isr-complete --expect violates";
+    let result = check(line, 0, &["lost: forgotten-proposal"]);
+    assert_eq!(result["outcomes"][0]["further_crashes"], 1);
+}
+
+#[test]
+fn an_unclean_election_in_one_topic_hides_no_loss_in_another() {
+    check("explore two-topics.ron --fail-on new", 1, &["lost: new"]);
+}
+
+#[test]
+fn a_known_bug_without_a_fix_does_not_take_away_the_only_fault() {
+    let checked = result(&folder(), "check dropped-fault.ron --fail-on new", 1);
+    assert_eq!(
+        (&checked["property"], &checked["outcomes"][0]["cause"]),
+        (&json!("quorum-superset"), &json!("new"))
+    );
+}
+
+#[test]
+fn each_threshold_fails_for_its_causes() {
+    let folder = folder();
+    for (question, codes) in [
+        ("explore orders.ron --set acks=1 --faults kill=1 --runs 50", [0, 0, 1]),
+        ("check orders.ron --faults reset=1", [0, 0, 1]),
+        ("explore expected.ron --runs 100", [0, 1, 1]),
+        (
+            "explore expected.ron --release 4.4 --set truncation=high-watermark --sampler explorer",
+            [1, 1, 1],
+        ),
+    ] {
+        let found = ["new", "bug", "any"].map(|cause| folder.line(&format!("{question} --fail-on {cause}")).code);
+        assert_eq!(found, codes, "{question}");
+    }
+}
+
+#[test]
+fn a_scenario_expects_a_bug_by_name_and_fails_on_another_one() {
+    let folder = folder();
+    let scenario = folder.read("expected.ron");
+    for (claim, flags, code) in [
+        (r#"Violates("kip-966")"#, "", 0),
+        (r#"Violates("kip-966")"#, "--release 4.4", 3),
+        (
+            r#"Violates("kip-966")"#,
+            "--release 4.4 --set truncation=high-watermark",
+            1,
+        ),
+        (r#"Violates("full-disk")"#, "", 1),
+        (r#"Violates("kip-9666")"#, "", 4),
+        ("Holds, fail_on: New", "", 0),
+    ] {
+        folder.write("claim.ron", scenario.replace(r#"Violates("no-committed-loss")"#, claim));
+        let ran = folder.line(&format!("explore claim.ron {SHORT} {flags}"));
+        assert_eq!(ran.code, code, "{claim} {flags}\n{}{}", ran.stdout, ran.stderr);
+    }
+}
+
+#[test]
+fn no_name_of_a_bug_is_taken_for_a_misspelt_property() {
+    let properties = sim_formats::build::names().properties;
+    let listed = sim_diagnosis::known::all().iter();
+    for bug in listed.chain(scenarios::catalogued().iter().map(|bug| &bug.known)) {
+        assert_eq!(
+            sim_text::input::spelling::did_you_mean(&bug.name, properties.iter().copied()),
+            None,
+            "{}",
+            bug.name
+        );
+    }
+}
+
+#[test]
+fn the_steps_of_a_known_bug_fit_other_ids_partitions_and_controllers() {
+    let scenario = r#"(name: "shop", control: Kraft(controllers: [1, 2, 3]), brokers: [11, 12, 13, 14],
+        topics: [(name: "idle", assignment: [[11]]), (name: "t", assignment: [[14, 11, 13]], config: {"min.insync.replicas": 2})],
+        clients: [KafkaProducer(id: "p", topic: "t", records: 1)], properties: ["no-committed-loss"], faults: FAULTS)"#;
+    for (faults, is_lost) in [
+        ("(kill: 3)", true),
+        ("(power: 1, expiry: 2)", true),
+        ("(cut: 3)", true),
+        ("(kill: 2)", false),
+    ] {
+        let scenario = sim_formats::scenario::ron_options()
+            .from_str(&scenario.replace("FAULTS", faults))
+            .unwrap();
+        let mut survey =
+            sim_diagnosis::survey::Survey::new(sim_diagnosis::search::Judge::of(&scenario), scenarios::catalogued, 0);
+        survey.try_known_steps();
+        assert_eq!(
+            survey.loss().and_then(|loss| loss.cause.name()),
+            is_lost.then_some("forgotten-proposal"),
+            "{faults}"
+        );
+    }
+}
+
+#[test]
+#[ignore = "slow"]
+fn a_known_bug_that_the_seeds_miss_is_found_and_announced() {
+    for verb in ["explore", "check"] {
+        let ran = folder().line(&format!("{verb} orders.ron --property no-committed-loss --format json"));
+        assert!(
+            ran.code == 1 && ran.stdout.contains("forgotten-proposal"),
+            "{}",
+            ran.stdout
+        );
+        assert!(
+            ran.stderr
+                .contains("found so far: one power loss and two timeouts can lose"),
+            "{}",
+            ran.stderr
+        );
+    }
+}
+
+#[test]
+fn a_green_names_the_bugs_that_fit_and_that_the_model_lacks() {
+    for (file, bug) in [
+        ("skipped-marker.ron", "skipped-marker"),
+        ("cleared-then-deleted.ron", "stale-elr-index"),
+    ] {
+        let names = |flags: &str| {
+            result(&folder(), &format!("explore {file} --runs 5 {flags}"), 0)["gaps"]
+                .to_string()
+                .contains(bug)
+        };
+        assert!(names("") && !names("--faults reset=1"), "{file}");
+    }
+}
+
+#[test]
+fn a_large_cluster_loses_a_record_as_a_small_one_does() {
+    check(
+        "explore thirty-brokers.ron --set truncation=high-watermark --sampler explorer --seed 4",
+        1,
+        &["lost: new"],
+    );
+}
+
+#[test]
+#[ignore = "slow"]
+fn the_wiped_voter_of_a_static_quorum_has_its_name() {
+    let explored = result(&folder(), "explore replaced-voter.ron --expect violates", 0);
+    assert_eq!(explored["known"]["name"], "wiped-voter");
+}
+
+#[test]
+fn a_time_limit_ends_a_check_and_covers_shrinking() {
+    let ran = folder().line("check tour --faults reset=2,pause=2 --budget 1ms --expect violates");
+    assert!(
+        ran.code == 3 && ran.stdout.lines().next().unwrap().ends_with("(--budget)"),
+        "{}",
+        ran.stdout
+    );
+    answer(
+        &folder(),
+        "explore slow-shrink.ron --seed 2 --sampler explorer --runs 1 --expect violates",
+        0,
+    );
+}
+
+#[test]
+#[ignore = "slow"]
+fn a_planted_bug_is_new_beside_each_kind_of_known_loss() {
+    let folder = folder();
+    for known in [
+        "--set acks=1 --faults kill=2",
+        "--set unclean.leader.election.enable=true --faults kill=2,expiry=1",
+        "--set min.insync.replicas=1 --faults power=1,expiry=2",
+        "--faults power-all=1,kill=2",
+        "--faults kill=2,full-disk=1",
+        "--faults kill=3",
+        "--release kraft-3.9 --faults power=1,expiry=2",
+        "--release zk-3.9 --faults power=2",
+    ] {
+        let line =
+            format!("explore tour --release 4.4 {known} --fail-on new").replace("--release 4.4 --release", "--release");
+        let control = result(&folder, &line, 0);
+        assert_eq!(control["outcomes"][0]["outcome"], "lost", "{line}");
+        let planted = result(&folder, &format!("{line} --set truncation=high-watermark"), 1);
+        assert_eq!(causes(&planted)[0], "lost: new", "{line}");
+    }
+}
+
+/// The flags of a question, each with its safer value first. Two replicas keep each search short.
+const CHOICES: [[&str; 2]; 7] = [
+    ["--set acks=all", "--set acks=1"],
+    ["--set min.insync.replicas=2", "--set min.insync.replicas=1"],
+    ["", "--set unclean.leader.election.enable=true"],
+    ["--set flush.messages=1", ""],
+    ["--set faults.kill=0", "--set faults.kill=1"],
+    ["", "--set faults.power=1"],
+    ["", "--set faults.cut=1"],
+];
+
+/// Whether an exhaustive search loses a record with the weaker values of these choices.
+fn loses(release: &str, is_weak: &[bool]) -> bool {
+    let flags: Vec<&str> = CHOICES
+        .iter()
+        .zip(is_weak)
+        .map(|(values, is_weak)| values[usize::from(*is_weak)])
+        .collect();
+    let line = format!(
+        "check two-kills --release {release} --set replication.factor=2 {} --property no-acked-loss",
+        flags.join(" ")
+    );
+    let ran = Folder::new().line(&format!("{line} --expect violates --format json"));
+    let checked: Value = serde_json::from_str(&ran.stdout).unwrap();
+    assert!(
+        checked["verdict"] == "violated" || checked["verdict"] == "holds",
+        "{line}"
+    );
+    checked["verdict"] == "violated"
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { cases: 24, failure_persistence: None, ..ProptestConfig::default() })]
+
+    #[test]
+    #[ignore = "slow"]
+    fn a_weaker_setting_or_a_further_fault_never_turns_a_loss_into_a_proof(
+        release in prop::sample::select(&["kraft-3.9", "kraft-4.4"][..]),
+        mut is_weak in prop::array::uniform7(any::<bool>()),
+        weakened in 0..CHOICES.len(),
+    ) {
+        is_weak[weakened] = false;
+        prop_assume!(is_weak[4..].contains(&false));
+        if loses(release, &is_weak) {
+            is_weak[weakened] = true;
+            prop_assert!(loses(release, &is_weak));
+        }
+    }
+}
