@@ -146,8 +146,10 @@ def check_holds(run: Run, *arguments: Word) -> None:
         answer.expect(answer.json["verdict"] == "holds", f"the verdict is {answer.json['verdict']}")
 
 
-def proved(run: Run) -> None:
-    run.check(sys.executable, ROOT / "benches" / "proved.py", run.sim())
+def survives(run: Run) -> None:
+    # The rows of the usual settings with KRaft, of acks=1, and of the pairs in 4.4.
+    rows = [] if run.has_size(100, "the other rows of docs/survives.md") else [1, 2, 15, 16, 17, 24, 25, 26, 27]
+    run.check(sys.executable, ROOT / "benches" / "survives.py", run.sim(), *rows)
 
 
 def presets(run: Run) -> None:
@@ -228,7 +230,7 @@ def hunt_in(run: Run, file: Path, seconds: int, flags: Sequence[Word] = ()) -> N
         if run.settings.share:
             answer.expect(answer.json["runs"] == seconds * SEEDS_PER_SECOND, f"the search has ended after {answer.json['runs']} seeds")
         else:
-            answer.expect(spent >= seconds, f"the search has ended after {spent:.1f} of {seconds} s")
+            answer.expect(spent >= seconds or "all_states" in result, f"the search has ended after {spent:.1f} of {seconds} s")
         answer.expect(bool(violations) or result["verdict"] != "violated", "a violation that is not listed as known")
         answer.expect(result["verdict"] in ("violated", "none-found"), f"the verdict is {result['verdict']}")
 

@@ -108,7 +108,7 @@ SECTIONS = [
         "controls",
         [
             Part("every-fault", "the newest rules hold for 1,600,000 runs in each world with every fault", searches.every_fault),
-            Part("proved", "each row of docs/proved.md has its verdict", searches.proved),
+            Part("survives", "each row of docs/survives.md is computed again", searches.survives),
             Part("presets", "an exhaustive search of the smallest world under each preset", searches.presets),
         ],
         Fault(
