@@ -211,6 +211,14 @@ impl Case {
     }
 }
 
+/// Returns the state before the first step. A search begins with the settled cluster, even if its scenario has a cold start.
+pub(crate) fn first_world(built: &ClusterSetup) -> World<'_> {
+    match built.config.pace {
+        TimeModel::Free => settled(&built.config),
+        TimeModel::Clock => built.initial(),
+    }
+}
+
 pub(crate) fn ends_in_a_cycle(built: &ClusterSetup, found: &Found) -> bool {
     if built
         .liveness

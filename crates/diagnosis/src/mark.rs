@@ -6,6 +6,7 @@ use checker::explore::Found;
 use checker::losses::{CopyLossCause, Premise, Removal, premise};
 use checker::quiescence::{Alone, Order, let_alone};
 use models::client::{Client, Work};
+use models::config::TimeModel;
 use models::coordinator::CoordinatorError;
 use models::coordinator::group::Request;
 use models::coordinator::group::member::Stage;
@@ -14,7 +15,6 @@ use models::levels::Feature;
 use models::message::coordination::Call;
 use models::message::upgrade::UpgradeCommand;
 use models::message::{Command, Msg};
-use models::settle::settled;
 use models::state::ledger::{Excuse, Ledger};
 use models::state::log::Log;
 use models::state::replica::{Replica, Role};
@@ -170,7 +170,7 @@ struct Marks {
 
 /// Returns the marks of a trace.
 pub(crate) fn marks_in(built: &ClusterSetup, run: &Found) -> BTreeSet<Mark> {
-    let (mut world, mut scratch) = (settled(&built.config), Scratch::default());
+    let (mut world, mut scratch) = (crate::case::first_world(built), Scratch::default());
     let mut marks = Marks {
         found: BTreeSet::from_iter(built.config.has_zookeeper().then_some(Mark::ZooKeeper)),
         rebuilding: BTreeSet::new(),
@@ -189,7 +189,7 @@ pub(crate) fn marks_in(built: &ClusterSetup, run: &Found) -> BTreeSet<Mark> {
         }
     }
     // A shrunk trace ends as soon as a cycle is inevitable, so the cause can be among the steps that follow by themselves.
-    if ends_in_a_cycle(built, run) {
+    if built.config.pace == TimeModel::Free && ends_in_a_cycle(built, run) {
         let_alone(&mut world, &mut scratch, Order::Canonical, |after, scratch, action| {
             marks.follow(&before, action, scratch, after);
             before.set_values(after.values().to_vec());

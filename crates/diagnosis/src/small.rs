@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 
 use models::Kafka;
 use models::message::Command;
-use models::settle::settled;
 use models::terms::{ClientId, Node};
 use sim_core::trace::{Decision, perform};
 use sim_core::{Action, Scratch};
@@ -35,8 +34,8 @@ pub fn small_scenario(case: &Case) -> Scenario {
 }
 
 /// Returns the faults that the decisions spend, without the commands.
-fn spent(built: &ClusterSetup, decisions: &[Decision<Kafka>]) -> Faults {
-    let (mut world, mut scratch) = (settled(&built.config), Scratch::default());
+pub(crate) fn spent(built: &ClusterSetup, decisions: &[Decision<Kafka>]) -> Faults {
+    let (mut world, mut scratch) = (crate::case::first_world(built), Scratch::default());
     let mut faults = Faults::default();
     for decision in decisions {
         let fault = world.find(&decision.action).and_then(|offer| offer.spends);
@@ -44,7 +43,7 @@ fn spent(built: &ClusterSetup, decisions: &[Decision<Kafka>]) -> Faults {
             break;
         }
         if let Some(number) = fault.and_then(|fault| faults.number_mut(fault)) {
-            *number += 1;
+            *number = number.saturating_add(1);
         }
     }
     faults

@@ -4,7 +4,7 @@
 //! |---|---|
 //! | `outcome` | one harm with its cause |
 //! | `story` | the few steps of a trace that explain it |
-//! | [`timed`] | the outcomes of a run with a clock |
+//! | [`timed`] | the outcomes of a single run, and their lines |
 //! | [`phrases`] | faults and clusters in words |
 //! | [`text`] | the lines of an answer |
 

@@ -1,35 +1,193 @@
-//! The outcomes of a run with a clock.
+//! The outcomes of a single run: the play of a script, or a trace with or without a clock. Nothing here searches.
 
+mod causes;
+mod run;
+pub mod text;
+
+use checker::explore::Found;
+use checker::losses::Premise;
+use checker::watch::Violation;
+use models::config::TimeModel;
+use sim_cluster::compare::Side;
 use sim_cluster::losses::State;
-use sim_cluster::play::Played;
+use sim_cluster::play::{Options, Played, Until, play};
+use sim_core::Failure;
+use sim_formats::scenario::schema::{Scenario, Start};
+use sim_formats::trace::TraceFile;
 
 use super::{Cause, Harm, Outcome};
+use crate::case::{Case, checking};
 use crate::catalogue::Catalogue;
+use crate::search::Judge;
+use causes::Causes;
+use run::{ALLOWED_LOSS, Symptom, of_loss};
+pub use run::{Repeat, Run};
 
-/// Returns what has happened to the records in a run of a script.
-pub fn outcomes(played: &Played, _catalogue: Catalogue) -> Vec<Outcome> {
-    let mut outcomes = Vec::new();
-    for loss in played.losses.iter().filter(|loss| loss.state == State::Gone) {
-        let cause = match loss.promised {
-            true => Cause::New,
-            false => Cause::allowed("these settings", &loss.reason),
+/// A cluster that needs more steps to settle repeats itself.
+const SETTLING_STEPS_MAX: usize = 5_000;
+
+/// Returns what has happened in the play of a script, the worst first.
+pub fn outcomes(played: &Played, catalogue: Catalogue) -> Vec<Outcome> {
+    let options = Options {
+        seed: played.seed,
+        until: Until::Quiet,
+    };
+    let repeat = |scenario: &Scenario| Some(Run::of_play(&play(scenario, &options, None).ok()?));
+    Run::of_play(played).outcomes(Some(&repeat), catalogue)
+}
+
+/// Returns what happens in a trace that this build repeats.
+pub fn of_trace(trace: &TraceFile, catalogue: Catalogue) -> Vec<Outcome> {
+    let decisions = trace.decisions();
+    if trace.pace() == TimeModel::Clock && !trace.scenario.script.is_empty() {
+        // Only a play has the clients of a script. With room for one more step, it ends by itself.
+        let options = Options {
+            seed: trace.header.seed,
+            until: Until::Step(decisions.len() + 1),
         };
-        outcomes.push(Outcome::new(
-            "no-acked-loss",
-            &loss.records[0].value,
-            &loss.sentences()[0],
-            cause,
-        ));
-    }
-    for ((_, violation), reason) in played.violations.iter().zip(&played.reasons) {
-        if Harm::of(violation.property) != Harm::Lost || outcomes.is_empty() {
-            outcomes.push(Outcome::new(
-                violation.property,
-                &violation.failure.about,
-                reason,
-                Cause::New,
-            ));
+        if let Ok(played) = play(&trace.scenario, &options, None)
+            && played.decisions == decisions
+        {
+            return outcomes(&played, catalogue);
         }
     }
-    outcomes
+    let Some(mut run) = Run::of_steps(&trace.scenario, trace.pace(), &decisions, 0) else {
+        return Vec::new();
+    };
+    if let Some(violated) = &trace.header.violated
+        && let Some(entry) = checker::properties::find(&violated.property)
+    {
+        // The catalogue knows the cause of its own traces. Only a loss can have a more precise one, if it is allowed.
+        let named = catalogue().iter().find(|bug| bug.known.name == trace.scenario.name);
+        let is_same = |other: &TraceFile| other.scenario == trace.scenario && other.steps == trace.steps;
+        if let Some(bug) =
+            named.filter(|bug| Harm::of(entry.about.name) != Harm::Lost && bug.traces().iter().any(is_same))
+        {
+            let listed = crate::known::all().iter().find(|known| known.name == bug.known.name);
+            let cause = Cause::of_known(listed.or(Some(&bug.known)), catalogue);
+            let outcome = Outcome::new(&violated.property, &violated.about, &violated.reason, cause);
+            if run
+                .losses
+                .iter()
+                .all(|loss| loss.state != State::Gone || !loss.promised)
+            {
+                let world = run.world();
+                let all = [outcome].into_iter().chain(
+                    run.losses
+                        .iter()
+                        .filter_map(|loss| of_loss(loss, &world))
+                        .filter(Outcome::is_loss),
+                );
+                return all
+                    .map(|outcome| Outcome {
+                        faults: run.faults(),
+                        ..outcome
+                    })
+                    .collect();
+            }
+        }
+        let violation = Violation {
+            property: entry.about.name,
+            failure: Failure::new(violated.about.clone(), violated.reason.clone()),
+        };
+        run.lead_with(violated.step, violation);
+    }
+    run.outcomes(None, catalogue)
+}
+
+/// Returns what happens on a side of a comparison, which has followed a trace under the rules of this scenario.
+pub fn of_side(side: &Side, scenario: &Scenario, trace: &TraceFile, catalogue: Catalogue) -> Vec<Outcome> {
+    let Some(mut run) = Run::of_steps(scenario, trace.pace(), &trace.decisions(), SETTLING_STEPS_MAX) else {
+        return Vec::new();
+    };
+    if let Some((step, violation)) = &side.violation {
+        let skipped = side.impossible.iter().filter(|skipped| *skipped <= step).count();
+        run.lead_with(step - skipped, violation.clone());
+    }
+    run.outcomes(None, catalogue)
+}
+
+/// Returns the cause of a violation in a run of Kafka's classes, if the settings allow it.
+pub fn allowed(scenario: &Scenario, violation: &Violation, premise: Option<Premise>) -> Option<Cause> {
+    match violation.property {
+        "no-committed-loss" | ALLOWED_LOSS | "no-read-loss" => premise.map(Cause::of_premise),
+        // The others depend only on the producer, and not on the steps.
+        _ => Cause::of_settings(&Case {
+            scenario: scenario.clone(),
+            found: Found {
+                decisions: Vec::new(),
+                violation: violation.clone(),
+            },
+        }),
+    }
+}
+
+impl Run {
+    /// Returns its outcomes, the worst first. Without a script to `repeat`, a fix is tried with the same steps.
+    pub fn outcomes(&self, repeat: Option<Repeat<'_>>, catalogue: Catalogue) -> Vec<Outcome> {
+        let mut causes = Causes::new(self, repeat, catalogue);
+        let mut all: Vec<Outcome> = Vec::new();
+        for mut symptom in self.symptoms() {
+            let accepted = causes.expected_risk(&symptom);
+            if let Some(outcome) = self.as_in_a_search(&symptom, catalogue) {
+                symptom.outcome = outcome;
+            } else if !symptom.outcome.cause.is_allowed() || symptom.is_outage() {
+                symptom.outcome.cause = causes.of(&symptom).unwrap_or(symptom.outcome.cause);
+            } else if let Cause::Allowed { risk, .. } = &mut symptom.outcome.cause {
+                *risk = accepted;
+            }
+            if symptom.outcome.cause == Cause::New {
+                symptom.outcome.cause = causes.among(&all, &symptom).unwrap_or(Cause::New);
+            }
+            all.push(symptom.outcome);
+        }
+        all.sort_by_key(|outcome| outcome.harm);
+        // One row is enough for a harm and its cause, and an invariant needs none if its cause has a harm.
+        let mut outcomes: Vec<Outcome> = Vec::new();
+        for outcome in all {
+            let covers = |other: &Outcome| {
+                other.cause.label() == outcome.cause.label()
+                    && [other.harm, Harm::BrokenInvariant].contains(&outcome.harm)
+            };
+            if !outcomes.iter().any(covers) {
+                outcomes.push(outcome);
+            }
+        }
+        if outcomes.iter().any(|outcome| outcome.case.is_none()) {
+            let faults = self.faults();
+            outcomes.iter_mut().for_each(|outcome| outcome.faults = faults.clone());
+        }
+        outcomes.sort_by_key(Outcome::rank);
+        outcomes
+    }
+
+    /// Judges a violation without a clock as a search does, so that a trace keeps the cause with which it was saved.
+    fn as_in_a_search(&self, symptom: &Symptom, catalogue: Catalogue) -> Option<Outcome> {
+        if self.built.config.pace != TimeModel::Free || self.scenario.start != Start::Settled {
+            return None;
+        }
+        let (_, violation) = self.violations.iter().find(|(steps, violation)| {
+            *steps == symptom.steps
+                && violation.property == symptom.outcome.property
+                && violation.failure.reason == symptom.outcome.reason
+        })?;
+        let case = Case {
+            scenario: self.scenario.clone(),
+            found: Found {
+                decisions: self.decisions[..symptom.steps].to_vec(),
+                violation: violation.clone(),
+            },
+        };
+        let judge = |case: &Case| Outcome::of(&Judge::of(&case.scenario).judge_whole(case), catalogue);
+        let mut outcome = judge(&case);
+        // A signature can list only the invariants of its bug, which the run has broken on its way to the harm.
+        if outcome.cause == Cause::New
+            && let Some(earlier) = case.with_properties_of(&checking(&self.scenario, &[]))
+            && let cause @ Cause::Bug { known, .. } = judge(&earlier).cause
+            && (known.fix().is_empty() || case.is_cured_by(&known.fix()))
+        {
+            outcome.cause = cause;
+        }
+        Some(outcome)
+    }
 }
