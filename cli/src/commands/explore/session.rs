@@ -2,7 +2,7 @@
 
 use crate::args::Explore;
 use crate::commands::Call;
-use crate::exit::{CommandResult, Exit};
+use crate::exit::{CallError, CommandResult, Exit};
 use crate::process::interrupt;
 use crate::process::output::counted;
 use crate::traces;
@@ -13,6 +13,10 @@ const RUNS: u64 = 30;
 /// Prints each new outcome with the move that causes it. Stops at the first violation, and writes its session.
 pub fn run(call: &mut Call<'_>, args: &Explore, given: &str) -> CommandResult {
     call.text_only("sim explore with a session")?;
+    if args.fail_on.is_some() {
+        let refusal = CallError::usage("--fail-on needs a scenario, not a session");
+        return Err(refusal.help("without the flag, any violation ends the search of a session with exit code 1"));
+    }
     call.settings.flag("out", args.out.clone());
     let refused = |why| traces::of_session(given, &why);
     let session = traces::session(given)?;

@@ -5,26 +5,33 @@ mod report;
 use std::ops::ControlFlow;
 
 use real::classes::Duration;
+use sim_classes::finding::Finding;
 use sim_classes::follow::ways_to_rare_states;
 use sim_classes::harness::Harness;
+use sim_classes::run::{Cost, Run};
 use sim_classes::search::{Corpus, Outcome, Plan, search};
 use sim_classes::setup::Setup;
+use sim_diagnosis::answer::{self, Cause, Threshold, timed};
+use sim_diagnosis::case::{checking, property_names};
+use sim_diagnosis::remaining::NO_PROMISED_LOSS;
+use sim_diagnosis::search::Judge;
+use sim_diagnosis::survey::Survey;
 use sim_formats::build::names;
 use sim_formats::scenario::load::load;
-use sim_formats::scenario::schema::{Expectation, Scenario};
+use sim_formats::scenario::schema::{Expectation, FailOn, Scenario};
 
 use super::limits::apply_flags;
 use super::rules::changes;
 use crate::args::Explore;
 use crate::call::Call;
 use crate::exit::{CallError, CommandResult, Exit};
-use crate::expected::ExpectedVerdict;
+use crate::expected::{ExpectedVerdict, threshold};
 use crate::process::interrupt;
 use crate::process::output::grouped;
 use crate::process::progress::Progress;
 use crate::settings::Source;
 use crate::{classes, input, overrides, traces};
-use report::{ClassesReport, Saved};
+use report::{ClassesReport, READ_LOSS, Saved};
 
 /// The default number of runs, and the time that they take one JVM.
 const RUNS: u64 = 3_000;
@@ -37,10 +44,20 @@ pub fn run(call: &mut Call<'_>, args: &Explore, name: &str) -> CommandResult {
     apply_flags(call, args)?;
     let scenario = scenario(call, args)?;
     let kafka = classes::find(call, name)?;
-    let setup = classes::setup(call, &scenario, &kafka)?;
+    let mut setup = classes::setup(call, &scenario, &kafka)?;
+    let threshold = threshold(&scenario, args.fail_on, args.expect);
+    if let Some(threshold) = &threshold {
+        setup = classes::setup(call, &watching(&setup, threshold)?, &kafka)?;
+    }
     let compiled = classes::prepare(call, &kafka)?;
     let expected = ExpectedVerdict::of(&scenario, args.expect);
     let mut plan = plan(call, args, &setup, &expected);
+    if threshold.is_some() {
+        plan.ends_at_any = false;
+        plan.expected = None;
+        // The search takes an allowed duplicate for an unknown violation, and a loss may come after it.
+        plan.keeps_going = true;
+    }
     let jobs = call.settings.jobs().min(JOBS_MAX);
     let is_short = match args.budget {
         Some(budget) => budget.as_secs() <= SHORT_SECONDS,
@@ -72,7 +89,7 @@ pub fn run(call: &mut Call<'_>, args: &Explore, name: &str) -> CommandResult {
     };
     let saved = save(call, (&setup, kafka.version(), &mut harness), &outcome, args.seed)?;
     let report = ClassesReport::new(args, (&setup, kafka.version()), (&outcome, saved), &expected);
-    let report = report.timed(&call.settings, elapsed);
+    let report = report.timed(&call.settings, elapsed).asked(&scenario, threshold);
     let exit = if interrupt::is_requested() {
         Exit::Interrupted
     } else {
@@ -98,6 +115,62 @@ fn scenario(call: &mut Call<'_>, args: &Explore) -> Result<Scenario, CallError> 
     };
     overrides::applicable(&scenario, &args.property, models::config::TimeModel::Free)?;
     Ok(scenario)
+}
+
+/// Returns the scenario with the further properties that a threshold needs.
+fn watching(setup: &Setup, threshold: &Threshold) -> Result<Scenario, CallError> {
+    let scenario = setup.scenario();
+    let mut names = property_names(setup.built());
+    names.extend(setup.not_checked());
+    if threshold.fail_on == FailOn::Any {
+        let open = Survey::new(Judge::of(scenario), scenarios::catalogued, 0).open_properties();
+        if open.contains(&"no-sent-loss") {
+            let refusal = CallError::usage("--fail-on any cannot watch the records of acks=0 in Kafka's classes");
+            return Err(refusal.help("without --kafka, the model shows their loss"));
+        }
+        names.extend(open.into_iter().filter(|name| *name != READ_LOSS));
+    }
+    // After an allowed loss, the search gives up its property. This one still shows any other loss.
+    if names
+        .iter()
+        .any(|name| ["no-committed-loss", "no-acked-loss"].contains(name))
+        && !names.contains(&NO_PROMISED_LOSS)
+    {
+        names.push(NO_PROMISED_LOSS);
+    }
+    Ok(checking(scenario, &names))
+}
+
+/// Takes the steps of a finding again, for its faults and for the premise of a loss.
+fn outcome_of(finding: &Finding, setup: &Setup, harness: &mut Harness) -> Result<answer::Outcome, CallError> {
+    let setup = setup.with_fixes(finding.fixes.clone());
+    let mut run = Run::start(&setup, harness)?;
+    for action in &finding.actions {
+        run.take(action)?;
+    }
+    let violation = &finding.violation;
+    let mut cause = timed::allowed(setup.scenario(), violation, run.premise(violation))
+        .unwrap_or_else(|| Cause::of_known(finding.known, scenarios::catalogued));
+    if let Cause::Allowed { risk, .. } = &mut cause {
+        *risk = finding
+            .known
+            .filter(|known| known.kind != sim_diagnosis::known::KnownKind::Defect);
+    }
+    let failure = &violation.failure;
+    let mut outcome = answer::Outcome::new(violation.property, &failure.about, &failure.reason, cause);
+    for cost in &run.history().spent {
+        if let Cost::Fault(fault) = cost
+            && let Some(number) = outcome.faults.number_mut(*fault)
+        {
+            *number += 1;
+        }
+    }
+    let is_given = |command: &&_| {
+        let commands = sim_formats::build::commands(setup.config(), command);
+        commands.iter().any(|given| run.history().accepted.contains(given))
+    };
+    outcome.faults.admin = setup.scenario().faults.admin.iter().filter(is_given).cloned().collect();
+    Ok(outcome)
 }
 
 fn plan(call: &Call<'_>, args: &Explore, setup: &Setup, expected: &ExpectedVerdict) -> Plan {
@@ -134,6 +207,7 @@ fn save<'o>(
         saved.push(Saved {
             run: *run,
             finding,
+            outcome: outcome_of(finding, setup, harness)?,
             file: traces::keep_steps(&written.text, &folder, &name, call.out),
             in_model: sim_classes::steps::ask_model(&written.run),
         });

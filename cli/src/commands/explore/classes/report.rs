@@ -9,27 +9,35 @@ use sim_classes::run::Cost;
 use sim_classes::search::Outcome;
 use sim_classes::setup::Setup;
 use sim_classes::steps::InModel;
+use sim_diagnosis::answer::text::{Line, Search};
+use sim_diagnosis::answer::{self, Answer, Extent, Harm, Threshold, phrases};
+use sim_diagnosis::case::property_names;
 use sim_diagnosis::known::unexplained_omissions;
 use sim_formats::build::uncounted_losses;
 use sim_formats::expect::Verdict;
+use sim_formats::scenario::schema::{FailOn, Scenario};
 use sim_text::input::quote::quoted;
 
 use crate::args::Explore;
 use crate::classes::in_model_json;
 use crate::commands::known::SavedViolation;
-use crate::commands::search_report::{print_gaps, print_wrapped};
+use crate::commands::outcomes;
 use crate::commands::witnesses::required_witnesses;
 use crate::exit::{CallError, Exit};
-use crate::expected::ExpectedVerdict;
-use crate::process::output::{Output, Tone, counted, grouped};
+use crate::expected::{ExpectedVerdict, exit_of};
+use crate::process::output::{Output, counted, grouped};
 use crate::report::{Report, each, sparse};
 use crate::settings::{Settings, Timing};
+
+/// Kafka's classes cannot tell whether the settings allow a violation of this property.
+pub const READ_LOSS: &str = "no-read-loss";
 
 /// A finding with the file of its steps.
 pub struct Saved<'s> {
     /// The number of the run that has found it, from 1.
     pub run: u64,
     pub finding: &'s Finding,
+    pub outcome: answer::Outcome,
     pub file: Result<String, CallError>,
     pub in_model: Option<InModel>,
 }
@@ -41,6 +49,9 @@ pub struct ClassesReport<'r> {
     outcome: &'r Outcome,
     saved: Vec<Saved<'r>>,
     expected: &'r ExpectedVerdict,
+    /// The scenario without the properties that the threshold has added.
+    scenario: &'r Scenario,
+    threshold: Option<Threshold>,
     milliseconds: Option<u64>,
 }
 
@@ -65,6 +76,8 @@ impl<'r> ClassesReport<'r> {
             outcome,
             saved,
             expected,
+            scenario: setup.scenario(),
+            threshold: None,
             milliseconds: None,
         }
     }
@@ -75,7 +88,19 @@ impl<'r> ClassesReport<'r> {
         self
     }
 
+    /// Adds the question of the call.
+    pub fn asked(self, scenario: &'r Scenario, threshold: Option<Threshold>) -> Self {
+        Self {
+            scenario,
+            threshold,
+            ..self
+        }
+    }
+
     pub fn exit(&self) -> Exit {
+        if let Some(threshold) = &self.threshold {
+            return exit_of(threshold.judge(&self.answer()));
+        }
         let judge = |saved: &Saved<'_>| self.expected.judge(Verdict::Violated(saved.finding.violation.property));
         match self.saved.iter().map(judge).min_by_key(|exit| *exit != Exit::Expected) {
             Some(exit) => exit,
@@ -106,7 +131,7 @@ impl<'r> ClassesReport<'r> {
     }
 
     fn gaps(&self) -> Vec<Gap> {
-        let (scenario, outcome) = (self.setup.scenario(), self.outcome);
+        let (scenario, outcome) = (self.scenario, self.outcome);
         let gap = |kind, name: &dyn ToString, text| Gap {
             kind,
             name: name.to_string(),
@@ -145,6 +170,11 @@ impl<'r> ClassesReport<'r> {
             let text = format!("{property} is not checked, because the consumer is not Kafka's");
             gaps.push(gap("omitted", property, text));
         }
+        let watches_reads = property_names(self.setup.built()).contains(&"reads-stable");
+        if watches_reads && self.threshold.iter().any(|threshold| threshold.fail_on == FailOn::Any) {
+            let text = "a record that is read and then gone is not watched if the settings allow that";
+            gaps.push(gap("omitted", &READ_LOSS, text.to_owned()));
+        }
         for property in unexplained_omissions(scenario) {
             let text = sim_diagnosis::gaps::Gap::Omitted(property.to_owned()).to_string();
             gaps.push(gap("omitted", &property, text));
@@ -159,33 +189,84 @@ impl<'r> ClassesReport<'r> {
         gaps
     }
 
-    fn verdict_line(&self, out: &Output) -> String {
-        let unknown = self.saved.iter().filter(|saved| saved.finding.known.is_none()).count();
-        let known = counted(self.saved.len() - unknown, "known cause");
-        let known = match self.outcome.guesses.len() {
-            0 => known,
-            count => format!("{known} ({count} only guessed)"),
+    fn answer(&self) -> Answer {
+        let with_file = |saved: &Saved<'_>| answer::Outcome {
+            trace: saved.file.clone().ok(),
+            ..saved.outcome.clone()
         };
-        match (self.saved.first(), self.hollow()) {
-            (Some(first), _) => {
-                let word = if first.finding.violation.property == "no-committed-loss" {
-                    "LOST"
-                } else {
-                    "VIOLATED"
-                };
-                let unknown = counted(unknown, "unknown violation");
-                format!("{}: {unknown}, {known}", out.paint(Tone::Bad, word))
-            }
-            (None, Some(why)) => format!("{}: {why}", out.paint(Tone::Open, "INCONCLUSIVE")),
-            (None, None) => {
-                let gaps = match self.gaps().len() {
-                    0 => String::new(),
-                    count => format!(", with {}", counted(count, "gap")),
-                };
-                let word = out.paint(Tone::Good, "NONE FOUND");
-                format!("{word}{gaps}. This is not a proof: other runs exist.")
+        let is_expected = self.threshold.is_none() && self.expected.judge(Verdict::NoneFound) != Exit::Expected;
+        let has_ended =
+            is_expected || !self.args.keep_going && self.saved.iter().any(|saved| saved.finding.known.is_none());
+        let extent = match self.hollow() {
+            Some(why) => Extent::Inconclusive(why),
+            None if has_ended && self.threshold.is_none() && !self.saved.is_empty() => Extent::FirstViolation,
+            None => Extent::Sample(counted(self.outcome.runs, "run")),
+        };
+        let mut answer = Answer::new(self.scenario, self.saved.iter().map(with_file).collect(), extent);
+        answer.violated = self
+            .saved
+            .first()
+            .map(|saved| saved.finding.violation.property.to_owned());
+        // The other properties exempt the losses that Kafka allows, so they do not rule a loss out.
+        answer.watched.extend(
+            property_names(self.setup.built())
+                .contains(&"no-acked-loss")
+                .then_some(Harm::Lost),
+        );
+        answer
+    }
+
+    /// Returns the lines of a search of the model, with what differs for Kafka's classes.
+    fn answer_lines(&self) -> Vec<Line> {
+        let answer = self.answer();
+        let mut lines = answer.lines(Search::Explore, scenarios::catalogued, Vec::new());
+        lines.retain(|line| !matches!(line, Line::Whole("see it", _)));
+        for line in &mut lines {
+            if let Line::Prose("cluster", text) = line {
+                let model = format!("model of {}", phrases::release(self.scenario, scenarios::catalogued));
+                let switches = self
+                    .scenario
+                    .switches
+                    .iter()
+                    .map(|(switch, value)| format!(", {switch}={value}"));
+                *text = text.replace(
+                    &model,
+                    &format!("the classes of Kafka {}{}", self.version, switches.collect::<String>()),
+                );
             }
         }
+        let labels = std::iter::once("gaps").chain(std::iter::repeat(""));
+        lines.extend(labels.zip(self.gaps()).map(|(label, gap)| Line::Prose(label, gap.text)));
+        if answer.watched.is_empty() && !answer.outcomes.iter().any(answer::Outcome::is_loss) {
+            let text = "losses and duplicates that the settings allow: --fail-on any watches them";
+            lines.push(Line::Prose("unchecked", text.to_owned()));
+        }
+        lines.extend(self.threshold.as_ref().and_then(|threshold| threshold.line(&answer)));
+        let head = answer.head(Search::Explore);
+        if let Some(saved) = self
+            .saved
+            .iter()
+            .find(|saved| head.is_some_and(|head| head.trace == saved.file.clone().ok()))
+        {
+            lines.push(Line::Prose(
+                "found",
+                format!("in run {}: {}", grouped(saved.run), saved.outcome.reason),
+            ));
+            lines.extend(
+                saved
+                    .in_model
+                    .iter()
+                    .map(|model| Line::Prose("model", model.to_string())),
+            );
+            let kafka = quoted(self.args.kafka.as_deref().unwrap_or(self.version));
+            lines.extend(
+                saved
+                    .file
+                    .iter()
+                    .map(|file| Line::Whole("see it", format!("sim replay {} --kafka {kafka}", quoted(file)))),
+            );
+        }
+        lines
     }
 
     fn violation(&self, saved: &Saved<'_>) -> SavedViolation {
@@ -206,32 +287,11 @@ impl Report for ClassesReport<'_> {
     const SCHEMA: &'static str = "sim.explore/1";
 
     fn text(&self, out: &mut Output) {
-        let (name, version, outcome) = (&self.setup.scenario().name, self.version, self.outcome);
-        let line = self.verdict_line(out);
-        out.line(line);
-        let (runs, steps) = (counted(outcome.runs, "run"), counted(outcome.steps, "step"));
-        writeln!(
-            out,
-            "{name}   the classes of Kafka {version}   seed {}   {runs}, {steps}\n",
-            self.args.seed
-        );
-        for saved in &self.saved {
-            let (run, steps) = (grouped(saved.run), counted(saved.finding.actions.len(), "step"));
-            let violation = self.violation(saved);
-            violation.print(out, violation.label(), &format!(" in run {run}, {steps}"));
-            if let Some(answer) = &saved.in_model {
-                print_wrapped(out, "           model  ", &answer.to_string());
-            }
-        }
-        print_gaps(out, self.gaps().iter().map(|gap| &gap.text));
-        if let Some(sentence) = uncounted_losses(self.setup.scenario()).filter(|_| self.saved.is_empty()) {
-            print_wrapped(out, "losses     ", &sentence);
-        }
-        if !self.saved.is_empty() && self.saved.iter().all(|saved| saved.finding.known.is_some()) {
-            out.line("The search went on past each of these, and found no other violation. This is not a proof.");
-        }
+        let outcome = self.outcome;
+        outcomes::print(out, &self.answer_lines());
         out.note(format_args!(
-            "{} features, digest {:016x}",
+            "{}, {} features, digest {:016x}",
+            counted(outcome.steps, "step"),
             grouped(outcome.features),
             outcome.digest
         ));
@@ -241,10 +301,6 @@ impl Report for ClassesReport<'_> {
                 out,
                 "Time (differs from run to run): {milliseconds} ms, {speed} steps/s."
             );
-        }
-        if let Some(file) = self.saved.first().and_then(|saved| saved.file.as_deref().ok()) {
-            let (file, kafka) = (quoted(file), quoted(self.args.kafka.as_deref().unwrap_or(version)));
-            writeln!(out, "\n  see it      sim replay {file} --kafka {kafka}");
         }
     }
 
@@ -260,7 +316,7 @@ impl Report for ClassesReport<'_> {
     ///
     /// As for the model, the answer has `scenario`, `results`, `runs`, `events` and `timing` with its `milliseconds`. The result has
     /// `rule_set`, `verdict`, `expected`, `seed`, `property`, `steps`, `steps_before`, `trace`, `token`, `known`, `violations`,
-    /// `hollow`, `not_applicable`, `not_counted`, and `gaps` with `kind`, `name` and `text`.
+    /// `hollow`, `not_applicable`, `not_counted`, `outcomes`, and `gaps` with `kind`, `name` and `text`.
     fn json(&self) -> Value {
         let first = self.saved.first();
         let violation = |saved: &Saved<'_>| {
@@ -293,6 +349,7 @@ impl Report for ClassesReport<'_> {
             "gaps": each(self.gaps(), |gap| json!({ "kind": gap.kind, "name": gap.name, "text": gap.text })),
             "not_applicable": self.setup.built().not_applicable,
             "not_counted": uncounted_losses(self.setup.scenario()).filter(|_| first.is_none()),
+            "outcomes": outcomes::json(&self.answer().outcomes),
         });
         let optional = ["known", "violations", "hollow", "gaps", "not_applicable", "not_counted"];
         let json = json!({
