@@ -15,6 +15,7 @@
 //!
 //! [`replay_all!`]: crate::replay_all
 
+mod outcomes;
 mod replay;
 mod seeds;
 mod subject;
@@ -41,8 +42,7 @@ pub use self::ScenarioErrors as Unusable;
 /// cluster, within its fault budget.
 ///
 /// # Panics
-/// If they do not. The message has the property, the beginning of the shrunk trace, its path, and the command that
-/// repeats it.
+/// If they do not. The message is the answer of `sim explore`, with the seed and the command that shows the shrunk trace.
 ///
 /// ```
 /// # use scenarios::testing::check_seeds;
@@ -73,17 +73,24 @@ pub fn replay_all(folder: impl AsRef<Path>) {
 ///
 /// A module can have one test without a name. Others need one: `sim_test!(name_of_the_test: "path.ron", seeds =
 /// 0..64)`.
+///
+/// With `fail_on = new`, `bug` or `any` behind the seeds, the causes of the outcomes decide, as with `--fail-on`.
 #[macro_export]
 macro_rules! sim_test {
-    ($path:literal, seeds = $seeds:expr $(,)?) => {
-        $crate::sim_test!(seeds_come_to_what_the_scenario_expects: $path, seeds = $seeds);
+    ($path:literal, seeds = $seeds:expr $(, fail_on = $cause:ident)? $(,)?) => {
+        $crate::sim_test!(seeds_come_to_what_the_scenario_expects: $path, seeds = $seeds $(, fail_on = $cause)?);
     };
-    ($name:ident: $path:literal, seeds = $seeds:expr $(,)?) => {
+    ($name:ident: $path:literal, seeds = $seeds:expr $(, fail_on = $cause:ident)? $(,)?) => {
         #[test]
         fn $name() {
-            $crate::testing::check_seeds($path, $seeds);
+            let subject = $crate::testing::Subject::from($path)$(.fail_on($crate::sim_test!(@cause $cause)))?;
+            $crate::testing::check_seeds(subject, $seeds);
         }
     };
+    (@cause new) => { $crate::scenario::schema::FailOn::New };
+    (@cause bug) => { $crate::scenario::schema::FailOn::Bug };
+    (@cause any) => { $crate::scenario::schema::FailOn::Any };
+    (@cause $other:ident) => { compile_error!("fail_on takes `new`, `bug` or `any`") };
 }
 
 /// Creates a test of [`replay_all`](crate::testing::replay_all): `replay_all!("scenarios/regressions")` replays every

@@ -5,7 +5,6 @@ use std::ops::{ControlFlow, Range};
 use std::path::{Path, PathBuf};
 
 use checker::explore::{Found, OnViolation, Plan, SamplerKind, explore};
-use checker::narrate::{Layout, ReplayedTrace, page, violated};
 use checker::properties::Liveness;
 use checker::shrink::{Minimal, Shrinker};
 use checker::watch::Watch;
@@ -14,20 +13,23 @@ use models::Kafka;
 use models::config::TimeModel;
 use sim_cluster::play::{AfterViolation, Options, Until, play_and};
 use sim_core::{Registered, StepProperty};
+use sim_diagnosis::answer::text::{Line, Search};
+use sim_diagnosis::answer::{Answer, Extent, Threshold, timed};
+use sim_diagnosis::case::Case;
+use sim_diagnosis::search::Judge;
+use sim_diagnosis::survey::Survey;
 use sim_formats::build::{ClusterSetup, Refusal, build};
 use sim_formats::expect::{ExpectationResult, Verdict, meets};
 use sim_formats::scenario::schema::{Expectation, Scenario, Start};
 use sim_formats::trace::{Run, TraceFile};
-use sim_text::input::quote::quoted;
 
-use super::{ScenarioErrors, Subject};
+use super::{ScenarioErrors, Subject, outcomes};
+use crate::{catalogued, expected_bug};
 
 /// Default maximum number of steps in a run.
 const STEPS_MAX: u64 = 1_000;
 /// Maximum number of replays for shrinking.
 const TRIES_MAX: u64 = 20_000;
-/// Maximum number of steps of a trace in the test output.
-const STEPS_SHOWN: usize = 16;
 
 /// Seeds that met the expectation of the scenario.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -53,7 +55,7 @@ pub struct Failed {
 pub enum FailureReason {
     /// The scenario cannot be simulated.
     Unusable(ScenarioErrors),
-    /// A seed violates a property.
+    /// A seed violates a property, or has an outcome that `fail_on` counts.
     Violated(Box<Finding>),
     /// The expected violation did not occur.
     NotFound(String),
@@ -72,7 +74,7 @@ pub struct Finding {
     pub expected: Expectation,
     /// Result of shrinking.
     pub shrinking: Shrinking,
-    /// The trace in words.
+    /// The answer, as `sim explore` words it.
     pub told: String,
     /// Path of the saved trace, or the reason why it was not saved.
     pub kept: Result<PathBuf, String>,
@@ -83,7 +85,7 @@ pub struct Finding {
 pub enum Shrinking {
     /// Number of steps before shrinking, and whether the result is proved to be 1-minimal.
     From(usize, Minimal),
-    /// The run of a script is kept whole.
+    /// The run is kept as it was judged: that of a script, or the shrunk one of an outcome that `fail_on` counts.
     Whole,
 }
 
@@ -108,17 +110,26 @@ pub fn try_seeds(subject: &Subject, seeds: Range<u64>, out: &Path) -> Result<Pas
         Ok(scenario) => scenario,
         Err(unusable) => return Err(failed(FailureReason::Unusable(unusable.clone()))),
     };
-    compare_with_expectation(scenario, &seeds, out).map_err(failed)
+    compare_with_expectation(scenario, Threshold::of(scenario, subject.fail_on), &seeds, out).map_err(failed)
 }
 
-fn compare_with_expectation(scenario: &Scenario, seeds: &Range<u64>, out: &Path) -> Result<Passed, FailureReason> {
+fn compare_with_expectation(
+    scenario: &Scenario,
+    threshold: Option<Threshold>,
+    seeds: &Range<u64>,
+    out: &Path,
+) -> Result<Passed, FailureReason> {
     let refused = |refusal: Refusal| FailureReason::Unusable(ScenarioErrors(vec![*refusal]));
+    expected_bug(scenario).map_err(refused)?;
     let pace = if scenario.script.is_empty() && scenario.start == Start::Settled {
         TimeModel::Free
     } else {
         TimeModel::Clock
     };
     let built = build(scenario, Some(pace)).map_err(refused)?;
+    if let Some(threshold) = threshold {
+        return compare_with_threshold(scenario, &built, &threshold, seeds, out);
+    }
     let outcome = match pace {
         TimeModel::Free => sample_seeds(scenario, &built, seeds),
         TimeModel::Clock => play_seeds(scenario, seeds),
@@ -139,28 +150,63 @@ fn compare_with_expectation(scenario: &Scenario, seeds: &Range<u64>, out: &Path)
         (_, None, Expectation::Violates(property)) => return Err(FailureReason::NotFound(property.clone())),
         (_, None, Expectation::Holds | Expectation::Any) => {}
     }
-    let missing: Vec<String> = built
-        .witnesses
-        .iter()
-        .filter(|name| !outcome.reached.has(name))
-        .cloned()
-        .collect();
+    passed(&built, outcome.reached, outcome.runs, seed)
+}
+
+fn compare_with_threshold(
+    scenario: &Scenario,
+    built: &ClusterSetup,
+    threshold: &Threshold,
+    seeds: &Range<u64>,
+    out: &Path,
+) -> Result<Passed, FailureReason> {
+    let refused = |refusal: Refusal| FailureReason::Unusable(ScenarioErrors(vec![*refusal]));
+    let surveyed = match built.config.pace {
+        TimeModel::Free => outcomes::of_samples(scenario, &plan(scenario, built, seeds), seeds, threshold),
+        TimeModel::Clock => outcomes::of_plays(scenario, seeds, threshold),
+    };
+    let surveyed = surveyed.map_err(refused)?;
+    let Some(failing) = threshold.failing(&surveyed.answer) else {
+        return match (&threshold.expected, surveyed.expected_seed) {
+            (Some(expected), None) => Err(FailureReason::NotFound(expected.clone())),
+            (_, seed) => passed(built, surveyed.reached, surveyed.runs, seed),
+        };
+    };
+    let seed = seeds.start + surveyed.runs - 1;
+    let until = Until::Quiet;
+    let trace = match &failing.case {
+        Some(case) => record_trace(&case.scenario, seed, &case.found),
+        None => {
+            play_and(AfterViolation::GoOn, scenario, &Options { seed, until }, None).and_then(|played| played.trace())
+        }
+    };
+    let trace = trace.map_err(refused)?;
+    let path = trace_path(scenario, seed, out);
+    let kept = save(&trace, out, &path).map(|()| path);
+    // The test is about the outcome that fails it, even if an accepted one is worse.
+    let answer = Answer::new(scenario, vec![failing.clone()], surveyed.answer.extent.clone());
+    Err(FailureReason::Violated(Box::new(Finding {
+        seed,
+        trace,
+        expected: scenario.expect.clone(),
+        shrinking: Shrinking::Whole,
+        told: told(answer, &kept),
+        kept,
+    })))
+}
+
+/// Returns the result of seeds without a failure. `seed` is that of the expected violation.
+fn passed(built: &ClusterSetup, reached: Reached, runs: u64, seed: Option<u64>) -> Result<Passed, FailureReason> {
+    let mut missing = built.witnesses.clone();
+    missing.retain(|name| !reached.has(name));
     if seed.is_none() && !missing.is_empty() {
         return Err(FailureReason::Hollow(missing));
     }
-    Ok(Passed {
-        runs: outcome.runs,
-        seed,
-    })
+    Ok(Passed { runs, seed })
 }
 
-fn sample_seeds(scenario: &Scenario, built: &ClusterSetup, seeds: &Range<u64>) -> Result<SeedsResult, Refusal> {
-    let (properties, step_properties, liveness) = properties_to_check(scenario, built);
-    let plan = Plan {
-        config: &built.config,
-        properties: &properties,
-        step_properties: &step_properties,
-        liveness: &liveness,
+fn plan<'b>(scenario: &Scenario, built: &'b ClusterSetup, seeds: &Range<u64>) -> Plan<'b> {
+    Plan {
         sampler: SamplerKind::Swarm,
         first_seed: seeds.start,
         runs: seeds.end.saturating_sub(seeds.start),
@@ -168,6 +214,17 @@ fn sample_seeds(scenario: &Scenario, built: &ClusterSetup, seeds: &Range<u64>) -
         jobs: 1,
         on_violation: OnViolation::Stop,
         shard: (0, 1),
+        ..built.plan()
+    }
+}
+
+fn sample_seeds(scenario: &Scenario, built: &ClusterSetup, seeds: &Range<u64>) -> Result<SeedsResult, Refusal> {
+    let (properties, step_properties, liveness) = properties_to_check(scenario, built);
+    let plan = Plan {
+        properties: &properties,
+        step_properties: &step_properties,
+        liveness: &liveness,
+        ..plan(scenario, built, seeds)
     };
     let tried = explore(&plan, &mut |_, _| ControlFlow::Continue(()));
     let first = match tried.first {
@@ -247,10 +304,10 @@ fn keep(
     found: Option<Found>,
     out: &Path,
 ) -> Result<Finding, Refusal> {
-    let path = out.join(format!("{}-{}-{seed}.trace.ron", scenario.name, scenario.preset));
+    let path = trace_path(scenario, seed, out);
     let mut kept = save(&trace, out, &path);
     let mut shrinking = Shrinking::Whole;
-    if let Some(found) = found {
+    let outcomes = if let Some(found) = found {
         let world = built.initial();
         let (properties, step_properties, liveness) = properties_to_check(scenario, built);
         let watch = Watch::new(&world, &properties, &step_properties).ending(&liveness);
@@ -258,15 +315,35 @@ fn keep(
         shrinking = Shrinking::From(found.decisions.len(), shrunk.minimal);
         trace = record_trace(scenario, seed, &shrunk.found)?;
         kept = kept.and_then(|()| save(&trace, out, &path));
-    }
+        let case = Case {
+            scenario: scenario.clone(),
+            found: shrunk.found,
+        };
+        let judge = Judge::of(scenario);
+        let mut survey = Survey::new(judge, catalogued, seed);
+        survey.add(&judge.judge_whole(&case));
+        survey.answer(Extent::FirstViolation, &[]).outcomes
+    } else {
+        // The harm of a broken invariant comes after the end of the trace.
+        let until = Until::Quiet;
+        timed::outcomes(
+            &play_and(AfterViolation::GoOn, scenario, &Options { seed, until }, None)?,
+            catalogued,
+        )
+    };
+    let kept = kept.map(|()| path);
     Ok(Finding {
         seed,
         expected: scenario.expect.clone(),
-        told: trace_summary(built, &trace),
+        told: told(Answer::new(scenario, outcomes, Extent::FirstViolation), &kept),
         trace,
         shrinking,
-        kept: kept.map(|()| path),
+        kept,
     })
+}
+
+fn trace_path(scenario: &Scenario, seed: u64, out: &Path) -> PathBuf {
+    out.join(format!("{}-{}-{seed}.trace.ron", scenario.name, scenario.preset))
 }
 
 fn save(trace: &TraceFile, out: &Path, path: &Path) -> Result<(), String> {
@@ -276,24 +353,17 @@ fn save(trace: &TraceFile, out: &Path, path: &Path) -> Result<(), String> {
         .map_err(|problem| problem.to_string().trim_end().to_owned())
 }
 
-/// Returns the first steps of a trace, one sentence each, and its end.
-fn trace_summary(built: &ClusterSetup, trace: &TraceFile) -> String {
-    let initial = built.initial().into_values();
-    let (decisions, layout) = (trace.decisions(), Layout::default());
-    let replayed =
-        ReplayedTrace::of(&built.config, &initial, &decisions).expect("a trace fits right after it was recorded");
-    let (last, shown) = (replayed.last(), STEPS_SHOWN.min(replayed.last()));
-    let mut told = page(&replayed, 1, shown, layout);
-    if last > shown + 1 {
-        told += &format!("  .. {} steps ..\n", last - shown - 1);
+/// Words an answer that has an outcome.
+fn told(mut answer: Answer, kept: &Result<PathBuf, String>) -> String {
+    let first = &mut answer.outcomes[0];
+    first.trace = kept.as_ref().ok().map(|path| path.display().to_string());
+    if first.story.is_empty() {
+        first.story.push(first.reason.clone());
     }
-    if last > shown {
-        told += &page(&replayed, last, last, layout);
-    }
-    if let Some(wrong) = &trace.header.violated {
-        told += &violated(&wrong.property, &wrong.reason);
-    }
-    told
+    let unsaved = kept.clone().err().map(|why| Line::Prose("not saved", why));
+    let lines = answer.lines(Search::Explore, catalogued, Vec::from_iter(unsaved));
+    let text: String = lines.iter().map(|line| line.to_string() + "\n").collect();
+    text.replace("--fail-on new", "`fail_on = new`")
 }
 
 impl fmt::Display for Failed {
@@ -314,43 +384,26 @@ impl fmt::Display for Failed {
                 writeln!(f, "  try more of them, or more faults")
             }
             FailureReason::Violated(finding) => {
-                let steps = finding.trace.steps.len();
-                let seed = finding.seed;
-                let wrong = finding.trace.header.violated.as_ref();
-                let property = wrong.map_or("nothing", |wrong| wrong.property.as_str());
-                writeln!(
+                write!(
                     f,
-                    "seed {seed} of {subject} (rules {}) violates {property}",
-                    finding.trace.header.preset
+                    "{}seed       {} of {subject} (seeds {seeds})",
+                    finding.told, finding.seed
                 )?;
-                match &finding.expected {
-                    Expectation::Violates(other) => writeln!(f, "  expected  a violation of {other}")?,
-                    Expectation::Holds | Expectation::Any => writeln!(f, "  expected  holds; seeds {seeds}")?,
+                if let Some(violated) = &finding.trace.header.violated {
+                    write!(f, ": VIOLATED {}", violated.property)?;
                 }
-                match finding.shrinking {
-                    Shrinking::Whole => writeln!(f, "  events    {steps}")?,
-                    Shrinking::From(before, Minimal::Proved) => {
-                        writeln!(f, "  events    {before} -> {steps}, none of which can be left out")?;
-                    }
-                    Shrinking::From(before, Minimal::Unknown) => {
-                        writeln!(
-                            f,
-                            "  events    {before} -> {steps}, perhaps not the fewest: sim shrink makes it smaller"
-                        )?;
-                    }
+                writeln!(f)?;
+                if let Expectation::Violates(name) = &finding.expected {
+                    writeln!(f, "expected   {name}")?;
                 }
-                write!(f, "\n{}\n", finding.told)?;
-                match &finding.kept {
-                    Ok(path) => {
-                        writeln!(f, "  trace     {}", path.display())?;
-                        writeln!(
-                            f,
-                            "  repeat    sim replay {} --diff",
-                            quoted(&path.display().to_string())
-                        )
-                    }
-                    Err(why) => writeln!(f, "  the trace was not kept: {why}"),
-                }
+                let Shrinking::From(before, minimal) = finding.shrinking else {
+                    return Ok(());
+                };
+                let remark = match minimal {
+                    Minimal::Proved => "none of which can be left out",
+                    Minimal::Unknown => "perhaps not the fewest: sim shrink makes it smaller",
+                };
+                writeln!(f, "events     {before} -> {}, {remark}", finding.trace.steps.len())
             }
         }
     }

@@ -6,7 +6,7 @@ use std::path::PathBuf;
 
 use sim_formats::build::names;
 use sim_formats::scenario::load::{check, load_file};
-use sim_formats::scenario::schema::Scenario;
+use sim_formats::scenario::schema::{FailOn, Scenario};
 use sim_text::input::diagnostic::Diagnostic;
 
 use crate::builtin;
@@ -17,6 +17,18 @@ pub struct Subject {
     pub(super) scenario: Result<Scenario, ScenarioErrors>,
     /// Name or path as given, for messages.
     pub(super) given: String,
+    pub(super) fail_on: Option<FailOn>,
+}
+
+impl Subject {
+    /// Lets the causes of the outcomes decide the test, as `--fail-on` does. It replaces the `fail_on` of the scenario.
+    #[must_use]
+    pub fn fail_on(self, threshold: FailOn) -> Self {
+        Self {
+            fail_on: Some(threshold),
+            ..self
+        }
+    }
 }
 
 /// All problems of a scenario.
@@ -36,6 +48,7 @@ impl From<&Scenario> for Subject {
         let problems = check(scenario, &names());
         let wrong = problems.iter().any(|problem| problem.severity == Severity::Error);
         Self {
+            fail_on: None,
             given: scenario.name.clone(),
             scenario: if wrong {
                 Err(ScenarioErrors(problems))
@@ -50,6 +63,7 @@ impl From<&Path> for Subject {
     fn from(path: &Path) -> Self {
         let loaded = load_file(path, &names()).map(|loaded| loaded.scenario);
         Self {
+            fail_on: None,
             given: path.display().to_string(),
             scenario: loaded.map_err(ScenarioErrors),
         }
@@ -60,6 +74,7 @@ impl From<&str> for Subject {
     fn from(given: &str) -> Self {
         match builtin::find(given) {
             Some(builtin) => Self {
+                fail_on: None,
                 given: given.to_owned(),
                 scenario: Ok(builtin.scenario()),
             },

@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use sim_formats::scenario::schema::{Expectation, Scenario};
+use sim_formats::scenario::schema::{Expectation, FailOn, Scenario};
 use sim_formats::trace::TraceFile;
 use sim_text::input::quote::quoted;
 
@@ -45,18 +45,21 @@ fn a_failing_seed_is_told_kept_and_repeated() {
         .display()
         .to_string();
     let told = failed.to_string();
-    let first = format!(
-        "seed {} of tour (rules hw-truncation) violates no-committed-loss\n",
-        finding.seed
-    );
-    assert!(told.starts_with(&first), "{told}");
-    assert!(told.contains(", none of which can be left out\n\n 1  "), "{told}");
-    assert!(told.contains("\n      VIOLATED no-committed-loss\n"), "{told}");
     assert!(
-        told.ends_with(&format!(
-            "  trace     {path}\n  repeat    sim replay {} --diff\n",
-            quoted(&path)
-        )),
+        told.starts_with("verdict    LOST: ") && told.contains("KIP-101"),
+        "{told}"
+    );
+    assert!(
+        told.contains(&format!("\nseed       {} of tour ", finding.seed)),
+        "{told}"
+    );
+    assert!(
+        told.contains(", none of which can be left out\n") && told.contains("\n\n  1  "),
+        "{told}"
+    );
+    assert!(told.contains(": VIOLATED no-committed-loss\n"), "{told}");
+    assert!(
+        told.contains(&format!("\nsee it     sim replay {}\n", quoted(&path))),
         "{told}"
     );
     let replayed = replay_folder(&out);
@@ -83,6 +86,54 @@ fn an_expected_violation_passes_and_one_that_does_not_come_fails() {
         "{failed}"
     );
     assert!(!out.exists(), "nothing is kept of what was expected");
+}
+
+crate::sim_test!(the_macro_takes_a_threshold: "acks-one", seeds = 0..16, fail_on = bug);
+
+#[test]
+fn a_threshold_decides_by_the_cause() {
+    let out = folder("threshold");
+    let failure = |scenario: &Scenario, seeds, threshold| {
+        try_seeds(&Subject::from(scenario).fail_on(threshold), seeds, &out)
+            .err()
+            .map(|failed| failed.to_string())
+    };
+    let FailureReason::Violated(finding) = try_seeds(&Subject::from(&lossy()), 0..ENOUGH, &out).unwrap_err().why else {
+        panic!("no seed loses a record")
+    };
+    let seeds = || finding.seed..finding.seed + 1;
+    assert_eq!(failure(&lossy(), seeds(), FailOn::New), None);
+    assert!(
+        failure(&lossy(), seeds(), FailOn::Bug)
+            .expect("the seeds fail")
+            .contains("KIP-101")
+    );
+    let expecting = |name: &str| Scenario {
+        expect: Expectation::Violates(name.to_owned()),
+        ..lossy()
+    };
+    assert_eq!(failure(&expecting("kip-101"), seeds(), FailOn::Bug), None);
+    assert!(
+        failure(&expecting("kip-966"), seeds(), FailOn::Bug)
+            .expect("the seeds fail")
+            .contains("expected   kip-966")
+    );
+    assert!(
+        failure(&expecting("kip-1O1"), seeds(), FailOn::Bug)
+            .expect("the seeds fail")
+            .contains("no property and no bug")
+    );
+    let acks_one = Scenario {
+        properties: Vec::new(),
+        witnesses: Vec::new(),
+        expect: Expectation::Holds,
+        ..builtin::find("acks-one").expect("it ships").scenario()
+    };
+    assert!(
+        failure(&acks_one, 0..8, FailOn::Any)
+            .expect("the seeds fail")
+            .starts_with("verdict    LOST: ")
+    );
 }
 
 #[test]
