@@ -57,11 +57,12 @@ fn a_crate_imports_only_from_lower_layers() {
     }
 }
 
+/// `kafka-sim-test` needs only the catalogue of `scenarios`, to name the bug behind a failure.
 #[test]
-fn only_the_page_and_the_program_import_the_old_paths() {
+fn only_the_users_of_the_catalogue_import_the_old_paths() {
     let mut importers = LAYERS.concat();
     importers.retain(|importer| imports(importer, "scenarios"));
-    assert_eq!(importers, ["page", "cli"]);
+    assert_eq!(importers, ["page", "kafka-sim-test", "cli"]);
 }
 
 #[test]

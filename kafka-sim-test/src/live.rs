@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 
 use proptest::test_runner::TestCaseResult;
 use sim_core::Span;
+use sim_diagnosis::answer::{self, timed};
 use sim_formats::scenario::schema::Scenario;
 use wire::{Cluster, Options};
 
@@ -87,7 +88,13 @@ where
             Ok(outcome) => {
                 let has_cause = !outcome.lost.is_empty() || !outcome.violations.is_empty();
                 let verb = if has_cause { "explain" } else { "replay" };
-                Err(outcome.failure(("your_live_driver()", script), verb, keep_session(&recording)))
+                let outcomes = outcomes_of_session(&recording).unwrap_or_default();
+                Err(outcome.failure(
+                    ("your_live_driver()", script),
+                    &outcomes,
+                    verb,
+                    keep_session(&recording),
+                ))
             }
             Err(why) => Err(not_played(why)),
         };
@@ -126,6 +133,12 @@ where
         let losses = cluster.lost().map_err(|why| why.0)?;
         Ok(Outcome::new(played, stored, &losses, status.violations))
     }
+}
+
+/// Repeats a session, to find the causes of what has happened in it.
+fn outcomes_of_session(recording: &Path) -> Option<Vec<answer::Outcome>> {
+    let session = wire::Session::parse(&std::fs::read_to_string(recording).ok()?).ok()?;
+    Some(timed::of_trace(&session.trace().ok()?, scenarios::catalogued))
 }
 
 /// Renames a session, so that the next script does not replace it.

@@ -6,10 +6,11 @@ use models::broker::{Life, Stage};
 use models::config::TimeModel;
 use models::message::Acks;
 use models::terms::ids::BrokerId;
-use proptest::test_runner::TestCaseResult;
+use proptest::test_runner::{TestCaseError, TestCaseResult};
 use sim_cluster::external::with_relay;
 use sim_cluster::{Cluster, state};
 use sim_core::{Instant, Span};
+use sim_diagnosis::answer::timed;
 use sim_formats::build::FRESH;
 use sim_formats::scenario::producer::configured;
 use sim_formats::scenario::schema::Scenario;
@@ -18,7 +19,7 @@ use sim_formats::workload::{ACKS, IDEMPOTENCE, IN_FLIGHT, RETRIES};
 use sim_tools::command::ProduceResult;
 
 use crate::outcome::{Outcome, not_played, out_path};
-use crate::player::{Driver, Snapshot, play};
+use crate::player::{Driver, Played, Snapshot, play};
 use crate::script::Script;
 use crate::setup::Setup;
 
@@ -90,30 +91,8 @@ impl Model {
     /// If the property is false: the error has the story, and the path of a trace. Also if the cluster cannot be simulated.
     pub fn check(&self, script: &Script, property: impl FnOnce(&Outcome) -> bool) -> TestCaseResult {
         let scenario = self.setup.scenario().map_err(not_played)?;
-        let producer = configured(&scenario.preset, &self.producer)
-            .map_err(not_played)?
-            .settings;
-        if producer.in_flight > 1 {
-            return Err(not_played(format!(
-                "{IN_FLIGHT} above 1 would have no effect: a script waits for each response"
-            )));
-        }
         let topic = &scenario.topics[0].name;
-        let cluster = Cluster::owning(with_writes(scenario), self.seed);
-        let mut cluster = cluster.map_err(|problem| not_played(problem.message.to_string()))?;
-        if producer.idempotent {
-            // `Cluster::send` uses the producer with this name.
-            cluster.producer(FRESH, true).map_err(|why| not_played(why.0))?;
-        }
-        let mut driver = ModelDriver {
-            cluster,
-            topic,
-            acks: producer.acks,
-            retries: producer.retries,
-        };
-        let played = play(&mut driver, scenario, script).map_err(not_played)?;
-
-        let cluster = driver.cluster;
+        let (cluster, played) = self.play(&with_writes(scenario), script)?;
         let stored = cluster.consume(topic).into_iter().map(|(_, _, value)| value);
         let violations = cluster.violations().iter();
         let violations = violations.map(|(_, one)| format!("{}: {}", one.property, one.failure.reason));
@@ -127,7 +106,45 @@ impl Model {
         } else {
             "explain"
         };
-        Err(outcome.failure((&self.expression, script), verb, self.save_trace(&cluster)))
+        // The scenario of the cluster has grown by the clients of the script.
+        let with_rules_of = |other: &Scenario| Scenario {
+            preset: other.preset.clone(),
+            switches: other.switches.clone(),
+            ..with_writes(scenario)
+        };
+        let repeat = |other: &Scenario| {
+            Some(timed::Run::of_cluster(
+                &self.play(&with_rules_of(other), script).ok()?.0,
+            ))
+        };
+        let outcomes = timed::Run::of_cluster(&cluster).outcomes(Some(&repeat), scenarios::catalogued);
+        Err(outcome.failure((&self.expression, script), &outcomes, verb, self.save_trace(&cluster)))
+    }
+
+    fn play(&self, scenario: &Scenario, script: &Script) -> Result<(Cluster<'static>, Played), TestCaseError> {
+        let producer = configured(&scenario.preset, &self.producer)
+            .map_err(not_played)?
+            .settings;
+        if producer.in_flight > 1 {
+            return Err(not_played(format!(
+                "{IN_FLIGHT} above 1 would have no effect: a script waits for each response"
+            )));
+        }
+        let topic = &scenario.topics[0].name;
+        let cluster = Cluster::owning(scenario.clone(), self.seed);
+        let mut cluster = cluster.map_err(|problem| not_played(problem.message.to_string()))?;
+        if producer.idempotent {
+            // `Cluster::send` uses the producer with this name.
+            cluster.producer(FRESH, true).map_err(|why| not_played(why.0))?;
+        }
+        let mut driver = ModelDriver {
+            cluster,
+            topic,
+            acks: producer.acks,
+            retries: producer.retries,
+        };
+        let played = play(&mut driver, scenario, script).map_err(not_played)?;
+        Ok((driver.cluster, played))
     }
 
     fn of(setup: Setup, expression: String) -> Self {

@@ -4,6 +4,7 @@ use std::path::PathBuf;
 
 use proptest::test_runner::TestCaseError;
 use sim_cluster::losses::Loss;
+use sim_diagnosis::answer::{self, timed};
 
 use crate::player::Played;
 use crate::script::Script;
@@ -47,10 +48,14 @@ impl Outcome {
     pub(crate) fn failure(
         &self,
         (driver, script): (&str, &Script),
+        outcomes: &[answer::Outcome],
         verb: &str,
         saved: Result<PathBuf, String>,
     ) -> TestCaseError {
-        let mut lines = vec!["the property does not hold for this script".to_owned(), String::new()];
+        let mut verdict = timed::text::events(outcomes);
+        verdict.extend(outcomes.iter().take(1).flat_map(|worst| worst.cause.lines()));
+        let mut lines: Vec<String> = verdict.iter().map(ToString::to_string).collect();
+        lines.extend(["the property does not hold for this script".to_owned(), String::new()]);
         lines.extend(self.story.iter().map(|line| format!("  {line}")));
         lines.push(String::new());
         lines.push(format!("  acknowledged  [{}]", self.acknowledged.join(", ")));

@@ -50,12 +50,45 @@ fn the_loss_under_hw_truncation_is_found_and_shrunk() {
         Model::preset("hw-truncation").check(&script, |outcome| outcome.lost.is_empty())
     });
     assert!(script.0.len() <= 6, "{script:#?}");
+    assert!(
+        report.starts_with("verdict    LOST: ") && report.contains("KIP-101"),
+        "{report}"
+    );
     assert!(report.contains("truncated it to its own high watermark"), "{report}");
     let trace = TraceFile::parse("saved.trace.ron", &saved_file(&report)).unwrap();
     assert!(trace.replay().unwrap().violation.is_some());
     Model::newest()
         .check(&script, |outcome| outcome.lost.is_empty())
         .unwrap();
+}
+
+#[test]
+fn the_loss_with_acks_1_is_shrunk_and_allowed() {
+    let model = Model::newest().set("acks", "1");
+    let (report, script) = failure(config(0, 256), |script| {
+        model.check(&script, |outcome| outcome.lost.is_empty())
+    });
+    assert!(script.0.len() <= 4, "{script:#?}");
+    assert!(
+        report.starts_with("verdict    LOST: ") && report.contains("(allowed: acks=1)"),
+        "{report}"
+    );
+}
+
+#[test]
+fn the_loss_of_the_last_replica_in_sync_is_named_as_kip_966() {
+    let kill = Action::Kill(Role::Follower);
+    let script =
+        Script::of([Action::Write, kill, kill, Action::LoseDisk(Role::Leader)].map(|action| (Moment::Settled, action)));
+    let report = Model::preset("3.9")
+        .check(&script, |outcome| outcome.lost.is_empty())
+        .unwrap_err()
+        .to_string();
+    assert!(
+        report.contains("LOST: v1 was acknowledged, and is gone (known bug KIP-966"),
+        "{report}"
+    );
+    assert!(!report.contains("NEW"), "{report}");
 }
 
 #[test]
