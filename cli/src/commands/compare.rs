@@ -8,8 +8,9 @@ use sim_cluster::compare::{
     Counted, Difference, Plane, Row, Side, Unserved, acts_apart, follow_and_settle, played, steps_apart, under_preset,
 };
 use sim_cluster::losses::{Loss, LostRecord, State, gone, names};
-use sim_cluster::play::{Options, Until};
+use sim_cluster::play::{Options, Until, play};
 use sim_core::Span;
+use sim_diagnosis::answer::{Outcome, timed};
 use sim_formats::scenario::schema::Scenario;
 use sim_formats::trace::TraceFile;
 use sim_steps::Steps;
@@ -32,6 +33,25 @@ enum Experiment {
 }
 
 impl Experiment {
+    /// Runs it under the rules of a scenario.
+    fn side(&self, name: &str, scenario: &Scenario, seed: u64) -> Result<(Side, Vec<Outcome>), CallError> {
+        match self {
+            Experiment::Trace(trace) => {
+                let side = follow_and_settle(name, scenario, trace.pace(), &trace.decisions())?;
+                let outcomes = timed::of_side(&side, scenario, trace, scenarios::catalogued);
+                Ok((side, outcomes))
+            }
+            Experiment::Script(_) => {
+                let options = Options {
+                    seed,
+                    until: Until::Quiet,
+                };
+                let outcomes = timed::outcomes(&play(scenario, &options, None)?, scenarios::catalogued);
+                Ok((played(name, scenario, &options)?, outcomes))
+            }
+        }
+    }
+
     fn scenario(&self) -> &Scenario {
         match self {
             Experiment::Trace(trace) => &trace.scenario,
@@ -71,20 +91,15 @@ pub fn run(call: &mut Call<'_>, args: &Compare) -> CommandResult {
             .help("compare a scenario instead: its script runs under each control plane"));
     }
     let mut sides = Vec::new();
+    let mut outcomes = Vec::new();
     let variants = variants(call, args, &experiment, matches!(experiment, Experiment::Script(_)))?;
     let has_one_plane =
         args.control.is_empty() && variants.windows(2).all(|pair| pair[0].1.control == pair[1].1.control);
     for (name, scenario) in variants {
         crash::working_on(format!("{} with {name}", scenario.name));
-        let side = match &experiment {
-            Experiment::Trace(trace) => follow_and_settle(&name, &scenario, trace.pace(), &trace.decisions()),
-            Experiment::Script(_) => {
-                let until = Until::Quiet;
-                let seed = args.seed.unwrap_or(0);
-                played(&name, &scenario, &Options { seed, until })
-            }
-        };
-        sides.push(side?);
+        let (side, of_side) = experiment.side(&name, &scenario, args.seed.unwrap_or(0))?;
+        sides.push(side);
+        outcomes.push(of_side);
     }
     let differ = match &experiment {
         Experiment::Trace(_) => steps_apart(&sides),
@@ -97,6 +112,7 @@ pub fn run(call: &mut Call<'_>, args: &Compare) -> CommandResult {
             args,
             experiment,
             sides,
+            outcomes,
             differ,
         },
         Exit::Expected,
@@ -228,6 +244,8 @@ struct CompareReport<'c> {
     args: &'c Compare,
     experiment: &'c Experiment,
     sides: &'c [Side],
+    /// Those of each side.
+    outcomes: Vec<Vec<Outcome>>,
     differ: Vec<Difference<'c>>,
 }
 
@@ -239,6 +257,7 @@ impl Report for CompareReport<'_> {
             args,
             experiment,
             sides,
+            outcomes,
             differ,
         } = self;
         let what = match experiment {
@@ -279,10 +298,11 @@ impl Report for CompareReport<'_> {
             print_outages(out, sides);
         }
         out.line("");
-        let rows: Vec<Vec<String>> = sides
-            .iter()
-            .map(|side| vec![side.name.clone(), verdict(side)])
-            .collect();
+        let mut rows = Vec::new();
+        for (side, outcomes) in sides.iter().zip(outcomes) {
+            rows.push(vec![side.name.clone(), verdict(side)]);
+            rows.extend(outcomes.iter().map(|outcome| vec![String::new(), outcome.event()]));
+        }
         out.columns(&rows);
         print_losses(out, sides);
     }
@@ -319,7 +339,7 @@ impl Report for CompareReport<'_> {
             "first_difference": self.differ.first().map(Difference::step),
             "differences": each(&self.differ, difference),
             "outages_differ": outages_differ,
-            "verdicts": each(self.sides, |side| side_json(side, has_account)),
+            "verdicts": each(self.sides.iter().zip(&self.outcomes), |(side, all)| side_json(side, all, has_account)),
         })
     }
 }
@@ -453,7 +473,8 @@ fn verdict(side: &Side) -> String {
 /// - `losses`: The lost records, as in `sim.run/1`.
 /// - `account`: With `--control` or `outages_differ`, the `steps`, `messages` and `time_us` of the run. Each of its `outages` has
 ///   `partition`, `from_us` and `to_us`.
-fn side_json(side: &Side, has_account: bool) -> Value {
+/// - `outcomes`: What has happened to the records, and why. See `docs/json.md#outcomes`.
+fn side_json(side: &Side, outcomes: &[Outcome], has_account: bool) -> Value {
     let violation = side.violation.as_ref();
     let account = side.account.as_ref().filter(|_| has_account).map(|account| {
         let outages = each(
@@ -476,6 +497,7 @@ fn side_json(side: &Side, has_account: bool) -> Value {
         "impossible": side.impossible,
         "losses": side.losses,
         "account": account,
+        "outcomes": super::outcomes::json(outcomes),
     });
     sparse(&["losses", "account"], json)
 }

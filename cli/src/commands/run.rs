@@ -9,6 +9,8 @@ use sim_cluster::play::{
     AfterViolation, Ended as PlayEnded, Entry, Options, Played, Show, Table as ShellOutput, Until, play_and,
 };
 use sim_core::Span;
+use sim_diagnosis::answer::text::Line;
+use sim_diagnosis::answer::{Answer, Extent, Threshold, timed};
 use sim_formats::expect::Verdict;
 use sim_formats::scenario::schema::{Expectation, Scenario};
 use sim_text::input::diagnostic::{Diagnostic, Kind};
@@ -20,11 +22,11 @@ use sim_tools::tools::pasted::{Table as Stored, differences, has_table};
 
 use super::Call;
 use super::history::History;
-use super::{page, shell};
+use super::{outcomes, page, shell};
 use crate::args::Run;
 use crate::args::parse::Table;
 use crate::exit::{CallError, CommandResult, Exit};
-use crate::expected::ExpectedVerdict;
+use crate::expected::{ExpectedVerdict, exit_of};
 use crate::file_kind::{self, File};
 use crate::late_directory::{self, ProlongedOutage, TimedRun};
 use crate::process::crash;
@@ -80,11 +82,12 @@ pub fn run(call: &mut Call<'_>, args: &Run) -> CommandResult {
         history: args.history.then(|| history(&played)).transpose()?,
         differences: differences.unwrap_or_default(),
         played: &played,
+        answer: answer(&played),
         show: &show,
         prolonged: prolonged_outage(args, &scenario, &played, until),
     };
     let exit = if ran.differences.is_empty() {
-        exit_code(&played, until)
+        exit_code(&played, &ran.answer, until)
     } else {
         Exit::Unexpected
     };
@@ -189,10 +192,24 @@ fn shown(table: Table) -> ShellOutput {
     }
 }
 
+fn answer(played: &Played) -> Answer {
+    let outcomes = timed::outcomes(played, scenarios::catalogued);
+    let mut answer = Answer::new(&played.scenario, outcomes, Extent::Sample("1 run".to_owned()));
+    answer.violated = played.violation.as_ref().map(|violation| violation.property.to_owned());
+    answer
+}
+
 /// Returns the exit code of a play. With `--until`, an inconclusive verdict is as expected.
-fn exit_code(played: &Played, until: Until) -> Exit {
-    let expected = ExpectedVerdict::of(&played.scenario, None);
-    let verdict = match (&played.violation, played.ended) {
+fn exit_code(played: &Played, answer: &Answer, until: Until) -> Exit {
+    let by_causes = Threshold::of(&played.scenario, None).map(|threshold| exit_of(threshold.judge(answer)));
+    // A threshold that passes has accepted the violations, but the run can still be inconclusive.
+    let (expected, violation) = match by_causes {
+        None => (ExpectedVerdict::of(&played.scenario, None), played.violation.as_ref()),
+        Some(Exit::Unexpected) => return Exit::Unexpected,
+        Some(Exit::Inconclusive) => (ExpectedVerdict::SomeViolation, None),
+        Some(_) => (ExpectedVerdict::Claim(Expectation::Holds), None),
+    };
+    let verdict = match (violation, played.ended) {
         (Some(violation), _) => Verdict::Violated(violation.property),
         (None, PlayEnded::Restless) => Verdict::Inconclusive,
         (None, PlayEnded::TooLong) => return Exit::Inconclusive,
@@ -250,6 +267,7 @@ fn store(tables: &str, file: &str) -> Result<(), CallError> {
 struct PlayReport<'p> {
     args: &'p Run,
     played: &'p Played,
+    answer: Answer,
     show: &'p Show,
     /// The changes of the command line, each behind a comma.
     settings: String,
@@ -257,6 +275,38 @@ struct PlayReport<'p> {
     /// The cells that differ from those of `--expect-file`.
     differences: Vec<String>,
     prolonged: Option<ProlongedOutage>,
+}
+
+impl PlayReport<'_> {
+    /// Returns the summary of the properties, in which one that was not evaluated does not count as checked.
+    fn properties(&self) -> String {
+        let summary = self.played.verdict();
+        let corrected = || {
+            let (names, reason) = timed::text::not_evaluated(self.played)?;
+            let (first, rest) = summary.split_once('\n')?;
+            let (count, result) = first.strip_prefix("properties  ")?.split_once(" checked, ")?;
+            let first = match count.parse::<usize>().ok()? - names.len() {
+                0 => "none checked".to_owned(),
+                count if self.played.violations.is_empty() => format!("{count} checked, {count} ok"),
+                count => format!("{count} checked, {result}"),
+            };
+            let names = names.join(", ");
+            Some(format!(
+                "properties  {first}\n            not evaluated, because {reason}: {names}\n{rest}"
+            ))
+        };
+        corrected().unwrap_or(summary)
+    }
+}
+
+/// Prints lines of an answer in the columns of the summary.
+fn print_in_summary(out: &mut Output, lines: impl IntoIterator<Item = Line>) {
+    for line in lines {
+        match line {
+            Line::Prose(label, text) | Line::Whole(label, text) => writeln!(out, "{label:<12}{text}"),
+            Line::Bare(text) => out.line(text),
+        }
+    }
 }
 
 impl Report for PlayReport<'_> {
@@ -276,17 +326,21 @@ impl Report for PlayReport<'_> {
             let text = text.strip_prefix(&head).unwrap_or(&text);
             out.text(text.strip_suffix(&verdict).unwrap_or(text));
         }
+        print_in_summary(out, timed::text::events(&self.answer.outcomes));
         out.text(played.outages());
         for (at, line) in self.prolonged.iter().flat_map(ProlongedOutage::lines).enumerate() {
             writeln!(out, "{:<12}{line}", if at == 0 { "known" } else { "" });
         }
-        out.text(verdict);
+        out.text(self.properties());
         for irregularity in &played.irregularities {
             let [what, why] = irregularity.sentences();
             writeln!(out, "records     {what}\n            {why}");
         }
         cut_short(played).iter().for_each(|sentence| out.line(sentence));
-        if let (Expectation::Violates(property), true) = (&played.scenario.expect, played.violations.is_empty()) {
+        if let Some(threshold) = Threshold::of(&played.scenario, None) {
+            print_in_summary(out, threshold.line(&self.answer));
+        } else if let (Expectation::Violates(property), true) = (&played.scenario.expect, played.violations.is_empty())
+        {
             writeln!(out, "expected    a violation of {property}, but this seed shows none");
         }
         self.history.iter().for_each(|history| history.text(out));
@@ -316,6 +370,8 @@ impl Report for PlayReport<'_> {
     /// - `stopped`: The run ended before its script did.
     /// - `differences`: The fields that differ from `--expect-file`.
     /// - `history`: See `docs/json.md#history`.
+    /// - `not_evaluated`: The liveness properties that say nothing, because a fault lasts or no controller is active at the end.
+    /// - `outcomes`: What has happened to the records, and why. See `docs/json.md#outcomes`.
     ///
     /// Each of `faults` has the fields of [`AfterFault`](sim_cluster::AfterFault).
     fn json(&self) -> Value {
@@ -344,6 +400,8 @@ impl Report for PlayReport<'_> {
             "violations": violations,
             "history": self.history.as_ref().map(History::json),
             "differences": self.differences,
+            "not_evaluated": timed::text::not_evaluated(played).map(|(names, _)| names),
+            "outcomes": outcomes::json(&self.answer.outcomes),
         });
         sparse(&OPTIONAL, json)
     }
@@ -361,7 +419,8 @@ impl Report for PlayReport<'_> {
 }
 
 /// The keys that the JSON has only with a value.
-const OPTIONAL: [&str; 10] = [
+const OPTIONAL: [&str; 11] = [
+    "not_evaluated",
     "not_applicable",
     "not_counted",
     "faults",

@@ -13,6 +13,7 @@ use sim_cluster::losses::{Loss, State, of_harmed_files};
 use sim_cluster::play::ClientLog;
 use sim_core::Scratch;
 use sim_core::trace::{Decision, perform};
+use sim_diagnosis::answer::{Outcome, timed};
 use sim_formats::build::ClusterSetup;
 use sim_formats::trace::{Parting, Reach, TraceFile, TraceStep, Violated};
 use sim_text::input::diagnostic::{Diagnostic, Kind};
@@ -153,6 +154,12 @@ impl LoadedTrace {
             call.out.problems(&[problem]);
         }
         self.exit()
+    }
+
+    /// Returns what happens in the trace. Returns `None` for a window of a session, and if this build does not repeat the trace.
+    pub fn outcomes(&self) -> Option<Vec<Outcome>> {
+        let is_whole = self.reach.parting.is_none() && self.extent.is_none();
+        is_whole.then(|| timed::of_trace(&self.trace, scenarios::catalogued))
     }
 
     /// Returns the steps that this build repeats.

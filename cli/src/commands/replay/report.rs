@@ -7,12 +7,13 @@ use std::ops::RangeInclusive;
 use checker::narrate::{Layout, Messages, ReplayedTrace, entry};
 use serde::Serialize;
 use serde_json::{Value, json};
+use sim_diagnosis::answer::{Outcome, timed};
 use sim_formats::trace::{Parting, TraceStep};
 
 use super::LoadedTrace;
 use super::filter::StepFilter;
-use crate::commands::harmed;
 use crate::commands::history::History;
+use crate::commands::{harmed, outcomes};
 use crate::process::output::Output;
 use crate::process::output::{Tone, counted};
 use crate::report::{Report, sparse};
@@ -42,6 +43,13 @@ pub struct Steps<'a> {
     pub shown: &'a StepSelection<'a>,
 }
 
+impl Steps<'_> {
+    /// Returns the outcomes if the shown steps reach the end of the trace.
+    fn outcomes(&self) -> Option<Vec<Outcome>> {
+        (self.shown.to >= self.opened.trace.steps.len()).then(|| self.opened.outcomes())?
+    }
+}
+
 impl Report for Steps<'_> {
     const SCHEMA: &'static str = "sim.replay/1";
 
@@ -51,6 +59,13 @@ impl Report for Steps<'_> {
             replayed_trace,
             shown,
         } = *self;
+        if let Some(all) = self.outcomes() {
+            outcomes::print(
+                out,
+                &timed::text::heading(&all, &opened.trace.scenario, scenarios::catalogued),
+            );
+            out.line("");
+        }
         head(out, opened);
         let violated = opened.trace.header.violated.as_ref();
         let violated = violated.filter(|violated| violated.step <= shown.to);
@@ -91,6 +106,7 @@ impl Report for Steps<'_> {
     /// - `harmed`: The acknowledged records that silent damage or a bug of the disks has cost, as `losses` in `sim.run/1`.
     /// - `history`: See `docs/json.md#history`.
     /// - `stream`: See `docs/json.md#the-stream-of-steps`.
+    /// - `outcomes`: See `docs/json.md#outcomes`. It is null unless this build repeats the trace, and its end is shown.
     ///
     /// Each of `steps` has the fields of [`JsonStep`].
     fn json(&self) -> Value {
@@ -113,6 +129,7 @@ impl Report for Steps<'_> {
             "harmed": Some(opened.harmed_records(shown.to)).filter(|losses| !losses.is_empty()),
             "history": shown.history(replayed_trace).map(|history| history.json()),
             "differs": differs.map(|(step, recorded, now)| json!({ "step": step, "recorded": recorded, "now": now })),
+            "outcomes": self.outcomes().as_deref().map(outcomes::json),
         });
         sparse(&["harmed", "history", "differs"], json)
     }
@@ -136,9 +153,12 @@ pub fn head(out: &mut Output, opened: &LoadedTrace) {
         None => "violates nothing".to_owned(),
     };
     let steps = counted(opened.trace.steps.len(), "step");
+    // The release itself may not have the violation.
+    let has_switches = opened.trace.header.violated.is_some() && !opened.trace.scenario.switches.is_empty();
+    let changes = if has_switches { " with changed rules" } else { "" };
     writeln!(
         out,
-        "{}   preset {}   {steps}   {violates}",
+        "{}   preset {}{changes}   {steps}   {violates}",
         opened.name, opened.trace.header.preset
     );
     out.line("");

@@ -189,6 +189,7 @@ fn report<'r>(
             violated: run.violated.as_ref(),
             obstacle: played.obstacle.as_ref(),
             steps_tried: run.last() as u64,
+            outcomes: None,
         },
         marks: &played.marks,
         told: tell(run, layout, is_named),

@@ -3,6 +3,7 @@
 use models::rules::RELEASES;
 use serde_json::{Value, json};
 use sim_cluster::compare::under_preset;
+use sim_diagnosis::answer::timed;
 use sim_formats::preset::releases_of;
 use sim_formats::scenario::schema::Scenario;
 use sim_formats::scenario::validate::needed_plane;
@@ -108,7 +109,14 @@ impl Report for ComparedSteps<'_> {
         );
         let row = |side: &Side| {
             let releases = releases_of(&side.name).unwrap_or_default();
-            vec![side.name.clone(), releases, self.summary(side)]
+            let outcomes = side
+                .played
+                .iter()
+                .flat_map(|played| timed::of_trace(&played.trace, scenarios::catalogued));
+            let parts: Vec<String> = std::iter::once(self.summary(side))
+                .chain(outcomes.map(|outcome| outcome.summary()))
+                .collect();
+            vec![side.name.clone(), releases, parts.join("; ")]
         };
         out.table(&["rules", "releases", "outcome"], self.sides.iter().map(row));
     }

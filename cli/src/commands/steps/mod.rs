@@ -8,6 +8,7 @@ pub mod run;
 mod told;
 
 use serde_json::{Value, json};
+use sim_diagnosis::answer::{self, timed};
 use sim_formats::trace::Violated;
 use sim_steps::{Certainty, Obstacle, Played, Steps, Verdict};
 
@@ -19,6 +20,8 @@ struct Outcome<'o> {
     violated: Option<&'o Violated>,
     obstacle: Option<&'o Obstacle>,
     steps_tried: u64,
+    /// What happens to the records. Only a run of the model has that.
+    outcomes: Option<Vec<answer::Outcome>>,
 }
 
 impl<'o> Outcome<'o> {
@@ -30,6 +33,7 @@ impl<'o> Outcome<'o> {
             violated: played.trace.header.violated.as_ref(),
             obstacle: played.obstacle.as_ref(),
             steps_tried: played.steps_tried,
+            outcomes: Some(timed::of_trace(&played.trace, scenarios::catalogued)),
         }
     }
 }
@@ -46,6 +50,7 @@ impl<'o> Outcome<'o> {
 /// - `obstacle`: The first `line` that does not happen, which is null for an expectation, with its `text`. `instead` says what Kafka
 ///   does in its place, `error` is the code of a refusal, and `possible` lists sentences that can happen there.
 /// - `steps_tried`: The size of the search.
+/// - `outcomes`: See `docs/json.md#outcomes`. It is null for Kafka's classes.
 fn outcome_json(steps: &Steps, outcome: &Outcome<'_>) -> Value {
     let obstacle = outcome.obstacle;
     json!({
@@ -66,5 +71,6 @@ fn outcome_json(steps: &Steps, outcome: &Outcome<'_>) -> Value {
             "possible": obstacle.possible,
         })),
         "steps_tried": outcome.steps_tried,
+        "outcomes": outcome.outcomes.as_deref().map(super::outcomes::json),
     })
 }

@@ -5,12 +5,13 @@ use std::ops::RangeInclusive;
 use serde_json::{Value, json};
 use sim_classes::steps::InModel;
 use sim_cluster::losses::Loss;
+use sim_diagnosis::answer::timed;
 use sim_formats::trace::Violated;
 use sim_steps::{Line, Mark, Obstacle, Steps, Verdict};
 
 use super::Outcome;
 use crate::classes::in_model_json;
-use crate::commands::harmed;
+use crate::commands::{harmed, outcomes};
 use crate::exit::Exit;
 use crate::process::output::{Output, Tone, counted};
 use crate::report::{Report, each};
@@ -54,6 +55,10 @@ impl Report for StepsReport<'_> {
             _ => out.paint(Tone::Bad, "INCONCLUSIVE"),
         };
         writeln!(out, "{verdict}: {}", outcome.summary);
+        outcomes::print(
+            out,
+            &timed::text::events(outcome.outcomes.as_deref().unwrap_or_default()),
+        );
         let size = counted(self.told.len(), "step");
         writeln!(out, "{}   {}   {size}", traces::stem(self.given), self.rules);
         let names: Vec<String> = steps
