@@ -23,8 +23,8 @@ use sim_core::{Action, Op, Scratch};
 use crate::copies::Copies;
 pub use crate::copies::{CopyLossCause, Exclusion, LostCopy};
 use crate::damage::{Harm, destroys_records, is_cut_off, is_in_gap};
-use crate::properties::shared::ledger;
-use crate::spread::{Spread, log};
+use crate::properties::shared::{ledger, log};
+use crate::spread::Spread;
 
 /// The way in which a disk lost records.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]

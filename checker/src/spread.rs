@@ -4,15 +4,14 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use models::fact::{DiskFact, Stored};
 use models::state::ledger::Ledger;
-use models::state::log::Log;
-use models::state::slots::{Slot, Value};
+use models::state::slots::Slot;
 use models::terms::ids::{BrokerId, Offset, Partition, RecordId};
 use models::{Kafka, World};
 use sim_core::Action;
 
 use crate::copies::CopyLossCause;
 use crate::damage::{Harm, has_damage, is_cut_off};
-use crate::properties::shared::ledger;
+use crate::properties::shared::{ledger, log};
 
 /// The offsets of a log after the last action.
 #[derive(Clone, Copy, Debug)]
@@ -124,14 +123,5 @@ impl Spread {
     /// Returns the events that have harmed a record, in their order.
     pub(crate) fn harms(&self, partition: Partition, record: RecordId) -> &[Harm] {
         self.harms.get(&(partition, record)).map_or(&[], Vec::as_slice)
-    }
-}
-
-/// Returns the log of a replica, if the world has room for it.
-pub(crate) fn log<'w>(world: &'w World<'_>, id: BrokerId, partition: Partition) -> Option<&'w Log> {
-    let slot = Slot::Log(id, partition);
-    match world.has(slot).then(|| world.get(slot))? {
-        Value::Log(log) => Some(log),
-        other => panic!("the slot of a log holds {other:?}"),
     }
 }

@@ -9,8 +9,7 @@ use models::terms::{Acks, ClientId, Offset, RecordId};
 use sim_core::Failure;
 
 use super::About;
-use super::shared::{Quiet, ledger, was_made_again};
-use crate::spread::log;
+use super::shared::{Quiet, ledger, log, was_made_again};
 
 pub(super) const ABOUT: About = About {
     name: "no-sent-loss",

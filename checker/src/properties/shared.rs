@@ -70,6 +70,15 @@ pub fn subscriber(client: &Client) -> Option<&Subscriber> {
     own.job.subscriber()
 }
 
+/// Returns the log of a replica, if the world has room for it.
+pub(crate) fn log<'w>(world: &'w World<'_>, id: BrokerId, partition: Partition) -> Option<&'w Log> {
+    let slot = Slot::Log(id, partition);
+    match world.has(slot).then(|| world.get(slot))? {
+        Value::Log(log) => Some(log),
+        other => panic!("the slot of a log holds {other:?}"),
+    }
+}
+
 /// Returns the ledger in the value of its slot.
 pub fn ledger(value: &Value) -> &Ledger {
     match value {

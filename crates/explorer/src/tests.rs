@@ -44,8 +44,8 @@ fn each_strategy_injects_each_kind_of_fault() {
             Fault::Store => "tiered",
             _ => "kraft",
         };
-        let loaded = load_file(&folder.join(format!("every-fault-{world}.ron")), &names()).unwrap();
-        let built = build(&loaded.scenario, Some(TimeModel::Free)).unwrap();
+        let loaded = load_file(&folder.join(format!("every-fault-{world}.ron")), &names()).expect("it is valid");
+        let built = build(&loaded.scenario, Some(TimeModel::Free)).expect("it can be simulated");
         for (name, sampler) in samplers.clone().chain([(crate::NAME, None)]) {
             // FIXME: with a quorum, the timed sampler postpones a timer for seconds before its first action.
             if name == "timed" && world == "quorum" {
@@ -94,8 +94,8 @@ fn the_loss_of_kip_101_is_found_among_thirty_brokers() {
             clients: [Producer(id: "p", topic: "t", acks: All, records: 40)],
             faults: (kill: 2), properties: ["no-committed-loss"], switches: {{"truncation": "high-watermark"}})"#
     );
-    let loaded = load("large.ron", text.as_bytes(), &names()).unwrap();
-    let built = build(&loaded.scenario, Some(TimeModel::Free)).unwrap();
+    let loaded = load("large.ron", text.as_bytes(), &names()).expect("it is valid");
+    let built = build(&loaded.scenario, Some(TimeModel::Free)).expect("it can be simulated");
     assert!((0..4).any(|seed| explore_whole(&built.plan(), seed, 100_000).found.is_some()));
 }
 
@@ -104,10 +104,12 @@ fn a_run_that_ends_in_a_cycle_shrinks_to_a_minimal_one() {
     let text = r#"(name: "cycle", preset: "kraft-4.4", control: Kraft(controllers: [101]), brokers: [1, 2, 3],
         topics: [(name: "t", partitions: 1, replication: 3, config: {"min.insync.replicas": 2})],
         clients: [Transactional(id: "p", topic: "t", records: 2)], faults: (kill: 3, stop: 2, wipe: 2))"#;
-    let loaded = load("cycle.ron", text.as_bytes(), &names()).unwrap();
-    let built = build(&loaded.scenario, Some(TimeModel::Free)).unwrap();
+    let loaded = load("cycle.ron", text.as_bytes(), &names()).expect("it is valid");
+    let built = build(&loaded.scenario, Some(TimeModel::Free)).expect("it can be simulated");
     let plan = built.plan();
-    let found = explore(plan.config, &plan, 2, &|| false).found.unwrap();
+    let found = explore(plan.config, &plan, 2, &|| false)
+        .found
+        .expect("this seed has a cycle");
     let watch = Watch::new(&settled(plan.config), plan.properties, plan.step_properties).ending(plan.liveness);
     let shrunk = shrink(plan.config, &watch, &found, 10_000);
     assert_eq!(shrunk.minimal, Minimal::Proved);
