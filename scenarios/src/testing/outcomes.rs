@@ -7,7 +7,7 @@ use checker::witness::Reached;
 use sim_cluster::play::{Options, Until, play};
 use sim_core::words::counted;
 use sim_diagnosis::answer::{Answer, Extent, Threshold, timed};
-use sim_diagnosis::search::Judge;
+use sim_diagnosis::judge::Judge;
 use sim_diagnosis::survey::Survey;
 use sim_diagnosis::triage::{Strategy, Triage, TriageLog};
 use sim_formats::build::Refusal;

@@ -16,7 +16,7 @@ use sim_core::{Registered, StepProperty};
 use sim_diagnosis::answer::text::{Line, Search};
 use sim_diagnosis::answer::{Answer, Extent, Threshold, timed};
 use sim_diagnosis::case::Case;
-use sim_diagnosis::search::Judge;
+use sim_diagnosis::judge::Judge;
 use sim_diagnosis::survey::Survey;
 use sim_formats::build::{ClusterSetup, Refusal, build};
 use sim_formats::expect::{ExpectationResult, Verdict, meets};
