@@ -310,7 +310,7 @@ fn keep_text(
             Ok(there) if there == text => return Ok(path),
             Ok(_) => {
                 if let Some(out) = &mut out {
-                    out.hint(format_args!("{path} is another {kind} and is not replaced"));
+                    out.note(format_args!("{path} is another {kind} and is not replaced"));
                 }
             }
             Err(_) if Path::new(&path).exists() => {}

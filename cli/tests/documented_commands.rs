@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 
 use crate::folder::{Folder, Ran, root};
 use crate::repository;
-use crate::suggestions::{SLOW_CHECK, follow};
+use crate::suggestions::follow;
 
 /// A command of a document, with its output.
 struct Documented {
@@ -155,7 +155,7 @@ const WITH_FOLLOW_UPS: [(&str, usize); 10] = [
         1,
     ),
     ("explore --seed 7", 3),
-    ("explore tour --release hw-truncation --no-shrink --out raw", 3),
+    ("explore tour --release hw-truncation --no-shrink --out raw", 2),
     ("check --release hw-truncation", 1),
     ("run tour --save tour.trace.ron", 1),
     (
@@ -192,7 +192,7 @@ fn every_follow_up_command_runs_and_exits_with_0() {
     }
     let mut done = BTreeSet::new();
     while let Some(command) = left.pop() {
-        if format!("sim {command}") == SLOW_CHECK || !done.insert(command.clone()) {
+        if !done.insert(command.clone()) {
             continue;
         }
         let ran = folder.line(&command);
@@ -222,10 +222,8 @@ fn allowed(command: &str) -> &'static [i32] {
 
 /// Returns the commands at the end of an answer. Their lines have two spaces, a label, a gap, and `sim ...`.
 fn follow_ups(stdout: &str) -> Vec<String> {
-    let lines = stdout
+    stdout
         .lines()
-        .filter(|line| line.starts_with("  ") && line.contains("  sim "));
-    lines
         .filter_map(|line| line.split_once("  sim ").map(|(_, command)| command.trim().to_owned()))
         .collect()
 }

@@ -172,10 +172,11 @@ fn an_old_release_names_its_famous_loss_and_the_rules_that_cure_it() {
 }
 
 #[test]
-fn a_sweep_does_not_decide_a_search_that_has_lost_its_fault() {
-    let swept = on("masked.ron", "sweep", "--change maximal_isr=off", 3);
+fn a_sweep_finds_a_broken_rule_behind_a_known_bug_without_a_fix() {
+    let swept = on("masked.ron", "sweep", "--change maximal_isr=off", 1);
+    assert_eq!(swept["violations"][0]["property"], "quorum-superset");
     assert_eq!(swept["decided"], 0);
-    assert!(gaps(&swept).contains(&"without-fault power".to_owned()), "{swept}");
+    assert!(gaps(&swept).contains(&"ended-runs lossy-restart".to_owned()), "{swept}");
 }
 
 #[test]
@@ -215,9 +216,9 @@ fn a_red_verdict_begins_with_the_failure_and_shows_each_fault() {
     let text = folder.line("check kafka-14292 --small").stdout;
     assert!(
         text.lines()
-            .nth(1)
+            .next()
             .unwrap()
-            .contains("is still running after it was asked to stop"),
+            .contains("can keep a broker from shutting down"),
         "{text}"
     );
     assert!(text.contains("starts a controlled shutdown"), "{text}");

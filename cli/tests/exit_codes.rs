@@ -45,7 +45,7 @@ fn an_outcome_as_expected_is_0() {
 fn an_outcome_that_is_not_expected_is_1() {
     let folder = Folder::new();
     let ran = check(&folder, "explore tour --release hw-truncation --expect holds", 1);
-    assert!(ran.stdout.contains("NOT expected"), "{}", ran.stdout);
+    assert!(ran.stdout.starts_with("verdict    LOST"), "{}", ran.stdout);
     folder.write("sound.ron", SOUND);
     check(&folder, "check sound.ron --expect violates", 1);
     folder.write("stored.txt", "Topic: t  Partition: 0  Leader: 9  Replicas: 9  Isr: 9\n");

@@ -1,10 +1,9 @@
-//! Tests what a new user meets first: the suggested check, the examples without a clone, and the words of the help.
+//! Tests what a new user meets first: the first check, the examples without a clone, and the words of the help.
 
 use sim_cli::args::help::WORDS;
 
 use crate::folder::{Folder, root};
 use crate::help::commands;
-use crate::suggestions::{SLOW_CHECK, suggested};
 
 /// The last replica in sync gets an empty disk, and reports it after the broker is unfenced.
 const WIPED: &str = r#"(
@@ -31,16 +30,17 @@ fn document(path: &str) -> String {
 }
 
 #[test]
-fn the_suggested_check_fails_under_the_old_rules_and_holds_under_the_new_ones() {
-    let folder = Folder::new();
-    let explored = folder.line("explore --seed 7").stdout;
-    assert!(suggested(&explored).iter().any(|command| command == SLOW_CHECK));
-    let (check, _) = SLOW_CHECK.trim_start_matches("sim ").split_once(" --release").unwrap();
-    let old = folder.line(&format!("{check} --release hw-truncation"));
+fn the_check_of_the_tutorial_fails_under_the_old_rules_and_holds_under_the_new_ones() {
+    let old = Folder::new().line("check two-kills --release hw-truncation");
     assert_eq!(old.code, 1);
-    assert!(old.stdout.starts_with("verdict    VIOLATED: no-committed-loss"));
+    assert!(
+        old.stdout
+            .starts_with("verdict    VIOLATED: two crashes can lose an acknowledged record"),
+        "{}",
+        old.stdout
+    );
     // The check that holds takes seconds, so only `documented_commands` runs it.
-    assert!(document("docs/tutorial.md").contains(&format!("$ {SLOW_CHECK}\nverdict    HOLDS")));
+    assert!(document("docs/tutorial.md").contains("$ sim check two-kills --release 4.4\nverdict    HOLDS"));
 }
 
 #[test]

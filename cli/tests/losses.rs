@@ -84,14 +84,10 @@ fn an_exploration_saves_the_play_with_most_repeated_reads() {
         )"#,
     );
     let lines = folder.line("explore repeats.ron --runs 7").stdout;
-    assert!(
-        lines.contains("Group g has read up to 20 records again, with seed 6."),
-        "{lines}"
-    );
+    assert!(lines.contains("group g has read up to 20 records again"), "{lines}");
     let command = lines
         .lines()
-        .last()
-        .and_then(|line| line.split_once("  sim "))
+        .find_map(|line| line.split_once("  sim "))
         .expect("it suggests a command");
     let played = folder.line(command.1).stdout;
     assert!(played.contains("g has read 20 records again"), "{played}");
@@ -124,11 +120,7 @@ fn a_violation_of_a_transaction_in_a_script_has_a_trace_for_all_commands() {
         ran.stdout
     };
     let explore = "explore tx.ron --property exactly-once --runs 2 --keep-going";
-    let whole = has(
-        explore,
-        1,
-        &["VIOLATED exactly-once, seed 0", "sim explain out/tx-0.trace.ron"],
-    );
+    let whole = has(explore, 1, &["VIOLATED exactly-once", "sim replay out/tx-0.trace.ron"]);
     has(
         "replay out/tx-0.trace.ron --only client:x",
         0,

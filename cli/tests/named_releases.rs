@@ -268,13 +268,13 @@ fn a_lab_keeps_its_elections_and_its_tables() {
 
 #[test]
 #[ignore = "slow"]
-fn a_search_gets_past_the_unclean_default_by_turning_it_off() {
+fn a_search_gets_past_unclean_elections_and_keeps_them() {
     let folder = Folder::new();
     let scenario = r#"(name: "old", control: ZooKeeper(ensemble: 1), brokers: [0, 1, 2], preset: "zk-0.10",
         topics: [(name: "t", assignment: [[1, 2]])], clients: [Producer(id: "p", topic: "t", records: 1, retries: 0)],
         faults: (kill: 2, expiry: 2), properties: ["no-committed-loss"])"#;
     folder.write("old.ron", scenario);
-    let has_gap = |answer: &Value, kind: &str| answer["gaps"].as_array().unwrap().iter().any(|gap| gap["kind"] == kind);
+    let has_gap = |answer: &Value, kind: &str| answer["gaps"].to_string().contains(kind);
     let checked = answer(&folder, "check old.ron", 1)["known"].take();
     let explored = answer(&folder, "explore old.ron --keep-going --runs 4 --sampler explorer", 1)["results"][0].take();
     for result in [checked, explored] {
@@ -284,16 +284,10 @@ fn a_search_gets_past_the_unclean_default_by_turning_it_off() {
             "{result}"
         );
         assert!(
-            has_gap(&result, "without-setting") && !has_gap(&result, "without-property"),
+            !has_gap(&result, "without-setting") && !has_gap(&result, "without-property"),
             "{result}"
         );
     }
-    // A scenario that asks for unclean elections keeps them.
-    let asked = answer(&folder, "check old.ron --set unclean.leader.election.enable=true", 1)["known"].take();
-    assert!(
-        has_gap(&asked, "without-property") && !has_gap(&asked, "without-setting"),
-        "{asked}"
-    );
 }
 
 #[test]

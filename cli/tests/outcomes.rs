@@ -187,6 +187,12 @@ fn a_known_bug_without_a_fix_does_not_take_away_the_only_fault() {
 }
 
 #[test]
+fn a_loss_after_the_return_of_an_unregistered_broker_has_a_name() {
+    let replayed = folder().line("replay unregistered-replica.trace.ron").stdout;
+    assert!(replayed.contains("an unregistered broker returns"), "{replayed}");
+}
+
+#[test]
 fn each_threshold_fails_for_its_causes() {
     let folder = folder();
     for (question, codes) in [
@@ -229,7 +235,8 @@ fn a_scenario_expects_a_bug_by_name_and_fails_on_another_one() {
 fn no_name_of_a_bug_is_taken_for_a_misspelt_property() {
     let properties = sim_formats::build::names().properties;
     let listed = sim_diagnosis::known::all().iter();
-    for bug in listed.chain(scenarios::catalogued().iter().map(|bug| &bug.known)) {
+    let catalogued = scenarios::catalogued().iter().map(|bug| &bug.known);
+    for bug in listed.chain(catalogued.filter(|bug| bug.kind == sim_diagnosis::known::KnownKind::Defect)) {
         assert_eq!(
             sim_text::input::spelling::did_you_mean(&bug.name, properties.iter().copied()),
             None,
@@ -248,13 +255,15 @@ fn the_steps_of_a_known_bug_fit_other_ids_partitions_and_controllers() {
         ("(kill: 3)", true),
         ("(power: 1, expiry: 2)", true),
         ("(cut: 3)", true),
+        ("(pause: 3)", true),
+        ("(stop: 3)", true),
         ("(kill: 2)", false),
     ] {
         let scenario = sim_formats::scenario::ron_options()
             .from_str(&scenario.replace("FAULTS", faults))
             .unwrap();
         let mut survey =
-            sim_diagnosis::survey::Survey::new(sim_diagnosis::search::Judge::of(&scenario), scenarios::catalogued, 0);
+            sim_diagnosis::survey::Survey::new(sim_diagnosis::judge::Judge::of(&scenario), scenarios::catalogued, 0);
         survey.try_known_steps();
         assert_eq!(
             survey.loss().and_then(|loss| loss.cause.name()),

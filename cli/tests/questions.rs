@@ -96,7 +96,7 @@ fn a_file_takes_the_control_plane_of_the_release() {
     check(
         r#"features: {"metadata.version": "3.9"}"#,
         "run a.ron --release zk-3.9",
-        2,
+        4,
         "`features` needs a cluster with KRaft",
     );
 }

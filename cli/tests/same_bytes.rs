@@ -53,7 +53,7 @@ fn a_trace_is_never_written_over_by_another_one() {
     folder.line("explore tour --release hw-truncation");
     let (name, text) = files(&folder, "out").remove(0);
     folder.write(&format!("out/{name}"), "mine");
-    let again = folder.line("explore tour --release hw-truncation");
+    let again = folder.line("explore tour --release hw-truncation -v");
     assert!(
         again.stderr.contains("is another trace and is not replaced"),
         "{}",

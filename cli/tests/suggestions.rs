@@ -5,7 +5,8 @@ use std::collections::BTreeSet;
 use crate::folder::{Folder, Ran, root, words};
 
 /// Labels of lines that end with a command.
-const LABELS: [&str; 9] = [
+const LABELS: [&str; 10] = [
+    "more",
     "see it",
     "why",
     "smaller",
@@ -16,9 +17,6 @@ const LABELS: [&str; 9] = [
     "repeated",
     "repeat",
 ];
-
-/// The check that `sim explore` suggests. It takes seconds, so it runs only once, as a command of the tutorial.
-pub const SLOW_CHECK: &str = "sim check two-kills --release kraft-4.4";
 
 /// Returns the commands in an output, which follow a label or are in backticks.
 pub fn suggested(text: &str) -> Vec<String> {
@@ -38,7 +36,7 @@ pub fn suggested(text: &str) -> Vec<String> {
 #[track_caller]
 pub fn follow(folder: &Folder, line: &str, ran: &Ran, done: &mut BTreeSet<String>) {
     for command in suggested(&ran.stdout).into_iter().chain(suggested(&ran.stderr)) {
-        if command == SLOW_CHECK || !done.insert(command.clone()) {
+        if !done.insert(command.clone()) {
             continue;
         }
         let words = words(&command);

@@ -64,7 +64,7 @@ fn a_raised_minimum_is_found_in_the_world_with_every_command() {
     let faults = r#"faults: (expiry: 1, admin: [AlterConfig(topic: "t", key: "min.insync.replicas", value: 3)]),"#;
     folder.write("case.ron", [&world[..start], faults, &world[end..]].concat());
     let (text, answer) = check(&folder, "case.ron --expect violates", 0);
-    assert_first_line(&text, "VIOLATED: isr-complete, in 7 steps");
+    assert_first_line(&text, "VIOLATED: two more crashes would lose an acknowledged record");
     assert_eq!(answer["known"]["violations"][0]["known"]["name"], "raised-min-isr");
 }
 
@@ -118,8 +118,8 @@ fn a_loss_that_kafka_accepts_is_named_with_a_trace_by_both_engines() {
 fn idempotence_is_checked_by_default_and_listed_if_it_is_left_out() {
     let folder = folder_with("retry-after-purge");
     let (text, _) = check(&folder, "case.ron", 1);
-    assert_first_line(&text, "VIOLATED: no-duplicate-idempotent, in 8 steps");
-    let (text, answer) = check(&folder, "case.ron --property no-committed-loss", 0);
+    assert!(text.contains("VIOLATED no-duplicate-idempotent"), "{text}");
+    let (text, answer) = check(&folder, "case.ron --property no-committed-loss -v", 0);
     let left_out = answer["left_out"].as_array().unwrap();
     for name in ["no-duplicate-idempotent", "order-per-key", "leader-returns"] {
         assert!(
@@ -133,7 +133,7 @@ fn idempotence_is_checked_by_default_and_listed_if_it_is_left_out() {
 
 #[test]
 fn faults_that_the_flag_drops_are_named() {
-    let (text, answer) = check(&folder_with("raised-min-isr"), "case.ron --faults power=1", 0);
+    let (text, answer) = check(&folder_with("raised-min-isr"), "case.ron --faults power=1 -v", 0);
     assert!(
         text.contains("leaves out these faults of the scenario: kill=1,expiry=1,admin=1\n"),
         "{text}"

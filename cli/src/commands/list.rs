@@ -7,6 +7,7 @@ use models::levels::gates::follows;
 use models::rules::coordination;
 use models::rules::{Features, PRESETS, Preset};
 use models::terms::faults::Fault;
+use scenarios::bugs::{embedded_card, embedded_opening};
 use scenarios::builtin::{self, Builtin};
 use serde::Serialize;
 use serde_json::{Value, json};
@@ -340,6 +341,7 @@ fn print_item(call: &mut Call<'_>, what: ListKind, word: &'static str, item: Ite
     let detailed = match what {
         ListKind::Properties => property(&item.name),
         ListKind::Presets => preset(&item.name),
+        ListKind::Bugs => return print(call, word, vec![with_story(item)], Form::Details),
         ListKind::Scenarios => {
             let text = builtin::find(&item.name).map_or("", |builtin| builtin.text);
             return print(
@@ -350,9 +352,17 @@ fn print_item(call: &mut Call<'_>, what: ListKind, word: &'static str, item: Ite
             );
         }
         ListKind::Switches | ListKind::Witnesses | ListKind::Faults | ListKind::Events | ListKind::Samplers => None,
-        ListKind::Settings | ListKind::Specs | ListKind::Bugs | ListKind::Defects | ListKind::Recordings => None,
+        ListKind::Settings | ListKind::Specs | ListKind::Defects | ListKind::Recordings => None,
     };
     print(call, word, vec![detailed.unwrap_or(item)], Form::Details)
+}
+
+/// Adds what a bug of the catalogue is, and which releases have it.
+fn with_story(item: Item) -> Item {
+    match embedded_card(&item.name).zip(embedded_opening(&item.name)) {
+        Some((card, opening)) => item.with("affected", card.affected).with("story", opening.trim()),
+        None => item,
+    }
 }
 
 fn property(name: &str) -> Option<Item> {

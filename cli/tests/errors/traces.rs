@@ -313,15 +313,14 @@ fn a_file_that_is_there_already_is_not_written_over() {
         .find(|path| path.starts_with("out/"))
         .expect("it was kept there");
     folder.write(&path, "mine\n");
-    let ran = folder.line("explore tour --release hw-truncation --seed 7");
+    let ran = folder.line("explore tour --release hw-truncation --seed 7 -v");
     assert_eq!(ran.code, 0);
     assert_eq!(folder.read(&path), "mine\n");
-    assert_eq!(ran.stderr, format!("{path} is another trace and is not replaced\n"));
+    assert!(
+        ran.stderr
+            .contains(&format!("{path} is another trace and is not replaced\n"))
+    );
     let second = path.replace(".trace.ron", "-2.trace.ron");
     assert_eq!(folder.read(&second), text);
-    assert!(
-        ran.stdout.contains(&format!("sim replay {second} --diff")),
-        "{}",
-        ran.stdout
-    );
+    assert!(ran.stdout.contains(&format!("sim replay {second}\n")), "{}", ran.stdout);
 }

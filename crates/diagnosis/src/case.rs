@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use checker::explore::Found;
 use checker::losses::{Premise, premise};
+use checker::properties::applies::Need;
 use checker::properties::shared::ledger;
 use checker::quiescence::is_at_rest;
 use checker::shrink::{Experiment, LenientReplay, Minimal, Shrinker};
@@ -14,7 +15,7 @@ use models::terms::RecordId;
 use models::{Kafka, World};
 use sim_core::Scratch;
 use sim_core::trace::{Decision, perform};
-use sim_formats::build::{ClusterSetup, build};
+use sim_formats::build::{ClusterSetup, build, meets_need};
 use sim_formats::scenario::changes::changed;
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::schema::{Client, Expectation, Scenario};
@@ -88,6 +89,17 @@ impl Case {
                 })
             }
             _ => None,
+        }
+    }
+
+    /// Whether the settings allow the violation.
+    pub(crate) fn is_allowed(&self) -> bool {
+        match self.property() {
+            "no-sent-loss" => true,
+            "no-duplicate" | "order-per-key" => {
+                meets_need(&self.scenario, TimeModel::Free, Need::NotIdempotent) && !self.is_of_idempotent_producer()
+            }
+            _ => self.premise().is_some(),
         }
     }
 

@@ -16,7 +16,8 @@ use sim_formats::build::{ClusterSetup, commands};
 use sim_formats::scenario::event::AdminCommand;
 use sim_formats::scenario::schema::Scenario;
 
-use crate::known::unexplained_omissions;
+use crate::catalogue::Catalogue;
+use crate::known::{self, unexplained_omissions};
 
 /// A mechanism, by the property that is about it and the witness of its use.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -241,4 +242,21 @@ impl fmt::Display for Gap {
             }
         }
     }
+}
+
+/// Returns the bugs of the release that fit a scenario, and that no search of the model can find.
+pub fn unmodelled_bugs(scenario: &Scenario, catalogue: Catalogue) -> impl Iterator<Item = Gap> {
+    let unmodelled = known::all().iter().filter(|known| !known.unmodelled.is_empty());
+    let fitting = unmodelled.filter(|known| known.unmodelled.iter().all(|condition| condition.is_met(scenario)));
+    let is_in_release = move |name: &str| {
+        catalogue()
+            .iter()
+            .any(|bug| bug.known.name == name && bug.is_in_release(scenario))
+    };
+    fitting
+        .filter(move |known| is_in_release(&known.name))
+        .map(|known| Gap::Unmodelled {
+            bug: &known.name,
+            title: &known.title,
+        })
 }

@@ -7,6 +7,7 @@
 //! | [`catalogue`] | the bugs of each release, with their traces |
 //! | [`known`] | the known defects and accepted risks with their signatures, from `known.ron` |
 //! | [`case`], [`mark`], [`skips`], [`small`] | a violation with its scenario, the events of its trace, and the scenario that has only these |
+//! | [`judge`] | a shrunk violation with the known bug that it shows |
 //! | [`search`], [`remaining`] | a bounded search that goes on past known defects |
 //! | [`gaps`], [`unmodelled`] | what a search without a violation has not exercised |
 //! | [`triage`] | the seeds of `sim explore`, which go on past them, too |
@@ -18,6 +19,7 @@ pub mod case;
 pub mod catalogue;
 pub mod cause;
 pub mod gaps;
+pub mod judge;
 pub mod known;
 pub mod mark;
 pub mod migration_marks;

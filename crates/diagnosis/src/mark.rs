@@ -143,6 +143,8 @@ pub enum Mark {
     BrokenQuorum,
     /// The `ConsumerGroupHeartbeat` with which a member joins is handled after its connection has closed.
     LateFirstHeartbeat,
+    /// A broker that an operator has unregistered registers again, and leaves an ELR for that.
+    UnregisteredLeftElr,
 }
 
 impl Mark {
@@ -221,6 +223,7 @@ impl Marks {
             (Mark::IgnoredOffsets, has_ignored_offsets(after)),
             (Mark::GapAfterPowerLoss, leaves_gap(scratch, after)),
             (Mark::OfflineInIsr, admits_offline_replica(before, after)),
+            (Mark::UnregisteredLeftElr, drops_unregistered_from_elr(before, after)),
             (Mark::WipedVoter, has_wiped_voter(before, after)),
             (
                 Mark::BrokenQuorum,
@@ -368,6 +371,15 @@ fn lowers_broker_epoch(before: &World<'_>, after: &World<'_>) -> bool {
     let mut earlier = authority(before).brokers().iter();
     !after.config().has_quorum()
         && earlier.any(|(id, old)| authority(after).broker(*id).is_some_and(|new| new.epoch < old.epoch))
+}
+
+fn drops_unregistered_from_elr(before: &World<'_>, after: &World<'_>) -> bool {
+    let (old, new) = (authority(before), authority(after));
+    let registers = |id: &&BrokerId| old.broker(**id).is_none() && new.broker(**id).is_some();
+    old.partitions().any(|(partition, earlier)| {
+        let has_left = |id: &BrokerId| new.partition(partition).is_some_and(|state| !state.elr.contains(id));
+        earlier.elr.iter().filter(registers).any(has_left)
+    })
 }
 
 fn admits_offline_replica(before: &World<'_>, after: &World<'_>) -> bool {

@@ -10,9 +10,9 @@ use sim_formats::scenario::schema::Scenario;
 
 use crate::case::{Case, checking, property_names};
 use crate::gaps::Gap;
+use crate::judge::{Judged, TRIES_MAX};
 use crate::known::{Known, KnownKind, identify};
 use crate::mark::marks_in;
-use crate::search::{Judged, TRIES_MAX};
 
 /// The property that exempts each single record whose loss Kafka allows.
 pub const NO_PROMISED_LOSS: &str = "no-promised-loss";

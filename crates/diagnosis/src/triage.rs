@@ -8,8 +8,8 @@ use checker::explore::{OnViolation, Part, Plan, Run, RunOutcome, Runner, SeedRun
 use models::config::Config;
 use sim_explorer::Options;
 
+use crate::judge::{Judge, Judged};
 use crate::remaining::Remaining;
-use crate::search::{Judge, Judged};
 
 /// How a seed becomes runs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

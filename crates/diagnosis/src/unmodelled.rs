@@ -7,10 +7,6 @@ use sim_formats::build::meets_need;
 use sim_formats::scenario::event::AdminCommand;
 use sim_formats::scenario::schema::{Client, Scenario};
 
-use crate::catalogue::Catalogue;
-use crate::gaps::Gap;
-use crate::known;
-
 /// Something that a scenario has, or that its fault budget allows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 pub enum Condition {
@@ -31,7 +27,7 @@ pub enum Condition {
 }
 
 impl Condition {
-    fn is_met(self, scenario: &Scenario) -> bool {
+    pub(crate) fn is_met(self, scenario: &Scenario) -> bool {
         let faults = &scenario.faults;
         let commands = |is_one: fn(&&AdminCommand) -> bool| faults.admin.iter().filter(is_one).count() as u32;
         let sum = |numbers: &[u8]| numbers.iter().copied().map(u32::from).sum::<u32>();
@@ -71,21 +67,4 @@ impl Condition {
             Self::RecordsDeleted => commands(|command| matches!(command, AdminCommand::DeleteRecords { .. })) > 0,
         }
     }
-}
-
-/// Returns the bugs of the release that fit a scenario, and that no search of the model can find.
-pub fn gaps(scenario: &Scenario, catalogue: Catalogue) -> impl Iterator<Item = Gap> {
-    let unmodelled = known::all().iter().filter(|known| !known.unmodelled.is_empty());
-    let fitting = unmodelled.filter(|known| known.unmodelled.iter().all(|condition| condition.is_met(scenario)));
-    let is_in_release = move |name: &str| {
-        catalogue()
-            .iter()
-            .any(|bug| bug.known.name == name && bug.is_in_release(scenario))
-    };
-    fitting
-        .filter(move |known| is_in_release(&known.name))
-        .map(|known| Gap::Unmodelled {
-            bug: &known.name,
-            title: &known.title,
-        })
 }

@@ -6,7 +6,8 @@ use models::Kafka;
 use sim_core::Registered;
 use sim_diagnosis::answer::text::Search;
 use sim_diagnosis::answer::{Answer, Extent, Harm};
-use sim_diagnosis::search::{Coverage, Judge, Judged};
+use sim_diagnosis::judge::{Judge, Judged};
+use sim_diagnosis::search::Coverage;
 use sim_diagnosis::survey::Survey;
 use sim_formats::expect::Verdict;
 

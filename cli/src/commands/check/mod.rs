@@ -29,7 +29,7 @@ use models::terms::Event;
 use sim_core::Action;
 use sim_diagnosis::answer::{Answer, Extent, Outcome, Threshold};
 use sim_diagnosis::case::Case;
-use sim_diagnosis::search::Judge;
+use sim_diagnosis::judge::Judge;
 use sim_formats::build::{ClusterSetup, build};
 use sim_formats::expect::Verdict;
 use sim_formats::scenario::schema::Scenario;

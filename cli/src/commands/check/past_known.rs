@@ -3,8 +3,9 @@
 use checker::explore::Found;
 use serde_json::{Value, json};
 use sim_diagnosis::gaps::Gap;
+use sim_diagnosis::judge::{Judge, Judged};
 use sim_diagnosis::remaining::Remaining;
-use sim_diagnosis::search::{Coverage, Effort, Judge, Judged, Searched, search_from};
+use sim_diagnosis::search::{Coverage, Effort, Searched, search_from};
 use sim_search::engine::SearchVerdict;
 use sim_search::search::Traces;
 

@@ -99,6 +99,12 @@ pub fn search(
         decided_faults: found.decided_faults(question.config),
     });
     (outcome.traces, outcome.needs_shortening) = (Traces::AsFound, true);
+    let is_searched = !question.liveness.is_empty() && symbolic.verdict == SearchVerdict::Holds;
+    note_cycles(&mut outcome, cycles, is_searched);
+    Ok(outcome)
+}
+
+fn note_cycles(outcome: &mut SearchOutcome, cycles: FairCycles<Kafka>, is_searched: bool) {
     match cycles {
         FairCycles::None => outcome.cycles = Cycles::None,
         FairCycles::Found {
@@ -106,10 +112,9 @@ pub fn search(
             trace,
             length,
         } => outcome.set_cycle(property, trace, length),
-        FairCycles::Undecided if question.liveness.is_empty() || symbolic.verdict != SearchVerdict::Holds => {}
-        FairCycles::Undecided => outcome.cycles = Cycles::Undecided,
+        FairCycles::Undecided if is_searched => outcome.cycles = Cycles::Undecided,
+        FairCycles::Undecided => {}
     }
-    Ok(outcome)
 }
 
 /// Runs the default search. A violation that a random run finds meanwhile ends it, and becomes its verdict.

@@ -65,7 +65,7 @@ impl Verdicts {
         };
         if answer.report.verdict == SearchVerdict::Holds {
             gaps.all
-                .extend(sim_diagnosis::unmodelled::gaps(scenario, scenarios::catalogued));
+                .extend(sim_diagnosis::gaps::unmodelled_bugs(scenario, scenarios::catalogued));
         }
         let is_exercised = missing.is_empty() && gaps.main_question.is_none();
         // A search lists the liveness properties last. One of them also has a check of states, under the same name.

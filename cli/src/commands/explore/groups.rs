@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use serde_json::Value;
-use sim_diagnosis::search::Judged;
+use sim_diagnosis::judge::Judged;
 use sim_diagnosis::triage::Group;
 
 use super::findings::{self, FoundViolation};

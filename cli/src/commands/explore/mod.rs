@@ -25,7 +25,7 @@ use models::config::TimeModel;
 use models::settle::settled;
 use sim_cluster::play::Script;
 use sim_diagnosis::answer::{Harm, Outcome};
-use sim_diagnosis::search::{Judge, Judged};
+use sim_diagnosis::judge::{Judge, Judged};
 use sim_diagnosis::survey::{Proof, Survey};
 use sim_diagnosis::triage::{Strategy, Triage, TriageLog};
 use sim_explorer::Explorer;
@@ -136,14 +136,8 @@ fn answer(
     Ok((exit, rows))
 }
 
-/// Explores one set of rules.
-fn row(
-    call: &mut Call<'_>,
-    args: &Explore,
-    set: RuleSet,
-    runs: &mut Runs<'_>,
-    progress: &mut Progress,
-) -> Result<Row, CallError> {
+/// Builds the cluster of a set of rules, and notes that its search begins.
+fn begin(call: &mut Call<'_>, args: &Explore, set: &RuleSet) -> Result<ClusterSetup, CallError> {
     let pace = if set.has_script() {
         refuse_explorer(args, "a script")?;
         TimeModel::Clock
@@ -155,6 +149,18 @@ fn row(
     crash::working_on(format!("{}, rules {}", set.scenario.name, set.label));
     call.out
         .note(format_args!("exploring {} under {}", set.scenario.name, set.label));
+    Ok(built)
+}
+
+/// Explores one set of rules.
+fn row(
+    call: &mut Call<'_>,
+    args: &Explore,
+    set: RuleSet,
+    runs: &mut Runs<'_>,
+    progress: &mut Progress,
+) -> Result<Row, CallError> {
+    let built = begin(call, args, &set)?;
     let deadline = args
         .budget
         .and_then(|budget| Instant::now().checked_add(budget / set.of));
@@ -167,16 +173,12 @@ fn row(
         catalogue: set.threshold.as_ref().map(|_| scenarios::catalogued as _),
     };
     let is_default = is_default_search(&call.settings, args, &set.scenario);
-    let announcer = Announcer::new(call, is_default && (given != TOUR || args.budget.is_some()));
+    let is_tour = args.scenario.as_deref().is_none_or(|given| given == TOUR);
+    let announcer = Announcer::new(call, is_default && (!is_tour || args.budget.is_some()));
     let also_asked = rules::asked_by_flags(&call.settings, args);
     let mut survey =
         (!set.has_script()).then(|| Survey::new(judge, scenarios::catalogued, args.seed).asking(also_asked));
-    let announce = |survey: &Survey<'_>| {
-        survey
-            .loss()
-            .into_iter()
-            .for_each(|loss| announcer.announce(|| loss.clone()))
-    };
+    let announce = |survey: &Survey<'_>| announcer.announce_loss_of(survey);
     let proof = survey
         .as_mut()
         .filter(|_| is_default)
@@ -226,6 +228,12 @@ struct Announcer(Option<Once>);
 impl Announcer {
     fn new(call: &Call<'_>, is_long: bool) -> Self {
         Self((is_long && call.settings.verbosity != Verbosity::Quiet).then(Once::new))
+    }
+
+    fn announce_loss_of(&self, survey: &Survey<'_>) {
+        if let Some(loss) = survey.loss() {
+            self.announce(|| loss.clone());
+        }
     }
 
     fn announce(&self, loss: impl FnOnce() -> Outcome) {

@@ -6,7 +6,7 @@ use sim_diagnosis::answer::{Answer, Extent};
 use sim_diagnosis::gaps::{Exercise, Gaps};
 use sim_diagnosis::remaining::Remaining;
 use sim_diagnosis::survey::Proof;
-use sim_diagnosis::unmodelled;
+
 use sim_formats::build::{ClusterSetup, uncounted_losses};
 use sim_formats::expect::Verdict;
 
@@ -70,7 +70,10 @@ impl Row {
             false => Gaps::of(&set.scenario, built, exercise),
         };
         gaps.main_question.take_if(|_| !is_explored);
-        gaps.all.extend(unmodelled::gaps(&set.scenario, scenarios::catalogued));
+        gaps.all.extend(sim_diagnosis::gaps::unmodelled_bugs(
+            &set.scenario,
+            scenarios::catalogued,
+        ));
         Self {
             all_states: proof.map(|proof| proof.states),
             answer: Answer::new(&set.scenario, Vec::new(), Extent::FirstViolation),

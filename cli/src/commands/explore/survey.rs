@@ -5,12 +5,13 @@ use std::cmp::Reverse;
 use checker::explore::{Found, Plan, Run, Runner};
 use sim_diagnosis::answer::text::Search;
 use sim_diagnosis::answer::{Answer, Extent, Harm};
+use sim_diagnosis::judge::Judged;
 use sim_diagnosis::remaining::Remaining;
-use sim_diagnosis::search::Judged;
 use sim_diagnosis::survey::{Proof, Survey};
 use sim_explorer::Options;
 use sim_formats::build::ClusterSetup;
 use sim_formats::expect::Verdict;
+use sim_formats::scenario::schema::{Acks, Client};
 
 use super::findings;
 use super::groups::SeedGroup;
@@ -103,6 +104,10 @@ pub fn after_seeds(survey: &mut Survey<'_>, row: &Row, plan: &Plan<'_>, runs: &[
         let mut properties = survey.open_properties();
         properties.retain(|name| Harm::of(name) == Harm::Lost);
         survey.watch_with(properties, &|remaining, built| probe(&losing, remaining, built));
+    }
+    // A few single runs can miss even the plain loss of a producer that does not wait for the followers.
+    let mut writes = row.set.scenario.clients.iter().filter_map(Client::writes);
+    if !losing.is_empty() || repeats_first && writes.any(|(acks, _)| acks != Acks::All) {
         survey.watch_losses();
     }
     for (judged, _) in violations(row) {

@@ -2,19 +2,21 @@
 //!
 //! | module | job |
 //! |---|---|
-//! | `outcome` | one harm with its cause |
+//! | `harm`, `outcome` | the kinds of harm, and one of them with its cause |
 //! | `story` | the few steps of a trace that explain it |
 //! | [`timed`] | the outcomes of a single run, and their lines |
 //! | [`phrases`] | faults and clusters in words |
 //! | [`text`] | the lines of an answer |
 
+mod harm;
 mod outcome;
 pub mod phrases;
 mod story;
 pub mod text;
 pub mod timed;
 
-pub use outcome::{Cause, Harm, Outcome};
+pub use harm::Harm;
+pub use outcome::{Cause, Outcome};
 use sim_formats::expect::ExpectationResult;
 use sim_formats::scenario::schema::{Expectation, FailOn, Scenario};
 

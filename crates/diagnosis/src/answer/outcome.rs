@@ -1,34 +1,16 @@
 //! One thing that can happen to a user's records, with its cause.
 
 use checker::losses::Premise;
-use checker::properties::applies::Need;
-use models::config::TimeModel;
 use models::state::ledger::Excuse;
-use serde::Serialize;
-use sim_formats::build::meets_need;
 use sim_formats::scenario::schema::{FailOn, Faults};
 
+use super::harm::Harm;
 use super::story::story;
 use crate::case::Case;
 use crate::catalogue::Catalogue;
+use crate::judge::Judged;
 use crate::known::{Known, KnownKind};
-use crate::search::Judged;
 use crate::small::small_scenario;
-
-/// What happens, the worst first.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum Harm {
-    Lost,
-    Duplicated,
-    Reordered,
-    ReadThenGone,
-    BrokenTransaction,
-    SkippedOffset,
-    Stuck,
-    /// A rule of the protocol is broken, and no search has reached a harm from there.
-    BrokenInvariant,
-}
 
 /// Why it happens.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -70,24 +52,6 @@ pub struct Outcome {
     pub case: Option<Case>,
     /// The path of its trace, once that is saved.
     pub trace: Option<String>,
-}
-
-impl Harm {
-    /// Returns what a violation of a property means for a user.
-    pub fn of(property: &str) -> Self {
-        let is_liveness = |entry: &checker::properties::Entry| entry.end.or(entry.hosted.end).is_some();
-        match property {
-            "no-committed-loss" | "no-acked-loss" | "no-promised-loss" | "no-sent-loss" => Self::Lost,
-            "tiered-readable" | "retention-kept" | "topics-kept" => Self::Lost,
-            "no-duplicate" | "no-duplicate-idempotent" => Self::Duplicated,
-            "order-per-key" => Self::Reordered,
-            "reads-stable" | "no-read-loss" => Self::ReadThenGone,
-            "exactly-once" => Self::BrokenTransaction,
-            "nothing-skipped" | "no-silent-skip" => Self::SkippedOffset,
-            _ if checker::properties::find(property).is_some_and(is_liveness) => Self::Stuck,
-            _ => Self::BrokenInvariant,
-        }
-    }
 }
 
 impl Cause {
@@ -140,18 +104,16 @@ impl Cause {
 
     /// Returns the cause of a violation if the settings allow it. That is so whichever bugs the run has met on its way.
     pub(crate) fn of_settings(case: &Case) -> Option<Self> {
-        let has_plain_producer = || meets_need(&case.scenario, TimeModel::Free, Need::NotIdempotent);
-        let lacks_idempotence = || has_plain_producer() && !case.is_of_idempotent_producer();
         match case.property() {
             "no-sent-loss" => Some(Self::allowed(
                 "acks=0",
                 "with acks=0, the producer does not learn whether a broker has its record",
             )),
-            "no-duplicate" if lacks_idempotence() => Some(Self::allowed(
+            "no-duplicate" if case.is_allowed() => Some(Self::allowed(
                 "enable.idempotence=false",
                 "without idempotence, a leader cannot tell a retry from a new record",
             )),
-            "order-per-key" if lacks_idempotence() => Some(Self::allowed(
+            "order-per-key" if case.is_allowed() => Some(Self::allowed(
                 "enable.idempotence=false",
                 "without idempotence, a later request can overtake one that has failed",
             )),

@@ -18,7 +18,7 @@ use sim_formats::trace::TraceFile;
 use super::{Cause, Harm, Outcome};
 use crate::case::{Case, checking};
 use crate::catalogue::Catalogue;
-use crate::search::Judge;
+use crate::judge::Judge;
 use causes::Causes;
 use run::{ALLOWED_LOSS, Symptom, of_loss};
 pub use run::{Repeat, Run};

@@ -6,8 +6,9 @@ use sim_explorer::{Exact, Options, explore_whole, search_exactly};
 use sim_formats::build::{ClusterSetup, build};
 use sim_formats::scenario::schema::Scenario;
 
+use crate::judge::{Judge, Judged};
 use crate::remaining::Remaining;
-use crate::search::{Coverage, Effort, Judge, Judged};
+use crate::search::{Coverage, Effort};
 
 /// Maximum replays in a round of shrinking a violation that a search has found.
 const TRIES_MAX: u64 = 1_000;

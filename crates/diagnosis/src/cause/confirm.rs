@@ -15,8 +15,9 @@ use super::budget::Budget;
 use super::detour::with_detours;
 use super::rules::Changes;
 use crate::case::{Case, with_only};
+use crate::judge::Judged;
 use crate::known::{Known, KnownKind};
-use crate::search::{Coverage, Effort, Judged};
+use crate::search::{Coverage, Effort};
 use crate::small::small_scenario;
 
 /// The events of the short search.

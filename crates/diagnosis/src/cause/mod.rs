@@ -165,7 +165,7 @@ fn shrunk(case: &Case) -> Case {
             return shrunk;
         }
     }
-    shrunk.shrink(crate::search::TRIES_MAX, &|| false);
+    shrunk.shrink(crate::judge::TRIES_MAX, &|| false);
     shrunk
 }
 

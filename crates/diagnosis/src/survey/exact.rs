@@ -15,8 +15,8 @@ use sim_search::symbolic::FairCycles;
 use super::Survey;
 use crate::case::checking;
 use crate::gaps::Exercise;
+use crate::judge::TRIES_MAX;
 use crate::remaining::Remaining;
-use crate::search::TRIES_MAX;
 
 /// The work by the number of faults. One fault takes at most about a second. Two end that soon only if one of them is harmless.
 const WORK: [u64; 3] = [5_000_000, 5_000_000, 1_000_000];
@@ -48,19 +48,7 @@ impl Survey<'_> {
 
     pub(super) fn prove_with(&mut self, others: &[&str]) -> Option<Proof> {
         let built = Remaining::of(self.scenario()).built();
-        let hosts = |fault| {
-            if fault == Fault::PowerAll {
-                built.config.brokers.len()
-            } else {
-                1
-            }
-        };
-        let faults: usize = self
-            .scenario()
-            .faults
-            .listed()
-            .map(|(fault, number)| hosts(fault) * usize::from(number))
-            .sum();
+        let faults = self.failures(built.config.brokers.len());
         let replicas: usize = built
             .config
             .partitions
@@ -121,6 +109,13 @@ impl Survey<'_> {
             },
             watched: options.tolerated.iter().map(|property| property.name).collect(),
         })
+    }
+
+    /// Returns the size of the fault budget. A power loss of all brokers counts once for each.
+    fn failures(&self, brokers: usize) -> usize {
+        let hosts = |fault| if fault == Fault::PowerAll { brokers } else { 1 };
+        let listed = self.scenario().faults.listed();
+        listed.map(|(fault, number)| hosts(fault) * usize::from(number)).sum()
     }
 
     /// Adds the run with which an exhaustive search has violated a property.

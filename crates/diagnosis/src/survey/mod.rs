@@ -25,8 +25,8 @@ pub use exact::Proof;
 use crate::answer::{Answer, Cause, Extent, Harm, Outcome};
 use crate::case::{checking, property_names};
 use crate::catalogue::Catalogue;
+use crate::judge::{Judge, Judged};
 use crate::remaining::{NO_PROMISED_LOSS, Remaining};
-use crate::search::{Judge, Judged};
 
 /// The properties whose violation the settings can allow.
 const ALLOWABLE: [&str; 5] = [

@@ -10,7 +10,7 @@ use sim_formats::scenario::schema::{Control, Scenario};
 use super::{ALLOWABLE, EVENTS, Survey};
 use crate::answer::{Cause, Harm, Outcome, Remedy};
 use crate::case::checking;
-use crate::search::Judge;
+use crate::judge::Judge;
 
 const FLUSH: (&str, &str) = ("flush.messages", "1");
 const TWO_COPIES: (&str, &str) = ("min.insync.replicas", "2");

@@ -9,7 +9,8 @@ use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::schema::Scenario;
 
 use crate::gaps::Gap;
-use crate::search::{Effort, Judged, Searched, search};
+use crate::judge::Judged;
+use crate::search::{Effort, Searched, search};
 use crate::small::small_scenario;
 
 /// Before a change is blamed for a violation, the search without it has at least this effort, however short the sweep is.

@@ -20,7 +20,8 @@ pub use cells::clusters;
 pub use compare::{Changes, Effect};
 
 use crate::gaps::Gap;
-use crate::search::{Effort, Judged};
+use crate::judge::Judged;
+use crate::search::Effort;
 use cells::{Cell, cells};
 use compare::{Compared, compare};
 

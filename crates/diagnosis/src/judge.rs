@@ -1,0 +1,103 @@
+//! Shrinks a violation, and finds the known bug that it shows.
+
+use checker::explore::Found;
+use checker::shrink::Minimal;
+use sim_formats::scenario::schema::Scenario;
+
+use crate::case::Case;
+use crate::catalogue::{Catalogue, attribute};
+use crate::known::{Known, identify};
+
+/// Maximum replays in a round of shrinking.
+pub(crate) const TRIES_MAX: u64 = 5_000;
+
+/// A shrunk violation, and the known defect that it shows.
+#[derive(Clone, Debug)]
+pub struct Judged {
+    pub case: Case,
+    pub known: Option<&'static Known>,
+    /// The number of steps before shrinking.
+    pub steps_before: usize,
+    pub minimal: Minimal,
+}
+
+/// Shrinks violations, and looks for their causes.
+#[derive(Clone, Copy)]
+pub struct Judge<'j> {
+    /// The scenario without the fixes that a search has added.
+    pub original: &'j Scenario,
+    /// Maximum replays in a round of shrinking.
+    pub tries_max: u64,
+    /// Maximum estimated memory of a search of all states.
+    pub bytes_max: u64,
+    /// Ends shrinking and searches early.
+    pub is_stopped: &'j (dyn Fn() -> bool + Sync),
+    /// With it, the bugs that later releases have fixed count as known, too.
+    pub catalogue: Option<Catalogue>,
+}
+
+impl<'j> Judge<'j> {
+    pub fn of(original: &'j Scenario) -> Self {
+        Self {
+            original,
+            tries_max: TRIES_MAX,
+            bytes_max: u64::MAX,
+            is_stopped: &|| false,
+            catalogue: None,
+        }
+    }
+
+    /// Judges a violation of the scenario `searched`. The case gets the original scenario if the trace does not need the fixes.
+    pub fn judge(&self, found: Found, searched: &Scenario) -> Judged {
+        let steps_before = found.decisions.len();
+        let mut case = Case {
+            scenario: searched.clone(),
+            found,
+        };
+        let minimal = case.shrink(self.tries_max, self.is_stopped);
+        let known = self.identify(&case);
+        if searched.properties != self.original.properties {
+            let is_same_run = |plain: &Case| plain.found.decisions == case.found.decisions;
+            case = case
+                .with_properties_of(self.original)
+                .filter(is_same_run)
+                .unwrap_or(case);
+        }
+        if case.scenario != *self.original {
+            case = without_fixes(&case, self.original).unwrap_or(case);
+        }
+        Judged {
+            case,
+            known,
+            steps_before,
+            minimal,
+        }
+    }
+
+    /// Judges a case as it is, without shrinking it.
+    pub fn judge_whole(&self, case: &Case) -> Judged {
+        Judged {
+            case: case.clone(),
+            known: self.identify(case),
+            steps_before: case.found.decisions.len(),
+            minimal: Minimal::Unknown,
+        }
+    }
+
+    fn identify(&self, case: &Case) -> Option<&'static Known> {
+        let of_catalogue = || attribute(self.catalogue.filter(|_| !case.is_allowed())?, case);
+        identify(case).or_else(of_catalogue)
+    }
+}
+
+impl Judged {
+    /// Returns the name of the known defect, or else that of the violated property.
+    pub fn name(&self) -> &'static str {
+        self.known.map_or(self.case.property(), |known| &known.name)
+    }
+}
+
+/// Returns the same case in a scenario without fixes, unless another property fails there first.
+fn without_fixes(case: &Case, original: &Scenario) -> Option<Case> {
+    case.repeated_in(original).filter(Case::is_first_violation)
+}
