@@ -80,7 +80,10 @@ fn expectation(judge: &Judge<'_>) -> Option<Finding> {
         return None;
     };
     // A word that resembles no property names a bug. Only the caller has the catalogue, so it checks that name.
-    did_you_mean(property, judge.names.properties.iter().copied())?;
+    // `retry-duplicate` is close to `no-duplicate`, but a slip rarely changes the first letter.
+    let first_letter = |name: &str| name.bytes().next().map(|letter| letter.to_ascii_lowercase());
+    did_you_mean(property, judge.names.properties.iter().copied())
+        .filter(|meant| first_letter(meant) == first_letter(property))?;
     let path = Path::field("expect").index(0);
     let properties = &judge.scenario.properties;
     let unknown = judge.name(
