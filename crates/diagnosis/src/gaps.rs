@@ -53,6 +53,9 @@ pub enum Gap {
     /// This command of the budget, as a scenario has it, never succeeded.
     Command(String),
     Mechanism(Mechanism),
+    /// Without a clock, the timeout of a running broker is a fault of its own, also if its disk stalls.
+    LongStall,
+
     /// Liveness was not judged in states without an active controller.
     NoController,
     /// Liveness was not judged after a broker had applied an outdated list of live brokers.
@@ -107,6 +110,8 @@ impl Gaps {
         let mut all: Vec<Gap> = unused.iter().copied().map(Gap::Fault).collect();
         all.extend(refused.iter().map(|command| Gap::Command(as_written(command))));
         all.extend(idle.iter().copied().map(Gap::Mechanism));
+        let stalls = config.pace == TimeModel::Free && fired.contains(&Fault::SlowDisk);
+        all.extend((stalls && scenario.faults.expiry == 0).then_some(Gap::LongStall));
         all.extend(unjudged(exercise.reached).filter(|_| !built.liveness.is_empty()));
         all.extend(closed_races(scenario, config));
         all.extend(unexplained_omissions(scenario).map(|property| Gap::Omitted(property.to_owned())));
@@ -211,6 +216,7 @@ impl Gap {
             Self::Fault(fault) => ("fault", fault.name()),
             Self::Command(command) => ("command", command),
             Self::Mechanism(mechanism) => ("mechanism", mechanism.witness),
+            Self::LongStall => ("mechanism", "long-stall"),
             Self::NoController => ("unjudged", "no-controller"),
             Self::OutdatedBrokers => ("unjudged", "outdated-brokers"),
             Self::ClosedRace { bug, .. } | Self::Unmodelled { bug, .. } => ("bug", bug),
@@ -223,6 +229,9 @@ impl Gap {
 impl fmt::Display for Gap {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
+            Self::LongStall => {
+                f.write_str("a stalled disk always recovers before a timeout, unless the faults have `expiry`")
+            }
             Self::Fault(fault) => write!(f, "the fault {fault} never happened"),
             Self::Command(command) => write!(f, "{command} never succeeded"),
             Self::Mechanism(mechanism) => write!(f, "{}, which {} is about", mechanism.if_unused, mechanism.property),

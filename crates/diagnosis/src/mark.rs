@@ -67,6 +67,9 @@ pub enum Mark {
     UncleanElection,
     /// A broker that is not in the ISR is elected.
     ElectionOutsideIsr,
+    /// Such a broker is elected after a loss on its disk.
+    ElectedAfterLoss,
+
     /// A leader commits a record without a follower.
     CommittedAlone,
     /// The record of the violation was acknowledged with `acks=1`, and never committed.
@@ -204,6 +207,7 @@ pub(crate) fn marks_in(built: &ClusterSetup, run: &Found) -> BTreeSet<Mark> {
 impl Marks {
     fn follow(&mut self, before: &World<'_>, action: &Action<Kafka>, scratch: &Scratch<Kafka>, after: &World<'_>) {
         let outsiders = replicas_outside_isrs(before);
+        let damaged_outsiders = Vec::from_iter(outsiders.iter().copied().filter(|id| self.damaged.contains(id)));
         let has_registered = lossy_members_of_isrs(before)
             .iter()
             .any(|id| !ledger(after).is_lossy(*id));
@@ -217,6 +221,7 @@ impl Marks {
                 },
             ),
             (Mark::ElectionOutsideIsr, is_any_leader(after, &outsiders)),
+            (Mark::ElectedAfterLoss, is_any_leader(after, &damaged_outsiders)),
             (Mark::LargerThanFirstPartition, has_larger_partition(after)),
             (Mark::DroppedProposal, drops_proposal(before, action, after)),
             (Mark::LateRegistration, lowers_broker_epoch(before, after)),

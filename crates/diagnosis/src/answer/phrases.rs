@@ -174,3 +174,10 @@ pub fn cluster(scenario: &Scenario, catalogue: Catalogue) -> String {
         settings(scenario).join(", ")
     )
 }
+
+/// Whether a scenario enables unclean elections under a KRaft controller that performs them only on request.
+pub(super) fn ignores_unclean_setting(scenario: &Scenario) -> bool {
+    !matches!(scenario.control, Control::ZooKeeper { .. })
+        && switch_of(scenario, "unclean_setting").as_deref() == Some("off")
+        && corrected("unclean.leader.election.enable=", scenario).contains("true")
+}

@@ -339,10 +339,33 @@ impl Answer {
         }
     }
 
+    /// Names what the scenario asks for, and what has had less effect than a user would expect.
+    fn without_effect(&self) -> Vec<String> {
+        let never = |fault| match fault {
+            Fault::Wipe | Fault::Shorten | Fault::RemoveFile | Fault::SpoilFile | Fault::Restore => {
+                format!("The fault {fault} NEVER HAPPENED: it needs a stopped broker, as with kill=1 or stop=1.")
+            }
+            _ => format!("The fault {fault} NEVER HAPPENED."),
+        };
+        let mut sentences: Vec<String> = self.unused_faults().take(1).map(never).collect();
+        if self.gaps.iter().any(|gap| matches!(gap, Gap::LongStall)) {
+            sentences.push("A stall that shrinks the ISR is NOT COVERED: add expiry=1.".to_owned());
+        }
+        if phrases::ignores_unclean_setting(&self.scenario) {
+            sentences.push("This release IGNORES unclean.leader.election.enable (KAFKA-12670).".to_owned());
+        }
+        sentences
+    }
+
     /// Returns the second line, which answers for the other harms. After a loss, they can wait for the line `also`.
     fn other_harms(&self, head: Option<&Outcome>) -> Option<String> {
         if head.is_some_and(Outcome::is_loss) {
-            return None;
+            let is_searched = matches!(self.extent, Extent::AllStates(_) | Extent::Sample(_));
+            let asks_otherwise = is_searched
+                && self.violated.is_none()
+                && !self.asks_about_losses()
+                && self.counted().all(|outcome| !outcome.is_asked);
+            return asks_otherwise.then(|| format!("But in this search, {}.", self.claim()));
         }
         if head.is_some_and(|head| head.further_crashes > 0) && !self.outcomes.iter().any(Outcome::is_loss) {
             return Some(format!(
@@ -363,13 +386,7 @@ impl Answer {
         });
         possible.sort_by_key(|outcome| outcome.harm);
         possible.dedup_by_key(|outcome| outcome.harm);
-        let never = |fault| match fault {
-            Fault::Wipe | Fault::Shorten | Fault::RemoveFile | Fault::SpoilFile | Fault::Restore => {
-                format!("The fault {fault} NEVER HAPPENED: it needs a stopped broker, as with kill=1 or stop=1.")
-            }
-            _ => format!("The fault {fault} NEVER HAPPENED."),
-        };
-        let mut sentences: Vec<String> = self.unused_faults().take(1).map(never).collect();
+        let mut sentences = self.without_effect();
         if !possible.is_empty() {
             let with_cause = |outcome: &&Outcome| match outcome.cause.is_allowed() {
                 true => outcome.effect(),

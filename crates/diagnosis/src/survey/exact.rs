@@ -22,7 +22,7 @@ use crate::remaining::Remaining;
 const WORK: [u64; 3] = [5_000_000, 5_000_000, 1_000_000];
 /// In a larger cluster, even the runs without a fault have too many orders.
 const REPLICAS_MAX: usize = 8;
-/// A producer that does not wait for the followers multiplies the states with each record.
+/// A producer that does not wait for the followers or for its responses multiplies the states with each record.
 const RECORDS_AHEAD_MAX: u64 = 2;
 /// With several requests in flight, a producer has so many states of its own that the same work takes far longer.
 const PIPELINE_COST: u64 = 10;
@@ -72,7 +72,8 @@ impl Survey<'_> {
         };
         let question = built.question();
         let mut writes = self.scenario().clients.iter().filter_map(Client::writes);
-        let runs_ahead = writes.any(|(acks, records)| acks != Acks::All && records > RECORDS_AHEAD_MAX);
+        let runs_ahead =
+            writes.any(|(acks, records)| (acks != Acks::All || has_pipeline) && records > RECORDS_AHEAD_MAX);
         if runs_ahead && faults > 0
             || replicas > REPLICAS_MAX
             || !(1..=PROPERTIES_MAX - others.len()).contains(&question.property_count())

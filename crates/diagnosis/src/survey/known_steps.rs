@@ -16,6 +16,7 @@ use models::settle::settled;
 use models::state::slots::Slot;
 use models::terms::{BrokerId, ClientId, Event, Lane, Node, Partition, Timer};
 use models::{Kafka, World, authority};
+use sim_cluster::external::is_internal;
 use sim_core::trace::Decision;
 use sim_core::{Action, Enabled};
 use sim_formats::build::build;
@@ -81,7 +82,8 @@ impl Survey<'_> {
     }
 }
 
-/// Returns a scenario with one controller and plain producers, as most traces have them. A healthy quorum decides as one controller does.
+/// Returns a scenario with one controller, plain producers and no idle topic, as most traces have them.
+/// A healthy quorum decides as one controller does.
 fn simplified(scenario: &Scenario) -> Scenario {
     let mut simple = scenario.clone();
     if let Control::ZooKeeper { protocol, .. } = &mut simple.control {
@@ -91,6 +93,12 @@ fn simplified(scenario: &Scenario) -> Scenario {
         simple.replace_control(Control::Kraft {
             controllers: unused.take(1).collect(),
         });
+    }
+    if scenario.faults.admin.is_empty() && !scenario.clients.is_empty() {
+        let has_client = |name: &str| scenario.clients.iter().any(|client| client.topic() == name);
+        simple
+            .topics
+            .retain(|topic| has_client(&topic.name) || is_internal(&topic.name));
     }
     for client in simple.clients.iter_mut().filter(|client| client.properties().is_some()) {
         let Some((acks, records)) = client.writes() else {

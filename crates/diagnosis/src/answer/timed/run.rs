@@ -14,9 +14,10 @@ use sim_cluster::irregularities::{Irregularity, IrregularityKind};
 use sim_cluster::losses::{Loss, State, losses};
 use sim_cluster::play::{Ended, Played};
 use sim_cluster::{Cluster, Observer};
-use sim_core::trace::Decision;
+use sim_core::trace::{Decision, perform};
 use sim_core::{Recorded, Scratch};
 use sim_formats::build::{ClusterSetup, build};
+use sim_formats::internal_topics::{GROUP_OFFSETS, TRANSACTION_STATE};
 use sim_formats::scenario::schema::{Faults, Scenario};
 
 use crate::answer::{Cause, Harm, Outcome};
@@ -192,7 +193,10 @@ impl Run {
                     .losses
                     .iter()
                     .find(has_subject)
-                    .and_then(|loss| Some(of_loss(loss, &world)?.cause)),
+                    .and_then(|loss| Some(of_loss(loss, &world)?.cause))
+                    .or_else(|| self.allowed_loss_in(TRANSACTION_STATE, *steps)),
+                "transaction-ends" => self.allowed_loss_in(TRANSACTION_STATE, *steps),
+                "offsets-kept" | "nothing-skipped" => self.allowed_loss_in(GROUP_OFFSETS, *steps),
                 // Without a clock, `as_in_a_search` asks for the producer.
                 "no-duplicate" | "order-per-key" => {
                     let same = at_end.iter().filter(|other| other.harm == Harm::of(property));
@@ -215,6 +219,26 @@ impl Run {
         let steps = self.decisions.len();
         symptoms.extend(at_end.into_iter().map(|outcome| Symptom { steps, outcome }));
         symptoms
+    }
+
+    /// Returns the cause if an internal topic has lost records within so many steps, and Kafka allows each of these losses.
+    fn allowed_loss_in(&self, topic: &str, steps: usize) -> Option<Cause> {
+        let config = &self.built.config;
+        // Without a clock, the properties have these excuses themselves.
+        if config.pace == TimeModel::Free {
+            return None;
+        }
+        let (mut world, mut scratch) = (self.built.initial(), Scratch::default());
+        let mut acknowledged = Acknowledged::of(&world);
+        for decision in self.decisions.iter().take(steps) {
+            perform(&mut world, decision, &mut scratch).ok()?;
+            acknowledged.note(&world, &scratch, &decision.action);
+        }
+        let mut missing = acknowledged.missing(&world);
+        missing.retain(|one| config.topic_of(one.partition).name == topic);
+        let losses = losses(config, missing, |record| self.built.record(record), |_| Vec::new());
+        let causes = losses.iter().filter_map(|loss| Some(of_loss(loss, &world)?.cause));
+        causes.min_by_key(Cause::is_allowed).filter(Cause::is_allowed)
     }
 
     pub(super) fn faults(&self) -> Faults {
