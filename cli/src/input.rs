@@ -4,15 +4,17 @@ use std::io::Read;
 use std::path::Path;
 
 use autopsy::world::Moment;
+use checker::properties::applies::{Need, not_applicable};
+use models::config::TimeModel;
 use scenarios::bugs::releases::plane as plane_of;
 use scenarios::builtin::{self, Builtin};
 use sim_advisor::import::{DescribedFeatures, Files, ImportResult};
 use sim_cluster::compare::Plane;
-use sim_formats::build::names;
+use sim_formats::build::{meets_need, names};
 use sim_formats::fixes::LaterRules;
 use sim_formats::preset::for_control;
 use sim_formats::scenario::load;
-use sim_formats::scenario::schema::Scenario;
+use sim_formats::scenario::schema::{Expectation, Scenario};
 use sim_formats::scenario::validate::needed_plane;
 use sim_text::encoding;
 use sim_text::input::diagnostic::{Diagnostic, Kind, Severity};
@@ -49,6 +51,10 @@ pub fn scenario(
     let mut scenario = loaded.scenario.clone();
     if let Some(preset) = settings.named_preset().filter(|_| table.is_none()) {
         follow_preset(&mut scenario, preset)?;
+        // A scenario about a property of one control plane keeps that plane, so the release is refused below.
+        if !can_meet_expectation(&scenario) {
+            scenario = loaded.scenario.clone();
+        }
     }
     let scenario = apply_overrides(scenario, given, settings, change, out)?;
     if scenario == loaded.scenario {
@@ -56,6 +62,14 @@ pub fn scenario(
     }
     out.new_problems(placement_warning(given, &scenario).as_slice());
     Ok(scenario)
+}
+
+fn can_meet_expectation(scenario: &Scenario) -> bool {
+    let Expectation::Violates(property) = &scenario.expect else {
+        return true;
+    };
+    let is_met = |need| !matches!(need, Need::Kraft | Need::ZooKeeper) || meets_need(scenario, TimeModel::Free, need);
+    not_applicable(property, is_met).is_none()
 }
 
 /// Gives a scenario the control plane that a preset or a release needs. [`apply_overrides`] then has to set the preset.

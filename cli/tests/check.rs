@@ -22,6 +22,7 @@ fn what_was_found(ran: &Ran) -> String {
         "fingerprints",
         "breadth-first: ",
         "again ",
+        "searched ",
     ];
     let how = |line: &&str| ways.iter().any(|way| line.contains(way));
     lines.filter(|line| !how(line)).collect::<Vec<_>>().join("\n")
@@ -234,7 +235,7 @@ fn a_property_without_an_instance_is_reported_and_not_held() {
 }
 
 #[test]
-fn headings_show_the_settings_that_were_used_and_verdicts_the_losses_that_they_allow() {
+fn headings_show_the_settings_that_were_used() {
     let folder = Folder::new();
     let changed = "tour --set min.insync.replicas=1";
     let explored = folder
@@ -246,7 +247,6 @@ fn headings_show_the_settings_that_were_used_and_verdicts_the_losses_that_they_a
         explored.contains("3 replicas, acks=all, min.insync.replicas=1"),
         "{explored}"
     );
-    let allowed = "losses that min.insync.replicas=1 allows are not counted: `--property no-acked-loss`";
 
     let checked = folder.line(&format!("check {changed} --max-depth 1 -v")).stdout;
     let bounds = checked.lines().find(|line| line.starts_with("bounds "));
@@ -254,7 +254,7 @@ fn headings_show_the_settings_that_were_used_and_verdicts_the_losses_that_they_a
         bounds.is_some_and(|line| line.ends_with(", min.insync.replicas=1")),
         "{checked}"
     );
-    assert!(checked.contains(allowed), "{checked}");
+
     let ran = folder.line(&format!("run {changed}")).stdout;
     assert_eq!(ran.lines().nth(1), Some("settings  min.insync.replicas=1"), "{ran}");
 }

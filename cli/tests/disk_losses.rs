@@ -168,7 +168,7 @@ fn a_check_finds_each_loss_from_a_budget_of_faults_alone() {
         ("full_disk=3", "no-committed-loss", "full-disk"),
     ] {
         let ran = folder.line(&format!(
-            "check disks.ron --faults {faults} --property {property} --expect violates"
+            "check disks.ron --faults {faults} --property {property} --expect violates -v"
         ));
         assert_eq!(ran.code, 0, "{}{}", ran.stdout, ran.stderr);
         assert_has(&ran.stdout, &[&format!("known {name} (")]);

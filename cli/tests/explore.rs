@@ -10,18 +10,28 @@ fn a_bug_that_the_runs_miss_is_searched_in_its_small_world() {
     let ran = folder.line("explore kafka-14292 --runs 10 -v");
     assert_eq!(ran.code, 0, "{}", ran.stderr);
     expect![[r#"
-        kafka-14292: a broker that is asked to stop never ends      seeds 0..=9
+        verdict    STUCK: one clean shutdown can keep a broker from shutting down (known bug KAFKA-14292)
+                   Faults can also lose an acknowledged record.
+        cluster    model of Kafka 4.4 (KRaft) without the fix of KAFKA-14292, 2 replicas, acks=all,
+                   min.insync.replicas=1. The trace has a simpler cluster
 
-          rules       verdict   first seed   events (shrunk)   what does not hold
-          kraft-4.4   VIOLATED         -            7          shutdown-ends: broker 1 is still running after it was asked to stop
+          1  broker 1 starts a controlled shutdown
+          2  broker 2 becomes the leader
+          3  broker 1 is still running after it was asked to stop
 
-        This was expected: the scenario declares it.
-        kraft-4.4: acknowledged records are gone in 1 of 10 runs, first with seed 3. `--property no-acked-loss` counts them.
-        No run found it, but a search of a smaller scenario did, after 312 states.
+        why        a controlled shutdown never completes
+        fixed      in 3.3.2 and 3.4.0. More: `sim list bugs kafka-14292`
+        also       lost (allowed: only one copy promised)   out/kafka-14292-0-lost.trace.ron
+        property   VIOLATED shutdown-ends
+        new bugs   not searched, because the search ended here. `--fail-on new` searches on
+        see it     sim replay out/kafka-14292-check.trace.ron
+        note       No run found it, but a search of a smaller scenario did, after 312 states.
+        again      sim explore kafka-14292 --runs 10 --seed 0
+
+        kraft-4.4: 1,075 events in 10 runs.
+        kraft-4.4: shutdown-ends is violated, in 7 events, shrunk to 7: broker 1 is still running after it was asked to stop
+        kraft-4.4: acknowledged records are gone in 1 of 10 runs, first with seed 3.
         How thorough: 9 of 9 fault kinds fired, 39 of 102 switches read, 13 of 18 witnesses, 8,000 new states per 1,000 runs at the end.
-
-          see it      sim replay out/kafka-14292-check.trace.ron --diff
-          why         sim explain out/kafka-14292-check.trace.ron
     "#]].assert_eq(&ran.stdout);
     let ran = folder.line("explore kafka-14292 --runs 10 --format json");
     let search = r#""seed":null,"property":"shutdown-ends""#;

@@ -189,7 +189,25 @@ fn a_known_bug_without_a_fix_does_not_take_away_the_only_fault() {
 #[test]
 fn a_loss_after_the_return_of_an_unregistered_broker_has_a_name() {
     let replayed = folder().line("replay unregistered-replica.trace.ron").stdout;
-    assert!(replayed.contains("an unregistered broker returns"), "{replayed}");
+    assert!(replayed.contains("(allowed: unregistered-replica)"), "{replayed}");
+}
+
+#[test]
+fn the_first_lines_name_what_a_question_asks_for_in_vain() {
+    for (flags, words) in [
+        (
+            "--release kraft-3.5 --set unclean.leader.election.enable=true --faults kill=1",
+            "IGNORES",
+        ),
+        ("--release 4.4 --faults slow-disk=1", "NOT COVERED"),
+        (
+            "--release 4.4 --set acks=1 --faults kill=1 --property no-read-loss",
+            "no-read-loss is not violated",
+        ),
+    ] {
+        let text = Folder::new().line(&format!("explore tour --runs 20 {flags}")).stdout;
+        assert!(text.lines().take(2).any(|line| line.contains(words)), "{text}");
+    }
 }
 
 #[test]
@@ -233,16 +251,12 @@ fn a_scenario_expects_a_bug_by_name_and_fails_on_another_one() {
 
 #[test]
 fn no_name_of_a_bug_is_taken_for_a_misspelt_property() {
-    let properties = sim_formats::build::names().properties;
     let listed = sim_diagnosis::known::all().iter();
-    let catalogued = scenarios::catalogued().iter().map(|bug| &bug.known);
-    for bug in listed.chain(catalogued.filter(|bug| bug.kind == sim_diagnosis::known::KnownKind::Defect)) {
-        assert_eq!(
-            sim_text::input::spelling::did_you_mean(&bug.name, properties.iter().copied()),
-            None,
-            "{}",
-            bug.name
-        );
+    for bug in listed.chain(scenarios::catalogued().iter().map(|bug| &bug.known)) {
+        let text = include_str!("outcomes/expected.ron")
+            .replace(r#"Violates("no-committed-loss")"#, &format!("Violates({:?})", bug.name));
+        let loaded = sim_formats::scenario::load::load("claim.ron", text.as_bytes(), &sim_formats::build::names());
+        assert!(loaded.is_ok(), "{}", bug.name);
     }
 }
 

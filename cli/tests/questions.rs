@@ -111,6 +111,7 @@ fn another_outage_is_a_difference() {
 #[test]
 fn the_names_that_answers_print_can_be_looked_up() {
     check("", "list releases", 0, "zk-3.9");
+    check("", "list bugs kip-966", 0, "\naffected ");
     check("", "list findings", 0, "half-commit");
     check("", "list bugs half-commit", 0, "half-commit.md");
     check("", "list bugs kip-966", 0, "kip-966-elr");

@@ -52,7 +52,10 @@ fn a_follower_that_applies_two_elections_at_once_is_found_also_with_reduce_first
 fn a_raised_minimum_loses_a_record_unless_the_elr_is_off() {
     let folder = folder_with("raised-min-isr");
     let (text, _) = check(&folder, "case.ron", 1);
-    assert_first_line(&text, "VIOLATED: no-committed-loss, in 9 steps, the fewest possible");
+    assert_first_line(
+        &text,
+        "VIOLATED: one crash, one timeout and one changed setting can lose",
+    );
     assert_eq!(answer(&folder, "case.ron --set elr=off")["verdict"], "holds");
 }
 
@@ -86,7 +89,10 @@ fn a_loss_that_kafka_accepts_is_named_with_a_trace_by_both_engines() {
     for engine in ["", "--reduce eager"] {
         let folder = folder_with("one-copy-left");
         let (text, answer) = check(&folder, &format!("case.ron {engine}"), 0);
-        assert_first_line(&text, "HOLDS within these bounds, but an acknowledged record is lost");
+        assert_first_line(
+            &text,
+            "LOST: one crash and one power loss can lose an acknowledged record",
+        );
         assert_eq!(
             [&answer["verdict"], &answer["accepted_loss"]["verdict"]],
             ["holds", "found"]
@@ -186,10 +192,7 @@ fn a_search_at_its_memory_limit_names_the_largest_budget_that_it_has_decided() {
     let line = "scenarios/worlds/two-records.ron --faults kill=3 --max-mem 192MiB";
     let (text, answer) = check(&folder, &format!("{line} --jobs 1"), 3);
     assert_first_line(&text, "INCONCLUSIVE: stopped at ");
-    assert!(
-        text.lines().nth(1).unwrap().ends_with("in runs with at most kill=1"),
-        "{text}"
-    );
+    assert!(text.contains("in runs with at most kill=1\n"), "{text}");
     assert_eq!(answer["decided_faults"], json!([{ "kill": 1 }]));
     assert_eq!(folder.line(&format!("check {line} --jobs 2")).stdout, text);
 }

@@ -359,7 +359,11 @@ fn print_item(call: &mut Call<'_>, what: ListKind, word: &'static str, item: Ite
 
 /// Adds what a bug of the catalogue is, and which releases have it.
 fn with_story(item: Item) -> Item {
-    match embedded_card(&item.name).zip(embedded_opening(&item.name)) {
+    // An answer can call a bug by a shorter name than that of its folder.
+    let listed = known::all().iter().find(|known| known.name == item.name);
+    let folder = listed.and_then(|known| known.page.strip_prefix("scenarios/bugs/")?.strip_suffix("/story.md"));
+    let name = folder.unwrap_or(&item.name);
+    match embedded_card(name).zip(embedded_opening(name)) {
         Some((card, opening)) => item.with("affected", card.affected).with("story", opening.trim()),
         None => item,
     }

@@ -113,10 +113,14 @@ impl Report for ComparedSteps<'_> {
                 .played
                 .iter()
                 .flat_map(|played| timed::of_trace(&played.trace, scenarios::catalogued));
-            let parts: Vec<String> = std::iter::once(self.summary(side))
-                .chain(outcomes.map(|outcome| outcome.summary()))
-                .collect();
-            vec![side.name.clone(), releases, parts.join("; ")]
+            let mut text = self.summary(side);
+            for outcome in outcomes {
+                text += &match outcome.is_loss() && text.ends_with(" lost") {
+                    true => format!(" ({})", outcome.cause.label()),
+                    false => format!("; {}", outcome.summary()),
+                };
+            }
+            vec![side.name.clone(), releases, text]
         };
         out.table(&["rules", "releases", "outcome"], self.sides.iter().map(row));
     }
