@@ -36,7 +36,9 @@ SETTINGS = [
 FAULTS_TRIED = 3
 FAULTS_PROVED = 2
 # The estimate of its memory ends a search at the same state on each machine, which a time limit would not.
-MEMORY = "1GiB"
+MEMORY = "256MiB"
+# Crashes under KRaft are the question that most people have, so their check may take longer.
+MEMORY_FOR_CRASHES = "1GiB"
 # Each fault with the further ones with which all properties hold. Only searches that end within seconds are here.
 PAIRS = {
     "kraft-4.4": {
@@ -86,10 +88,11 @@ def cell(sim: Ask, flags: str, fault: str) -> str:
             fewest = number
             break
     safe = min(fewest - 1, FAULTS_PROVED)
+    memory = MEMORY_FOR_CRASHES if fault == "kill" and "kraft" in flags else MEMORY
     while safe > 0:
         proof = f"check two-kills {flags} --faults {fault}={safe} --property no-acked-loss"
         # A search that expects a violation spends no time past it.
-        checked = sim(f"{proof} --max-mem {MEMORY} --expect violates")
+        checked = sim(f"{proof} --max-mem {memory} --expect violates")
         if checked["verdict"] == "holds":
             break
         if checked["verdict"] == "violated":
