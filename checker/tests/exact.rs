@@ -26,7 +26,7 @@ fn search(case: &Case, checks: &Checks, options: &ExactOptions) -> ExactReport {
 #[ignore = "slow"]
 fn random_worlds_have_the_states_and_the_verdict_of_a_search_without_reductions() {
     let (mut holding, mut violated, mut states) = (0, 0, 0);
-    for seed in 0..130 {
+    for seed in 0..150 {
         let case = Case::random(seed, 2);
         match case.compare(seed, 40_000) {
             Err(difference) => panic!("seed {seed}, {:?}: {difference}", case.words),

@@ -199,7 +199,12 @@ impl Case {
                 .iter()
                 .any(|need| missing.contains(need) || need.is_optional())
         });
-        applying.filter(|entry| self.has_liveness || entry.end.is_none())
+        // A search has room for 32 properties, so only the worlds without liveness have those of the other outcomes.
+        let of_outcomes = ["no-promised-loss", "no-read-loss", "no-duplicate", "no-sent-loss"];
+        applying.filter(move |entry| match self.has_liveness {
+            true => !of_outcomes.contains(&entry.about.name),
+            false => entry.end.is_none(),
+        })
     }
 
     /// Compares the two searches. `None` if the world has more than `max_states` states.
