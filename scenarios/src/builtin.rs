@@ -158,7 +158,7 @@ pub(crate) struct BugFolder {
 }
 
 /// All embedded folders, ordered by name. The build script lists them.
-pub(crate) const FOLDERS: &[BugFolder] = include!(concat!(env!("OUT_DIR"), "/bugs.rs"));
+pub(crate) static FOLDERS: &[BugFolder] = include!(concat!(env!("OUT_DIR"), "/bugs.rs"));
 
 /// The traces of the findings that are no bugs of the catalogue, each with its name. The build script lists them.
 const FINDINGS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/findings.rs"));
@@ -215,9 +215,15 @@ impl Recorded {
     }
 }
 
+/// Returns [`RECORDINGS`]. Each other use of that constant can add a copy of all texts to the program.
+#[doc(hidden)]
+pub fn recordings() -> &'static [Recorded] {
+    RECORDINGS
+}
+
 /// Returns the recording with this name.
 pub fn recording(name: &str) -> Option<&'static Recorded> {
-    RECORDINGS.iter().find(|recording| recording.name == name)
+    recordings().iter().find(|recording| recording.name == name)
 }
 
 /// One set of rules in the tour.

@@ -120,7 +120,7 @@ fn text(given: &str) -> Result<String, CallError> {
         return input::text(given, Kind::Recording, BYTES_MAX);
     }
     let refusal = CallError::io(format!("there is no file and no recording `{given}`"));
-    let names = builtin::RECORDINGS.iter().map(|recorded| recorded.name);
+    let names = builtin::recordings().iter().map(|recorded| recorded.name);
     Err(match did_you_mean(given, names) {
         Some(name) => refusal.help(format!(
             "did you mean `{name}`? `sim list recordings` lists all of them"

@@ -165,7 +165,7 @@ fn items(call: &Call<'_>, what: ListKind) -> Result<(&'static str, Vec<Item>), C
         ListKind::Scenarios => ("scenarios", scenarios(call.settings.lang())),
         ListKind::Recordings => (
             "recordings",
-            builtin::RECORDINGS
+            builtin::recordings()
                 .iter()
                 .map(|recording| Item::new(recording.name, recording.about()))
                 .collect(),

@@ -6,7 +6,7 @@ use std::path::Path;
 use real::WaitLimit;
 use real::record::changes::{Comparison, compare};
 use real::record::repeat::{self, experiment};
-use scenarios::builtin::RECORDINGS;
+use scenarios::builtin;
 use serde_json::Value;
 use serde_json::json;
 use sim_formats::recording::Recording;
@@ -154,7 +154,7 @@ impl Report for Changes {
 }
 
 fn built_in() -> Vec<ParsedRecording> {
-    let parsed = RECORDINGS
+    let parsed = builtin::recordings()
         .iter()
         .map(|recorded| Some((Recording::parse(recorded.text).ok()?, recorded.text.to_owned())));
     parsed.flatten().collect()
