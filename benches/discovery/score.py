@@ -75,7 +75,9 @@ def seconds_to_find(sim: Path, text: str, sampler: str, seed: int, seeds: int | 
         Path(folder, "world.ron").write_text(text)
         limit = ["--runs", str(seeds)] if seeds else ["--budget", "10min"]
         command = [str(sim), "explore", "world.ron", "--no-config", "--jobs", "1", *limit, "--no-shrink", *flags]
-        process = subprocess.Popen(command, cwd=folder, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+        answer = Path(folder, "answer.json")
+        with answer.open("w") as stdout:
+            process = subprocess.Popen([*command, "--format", "json"], cwd=folder, stdout=stdout, stderr=subprocess.DEVNULL)
         if not seeds:
             left = math.ceil(LIMITS[-1] - spent)
             resource.prlimit(process.pid, resource.RLIMIT_CPU, (left, left))
@@ -86,14 +88,16 @@ def seconds_to_find(sim: Path, text: str, sampler: str, seed: int, seeds: int | 
         # The limit ends the process with one of these signals. Any other one is a crash.
         if not seeds and os.WIFSIGNALED(status) and os.WTERMSIG(status) in (signal.SIGKILL, signal.SIGXCPU):
             return None
-        traces = sorted(Path(folder).glob("out/*.trace.ron"))
-        if os.waitstatus_to_exitcode(status) != 1 or not traces:
+        if os.waitstatus_to_exitcode(status) != 1:
             sys.exit(f"{' '.join(command)} has failed with\n{text}")
-        replay = subprocess.run([sim, "replay", traces[0], "--no-config", "--format", "json"], capture_output=True, text=True, check=False)
+        # The folder also has the traces of outcomes that the settings allow.
+        [result] = json.loads(answer.read_text())["results"]
+        trace = Path(folder, result["trace"])
+        replay = subprocess.run([sim, "replay", trace, "--no-config", "--format", "json"], capture_output=True, text=True, check=False)
         if not replay.stdout or not json.loads(replay.stdout)["violated"]:
-            sys.exit(f"the trace does not replay:\n{traces[0].read_text()}")
-        if any(words in replay.stdout for words in UNFIXED.values()) and known_defect(sim, traces[0]) in UNFIXED:
-            next_seed = int(re.findall(r"\d+", traces[0].name)[-1]) + 1
+            sys.exit(f"the trace does not replay:\n{trace.read_text()}")
+        if any(words in replay.stdout for words in UNFIXED.values()) and known_defect(sim, trace) in UNFIXED:
+            next_seed = result["seed"] + 1
             seeds_left = None if seeds is None else seed + seeds - next_seed
             return seconds_to_find(sim, text, sampler, next_seed, seeds_left, spent)
         return spent if seeds or spent <= LIMITS[-1] else None
