@@ -188,7 +188,7 @@ fn a_known_bug_without_a_fix_does_not_take_away_the_only_fault() {
 
 #[test]
 fn a_loss_after_the_return_of_an_unregistered_broker_has_a_name() {
-    let replayed = folder().line("replay unregistered-replica.trace.ron").stdout;
+    let replayed = folder().line("replay unregistered-replica").stdout;
     assert!(replayed.contains("(allowed: unregistered-replica)"), "{replayed}");
 }
 
