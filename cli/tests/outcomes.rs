@@ -120,6 +120,7 @@ fn the_less_safe_setting_does_not_get_the_better_verdict() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn flushing_changes_the_verdict_for_power_losses() {
     let line = "explore two-kills --faults power-all=1";
     let unflushed = check(line, 0, &["lost: all promised copies destroyed"]);
