@@ -73,6 +73,7 @@ mod sandbox;
 mod saved_files;
 mod serve;
 mod shell;
+mod short_searches;
 mod single_runs;
 mod sites;
 #[path = "../../scenarios/tests/slowdown.rs"]

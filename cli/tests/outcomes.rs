@@ -42,7 +42,7 @@ fn causes(result: &Value) -> Vec<String> {
 
 /// Asserts the first outcomes of a command, and that the trace of each outcome replays to its violation.
 #[track_caller]
-fn check(line: &str, code: i32, expected: &[&str]) -> Value {
+pub fn check(line: &str, code: i32, expected: &[&str]) -> Value {
     let folder = folder();
     let result = result(&folder, line, code);
     let found = causes(&result);
@@ -200,10 +200,10 @@ fn the_first_lines_name_what_a_question_asks_for_in_vain() {
             "--release kraft-3.5 --set unclean.leader.election.enable=true --faults kill=1",
             "IGNORES",
         ),
-        ("--release 4.4 --faults slow-disk=1", "NOT COVERED"),
+        ("--release 4.4 --faults slow-disk=1", "Timeouts"),
         (
             "--release 4.4 --set acks=1 --faults kill=1 --property no-read-loss",
-            "no-read-loss is not violated",
+            "no record vanishes after it was read",
         ),
     ] {
         let text = Folder::new().line(&format!("explore tour --runs 20 {flags}")).stdout;

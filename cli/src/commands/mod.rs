@@ -65,15 +65,23 @@ pub fn call(verb: Option<Verb>, settings: Settings, out: &mut Output) -> Command
         autopsy: verb.as_ref().and_then(evidence::answer),
     };
     let mut is_in_doubt = false;
+    let mut last_hint = None;
     if let Some(verb) = &verb {
         is_in_doubt = traces::report_doubts(verb, &mut call);
         let stand_in = call.settings.named_preset().and_then(sim_formats::preset::stand_in);
-        stand_in.iter().for_each(|sentence| call.out.hint(sentence));
+        // Nothing stands above the verdict of a search.
+        let is_search = matches!(verb, Verb::Explore(_) | Verb::Check(_));
+        match is_search {
+            true => last_hint = stand_in,
+            false => stand_in.iter().for_each(|sentence| call.out.hint(sentence)),
+        }
         ignored_flags::warn(verb, &mut call);
         ignored_flags::english_only(verb, &mut call);
         evidence::adopt_release(verb, &mut call.settings);
     }
-    match dispatch(call, verb)? {
+    let exit = dispatch(call, verb)?;
+    last_hint.iter().for_each(|sentence| out.hint(sentence));
+    match exit {
         Exit::Expected if is_in_doubt => Ok(Exit::Inconclusive),
         exit => Ok(exit),
     }

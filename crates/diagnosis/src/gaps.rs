@@ -45,6 +45,9 @@ const MECHANISMS: [Mechanism; 3] = [
     },
 ];
 
+/// The faults that keep a follower from fetching, while its session goes on.
+pub(crate) const CAUSES_OF_LAG: [Fault; 3] = [Fault::Cut, Fault::CutOneWay, Fault::SlowDisk];
+
 /// Something that a verdict does not cover, although its scenario suggests so.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Gap {
@@ -53,9 +56,8 @@ pub enum Gap {
     /// This command of the budget, as a scenario has it, never succeeded.
     Command(String),
     Mechanism(Mechanism),
-    /// Without a clock, the timeout of a running broker is a fault of its own, also if its disk stalls.
-    LongStall,
-
+    /// Without a clock, the timeout of a follower or of a request is a fault of its own, also behind a cut link or a stalled disk.
+    Timeouts,
     /// Liveness was not judged in states without an active controller.
     NoController,
     /// Liveness was not judged after a broker had applied an outdated list of live brokers.
@@ -110,8 +112,10 @@ impl Gaps {
         let mut all: Vec<Gap> = unused.iter().copied().map(Gap::Fault).collect();
         all.extend(refused.iter().map(|command| Gap::Command(as_written(command))));
         all.extend(idle.iter().copied().map(Gap::Mechanism));
-        let stalls = config.pace == TimeModel::Free && fired.contains(&Fault::SlowDisk);
-        all.extend((stalls && scenario.faults.expiry == 0).then_some(Gap::LongStall));
+        let delays_writes =
+            fired.iter().any(|fault| CAUSES_OF_LAG.contains(fault)) && exercise.reached.has("record-acked");
+        let lacks_timeouts = config.pace == TimeModel::Free && scenario.faults.expiry == 0;
+        all.extend((delays_writes && lacks_timeouts).then_some(Gap::Timeouts));
         all.extend(unjudged(exercise.reached).filter(|_| !built.liveness.is_empty()));
         all.extend(closed_races(scenario, config));
         all.extend(unexplained_omissions(scenario).map(|property| Gap::Omitted(property.to_owned())));
@@ -216,7 +220,7 @@ impl Gap {
             Self::Fault(fault) => ("fault", fault.name()),
             Self::Command(command) => ("command", command),
             Self::Mechanism(mechanism) => ("mechanism", mechanism.witness),
-            Self::LongStall => ("mechanism", "long-stall"),
+            Self::Timeouts => ("mechanism", "timeouts"),
             Self::NoController => ("unjudged", "no-controller"),
             Self::OutdatedBrokers => ("unjudged", "outdated-brokers"),
             Self::ClosedRace { bug, .. } | Self::Unmodelled { bug, .. } => ("bug", bug),
@@ -229,8 +233,8 @@ impl Gap {
 impl fmt::Display for Gap {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::LongStall => {
-                f.write_str("a stalled disk always recovers before a timeout, unless the faults have `expiry`")
+            Self::Timeouts => {
+                f.write_str("timeouts of followers and requests are fully searched only with the fault `expiry`")
             }
             Self::Fault(fault) => write!(f, "the fault {fault} never happened"),
             Self::Command(command) => write!(f, "{command} never succeeded"),

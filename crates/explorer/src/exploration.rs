@@ -5,6 +5,7 @@ use checker::losses::records_gone;
 use checker::witness::Reached;
 use models::Kafka;
 use models::config::Config;
+use sim_core::Action;
 use sim_core::Purpose;
 use sim_core::trace::Decision;
 
@@ -59,6 +60,8 @@ pub struct Options<'o> {
     pub events: Option<u64>,
     /// Each run begins with these steps, and has the faults that they leave.
     pub start: &'o [Decision<Kafka>],
+    /// Selects the faults that a run may inject.
+    pub may_inject: fn(&Action<Kafka>) -> bool,
     /// Selects the violations that end only their own run.
     pub is_ignored: &'o dyn Fn(&Found) -> bool,
     /// It is called between the runs, and ends the exploration.
@@ -70,6 +73,7 @@ impl Default for Options<'_> {
         Self {
             events: None,
             start: &[],
+            may_inject: |_| true,
             is_ignored: &|_| false,
             is_stopped: &|| false,
         }
@@ -96,10 +100,11 @@ pub fn explore_whole(plan: &Plan<'_>, seed: u64, events: u64) -> RunOutcome {
 
 /// Like [`explore`], with all options.
 pub fn explore_with(config: &Config, plan: &Plan<'_>, seed: u64, options: Options<'_>) -> RunOutcome {
-    let scope = match options.events {
+    let mut scope = match options.events {
         Some(events) => Scope::whole(config, seed, events),
         None => Scope::of(config, seed),
     };
+    scope.may_inject = options.may_inject;
     let mut outcome = explore_scope(config, plan, (seed, &scope), options);
     if scope.is_smallest && outcome.found.is_none() && !(options.is_stopped)() {
         let config = &scope.narrowed(config);

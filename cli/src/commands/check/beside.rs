@@ -40,7 +40,10 @@ impl<'s> Beside<'s> {
         let is_open = expected.judge(Verdict::Holds) == Exit::Expected;
         let may_search = is_open && symbolic::is_selected(&call.settings, args) && !kills_only_brokers;
         let mut survey = Survey::new(judge, scenarios::catalogued, 0);
+        let is_shared = args.checkpoint.is_some() || args.workers.is_some();
         match judge.original.properties.is_empty() {
+            // Such a search is too large to run a second time for the losses that the settings allow.
+            _ if is_shared && is_open && !kills_only_brokers && args.max_depth.is_none() => survey.watch_losses(),
             _ if !may_search => {}
             true => survey.watch_records(),
             false => survey.watch_losses(),

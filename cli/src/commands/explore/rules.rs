@@ -160,13 +160,26 @@ fn stop_of_the_tour(
     })
 }
 
-/// Applies the flags of this command to a scenario. A question about reads gives the tour a consumer.
+/// Applies the flags of this command to a scenario. The tour gets what a question needs: a consumer to ask about reads, and a
+/// crash for each disk that is wiped.
 pub fn changes(args: &Explore) -> impl FnOnce(&mut Scenario) -> Result<(), CallError> + '_ {
     |scenario| {
         overrides::faults(scenario, &args.faults)?;
-        if args.scenario.as_deref().is_none_or(|given| given == TOUR)
-            && args.property.iter().any(|name| name == "no-read-loss")
+        let is_tour = args.scenario.as_deref().is_none_or(|given| given == TOUR);
+        let faults = &mut scenario.faults;
+        if is_tour
+            && [
+                faults.kill,
+                faults.power,
+                faults.power_all,
+                faults.stop,
+                faults.dir_fail,
+                faults.full_disk,
+            ] == [0; 6]
         {
+            faults.kill = faults.wipe;
+        }
+        if is_tour && args.property.iter().any(|name| name == "no-read-loss") {
             scenario.clients.push(Client::Consumer {
                 id: "c2".to_owned(),
                 topic: scenario.topics[0].name.clone(),

@@ -42,6 +42,8 @@ pub fn before_seeds(survey: &mut Survey<'_>, set: &RuleSet, announce: &dyn Fn(&S
         if survey.loss().is_none() {
             survey.watch_records_longer();
         }
+    } else {
+        survey.try_lagging_followers();
     }
     survey.watch_other_promises();
     proof

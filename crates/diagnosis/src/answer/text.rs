@@ -283,8 +283,11 @@ impl Answer {
         rest.extend(self.violation_line(search));
         rest.extend(self.extent_line(head, search));
         // Another bug or an unused fault cannot undo a loss that was found.
-        let matters =
-            |gap: &&Gap| !head.is_some_and(Outcome::is_loss) || matches!(gap, Gap::EndedRuns(_) | Gap::Omitted(_));
+        let matters = |gap: &&Gap| {
+            !head.is_some_and(Outcome::is_loss)
+                || matches!(gap, Gap::EndedRuns(_) | Gap::Omitted(_))
+                || **gap == Gap::Timeouts && self.proof_lacks_timeouts()
+        };
         rest.extend(under(
             "gaps",
             self.gaps.iter().filter(matters).map(Gap::to_string),
@@ -319,7 +322,12 @@ impl Answer {
     fn claim(&self) -> String {
         match &self.scenario.properties[..] {
             _ if self.asks_about_losses() => "no acknowledged record is lost".to_owned(),
-            [only] => format!("{only} is not violated"),
+            [only] => match only.as_str() {
+                "no-duplicate" | "no-duplicate-idempotent" => "no record is stored twice".to_owned(),
+                "order-per-key" => "a producer's records keep their order".to_owned(),
+                "no-read-loss" => "no record vanishes after it was read".to_owned(),
+                _ => format!("{only} is not violated"),
+            },
             _ => "no checked property is violated".to_owned(),
         }
     }
@@ -339,6 +347,10 @@ impl Answer {
         }
     }
 
+    fn proof_lacks_timeouts(&self) -> bool {
+        matches!(self.extent, Extent::AllStates(_)) && self.violated.is_none() && self.gaps.contains(&Gap::Timeouts)
+    }
+
     /// Names what the scenario asks for, and what has had less effect than a user would expect.
     fn without_effect(&self) -> Vec<String> {
         let never = |fault| match fault {
@@ -348,9 +360,7 @@ impl Answer {
             _ => format!("The fault {fault} NEVER HAPPENED."),
         };
         let mut sentences: Vec<String> = self.unused_faults().take(1).map(never).collect();
-        if self.gaps.iter().any(|gap| matches!(gap, Gap::LongStall)) {
-            sentences.push("A stall that shrinks the ISR is NOT COVERED: add expiry=1.".to_owned());
-        }
+
         if phrases::ignores_unclean_setting(&self.scenario) {
             sentences.push("This release IGNORES unclean.leader.election.enable (KAFKA-12670).".to_owned());
         }
@@ -364,6 +374,11 @@ impl Answer {
             let asks_otherwise = is_searched
                 && self.violated.is_none()
                 && !self.asks_about_losses()
+                && self
+                    .scenario
+                    .properties
+                    .iter()
+                    .any(|name| Harm::of(name) != Harm::BrokenInvariant)
                 && self.counted().all(|outcome| !outcome.is_asked);
             return asks_otherwise.then(|| format!("But in this search, {}.", self.claim()));
         }
@@ -411,6 +426,9 @@ impl Answer {
             _ if is_proved => sentences.push(format!("There is no {nouns}.")),
             Extent::AllStates(_) | Extent::Sample(_) => sentences.push(format!("No {nouns} was found.")),
         }
+        if self.gaps.contains(&Gap::Timeouts) {
+            sentences.push("Timeouts are searched only in part.".to_owned());
+        }
         let named = self.gaps.iter().map(Gap::kind_and_name);
         let bugs: Vec<String> = named
             .filter(|(kind, _)| *kind == "bug")
@@ -421,7 +439,7 @@ impl Answer {
                 "The search cannot reach the known {}.",
                 labelled_list("bug", bugs)
             ));
-        } else if head.is_none_or(Outcome::is_minor) && !self.gaps.is_empty() {
+        } else if head.is_none_or(Outcome::is_minor) && self.gaps.iter().any(|gap| *gap != Gap::Timeouts) {
             sentences.push(format!("See the {} below.", plural(self.gaps.len(), "gap", "gaps")));
         }
         (!sentences.is_empty()).then(|| sentences.join(" "))

@@ -10,7 +10,6 @@ use super::{ALLOWABLE, EVENTS, Survey};
 use crate::answer::{Cause, Harm, Outcome};
 use crate::case::{Case, checking};
 use crate::remaining::NO_PROMISED_LOSS;
-use crate::small::small_scenario;
 
 /// The events of a search that continues a run. The harm is only a few moves away. The loss behind a verdict gets more.
 const EVENTS_TO_HARM: u64 = 3_000;
@@ -105,7 +104,7 @@ impl Survey<'_> {
         let kinds: Vec<Fault> = worst.faults.listed().map(|(fault, _)| fault).collect();
         kinds.into_iter().rev().find_map(|fault| {
             let mut scenario = checking(&case.scenario, &[case.property()]);
-            scenario.faults = small_scenario(case).faults;
+            scenario.faults = worst.faults.clone();
             *scenario.faults.number_mut(fault)? -= 1;
             let options = Options {
                 events: Some(2 * EVENTS),

@@ -30,8 +30,13 @@ use crate::known::KnownKind;
 use crate::remaining::NO_PROMISED_LOSS;
 
 impl Survey<'_> {
-    /// Adds the outcomes of the known bugs whose steps are possible.
+    /// Adds the outcomes of the known bugs whose steps are possible, also after a follower has lagged.
     pub fn try_known_steps(&mut self) {
+        self.try_steps_of_bugs();
+        self.try_lagging_followers();
+    }
+
+    pub(super) fn try_steps_of_bugs(&mut self) {
         let scenario = self.scenario();
         self.try_steps_in(scenario, |_| true);
         let simple = simplified(scenario);

@@ -6,11 +6,13 @@
 //! | `exact` | all states of a small scenario |
 //! | `harm` | from a broken invariant on to its harm, and from a harm to fewer faults |
 //! | `known_steps` | the steps of the known bugs of the release |
+//! | `lag` | followers that lag because of a cut link or a stalled disk |
 //! | `remedy` | a setting or a release that prevents the first outcome |
 
 mod exact;
 mod harm;
 mod known_steps;
+mod lag;
 mod remedy;
 
 use checker::explore::Found;

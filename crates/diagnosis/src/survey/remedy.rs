@@ -10,6 +10,7 @@ use sim_formats::scenario::schema::{Control, Scenario};
 use super::{ALLOWABLE, EVENTS, Survey};
 use crate::answer::{Cause, Harm, Outcome, Remedy};
 use crate::case::checking;
+use crate::gaps::CAUSES_OF_LAG;
 use crate::judge::Judge;
 
 const FLUSH: (&str, &str) = ("flush.messages", "1");
@@ -69,12 +70,17 @@ impl Survey<'_> {
         };
         survey.watch(properties.clone(), EVENTS / 4);
         is_clean(&survey)?;
-        if let Some(proof) = survey.prove_with(&[]) {
+        survey.try_known_steps();
+        is_clean(&survey)?;
+        // No search of all states covers the timeouts that these faults cause.
+        let can_lag = scenario
+            .faults
+            .listed()
+            .any(|(fault, _)| CAUSES_OF_LAG.contains(&fault));
+        if !can_lag && let Some(proof) = survey.prove_with(&[]) {
             // A cluster that refuses all writes is no remedy.
             return proof.exercise.reached.has("record-acked").then_some(true);
         }
-        survey.try_known_steps();
-        is_clean(&survey)?;
         survey.watch(properties, 5 * EVENTS);
         is_clean(&survey).map(|()| false)
     }

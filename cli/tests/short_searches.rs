@@ -1,0 +1,34 @@
+//! Tests losses that the main search cannot report, such as those that need a consequence of a fault.
+
+use crate::outcomes::check;
+
+const TWO_REPLICAS: &str = "--set replication.factor=2 --set min.insync.replicas=1";
+const ONE_REPLICA: &str = "--set replication.factor=1 --set min.insync.replicas=1";
+
+#[test]
+#[ignore = "slow"]
+fn a_follower_that_cannot_fetch_leaves_the_isr() {
+    for fault in ["cut", "cut-one-way", "slow-disk"] {
+        let question = format!("explore tour --faults {fault}=1,kill=1");
+        check(&format!("{question} --release 4.4"), 1, &["lost: forgotten-proposal"]);
+        let older = format!("{question} --release zk-3.9 {TWO_REPLICAS}");
+        check(
+            &format!("{older} --set unclean.leader.election.enable=true"),
+            1,
+            &["lost: unclean election"],
+        );
+        check(&older, 0, &["duplicated: enable.idempotence=false"]);
+    }
+}
+
+#[test]
+fn a_broker_of_the_tour_crashes_before_its_disk_is_wiped() {
+    let line = format!("explore tour --release 4.4 {ONE_REPLICA} --faults wipe=1 --sampler explorer --runs 1");
+    check(&line, 0, &["lost: only one copy promised"]);
+}
+
+#[test]
+fn a_check_with_a_checkpoint_names_an_allowed_loss() {
+    let line = format!("check two-kills --release 4.4 {ONE_REPLICA} --faults power=1 --checkpoint saved");
+    check(&line, 0, &["lost: only one copy promised"]);
+}
