@@ -30,6 +30,9 @@ use crate::placement;
 use crate::process::output::Output;
 use crate::settings::Settings;
 
+/// The default scenario.
+pub const TOUR: &str = "tour";
+
 /// Maximum size of a file with tables of Kafka's tools in bytes.
 pub const TABLE_BYTES_MAX: u64 = 16 << 20;
 
@@ -49,7 +52,13 @@ pub fn scenario(
         None => read(given)?,
     };
     let mut scenario = loaded.scenario.clone();
-    if let Some(preset) = settings.named_preset().filter(|_| table.is_none()) {
+    // Nobody has chosen KRaft for the tour, so it gets the usual control plane of a release, which is ZooKeeper before 3.3.
+    let preset = if given == TOUR {
+        settings.preset()
+    } else {
+        settings.named_preset()
+    };
+    if let Some(preset) = preset.filter(|_| table.is_none()) {
         follow_preset(&mut scenario, preset)?;
         // A scenario about a property of one control plane keeps that plane, so the release is refused below.
         if !can_meet_expectation(&scenario) {

@@ -118,3 +118,9 @@ fn the_names_that_answers_print_can_be_looked_up() {
     let replay = |name| Folder::new().sim(&["replay", name]).code;
     assert_eq!(replay("kip-966"), replay("kip-966-elr"));
 }
+
+#[test]
+fn the_tour_has_the_usual_control_plane_of_a_release() {
+    check("", "explore tour --release 2.8 --runs 1", 0, "Kafka 2.8 (ZooKeeper)");
+    check("", "explore tour --release 3.3 --runs 1", 0, "Kafka 3.3 (KRaft)");
+}

@@ -32,3 +32,12 @@ fn a_check_with_a_checkpoint_names_an_allowed_loss() {
     let line = format!("check two-kills --release 4.4 {ONE_REPLICA} --faults power=1 --checkpoint saved");
     check(&line, 0, &["lost: only one copy promised"]);
 }
+
+#[test]
+fn a_stalled_disk_makes_a_write_time_out() {
+    check(
+        "explore tour --release 4.4 --faults slow-disk=1",
+        0,
+        &["duplicated: enable.idempotence=false"],
+    );
+}

@@ -97,6 +97,8 @@ pub struct Output {
     held: Option<String>,
     /// The messages that [`Self::new_problems`] has printed.
     reported: BTreeSet<String>,
+    /// If there is a list, [`Self::new_problems`] fills it in place of printing.
+    pub deferred: Option<Vec<Diagnostic>>,
     closed: Closed,
 }
 
@@ -130,6 +132,7 @@ impl Output {
             later_rules: None,
             held: None,
             reported: BTreeSet::new(),
+            deferred: None,
             closed: Closed::No,
         }
     }
@@ -353,7 +356,10 @@ impl Output {
         new.retain(|problem| !self.reported.contains(&problem.message.to_string()));
         self.reported
             .extend(new.iter().map(|problem| problem.message.to_string()));
-        self.problems(&new);
+        match &mut self.deferred {
+            Some(deferred) => deferred.extend(new),
+            None => self.problems(&new),
+        }
     }
 }
 

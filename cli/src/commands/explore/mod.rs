@@ -69,8 +69,13 @@ pub fn run(call: &mut Call<'_>, args: &Explore) -> CommandResult {
     {
         return session::run(call, args, given);
     }
+    // The tour answers within seconds, so the warnings about its settings can stand below the verdict.
+    let is_quick = rules::is_tour(args) && args.budget.is_none();
+    call.out.deferred = is_quick.then(Vec::new);
     let sets = prepare(call, args)?;
     let (exit, rows) = answer(call, args, sets, &mut Runs::Sampled)?;
+    let warnings = call.out.deferred.take().unwrap_or_default();
+    call.out.problems(&warnings);
     if let Some(file) = &args.save {
         parts::save(file, args, &rows, exit == Exit::Interrupted)?;
     }
@@ -173,7 +178,7 @@ fn row(
         catalogue: set.threshold.as_ref().map(|_| scenarios::catalogued as _),
     };
     let is_default = is_default_search(&call.settings, args, &set.scenario);
-    let is_tour = args.scenario.as_deref().is_none_or(|given| given == TOUR);
+    let is_tour = rules::is_tour(args);
     let announcer = Announcer::new(call, is_default && (!is_tour || args.budget.is_some()));
     let also_asked = rules::asked_by_flags(&call.settings, args);
     let mut survey =

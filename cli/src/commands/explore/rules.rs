@@ -15,11 +15,10 @@ use super::Call;
 use crate::args::{Expect, Explore};
 use crate::exit::CallError;
 use crate::expected::{ExpectedVerdict, threshold};
+pub use crate::input::TOUR;
 use crate::settings::Settings;
 use crate::{input, overrides, steps};
 
-/// The default scenario.
-pub const TOUR: &str = "tour";
 /// With the faults of the tour, each release with KRaft loses a record by this bug.
 const BUG_OF_TOUR: &str = "forgotten-proposal";
 
@@ -45,7 +44,7 @@ pub struct RuleSet {
 impl RuleSet {
     fn new(args: &Explore, label: String, file: String, scenario: Scenario) -> Self {
         let threshold = threshold(&scenario, args.fail_on, args.expect);
-        let is_tour = args.scenario.as_deref().is_none_or(|given| given == TOUR);
+        let is_tour = is_tour(args);
         Self {
             expected: ExpectedVerdict::of(
                 &scenario,
@@ -64,6 +63,10 @@ impl RuleSet {
     pub fn has_script(&self) -> bool {
         !self.scenario.script.is_empty()
     }
+}
+
+pub fn is_tour(args: &Explore) -> bool {
+    args.scenario.as_deref().is_none_or(|given| given == TOUR)
 }
 
 /// Returns the sets of rules for a call.
@@ -165,7 +168,7 @@ fn stop_of_the_tour(
 pub fn changes(args: &Explore) -> impl FnOnce(&mut Scenario) -> Result<(), CallError> + '_ {
     |scenario| {
         overrides::faults(scenario, &args.faults)?;
-        let is_tour = args.scenario.as_deref().is_none_or(|given| given == TOUR);
+        let is_tour = is_tour(args);
         let faults = &mut scenario.faults;
         if is_tour
             && [

@@ -43,7 +43,7 @@ pub fn before_seeds(survey: &mut Survey<'_>, set: &RuleSet, announce: &dyn Fn(&S
             survey.watch_records_longer();
         }
     } else {
-        survey.try_lagging_followers();
+        survey.try_timeouts();
     }
     survey.watch_other_promises();
     proof
@@ -103,9 +103,9 @@ pub fn after_seeds(survey: &mut Survey<'_>, row: &Row, plan: &Plan<'_>, runs: &[
     }
     let losing: Vec<&Run> = runs.iter().filter(|run| run.lost > 0).take(LOSING_SEEDS_MAX).collect();
     if !losing.is_empty() {
-        let mut properties = survey.open_properties();
-        properties.retain(|name| Harm::of(name) == Harm::Lost);
-        survey.watch_with(properties, &|remaining, built| probe(&losing, remaining, built));
+        survey.watch_with(survey.open_losses(), &|remaining, built| {
+            probe(&losing, remaining, built)
+        });
     }
     // A few single runs can miss even the plain loss of a producer that does not wait for the followers.
     let mut writes = row.set.scenario.clients.iter().filter_map(Client::writes);
@@ -114,6 +114,9 @@ pub fn after_seeds(survey: &mut Survey<'_>, row: &Row, plan: &Plan<'_>, runs: &[
     }
     for (judged, _) in violations(row) {
         survey.add(judged);
+    }
+    if !losing.is_empty() {
+        survey.insist_on_loss();
     }
 }
 

@@ -234,12 +234,13 @@ fn under(
 }
 
 impl Answer {
-    /// Returns the outcome of the first line. A limit comes before all outcomes, and so does a proof before a minor one.
+    /// Returns the outcome of the first line. A limit comes before it, unless `explore` has a loss, and a proof before a minor one.
     pub fn head(&self, search: Search) -> Option<&Outcome> {
         let first = self.counted().next();
         match (&self.extent, search) {
             _ if self.violated.is_some() => first,
-            (Extent::Inconclusive(_), _) => None,
+            (Extent::Inconclusive(_), Search::Explore) => first.filter(|outcome| outcome.is_loss()),
+            (Extent::Inconclusive(_), Search::Check) => None,
             (_, Search::Check) => first.filter(|outcome| !outcome.is_minor()),
             (_, Search::Explore) => first,
         }
@@ -370,6 +371,9 @@ impl Answer {
     /// Returns the second line, which answers for the other harms. After a loss, they can wait for the line `also`.
     fn other_harms(&self, head: Option<&Outcome>) -> Option<String> {
         if head.is_some_and(Outcome::is_loss) {
+            if matches!(self.extent, Extent::Inconclusive(_)) {
+                return Some("The search for anything else is INCONCLUSIVE.".to_owned());
+            }
             let is_searched = matches!(self.extent, Extent::AllStates(_) | Extent::Sample(_));
             let asks_otherwise = is_searched
                 && self.violated.is_none()
@@ -399,6 +403,8 @@ impl Answer {
         possible.retain(|outcome| {
             head.is_none_or(|head| head.harm != outcome.harm) && outcome.harm != Harm::BrokenInvariant
         });
+        // The first lines are for the records. An outage that nobody has asked about stands under `also`.
+        possible.retain(|outcome| outcome.harm != Harm::Stuck || outcome.counts());
         possible.sort_by_key(|outcome| outcome.harm);
         possible.dedup_by_key(|outcome| outcome.harm);
         let mut sentences = self.without_effect();
@@ -419,7 +425,8 @@ impl Answer {
         }
         let nouns = prose_list(absent.iter().map(|harm| noun(*harm)), "or");
         // A search past a known bug has its fix, so it proves nothing about the release.
-        let is_proved = matches!(self.extent, Extent::AllStates(_)) && self.violated.is_none();
+        let is_proved =
+            matches!(self.extent, Extent::AllStates(_)) && self.violated.is_none() && !self.proof_lacks_timeouts();
         match &self.extent {
             Extent::FirstViolation | Extent::Inconclusive(_) => {}
             _ if absent.is_empty() || self.gaps.iter().any(|gap| matches!(gap, Gap::Unmodelled { .. })) => {}

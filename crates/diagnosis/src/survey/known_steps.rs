@@ -33,7 +33,7 @@ impl Survey<'_> {
     /// Adds the outcomes of the known bugs whose steps are possible, also after a follower has lagged.
     pub fn try_known_steps(&mut self) {
         self.try_steps_of_bugs();
-        self.try_lagging_followers();
+        self.try_timeouts();
     }
 
     pub(super) fn try_steps_of_bugs(&mut self) {
@@ -139,7 +139,7 @@ fn has_parts_of(ours: &Config, theirs: &Config) -> bool {
         && (theirs.tiers.is_empty() || !ours.tiers.is_empty())
 }
 
-fn partition_of(client: &ClientKind) -> Partition {
+pub(super) fn partition_of(client: &ClientKind) -> Partition {
     match client {
         ClientKind::Producer(producer) => producer.partition,
         ClientKind::Consumer(consumer) => consumer.partition,

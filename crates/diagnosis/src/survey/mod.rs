@@ -6,14 +6,14 @@
 //! | `exact` | all states of a small scenario |
 //! | `harm` | from a broken invariant on to its harm, and from a harm to fewer faults |
 //! | `known_steps` | the steps of the known bugs of the release |
-//! | `lag` | followers that lag because of a cut link or a stalled disk |
+//! | `timeouts` | the timeouts that a cut link or a stalled disk causes |
 //! | `remedy` | a setting or a release that prevents the first outcome |
 
 mod exact;
 mod harm;
 mod known_steps;
-mod lag;
 mod remedy;
+mod timeouts;
 
 use checker::explore::Found;
 use checker::properties::PROPERTIES;
@@ -234,9 +234,21 @@ impl<'s> Survey<'s> {
 
     /// Like [`watch_records`](Self::watch_records), but only for lost records.
     pub fn watch_losses(&mut self) {
+        self.watch(self.open_losses(), EVENTS);
+    }
+
+    /// Searches for some seconds if there is no loss so far, because a run is known to have lost a record.
+    pub fn insist_on_loss(&mut self) {
+        if self.loss().is_none() {
+            self.watch(self.open_losses(), 50 * EVENTS);
+        }
+    }
+
+    /// Returns the open properties that are about lost records.
+    pub fn open_losses(&self) -> Vec<&'static str> {
         let mut properties = self.open_properties();
         properties.retain(|name| Harm::of(name) == Harm::Lost);
-        self.watch(properties, EVENTS);
+        properties
     }
 
     /// Looks for the harms behind the promises that the scenario does not select. An invariant breaks long before a record is lost,

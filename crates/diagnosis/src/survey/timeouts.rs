@@ -1,0 +1,143 @@
+//! Lets a cut link or a stalled disk last until a follower leaves the ISR, or a write times out.
+//!
+//! Without a clock, these timeouts fire only by the fault `expiry`. So the searches here have that fault in place of a cut link or a
+//! stalled disk, and put the cause back into the run that they find.
+
+use models::settle::settled;
+
+use models::terms::{BatchTimer, Event, Fault, Node, Timer};
+use models::{Kafka, World, authority};
+use sim_core::trace::{Decision, perform};
+use sim_core::{Action, Scratch};
+use sim_explorer::Options;
+
+use super::known_steps::partition_of;
+use super::{ALLOWABLE, EVENTS, Survey};
+use crate::answer::{Harm, Outcome};
+use crate::gaps::CAUSES_OF_LAG;
+use crate::judge::Judge;
+
+/// With three replicas, the leader is then alone in the ISR.
+const TIMEOUTS_MAX: usize = 2;
+
+impl Survey<'_> {
+    /// Adds the harms to records that need such a timeout, unless there is a loss without one.
+    pub fn try_timeouts(&mut self) {
+        let listed = self.scenario().faults.listed();
+        let causes: Vec<Fault> = listed
+            .filter(|(fault, _)| CAUSES_OF_LAG.contains(fault))
+            .flat_map(|(fault, number)| vec![fault; number.into()])
+            .collect();
+        // A stalled disk comes last in the list, and is used first, because a cut link can also end a session.
+        for first in (0..causes.len()).rev().take(TIMEOUTS_MAX) {
+            if self.loss().is_none() {
+                self.try_timeouts_from(&causes[first..]);
+            }
+        }
+    }
+
+    fn try_timeouts_from(&mut self, causes: &[Fault]) {
+        let mut traded = self.scenario().clone();
+        for cause in causes {
+            *traded.faults.number_mut(*cause).expect("it is listed") -= 1;
+            traded.faults.expiry = traded.faults.expiry.saturating_add(1);
+        }
+        let judge = Judge {
+            original: &traded,
+            ..self.judge
+        };
+        let mut survey = Survey::new(judge, self.catalogue, self.seed).asking(self.also_asked);
+        survey.try_steps_of_bugs();
+        let options = Options {
+            events: Some(4 * EVENTS),
+            may_inject: |action| match action {
+                Action::Fire(_, timer) => matches!(
+                    timer,
+                    Timer::Lag(..) | Timer::Request | Timer::Batch(BatchTimer::Request, _)
+                ),
+                _ => true,
+            },
+            is_stopped: judge.is_stopped,
+            ..Options::default()
+        };
+        let is_found = |harm| {
+            self.outcomes
+                .iter()
+                .any(|outcome| outcome.harm == harm && outcome.further_crashes == 0)
+        };
+        let properties = self.applicable(|name| ALLOWABLE.contains(&name) && !is_found(Harm::of(name)));
+        survey.watch_with(properties, &|remaining, built| {
+            remaining.explore(built, &built.plan(), self.seed, options).found
+        });
+        survey
+            .outcomes
+            .retain(|outcome| outcome.harm <= Harm::ReadThenGone && outcome.further_crashes == 0);
+        for found in &survey.outcomes {
+            if let Some(outcome) = self.with_causes(found, causes) {
+                self.keep(outcome);
+            }
+        }
+    }
+
+    /// Returns the same outcome with one of these faults around each timeout, if no other timeout exceeds the fault budget.
+    fn with_causes(&self, found: &Outcome, causes: &[Fault]) -> Option<Outcome> {
+        let case = found.case.as_ref()?;
+        let built = case.built();
+        let mut world = settled(&built.config);
+        let mut scenario = case.scenario.clone();
+        let mut decisions = Vec::new();
+        let mut caused: u8 = 0;
+        for decision in &case.found.decisions {
+            let cause = causes.get(usize::from(caused));
+            let events = cause.and_then(|cause| begin_and_end(*cause, &world, &decision.action));
+            perform(&mut world, decision, &mut Scratch::default()).ok()?;
+            let Some((cause, events)) = cause.zip(events) else {
+                decisions.push(decision.clone());
+                continue;
+            };
+            let [begin, end] = events.map(|event| Decision {
+                action: Action::Environment(event),
+                choices: Default::default(),
+            });
+            decisions.extend([begin, decision.clone(), end]);
+            *scenario.faults.number_mut(*cause)? += 1;
+            caused += 1;
+        }
+        let whole = case.repeated_with(&scenario, &decisions)?;
+        let mut outcome = Outcome {
+            cause: found.cause.clone(),
+            is_asked: found.is_asked,
+            needs_guide: found.needs_guide,
+            ..Outcome::of(&self.judge.judge_whole(&whole), self.catalogue)
+        };
+        outcome.faults.expiry = outcome.faults.expiry.checked_sub(caused)?;
+        let has_all_causes = outcome.fault_count() == found.fault_count();
+        (has_all_causes && outcome.faults.expiry <= self.scenario().faults.expiry).then_some(outcome)
+    }
+}
+
+/// Returns the events with which a fault begins and ends, if the action is a timeout that it can cause.
+fn begin_and_end(cause: Fault, world: &World<'_>, action: &Action<Kafka>) -> Option<[Event; 2]> {
+    let stall = |broker| [Event::Stall(broker), Event::Unstall(broker)];
+    match (cause, action) {
+        (Fault::SlowDisk, Action::Fire(_, Timer::Lag(_, follower))) => Some(stall(*follower)),
+        (
+            Fault::SlowDisk,
+            Action::Fire(Node::Client(client), Timer::Request | Timer::Batch(BatchTimer::Request, _)),
+        ) => {
+            let partition = partition_of(&world.config().clients.get(usize::from(client.0))?.kind);
+            authority(world).partition(partition)?.leader.map(stall)
+        }
+        (_, &Action::Fire(leader, Timer::Lag(_, follower))) => {
+            let follower = Node::Broker(follower);
+            let [low, high] = [leader.min(follower), leader.max(follower)];
+            let cut = if cause == Fault::Cut {
+                Event::Cut(low, high)
+            } else {
+                Event::CutOneWay(follower, leader)
+            };
+            Some([cut, Event::Heal(low, high)])
+        }
+        _ => None,
+    }
+}
