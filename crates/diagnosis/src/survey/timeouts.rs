@@ -19,6 +19,8 @@ use crate::judge::Judge;
 
 /// With three replicas, the leader is then alone in the ISR.
 const TIMEOUTS_MAX: usize = 2;
+/// The seeds for each timeout. Together they take about a tenth of a second.
+const SEEDS_FOR_LOSSES: u64 = 3;
 
 impl Survey<'_> {
     /// Adds the harms to records that need such a timeout, unless there is a loss without one.
@@ -48,26 +50,22 @@ impl Survey<'_> {
         };
         let mut survey = Survey::new(judge, self.catalogue, self.seed).asking(self.also_asked);
         survey.try_steps_of_bugs();
-        let options = Options {
-            events: Some(4 * EVENTS),
-            may_inject: |action| match action {
-                Action::Fire(_, timer) => matches!(
-                    timer,
-                    Timer::Lag(..) | Timer::Request | Timer::Batch(BatchTimer::Request, _)
-                ),
-                _ => true,
-            },
-            is_stopped: judge.is_stopped,
-            ..Options::default()
-        };
         let is_found = |harm| {
             self.outcomes
                 .iter()
                 .any(|outcome| outcome.harm == harm && outcome.further_crashes == 0)
         };
-        let properties = self.applicable(|name| ALLOWABLE.contains(&name) && !is_found(Harm::of(name)));
-        survey.watch_with(properties, &|remaining, built| {
-            remaining.explore(built, &built.plan(), self.seed, options).found
+        let open = self.applicable(|name| ALLOWABLE.contains(&name) && !is_found(Harm::of(name)));
+        // A retry duplicates or reorders a record, and a smaller ISR loses it.
+        let (of_retries, of_lags) = open
+            .iter()
+            .partition(|name| matches!(Harm::of(name), Harm::Duplicated | Harm::Reordered));
+        survey.watch_injecting(of_lags, SEEDS_FOR_LOSSES * causes.len() as u64, |action| match action {
+            Action::Fire(_, timer) => matches!(timer, Timer::Lag(..)),
+            _ => true,
+        });
+        survey.watch_injecting(of_retries, 1, |action| {
+            !matches!(action, Action::Fire(_, Timer::Session(_)))
         });
         survey
             .outcomes
@@ -77,6 +75,23 @@ impl Survey<'_> {
                 self.keep(outcome);
             }
         }
+    }
+
+    fn watch_injecting(&mut self, properties: Vec<&'static str>, seeds: u64, may_inject: fn(&Action<Kafka>) -> bool) {
+        let first_seed = self.seed;
+        let options = Options {
+            events: Some(2 * EVENTS),
+            may_inject,
+            is_stopped: self.judge.is_stopped,
+            ..Options::default()
+        };
+        self.watch_with(properties, &|remaining, built| {
+            (0..seeds).find_map(|number| {
+                remaining
+                    .explore(built, &built.plan(), first_seed.wrapping_add(number), options)
+                    .found
+            })
+        });
     }
 
     /// Returns the same outcome with one of these faults around each timeout, if no other timeout exceeds the fault budget.
