@@ -4,6 +4,7 @@ mod catalogue;
 mod meaning;
 mod parser;
 mod sentences;
+mod verdicts;
 
 use scenarios::builtin;
 use sim_steps::{Played, STEPS_MAX, Steps};

@@ -3,6 +3,7 @@
 use checker::steps::{ProcessStage, ReplicaRole};
 use models::settle::{ends_a_fault, needs_nobody};
 use models::state::slots::{Slot, Value};
+use models::terms::Disk;
 use models::terms::ids::{BrokerId, Node, Partition};
 use sim_core::Enabled;
 use sim_stream::{Decision, Log, View};
@@ -208,4 +209,15 @@ fn offset(log: &Log, position: Position) -> u32 {
 
 fn names(log: &Log) -> Vec<String> {
     log.appended.iter().map(|record| record.name.clone()).collect()
+}
+
+/// Returns true if a fault keeps a follower from fetching from this leader.
+pub(crate) fn cannot_fetch(view: &View<'_, '_>, follower: BrokerId, leader: Node) -> bool {
+    let node = Node::Broker(follower);
+    let is_in_the_way = |slot| match view.world.get(slot) {
+        Value::Links(links) => links.is_cut(node, leader) || links.is_cut(leader, node),
+        Value::Life(life) => life.timers.is_frozen() || life.disk == Disk::Stalled,
+        _ => false,
+    };
+    is_down(view, node) || is_in_the_way(Slot::Links) || is_in_the_way(Slot::Life(follower))
 }

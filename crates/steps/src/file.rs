@@ -20,6 +20,9 @@ pub const ENDING: &str = ".steps";
 /// The length of the beginning that shows the kind of a file.
 const START_BYTES: usize = 4096;
 const LINES_MAX: usize = 200;
+const HEADER_LINES_MAX: usize = 200;
+/// A file with more unknown lines is probably no file of steps, and each one costs a search for similar sentences.
+const UNKNOWN_LINES_MAX: usize = 20;
 const WORDS_MAX: usize = 60;
 /// The limit for a file without gaps, which needs no search.
 pub const EXACT_LINES_MAX: usize = 2_000;
@@ -105,7 +108,7 @@ impl Steps {
     /// Reads the text of a file. A scenario that the header names by a path is relative to `file`.
     ///
     /// # Errors
-    /// Returns the first line that is not understood, or the problems of the cluster.
+    /// Returns the lines that are not understood, or the problems of the cluster.
     pub fn parse(file: &str, text: &str, scenarios: Scenarios<'_>) -> Result<Self, Vec<Diagnostic>> {
         let reader = Reader { file, scenarios };
         let rows = rows(text);
@@ -117,7 +120,12 @@ impl Steps {
         } else {
             LINES_MAX
         };
-        let (story, lines, denial) = reader.lines(&cluster, &rows[count..], lines_max)?;
+        let mut unknown = Vec::new();
+        let read = reader.lines(&cluster, &rows[count..], lines_max, &mut unknown);
+        if !unknown.is_empty() {
+            return Err([unknown, read.err().unwrap_or_default()].concat());
+        }
+        let (story, lines, denial) = read?;
         let spare_records = cluster.add_clients(&story.clauses, story.last_record);
         let mut steps = Self {
             release: header.release.clone(),
@@ -132,6 +140,7 @@ impl Steps {
             spare_records,
             denial,
         };
+        steps.let_expectations_observe();
         // Each command of the scenario's list happens at most once.
         for command in steps.commands() {
             let listed = &mut steps.scenario.faults.admin;
@@ -284,6 +293,7 @@ impl Reader<'_> {
     /// Returns the header, the scenario that it names, and the number of its rows.
     fn header(&self, rows: &[Row]) -> Result<(Header, Option<Scenario>, usize), Vec<Diagnostic>> {
         let (mut header, mut given, mut count) = (Header::default(), None, 0);
+        let mut phrase_rows = 0;
         while let Some(row) = rows.get(count) {
             let (first, rest) = row.text.split_once([' ', ':']).unwrap_or((&row.text, ""));
             let first = first.to_lowercase();
@@ -310,6 +320,10 @@ impl Reader<'_> {
                 None => break,
             }
             count += 1;
+            phrase_rows += 1;
+            if phrase_rows > HEADER_LINES_MAX {
+                return Err(self.problem(Some(row), format!("a header can have at most {HEADER_LINES_MAX} lines")));
+            }
         }
         if let (Some(name), None) = (&header.scenario, &given) {
             given = Some(self.named_scenario(name, rows.first())?);
@@ -346,11 +360,13 @@ impl Reader<'_> {
         builtin.ok_or_else(|| self.problem(row, format!("there is no file and no scenario `{name}`")))
     }
 
+    /// Reads the steps and expectations. It goes on past a line that no sentence fits, and adds that to `unknown`.
     fn lines(
         &self,
         cluster: &Cluster,
         rows: &[Row],
         lines_max: usize,
+        unknown: &mut Vec<Diagnostic>,
     ) -> Result<(Story, Vec<Line>, Option<Denial>), Vec<Diagnostic>> {
         let mut cast = Cast {
             scenario: &cluster.scenario,
@@ -372,7 +388,13 @@ impl Reader<'_> {
                 denial = Some(self.denial(row, (text, &words), &lines)?);
                 continue;
             }
-            self.clauses(row, &words, &cast, &mut story)?;
+            unknown.extend(self.clauses(row, &words, &cast, &mut story).err().unwrap_or_default());
+            if unknown.len() >= UNKNOWN_LINES_MAX {
+                return Err(self.problem(
+                    None,
+                    format!("reading has stopped after {UNKNOWN_LINES_MAX} unknown lines"),
+                ));
+            }
             // Markdown numbers a list by itself, so all its items may have the same number.
             let next = lines
                 .last()

@@ -15,6 +15,7 @@
 //! | `events`, `conditions` | whether a step or a state fits a pattern |
 //! | `search` | finds the run |
 //! | `play` | [`Played`]: the run as a trace, or the line that is impossible, and whether that was expected |
+//! | `harm` | whether a file is meant to show a harm |
 //! | `summary` | that outcome in words |
 //! | `describe` | the sentence for a step |
 //! | [`export`] | reduces a trace to a few lines |
@@ -26,6 +27,7 @@ mod events;
 pub mod export;
 mod file;
 mod grammar;
+mod harm;
 mod header;
 mod line;
 mod nearest;

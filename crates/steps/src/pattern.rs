@@ -20,6 +20,8 @@ pub struct Clause {
     pub partition: Option<String>,
     /// Whether it has to hold in the same state as the condition before it.
     pub(crate) is_joined: bool,
+    /// Whether it is an expectation for which no fault and no command may be inserted.
+    pub(crate) only_observes: bool,
     /// The record that it writes. No earlier clause names that record, and no earlier gap sends it.
     pub(crate) writes: Option<String>,
     /// The index of its line.
@@ -280,6 +282,7 @@ impl Clause {
             implied: Vec::new(),
             partition: None,
             is_joined: false,
+            only_observes: false,
             writes: None,
             line: 0,
         }

@@ -180,7 +180,7 @@ impl Steps {
             .clauses
             .iter()
             .flat_map(|clause| clause.event().into_iter().chain(&clause.implied));
-        // The lag timeout of a dead follower may always be inserted, although the model counts it as a fault.
+        // The lag timeout of a follower that cannot fetch may always be inserted, although the model counts it as a fault.
         for fault in events.flat_map(Event::faults).chain(&[Fault::Expiry]) {
             scenario
                 .faults
@@ -419,7 +419,7 @@ impl Steps {
             (Some(_), None) | (None, Some(_)) => false,
             (None, None) => {
                 let expects = !self.expectations().is_empty() || !self.properties().is_empty();
-                expects || !has_violation
+                expects && self.is_about_harm() || !has_violation
             }
         };
         if is_expected {

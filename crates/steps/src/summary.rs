@@ -21,6 +21,9 @@ impl Steps {
         let expected: Vec<&str> = searched.map(|line| line.text.trim_end_matches('.')).collect();
         match (&self.denial, violated) {
             (Some(denial), _) => format!("{} happens", self.lines[denial.line].name()),
+            (None, Some(property)) if !expected.is_empty() && !self.is_about_harm() => {
+                format!("{}, but {property} is violated", expected.join(", and "))
+            }
             _ if !expected.is_empty() => expected.join(", and "),
             (None, Some(property)) => format!("all lines happen, and {property} is violated"),
             (None, None) => "all lines happen, and this run of them violates nothing".to_owned(),

@@ -16,7 +16,7 @@ use sim_formats::build::ClusterSetup;
 use sim_stream::{History, Observed, Packet, View};
 
 use super::stuck::stuck;
-use crate::conditions::{Situation, is_down};
+use crate::conditions::{Situation, cannot_fetch};
 use crate::events::{Trial, happening};
 use crate::header::SPARE_RECORDS_MAX;
 use crate::pattern::{Clause, Condition, Event, Happening, Pattern, Who};
@@ -161,14 +161,15 @@ impl<'g, 'c> Goal<'g, 'c> {
         };
         let mut actions = Vec::new();
         for candidate in Enabled::new(view.world).candidates() {
-            let is_cause = |event: &Event| event.is_caused_by(&candidate.action, view, gap.partition);
+            let is_cause =
+                |event: &Event| !clause.only_observes && event.is_caused_by(&candidate.action, view, gap.partition);
             let can_insert = self.is_harmless(candidate, gap, view) || clause.implied.iter().any(is_cause);
             if can_insert || clause.event().is_some_and(is_cause) {
                 actions.push((candidate.action.clone(), can_insert));
             }
         }
         let named = clause.event().map(|event| event.disk_actions(view, gap.partition));
-        for action in named.unwrap_or_default() {
+        for action in named.filter(|_| !clause.only_observes).unwrap_or_default() {
             if actions.iter().all(|(known, _)| *known != action) && view.world.find(&action).is_some() {
                 actions.push((action, false));
             }
@@ -194,7 +195,7 @@ impl<'g, 'c> Goal<'g, 'c> {
     fn is_harmless(&self, candidate: &Candidate<Kafka>, gap: &Gap, view: &View<'_, 'c>) -> bool {
         let is_about_liveness = gap.watch.as_ref().is_some_and(|watch| !watch.ends.is_empty());
         match &candidate.action {
-            Action::Fire(_, Timer::Lag(_, follower)) => is_down(view, Node::Broker(*follower)),
+            Action::Fire(leader, Timer::Lag(_, follower)) => cannot_fetch(view, *follower, *leader),
             _ if candidate.spends.is_some() => false,
             Action::Command(Node::Client(id), _) => self.may_send(*id, gap, view.world),
             Action::Command(_, command) => *command != Command::Migration(MigrationCommand::FailOver),
@@ -349,7 +350,11 @@ impl<'g, 'c> Goal<'g, 'c> {
 
 /// Returns the records that must not be sent before a clause.
 fn withheld(clauses: &[Clause], at: usize, spare_records: &[String]) -> Vec<String> {
-    let later = clauses[at + 1..].iter().filter_map(|clause| clause.writes.clone());
+    // Conditions that hold in the same state have only one gap, as in "broker 1 commits m1 and m2".
+    let later = clauses[at + 1..]
+        .iter()
+        .skip_while(|clause| clause.is_joined)
+        .filter_map(|clause| clause.writes.clone());
     let lags = clauses[..=at].iter().filter(|clause| needs_a_record(clause)).count();
     let released = if needs_a_record(&clauses[at]) {
         lags.min(SPARE_RECORDS_MAX)
