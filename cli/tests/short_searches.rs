@@ -22,6 +22,16 @@ fn a_follower_that_cannot_fetch_leaves_the_isr() {
 }
 
 #[test]
+#[ignore = "slow"]
+fn two_stalled_disks_leave_the_leader_alone_in_the_isr() {
+    let settings = "--set min.insync.replicas=1 --set unclean.leader.election.enable=true";
+    for seed in [10, 20] {
+        let line = format!("explore tour --release zk-3.9 {settings} --faults slow-disk=2,kill=1 --seed {seed}");
+        check(&line, 1, &["lost: unclean election"]);
+    }
+}
+
+#[test]
 fn a_broker_of_the_tour_crashes_before_its_disk_is_wiped() {
     let line = format!("explore tour --release 4.4 {ONE_REPLICA} --faults wipe=1 --sampler explorer --runs 1");
     check(&line, 0, &["lost: only one copy promised"]);

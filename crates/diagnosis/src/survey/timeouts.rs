@@ -5,10 +5,13 @@
 
 use models::settle::settled;
 
-use models::terms::{BatchTimer, Event, Fault, Node, Timer};
+use models::config::Config;
+use models::state::Slot;
+use models::terms::{BatchTimer, Event, Fault, Lane, Node, Timer};
 use models::{Kafka, World, authority};
+use sim_core::chooser::ChoiceEnumerator;
 use sim_core::trace::{Decision, perform};
-use sim_core::{Action, Scratch};
+use sim_core::{Action, Candidate, Enabled, Scratch};
 use sim_explorer::Options;
 
 use super::known_steps::partition_of;
@@ -19,8 +22,8 @@ use crate::judge::Judge;
 
 /// With three replicas, the leader is then alone in the ISR.
 const TIMEOUTS_MAX: usize = 2;
-/// The seeds for each timeout. Together they take about a tenth of a second.
-const SEEDS_FOR_LOSSES: u64 = 3;
+/// A write and two changes of the ISR take fewer steps. Clients that poll would go on for ever.
+const STEPS_OF_LAGS_MAX: usize = 100;
 
 impl Survey<'_> {
     /// Adds the harms to records that need such a timeout, unless there is a loss without one.
@@ -60,13 +63,8 @@ impl Survey<'_> {
         let (of_retries, of_lags) = open
             .iter()
             .partition(|name| matches!(Harm::of(name), Harm::Duplicated | Harm::Reordered));
-        survey.watch_injecting(of_lags, SEEDS_FOR_LOSSES * causes.len() as u64, |action| match action {
-            Action::Fire(_, timer) => matches!(timer, Timer::Lag(..)),
-            _ => true,
-        });
-        survey.watch_injecting(of_retries, 1, |action| {
-            !matches!(action, Action::Fire(_, Timer::Session(_)))
-        });
+        survey.watch_after_lags(of_lags, causes.len());
+        survey.watch_after_lags(of_retries, 0);
         survey
             .outcomes
             .retain(|outcome| outcome.harm <= Harm::ReadThenGone && outcome.further_crashes == 0);
@@ -77,20 +75,19 @@ impl Survey<'_> {
         }
     }
 
-    fn watch_injecting(&mut self, properties: Vec<&'static str>, seeds: u64, may_inject: fn(&Action<Kafka>) -> bool) {
-        let first_seed = self.seed;
-        let options = Options {
-            events: Some(2 * EVENTS),
-            may_inject,
-            is_stopped: self.judge.is_stopped,
-            ..Options::default()
-        };
+    /// Runs a short search in which no session of a running broker times out. It begins after so many followers have lagged.
+    fn watch_after_lags(&mut self, properties: Vec<&'static str>, lags: usize) {
+        let seed = self.seed;
+        let is_stopped = self.judge.is_stopped;
         self.watch_with(properties, &|remaining, built| {
-            (0..seeds).find_map(|number| {
-                remaining
-                    .explore(built, &built.plan(), first_seed.wrapping_add(number), options)
-                    .found
-            })
+            let options = Options {
+                events: Some(3 * EVENTS),
+                start: &steps_of_lags(&built.config, lags),
+                may_inject: |action| !matches!(action, Action::Fire(_, Timer::Session(_))),
+                is_stopped,
+                ..Options::default()
+            };
+            remaining.explore(built, &built.plan(), seed, options).found
         });
     }
 
@@ -129,6 +126,39 @@ impl Survey<'_> {
         let has_all_causes = outcome.fault_count() == found.fault_count();
         (has_all_causes && outcome.faults.expiry <= self.scenario().faults.expiry).then_some(outcome)
     }
+}
+
+/// Returns steps in which a leader gets a record, and no follower fetches until so many have lagged. Random runs rarely wait that long.
+fn steps_of_lags(config: &Config, lags: usize) -> Vec<Decision<Kafka>> {
+    let mut world = settled(config);
+    let mut scratch = Scratch::default();
+    let mut steps: Vec<Decision<Kafka>> = Vec::new();
+    while lags > 0 && steps.len() < STEPS_OF_LAGS_MAX {
+        let fired = steps
+            .iter()
+            .filter(|step| matches!(step.action, Action::Fire(_, Timer::Lag(..))));
+        let needs_lag = fired.count() < lags;
+        let rank = |candidate: &Candidate<Kafka>| match candidate.action {
+            Action::Deliver(Slot::Queue(_, _, Lane::Fetch(_))) => None,
+            Action::Fire(_, Timer::Lag(..)) => needs_lag.then_some(1),
+            Action::Deliver(_) | Action::Fire(..) => candidate.spends.is_none().then_some(0),
+            Action::Command(Node::Client(_), _) => needs_lag.then_some(2),
+            _ => None,
+        };
+        let enabled = Enabled::new(&world);
+        let ranked = enabled
+            .candidates()
+            .filter_map(|candidate| Some((rank(candidate)?, candidate)));
+        let Some(offer) = ranked
+            .min_by_key(|(rank, _)| *rank)
+            .and_then(|(_, next)| world.find(&next.action))
+        else {
+            break;
+        };
+        world.apply(&offer, &mut ChoiceEnumerator::default(), &mut scratch);
+        steps.push(Decision::performed(&offer.action, &scratch));
+    }
+    steps
 }
 
 /// Returns the events with which a fault begins and ends, if the action is a timeout that it can cause.
