@@ -344,8 +344,10 @@ impl<'m, M: Model> Timed<'m, M> {
             Due::Timer(node, timer) => {
                 if self.is_armed(node, timer) {
                     // The fault budget does not allow the timer now. A later change may make it free.
+                    // Some timers take a microsecond, and the clock would hardly advance if they were tried so often.
+                    let span = M::span(self.world.config(), node, timer).max(SUSPENDED_RETRY);
                     self.deadlines.remove(&(node, timer));
-                    self.set_deadline(node, timer, self.now);
+                    self.expect_timer(node, timer, self.now, self.now + span);
                 } else {
                     self.deadlines.remove(&(node, timer));
                 }

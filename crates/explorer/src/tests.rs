@@ -47,10 +47,6 @@ fn each_strategy_injects_each_kind_of_fault() {
         let loaded = load_file(&folder.join(format!("every-fault-{world}.ron")), &names()).expect("it is valid");
         let built = build(&loaded.scenario, Some(TimeModel::Free)).expect("it can be simulated");
         for (name, sampler) in samplers.clone().chain([(crate::NAME, None)]) {
-            // FIXME: with a quorum, the timed sampler postpones a timer for seconds before its first action.
-            if name == "timed" && world == "quorum" {
-                continue;
-            }
             let mut config = built.config.clone();
             // Some faults of disks need a broker that is down.
             let kills = u8::from(fault.target() == FaultTarget::Disk);
@@ -81,8 +77,7 @@ fn each_strategy_injects_each_kind_of_fault() {
             }
         }
     }
-    // FIXME: the timed sampler injects no timer, and no handler arms the one that fails a request to the store.
-    assert_eq!(missed, ["timed: store"]);
+    assert!(missed.is_empty(), "{missed:?}");
 }
 
 #[test]

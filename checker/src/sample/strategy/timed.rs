@@ -1,5 +1,6 @@
 //! Timed sampling: a discrete-event scheduler with random latencies, and with faults and commands at random times.
 
+use models::terms::Fault;
 use models::{Kafka, World, latency};
 use sim_core::{Action, Candidate, Enabled, Instant, Offer, Purpose, Seeded, Span, StepProperty, Stream, Timed};
 
@@ -10,6 +11,9 @@ const QUIET: Span = Span::from_s(60);
 
 /// Mean time between two actions of the environment or a client.
 const BETWEEN: Span = Span::from_ms(1_500);
+
+/// Before one in so many steps, a request to the remote store fails if there is one.
+const STEPS_PER_STORE_FAULT: u64 = 4;
 
 /// A run with a clock.
 pub struct TimedRun<'m> {
@@ -49,13 +53,20 @@ impl<'m> TimedRun<'m> {
         self.injection += Span::from_us(self.faults.range(0..=2 * BETWEEN.as_us()));
     }
 
-    /// Picks a random event of the environment or a random command.
-    fn pick(&mut self) -> Option<Offer<Kafka>> {
+    /// Picks a random action of this kind.
+    fn pick(&mut self, is_injected: fn(&&Candidate<Kafka>) -> bool) -> Option<Offer<Kafka>> {
         self.enabled.update(&self.timed.world, &self.changed);
         self.changed.clear();
-        let is_injected = |one: &&Candidate<Kafka>| matches!(one.action, Action::Environment(_) | Action::Command(..));
+
         let injected: Vec<_> = self.enabled.candidates().filter(is_injected).collect();
         self.timed.world.find(&self.faults.pick(&injected)?.action)
+    }
+
+    fn inject(&mut self, offer: Offer<Kafka>) -> Candidate<Kafka> {
+        self.timed.perform(&offer, &mut Seeded(&mut self.choices));
+        self.changed.extend_from_slice(&self.timed.scratch.written);
+        let Offer { action, spends, .. } = offer;
+        Candidate { action, spends }
     }
 }
 
@@ -63,6 +74,13 @@ impl Run for TimedRun<'_> {
     type Performed = Candidate<Kafka>;
 
     fn step(&mut self) -> Option<Candidate<Kafka>> {
+        // A request to the remote store takes a millisecond, so a fault at a random time would never hit one.
+        if self.timed.world.config().faults.left(Fault::Store).allows()
+            && self.faults.range(1..=STEPS_PER_STORE_FAULT) == 1
+            && let Some(offer) = self.pick(|one| one.spends == Some(Fault::Store))
+        {
+            return Some(self.inject(offer));
+        }
         loop {
             if let Some(action) = self.timed.advance(self.injection, &mut Seeded(&mut self.choices)) {
                 self.last = self.timed.now();
@@ -75,13 +93,10 @@ impl Run for TimedRun<'_> {
                 return Some(Candidate { action, spends });
             }
             self.timed.wait_until(self.injection);
-            if let Some(offer) = self.pick() {
+            if let Some(offer) = self.pick(|one| matches!(one.action, Action::Environment(_) | Action::Command(..))) {
                 self.last = self.injection;
-                self.timed.perform(&offer, &mut Seeded(&mut self.choices));
-                self.changed.extend_from_slice(&self.timed.scratch.written);
                 self.plan_injection();
-                let Offer { action, spends, .. } = offer;
-                return Some(Candidate { action, spends });
+                return Some(self.inject(offer));
             }
             if self.injection.saturating_since(self.last) >= QUIET {
                 return None;
