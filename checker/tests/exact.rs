@@ -69,6 +69,17 @@ fn three_brokers_with_two_records_have_the_states_that_the_explicit_engine_count
 }
 
 #[test]
+fn a_diagram_with_more_levels_than_a_set_of_levels_has_bits_has_the_same_states() {
+    let case = Case::new("kraft-4.4", 3, 1, &[Fault::Reset]);
+    let checks = Checks::default();
+    let question = checks.question(&case.config);
+    let world = question.world();
+    assert!(world.values_per_slot().len() > 32);
+    let deep = world.search_symbolically(|slot| slot, &Default::default(), &mut |_| ControlFlow::Continue(()));
+    assert_eq!(deep.states, symbolic(&question, Vec::new()).states);
+}
+
+#[test]
 fn a_violation_of_a_state_of_a_step_and_of_a_quiescent_state_each_has_a_trace_that_replays() {
     for (property, faults, (switch, value)) in [
         ("no-acked-loss", &[Fault::Power, Fault::Power][..], ("elr", "off")),

@@ -4,25 +4,33 @@
 //! reads. On the last level that the group reads, its handlers run. Groups share a context as long as they read the same slots, so their
 //! *patterns* of reads form a tree.
 //!
-//! An action belongs to the highest level that it reads or changes, its *top*. Each level has its own tree, for the actions with this top.
+//! An action belongs to the highest level that it reads or changes, its *top*. The outcomes of one group can have different tops.
 
 use rustc_hash::{FxBuildHasher, FxHashMap, FxHashSet};
+use sim_core::SmallVec;
 
 use super::diagram::NONE;
 use super::labels::{Effect, Labels, LevelChange, Position};
 use super::source::{Duty, Outcome, Place, Source};
-use super::tables::{Item, Lists, PairMap, pair};
+use super::tables::{Lists, PairMap, Words};
 
 /// The number of a pattern with the values that were read so far.
 pub(super) type Context = u32;
 
+/// A set of the groups that read a level above their offering slot. Groups can share a bit, which only costs time.
+pub(super) type GroupBits = u64;
+
+/// Stands for the groups that have found their offer already. Each label has this bit.
+const ANY_GROUP: GroupBits = 1;
+
 /// The result of actions on an edge.
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy)]
 pub(super) enum Move {
     /// Some actions read lower levels, too.
-    Descend(Context),
+    Descend { context: Context, pattern: u32 },
     /// An action has read all its slots.
     Happen {
+        top: u16,
         /// Its changes of higher levels, from the lowest one up.
         above: Effect,
         /// Its change of this level, or [`NONE`].
@@ -30,15 +38,6 @@ pub(super) enum Move {
         /// Its changes of lower levels, from the highest one down.
         below: Effect,
     },
-}
-
-impl Item for Move {
-    fn bits(self) -> u64 {
-        match self {
-            Move::Descend(context) => context.into(),
-            Move::Happen { above, change, below } => pair(above, change) ^ u64::from(below).rotate_left(44),
-        }
-    }
 }
 
 /// The slots and the fault that the offers of a group depend on.
@@ -54,8 +53,6 @@ struct Group {
     tests: Vec<(usize, Test)>,
     /// By value of the offering slot: the list of its offers in this group, or 0.
     offers: Vec<u32>,
-    /// The tops of its outcomes so far.
-    tops: Vec<usize>,
 }
 
 /// The part of a label that a group reads.
@@ -69,10 +66,11 @@ enum Test {
     Read(Place),
 }
 
-/// Groups with one top that have made the same tests on the levels above.
+/// Groups that have made the same tests on the levels above.
+#[derive(Default)]
 struct Pattern {
-    top: usize,
-    level: usize,
+    /// Nothing can happen in a node that offers none of these groups.
+    awaited: GroupBits,
     /// The pattern of the groups that test nothing on this level.
     passing: Option<u32>,
     branches: Vec<Branch>,
@@ -98,10 +96,12 @@ pub(super) struct Actions<'s> {
     pub(super) labels: Labels,
     group_numbers: FxHashMap<Reads, usize>,
     groups: Vec<Group>,
+    /// The groups that have a bit, each with its offering slot.
+    awaited_groups: Vec<(usize, Place)>,
     offer_lists: Lists<u32>,
-    /// The first ones are the roots of the trees, by top.
+    /// The first ones have made no test yet, by level.
     patterns: Vec<Pattern>,
-    /// A pattern, followed by values. The first ones have the roots of the trees, and no values.
+    /// A pattern, followed by values. The first ones have the first patterns, and no values.
     contexts: Lists<u32>,
     /// By context: its pattern, and the context below a level that it passes, or [`NONE`].
     context_links: Vec<(u32, Context)>,
@@ -118,7 +118,7 @@ pub(super) struct Actions<'s> {
     views: Lists<u32>,
     /// By context and view: the start and the end of its moves.
     known_moves: PairMap<4>,
-    moves: Lists<Move>,
+    moves: Vec<Move>,
 }
 
 impl<'s> Actions<'s> {
@@ -129,8 +129,9 @@ impl<'s> Actions<'s> {
             labels,
             group_numbers: FxHashMap::default(),
             groups: Vec::new(),
+            awaited_groups: Vec::new(),
             offer_lists: Lists::with_empty_list(),
-            patterns: Vec::new(),
+            patterns: levels.iter().map(|_| Pattern::default()).collect(),
             contexts: Lists::default(),
             context_links: Vec::new(),
             inputs: Lists::default(),
@@ -140,10 +141,10 @@ impl<'s> Actions<'s> {
             outcomes_of_duties: FxHashSet::default(),
             views: Lists::with_empty_list(),
             known_moves: PairMap::default(),
-            moves: Lists::default(),
+            moves: Vec::new(),
         };
-        for top in 0..levels.len() {
-            actions.add_pattern(top, top);
+        for below in 1..levels.len() {
+            actions.patterns[below - 1].passing = Some(below as u32);
         }
         actions.forget_contexts(levels.len());
         actions.learn_new_values();
@@ -154,19 +155,38 @@ impl<'s> Actions<'s> {
     pub(super) fn forget_contexts(&mut self, levels: usize) {
         (self.known_moves, self.moves) = Default::default();
         (self.contexts, self.context_links) = Default::default();
-        for top in 0..levels {
-            self.context(&[top as u32]);
+        for level in 0..levels {
+            self.context(&[level as u32]);
         }
     }
 
-    /// Returns the context with which the actions of a top begin.
-    pub(super) fn first_context(top: usize) -> Context {
-        top as Context
+    /// Returns the context of the actions that read nothing above a level.
+    pub(super) fn first_context(level: usize) -> Context {
+        level as Context
     }
 
-    /// Returns the context of the actions that test nothing on the level of this context, and whether there are others.
+    /// Returns the groups of which a node must offer one, or nothing of this pattern happens in it. `None` if any node will do.
     #[inline]
-    pub(super) fn split(&mut self, context: Context) -> (Option<Context>, bool) {
+    pub(super) fn awaited(&self, pattern: u32) -> Option<GroupBits> {
+        Some(self.patterns[pattern as usize].awaited).filter(|groups| groups & ANY_GROUP == 0)
+    }
+
+    /// Returns the groups that a label offers. Later groups are not among them, because they come from new values.
+    pub(super) fn offered(&self, level: usize, label: u32) -> GroupBits {
+        let mut bits = ANY_GROUP;
+        for (number, &(group, place)) in self.awaited_groups.iter().enumerate() {
+            if self.labels.position(place).level == level
+                && self.passes(Test::Offers(place, group), label, &mut Words::new())
+            {
+                bits |= group_bit(number);
+            }
+        }
+        bits
+    }
+
+    /// Returns the move of the actions that test nothing on the level of this context, and whether there are others.
+    #[inline]
+    pub(super) fn split(&mut self, context: Context) -> (Option<Move>, bool) {
         let (pattern, mut below) = self.context_links[context as usize];
         let pattern = &self.patterns[pattern as usize];
         let has_tests = !pattern.branches.is_empty();
@@ -174,16 +194,22 @@ impl<'s> Actions<'s> {
             return (None, has_tests);
         };
         if below == NONE {
-            let mut words = self.contexts.get(context).to_vec();
+            let mut words = Words::from_slice(self.contexts.get(context));
             words[0] = passing;
             below = self.context(&words);
             self.context_links[context as usize].1 = below;
         }
-        (Some(below), has_tests)
+        (
+            Some(Move::Descend {
+                context: below,
+                pattern: passing,
+            }),
+            has_tests,
+        )
     }
 
     /// Returns the positions of the moves on a label, for the actions of a context that test something on its level.
-    #[inline]
+    #[inline(always)]
     pub(super) fn moves(&mut self, context: Context, label: u32) -> std::ops::Range<usize> {
         let pattern = self.context_links[context as usize].0 as usize;
         let view = match self.patterns[pattern].views.get(label as usize) {
@@ -199,7 +225,7 @@ impl<'s> Actions<'s> {
 
     #[inline]
     pub(super) fn move_at(&self, position: usize) -> Move {
-        self.moves.item(position)
+        self.moves[position]
     }
 
     /// Returns a label after a change, and learns the offers of its new values.
@@ -243,7 +269,7 @@ impl<'s> Actions<'s> {
             .iter()
             .map(|pattern| size_of_val(&pattern.views[..]))
             .sum();
-        let moves = views + self.moves.bytes() + self.known_moves.bytes();
+        let moves = views + size_of_val(&self.moves[..]) + self.known_moves.bytes();
         let by_number = size_of_val(&self.context_links[..]) + size_of_val(&self.outcomes_of_inputs[..]);
         let others = self.source.bytes() + self.labels.bytes();
         lists + offers + moves + by_number + self.outcomes.len() * OUTCOME_BYTES + others
@@ -259,7 +285,7 @@ impl<'s> Actions<'s> {
 
     #[cold]
     fn find_view(&mut self, pattern: usize, label: u32) -> u32 {
-        let mut words = Vec::new();
+        let mut words = Words::new();
         for (number, branch) in (0..).zip(&self.patterns[pattern].branches) {
             let before = words.len();
             words.push(number);
@@ -275,9 +301,9 @@ impl<'s> Actions<'s> {
 
     #[cold]
     fn find_moves(&mut self, context: Context, view: u32) -> std::ops::Range<usize> {
-        let mut words = self.contexts.get(context).to_vec();
+        let mut words = Words::from_slice(self.contexts.get(context));
         let (pattern, read_above) = (words[0] as usize, words.len());
-        let mut moves = Vec::new();
+        let first = self.moves.len();
         let mut seen = self.views.range(view);
         while let Some(position) = seen.next() {
             let branch = &self.patterns[pattern].branches[self.views.item(position) as usize];
@@ -291,30 +317,33 @@ impl<'s> Actions<'s> {
             match branch.next {
                 Next::Pattern(below) => {
                     words[0] = below;
-                    moves.push(Move::Descend(self.context(&words)));
+                    let context = self.context(&words);
+                    self.moves.push(Move::Descend {
+                        context,
+                        pattern: below,
+                    });
                 }
                 Next::Perform(group) => {
                     words[0] = group as u32;
-                    self.add_happenings(self.patterns[pattern].top, &words, &mut moves);
+                    self.add_happenings(&words);
                 }
             }
         }
-        let list = self.moves.add(&moves);
-        let range = self.moves.range(list);
+        let range = first..self.moves.len();
         self.known_moves
             .insert(context, view, &[range.start as u32, range.end as u32]);
         range
     }
 
     /// Whether a label passes a test. Adds what the test reads to `words`.
-    fn passes(&self, test: Test, label: u32, words: &mut Vec<u32>) -> bool {
+    fn passes(&self, test: Test, label: u32, words: &mut Words) -> bool {
         match test {
             Test::Affords(spend) => self
                 .source
                 .affords(self.labels.value(self.source.budget(), label), spend),
             Test::Offers(place, group) => {
                 let offers = self.groups[group].offers.get(self.labels.value(place, label) as usize);
-                words.extend(offers);
+                words.extend(offers.copied());
                 offers.is_some_and(|offers| *offers != 0)
             }
             Test::Read(place) => {
@@ -324,16 +353,14 @@ impl<'s> Actions<'s> {
         }
     }
 
-    /// Adds a move for each outcome of an input that has this top.
-    fn add_happenings(&mut self, top: usize, input: &[u32], moves: &mut Vec<Move>) {
+    /// Adds a move for each outcome of an input.
+    fn add_happenings(&mut self, input: &[u32]) {
         let tests = &self.groups[input[0] as usize].tests;
         let (first_read, last_read) = (tests[0].0, tests[tests.len() - 1].0);
         let outcomes = self.outcomes_of(input);
         for position in self.outcome_lists.range(outcomes) {
             let changes = &self.outcomes[self.outcome_lists.item(position) as usize];
-            if changes[0].0.min(first_read) != top {
-                continue;
-            }
+            let top = changes[0].0.min(first_read) as u16;
             let on_levels = |wanted: fn(usize, usize) -> bool| {
                 let changes = changes.iter().copied();
                 changes.filter(move |(level, _)| wanted(*level, last_read))
@@ -343,7 +370,12 @@ impl<'s> Actions<'s> {
             let change = on_levels(|level, own| level == own)
                 .next()
                 .map_or(NONE, |(_, change)| change);
-            moves.push(Move::Happen { above, change, below });
+            self.moves.push(Move::Happen {
+                top,
+                above,
+                change,
+                below,
+            });
         }
     }
 
@@ -355,14 +387,14 @@ impl<'s> Actions<'s> {
         }
         let group = input[0] as usize;
         let tests = self.groups[group].tests.iter().map(|(_, test)| *test);
-        let (mut read, mut offers) = (Vec::new(), 0);
+        let (mut read, mut offers) = (SmallVec::<[_; 8]>::new(), 0);
         for (test, word) in tests.filter(|test| !matches!(test, Test::Affords(_))).zip(&input[1..]) {
             match test {
                 Test::Read(place) => read.push((place, *word)),
                 Test::Offers(..) | Test::Affords(_) => offers = *word,
             }
         }
-        let (mut outcomes, mut numbers) = (Vec::new(), Vec::new());
+        let (mut outcomes, mut numbers) = (Vec::new(), Words::new());
         for position in self.offer_lists.range(offers) {
             let offer = self.offer_lists.item(position);
             self.source.perform(offer, &read, &mut outcomes);
@@ -385,20 +417,25 @@ impl<'s> Actions<'s> {
     fn add_outcome(&mut self, group: usize, mut outcome: Outcome) -> u32 {
         let first_read = self.groups[group].tests[0].0;
         outcome.changes.sort_unstable();
-        let mut by_level = std::collections::BTreeMap::<usize, LevelChange>::new();
-        for change in outcome.changes {
-            let level = self.labels.position(change.0).level;
-            by_level.entry(level).or_default().slots.push(change);
-        }
-        if outcome.violated != 0 {
-            by_level.entry(first_read).or_default().violated = outcome.violated;
-        }
-        let changes = by_level
-            .into_iter()
-            .map(|(level, change)| (level, self.labels.change(change)));
-        let changes: Vec<(usize, u32)> = changes.collect();
-        // A node is saturated before any higher level looks at it. So all inputs in it have run, and a higher tree has the group in time.
-        self.add_to_tree(group, changes[0].0.min(first_read));
+        let changed = outcome
+            .changes
+            .iter()
+            .map(|(place, _)| self.labels.position(*place).level);
+        let mut levels: SmallVec<[usize; 8]> = changed.chain((outcome.violated != 0).then_some(first_read)).collect();
+        levels.sort_unstable();
+        levels.dedup();
+        let of_level = |level: usize| {
+            let slots = outcome
+                .changes
+                .iter()
+                .filter(|(place, _)| self.labels.position(*place).level == level);
+            let change = LevelChange {
+                slots: slots.copied().collect(),
+                violated: if level == first_read { outcome.violated } else { 0 },
+            };
+            (level, self.labels.change(change))
+        };
+        let changes = levels.into_iter().map(of_level).collect();
         self.outcomes.insert_full(changes).0 as u32
     }
 
@@ -434,29 +471,27 @@ impl<'s> Actions<'s> {
         let tests = affords.into_iter().chain([offers]).chain(values);
         let mut tests: Vec<(usize, Test)> = tests.map(|(position, test)| (position.level, test)).collect();
         tests.sort_by_key(|(level, _)| *level);
-        let first_read = tests[0].0;
+        self.add_to_tree(group, reads.source, &tests);
         self.groups.push(Group {
             tests,
             offers: Vec::new(),
-            tops: Vec::new(),
         });
         self.group_numbers.insert(reads, group);
-        self.add_to_tree(group, first_read);
         group
     }
 
-    /// Adds a group to the tree of a top.
-    ///
-    /// Results that are known for a node stay valid: the group had no outcome with this top in any node so far.
-    fn add_to_tree(&mut self, group: usize, top: usize) {
-        if self.groups[group].tops.contains(&top) {
-            return;
+    /// Adds a new group to the patterns. Results that are known for a node stay valid, because no node so far offers the group.
+    fn add_to_tree(&mut self, group: usize, source: Place, all_tests: &[(usize, Test)]) {
+        let (first_read, last_read) = (all_tests[0].0, all_tests[all_tests.len() - 1].0);
+        let offering = self.labels.position(source).level;
+        let bit = group_bit(self.awaited_groups.len());
+        if first_read < offering {
+            self.awaited_groups.push((group, source));
         }
-        self.groups[group].tops.push(top);
-        let all_tests = self.groups[group].tests.clone();
-        let last_read = all_tests[all_tests.len() - 1].0;
-        let mut pattern = top;
-        for level in top..=last_read {
+        let mut pattern = 0;
+        for level in 0..=last_read {
+            let is_awaited = first_read < level && level <= offering;
+            self.patterns[pattern].awaited |= if is_awaited { bit } else { ANY_GROUP };
             let tests = all_tests.iter().filter(|(own, _)| *own == level);
             let tests: Vec<Test> = tests.map(|(_, test)| *test).collect();
             if level == last_read {
@@ -477,7 +512,8 @@ impl<'s> Actions<'s> {
         if let Some(known) = known.or(own.passing.filter(|_| tests.is_empty())) {
             return known;
         }
-        let below = self.add_pattern(own.top, own.level + 1);
+        let below = self.patterns.len() as u32;
+        self.patterns.push(Pattern::default());
         if tests.is_empty() {
             self.patterns[pattern].passing = Some(below);
         } else {
@@ -486,20 +522,14 @@ impl<'s> Actions<'s> {
         below
     }
 
-    fn add_pattern(&mut self, top: usize, level: usize) -> u32 {
-        self.patterns.push(Pattern {
-            top,
-            level,
-            passing: None,
-            branches: Vec::new(),
-            views: Vec::new(),
-        });
-        self.patterns.len() as u32 - 1
-    }
-
     fn add_branch(&mut self, pattern: usize, tests: Vec<Test>, next: Next) {
         let own = &mut self.patterns[pattern];
         own.views.clear();
         own.branches.push(Branch { tests, next });
     }
+}
+
+/// Returns the bit of an entry of [`Actions::awaited_groups`].
+fn group_bit(number: usize) -> GroupBits {
+    2 << (number % (GroupBits::BITS as usize - 1))
 }

@@ -99,6 +99,7 @@ impl Diagram {
         }
     }
 
+    #[inline(never)]
     fn merge(&mut self, level: usize, older: Node, newer: Node) -> Node {
         let first = self.stack.len();
         let (mut left, mut right) = (self.nodes(level).range(older), self.nodes(level).range(newer));

@@ -4,9 +4,10 @@
 //! step has violated. These are almost always none, but they let a trace begin at the very step that violates a property.
 
 use rustc_hash::FxHashMap;
+use sim_core::SmallVec;
 
 use super::source::{Place, SlotChange, Source};
-use super::tables::{Lists, PairMap};
+use super::tables::{Lists, PairMap, Words};
 
 /// The changes of an action on some levels, as the number of its first [`Link`].
 pub(super) type Effect = u32;
@@ -26,7 +27,7 @@ pub(super) struct Link {
 /// The changes that an action makes to the slots of one level.
 #[derive(Clone, Default, PartialEq, Eq, Hash)]
 pub(super) struct LevelChange {
-    pub(super) slots: Vec<(Place, SlotChange)>,
+    pub(super) slots: SmallVec<[(Place, SlotChange); 3]>,
     /// Step properties that the action violates on any label.
     pub(super) violated: u32,
 }
@@ -182,9 +183,10 @@ impl Labels {
     }
 
     #[cold]
+    #[inline(never)]
     fn change_label(&mut self, source: &mut dyn Source, level: usize, label: u32, number: u32) -> u32 {
         let change = &self.changes[number as usize];
-        let mut words = self.levels[level].labels.get(label).to_vec();
+        let mut words = Words::from_slice(self.levels[level].labels.get(label));
         let mut violated = change.violated;
         for (place, slot_change) in &change.slots {
             let value = &mut words[self.position(*place).index];
@@ -214,6 +216,11 @@ impl Labels {
     }
 
     fn add(&mut self, level: usize, words: &[u32]) -> u32 {
+        let known = self.count(level);
+        let label = self.levels[level].labels.add(words);
+        if (label as usize) < known {
+            return label;
+        }
         for (&place, &value) in self.levels[level].places.iter().zip(words) {
             let is_known = &mut self.is_known[usize::from(place)];
             is_known.resize(is_known.len().max(value as usize + 1), false);
@@ -221,7 +228,7 @@ impl Labels {
                 self.new_values.push((place, value));
             }
         }
-        self.levels[level].labels.add(words)
+        label
     }
 
     /// Returns each change that was applied on a level, as the label after it, the change, and the label before it, in this order.

@@ -2,8 +2,11 @@
 //!
 //! A node is *saturated* if no action whose top is its level or a lower one leads out of it. Unlike in the paper, the successors of a set
 //! are saturated only after their union with the known states. Most of them are known already.
+//!
+//! Most actions cannot happen in most nodes, and two sets of bits tell that without a walk through the node: the groups that it offers,
+//! and the tops of the actions that an earlier walk has met in it.
 
-use super::actions::{Actions, Context, Move};
+use super::actions::{Actions, Context, GroupBits, Move};
 use super::diagram::{Diagram, Edge, NONE, Node};
 use super::labels::{Effect, NO_EFFECT};
 use super::limits::Limits;
@@ -17,18 +20,25 @@ struct Successors {
     edge: Edge,
 }
 
-/// Marks an entry of [`Level::fired`] without successors.
-const NOTHING: u32 = NONE;
-/// Marks an entry of [`Level::fired`] whose successors have several effects.
-const SEVERAL: u32 = NONE - 1;
+/// A set of tops. Levels can share a bit, which only costs time.
+type Tops = u32;
+
+fn top_bit(top: usize) -> Tops {
+    1 << (top % Tops::BITS as usize)
+}
 
 /// The known results of operations on the nodes of a level.
 #[derive(Default)]
 struct Level {
-    /// By node and context: the successors, as their effect on higher levels and their node. After [`SEVERAL`] comes a position in `results`.
+    /// By node and context: the tops of all actions that can happen, and the position of the latest list in `results`, or [`NONE`].
     fired: PairMap<4>,
-    /// Lists of effects, each with its node. A list ends with [`NOTHING`].
+    /// Lists of successors. Each begins with its top and the position of the list for another top, or [`NONE`]. Then come effects on
+    /// higher levels, each with its node, and [`NONE`] ends the list.
     results: Vec<[u32; 2]>,
+    /// By node: the groups that its paths offer, or 0 if they are not known.
+    offered_by_nodes: Vec<GroupBits>,
+    /// The same by label.
+    offered_by_labels: Vec<GroupBits>,
     /// By node and effect: the node after it.
     applied: PairMap<3>,
     /// Reusable memory of the node that is being saturated.
@@ -75,7 +85,7 @@ impl<'s> Saturation<'s> {
         let first = self.pending.len();
         let context = Actions::first_context(level);
         let split = self.actions.split(context);
-        self.follow(level, Edge { label, child }, context, split);
+        self.follow(level, level, Edge { label, child }, context, split);
         for position in first..self.pending.len() {
             let Successors { above, edge } = self.pending[position];
             debug_assert_eq!(above, NO_EFFECT, "this level is the top of the action");
@@ -119,19 +129,44 @@ impl<'s> Saturation<'s> {
         result
     }
 
-    /// Adds the successors of the paths through an edge to `pending`. `split` is [`Actions::split`] of the context.
-    #[inline]
-    fn follow(&mut self, level: usize, edge: Edge, context: Context, (passing, has_tests): (Option<Context>, bool)) {
-        if let Some(below) = passing {
-            self.descend(level, edge, below);
+    /// Adds the successors of the paths through an edge to `pending`, for the actions with this top. Returns the tops of all actions
+    /// that can happen there. `split` is [`Actions::split`] of the context.
+    #[inline(always)]
+    fn follow(
+        &mut self,
+        top: usize,
+        level: usize,
+        edge: Edge,
+        context: Context,
+        (passing, has_tests): (Option<Move>, bool),
+    ) -> Tops {
+        let mut tops = 0;
+        if let Some(passing) = passing {
+            tops = self.take(top, level, edge, passing);
         }
-        if !has_tests {
-            return;
+        if has_tests {
+            for position in self.actions.moves(context, edge.label) {
+                tops |= self.take(top, level, edge, self.actions.move_at(position));
+            }
         }
-        for position in self.actions.moves(context, edge.label) {
-            match self.actions.move_at(position) {
-                Move::Descend(below) => self.descend(level, edge, below),
-                Move::Happen { above, change, below } => {
+        tops
+    }
+
+    /// Does the part of [`follow`](Self::follow) that belongs to one move.
+    #[inline(always)]
+    fn take(&mut self, wanted_top: usize, level: usize, edge: Edge, taken: Move) -> Tops {
+        match taken {
+            Move::Descend { context, pattern } => match self.actions.awaited(pattern) {
+                Some(groups) if groups & self.offered(level + 1, edge.child) == 0 => 0,
+                Some(_) | None => self.descend(wanted_top, level, edge, context),
+            },
+            Move::Happen {
+                top,
+                above,
+                change,
+                below,
+            } => {
+                if usize::from(top) == wanted_top {
                     let label = if change == NONE {
                         edge.label
                     } else {
@@ -141,30 +176,61 @@ impl<'s> Saturation<'s> {
                     let edge = Edge { label, child };
                     self.pending.push(Successors { above, edge });
                 }
+                top_bit(top.into())
             }
         }
     }
 
-    /// Lets the actions of a context happen in the child of an edge, and then changes the label.
+    /// Returns the groups that the paths of a node offer.
     #[inline]
-    fn descend(&mut self, level: usize, edge: Edge, context: Context) {
-        let fired = match self.levels[level + 1].fired.get(edge.child, context) {
-            Some(known) => [known[0], known[1]],
-            None => self.fire(level + 1, edge.child, context),
-        };
-        match fired {
-            [NOTHING, _] => {}
-            [SEVERAL, first] => {
-                let mut position = first as usize;
-                while let [effect, child] = self.levels[level + 1].results[position]
-                    && effect != NOTHING
-                {
-                    self.ascend(level, edge.label, effect, child);
-                    position += 1;
-                }
-            }
-            [effect, child] => self.ascend(level, edge.label, effect, child),
+    fn offered(&mut self, level: usize, node: Node) -> GroupBits {
+        match self.levels[level].offered_by_nodes.get(node as usize) {
+            Some(0) | None => self.find_offered(level, node),
+            Some(known) => *known,
         }
+    }
+
+    fn find_offered(&mut self, level: usize, node: Node) -> GroupBits {
+        let by_label = &mut self.levels[level].offered_by_labels;
+        let new_labels = by_label.len()..self.actions.labels.count(level);
+        by_label.extend(new_labels.map(|label| self.actions.offered(level, label as u32)));
+        let mut groups = 0;
+        for position in self.diagram.nodes(level).range(node) {
+            let edge = self.diagram.nodes(level).item(position);
+            groups |= self.levels[level].offered_by_labels[edge.label as usize];
+            if level + 1 < self.levels.len() {
+                groups |= self.offered(level + 1, edge.child);
+            }
+        }
+        let by_node = &mut self.levels[level].offered_by_nodes;
+        by_node.resize(self.diagram.nodes(level).len(), 0);
+        by_node[node as usize] = groups;
+        groups
+    }
+
+    /// Lets the actions of a context with this top happen in the child of an edge, and then changes the label.
+    fn descend(&mut self, top: usize, level: usize, edge: Edge, context: Context) -> Tops {
+        let below = &self.levels[level + 1];
+        let (mut tops, latest) = match below.fired.get(edge.child, context) {
+            Some(known) if known[0] & top_bit(top) == 0 => return known[0],
+            Some(known) => (known[0], known[1]),
+            None => (0, NONE),
+        };
+        let mut list = latest;
+        while list != NONE && below.results[list as usize][0] != top as u32 {
+            list = below.results[list as usize][1];
+        }
+        if list == NONE {
+            [tops, list] = self.fire(top, level + 1, edge.child, context, latest);
+        }
+        while tops & top_bit(top) != 0
+            && let [effect, child] = self.levels[level + 1].results[list as usize + 1]
+            && effect != NONE
+        {
+            self.ascend(level, edge.label, effect, child);
+            list += 1;
+        }
+        tops
     }
 
     #[inline]
@@ -184,37 +250,34 @@ impl<'s> Saturation<'s> {
         }
     }
 
-    /// Computes the successors of a node by the actions of a context, as an entry of [`Level::fired`].
-    fn fire(&mut self, level: usize, node: Node, context: Context) -> [u32; 2] {
+    /// Computes the successors of a node by the actions of a context with this top. Returns the new entry of [`Level::fired`], whose
+    /// list so far is `latest`.
+    #[inline(never)]
+    fn fire(&mut self, top: usize, level: usize, node: Node, context: Context, mut latest: u32) -> [u32; 2] {
         if self.is_returning() {
-            return [NOTHING, 0];
+            return [0, NONE];
         }
         let first = self.pending.len();
         let split = self.actions.split(context);
         let edges = self.diagram.nodes(level).range(node);
         self.diagram.work += edges.len() as u64;
+        let mut tops = 0;
         for position in edges {
-            self.follow(level, self.diagram.nodes(level).item(position), context, split);
+            tops |= self.follow(top, level, self.diagram.nodes(level).item(position), context, split);
         }
-        let found = &mut self.pending[first..];
-        found.sort_unstable_by_key(|successors| pair(successors.above, successors.edge.label));
-        let results = &mut self.levels[level].results;
-        let first_result = results.len();
-        for same in found.chunk_by(|one, next| one.above == next.above) {
-            let node = self.diagram.node(level, same.iter().map(|successors| successors.edge));
-            results.push([same[0].above, node]);
+        if tops & top_bit(top) != 0 {
+            let found = &mut self.pending[first..];
+            found.sort_unstable_by_key(|successors| pair(successors.above, successors.edge.label));
+            let results = &mut self.levels[level].results;
+            results.push([top as u32, latest]);
+            latest = results.len() as u32 - 1;
+            for same in found.chunk_by(|one, next| one.above == next.above) {
+                let node = self.diagram.node(level, same.iter().map(|successors| successors.edge));
+                results.push([same[0].above, node]);
+            }
+            results.push([NONE, 0]);
         }
-        let fired = match results[first_result..] {
-            [] => [NOTHING, 0],
-            [only] => {
-                results.pop();
-                only
-            }
-            _ => {
-                results.push([NOTHING, 0]);
-                [SEVERAL, first_result as u32]
-            }
-        };
+        let fired = [tops, latest];
         self.pending.truncate(first);
         if !self.is_returning() {
             self.levels[level].fired.insert(node, context, &fired);
@@ -260,7 +323,10 @@ impl<'s> Saturation<'s> {
     }
 
     pub(super) fn bytes(&self) -> usize {
-        let bytes = |level: &Level| size_of_val(&level.results[..]) + level.fired.bytes() + level.applied.bytes();
+        let bytes = |level: &Level| {
+            let offered = size_of_val(&level.offered_by_nodes[..]) + size_of_val(&level.offered_by_labels[..]);
+            offered + size_of_val(&level.results[..]) + level.fired.bytes() + level.applied.bytes()
+        };
         self.diagram.bytes() + self.levels.iter().map(bytes).sum::<usize>() + self.actions.bytes()
     }
 }

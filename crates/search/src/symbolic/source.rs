@@ -29,7 +29,7 @@ pub(crate) enum SlotChange {
 #[derive(Clone, Default)]
 pub(crate) struct Outcome {
     /// Each slot occurs once.
-    pub(crate) changes: Vec<(Place, SlotChange)>,
+    pub(crate) changes: sim_core::SmallVec<[(Place, SlotChange); 6]>,
     /// The properties that an operation on a read slot violates, as bits.
     pub(crate) violated: u32,
 }

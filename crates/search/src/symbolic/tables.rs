@@ -9,6 +9,9 @@ const LOAD_TENTHS: usize = 7;
 /// Number of cells of a new table.
 const CELLS_MIN: usize = 64;
 
+/// A short list of numbers that is being put together.
+pub(super) type Words = sim_core::SmallVec<[u32; 32]>;
+
 /// An item of a list that can be numbered.
 pub(super) trait Item: Copy + Eq {
     /// Returns a number that differs for most items.
@@ -77,7 +80,7 @@ impl<T: Item> Lists<T> {
         let hash = (mix(0, hash ^ hash >> 32) >> 32) as u32;
         let mut cell = first_cell(hash, self.cells.len());
         while let [other, taken @ 1..=u32::MAX] = self.cells[cell] {
-            if other == hash && self.get(taken - 1) == list {
+            if other == hash && self.get(taken - 1).iter().eq(list) {
                 return taken - 1;
             }
             cell = next_cell(cell, self.cells.len());
@@ -156,7 +159,7 @@ impl<const N: usize> Default for PairMap<N> {
 
 impl<const N: usize> PairMap<N> {
     /// Returns the value of a key.
-    #[inline]
+    #[inline(always)]
     pub(super) fn get(&self, first: u32, second: u32) -> Option<&[u32]> {
         let cells = &self.cells[..];
         let cell = &cells[Self::find(cells, first, second)];
