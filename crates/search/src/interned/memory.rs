@@ -116,6 +116,10 @@ impl Steps {
         }
     }
 
+    pub(super) fn bytes(&self) -> usize {
+        size_of_val(&self.rows[..]) + self.long.capacity() * size_of::<(Key, Run)>()
+    }
+
     /// Adds new outcomes.
     pub(super) fn insert(&mut self, key: Key, len: usize, outcomes: Run) {
         let Some(key) = Self::short(&key, len) else {

@@ -4,8 +4,10 @@ use std::ops::ControlFlow;
 
 use indexmap::IndexSet;
 use rustc_hash::{FxBuildHasher, FxHashMap};
-use sim_core::{Action, Offer, Op, outcome};
+use sim_core::chooser::ChoiceEnumerator;
+use sim_core::{Action, Effects, Offer, Op, SmallVec, outcome};
 
+use super::memory::{FOOTPRINT_MAX, Key, Run, Steps, pooled};
 use super::{Interned, Shareable, Successors, Worker};
 use super::{fair_cycle, plan};
 use crate::engine::SearchVerdict;
@@ -108,10 +110,10 @@ struct Program {
 }
 
 /// An action under way.
-#[derive(Clone)]
+#[derive(Clone, Default)]
 struct Progress {
     /// The values of the slots that the action reads.
-    values: Vec<(Place, u32)>,
+    values: SmallVec<[(Place, u32); 8]>,
     /// The operations on other slots, and the violations so far.
     outcome: Outcome,
 }
@@ -125,6 +127,14 @@ struct Handlers<'s, 'c, M: Shareable> {
     duties: IndexSet<Action<M>, FxBuildHasher>,
     /// By step: the slots of its footprint.
     footprints: FxHashMap<u32, Vec<Place>>,
+    /// The outcomes of the steps of actions that have several. Each step reads only some slots of its action, so its input repeats.
+    known_steps: Steps,
+    /// For each of those outcomes: the values of the footprint, the number of operations, and the operations.
+    step_outcomes: Vec<u32>,
+    /// By slot: a copy of a value with its ID, which the last handler has left unchanged. The next one often reads the same value.
+    copies: Vec<Option<(u32, M::Value)>>,
+    /// Reusable memory for the footprint of a handler.
+    lent: Vec<M::Value>,
     /// By operations and value: the value after them, and the violated properties.
     operated: FxHashMap<(u32, u32), (u32, u32)>,
     /// The witnesses of all operations so far, as bits.
@@ -141,6 +151,10 @@ impl<'s, 'c, M: Shareable> Handlers<'s, 'c, M> {
             programs: IndexSet::default(),
             duties: IndexSet::default(),
             footprints: FxHashMap::default(),
+            known_steps: Steps::new(),
+            step_outcomes: Vec::new(),
+            copies: vec![None; space.initial.slots().len()],
+            lent: Vec::new(),
             operated: FxHashMap::default(),
             reached: 0,
             worker: space.worker(),
@@ -182,30 +196,98 @@ impl<'s, 'c, M: Shareable> Handlers<'s, 'c, M> {
         }
     }
 
-    /// Returns each way in which a step continues an action.
-    fn run_step(&mut self, before: &Progress, step: u32) -> Vec<Progress> {
+    /// Adds each outcome of an action whose steps from this one on are still to run. It began with the values in `read`.
+    fn finish(
+        &mut self,
+        offer: usize,
+        next: usize,
+        mut progress: Progress,
+        read: &[(Place, u32)],
+        outcomes: &mut Vec<Outcome>,
+    ) {
+        let steps = &self.programs[offer].steps;
+        let Some(&step) = steps.get(next) else {
+            let changed = read
+                .iter()
+                .zip(&progress.values)
+                .filter(|(before, after)| before != after);
+            let replaced = changed.map(|(before, after)| (before.0, SlotChange::Replace(before.1, after.1)));
+            progress.outcome.changes.extend(replaced);
+            return outcomes.push(progress.outcome);
+        };
+        let has_several = steps.len() > 1;
+        let (mut input, mut positions) = (SmallVec::<Key>::from_slice(&[step]), SmallVec::<[usize; 8]>::new());
+        for place in self.footprint(step) {
+            let position = read.iter().position(|(read, _)| read == place);
+            let position = position.expect("an action reads the footprints of its steps");
+            positions.push(position);
+            input.push(progress.values[position].1);
+        }
+        let is_kept = has_several && positions.len() <= FOOTPRINT_MAX;
+        let key: Option<Key> = is_kept.then(|| std::array::from_fn(|index| input.get(index).copied().unwrap_or(0)));
+        let known = key.and_then(|key| self.known_steps.get(&key, positions.len()));
+        let run = known.unwrap_or_else(|| self.run_step(step, &input[1..]));
+        let words = SmallVec::<[u32; 16]>::from_slice(&self.step_outcomes[run.range()]);
+        match (key, known) {
+            (None, _) => self.step_outcomes.truncate(run.range().start),
+            (Some(key), None) => self.known_steps.insert(key, positions.len(), run),
+            (Some(_), Some(_)) => {}
+        }
+        let mut rest = &words[..];
+        while let Some((values, [count, later @ ..])) = rest.split_at_checked(positions.len()) {
+            let operations;
+            (operations, rest) = later.split_at(*count as usize);
+            let mut after = if rest.is_empty() {
+                std::mem::take(&mut progress)
+            } else {
+                progress.clone()
+            };
+            for (position, value) in positions.iter().zip(values) {
+                after.values[*position].1 = *value;
+            }
+            self.add_operations(&mut after, operations);
+            self.finish(offer, next + 1, after, read, outcomes);
+        }
+    }
+
+    /// Runs a step on these values of its footprint with all answers to its choices, and adds its outcomes to `step_outcomes`.
+    fn run_step(&mut self, step: u32, values: &[u32]) -> Run {
         let (space, arena) = (self.space, &self.space.arena);
-        let position = |place: &Place| before.values.iter().position(|(read, _)| read == place);
-        let positions: Option<Vec<usize>> = self.footprint(step).iter().map(position).collect();
-        let positions = positions.expect("an action reads the footprints of its steps");
-        let read = positions.iter().map(|position| before.values[*position]);
-        let values: Vec<M::Value> = read
-            .map(|(place, value)| arena.get(place.into(), value).clone())
-            .collect();
         let (node, input) = arena.step_of(step);
-        let mut all = Vec::new();
-        for outcome in outcome::outcomes(space.initial.config(), *node, input, &values) {
-            let mut after = before.clone();
-            for ((position, old), new) in positions.iter().zip(&values).zip(outcome.values) {
-                let (place, value) = &mut after.values[*position];
-                if new != *old {
-                    *value = arena.value((*place).into(), new);
+        let places = self.footprints[&step].iter().map(|place| usize::from(*place));
+        let read = places.zip(values.iter().copied());
+        let (mut answers, mut words) = (ChoiceEnumerator::default(), SmallVec::<[u32; 16]>::new());
+        loop {
+            for (place, id) in read.clone() {
+                match self.copies[place].take_if(|(copied, _)| *copied == id) {
+                    Some((_, copy)) => self.lent.push(copy),
+                    None => self.lent.push(arena.get(place, id).clone()),
                 }
             }
-            self.add_operations(&mut after, &plan::ops(space, arena, outcome.ops));
-            all.push(after);
+            let mut effects = Effects::default();
+            outcome::run(
+                space.initial.config(),
+                *node,
+                input,
+                &mut self.lent,
+                &mut answers,
+                &mut effects,
+            );
+            for ((place, id), after) in read.clone().zip(self.lent.drain(..)) {
+                if after == *arena.get(place, id) {
+                    self.copies[place] = Some((id, after));
+                    words.push(id);
+                } else {
+                    words.push(arena.value(place, after));
+                }
+            }
+            let operations = plan::ops(space, arena, effects.ops);
+            words.push(operations.len() as u32);
+            words.extend_from_slice(&operations);
+            if !answers.advance() {
+                return pooled(&mut self.step_outcomes, words);
+            }
         }
-        all
     }
 }
 
@@ -263,23 +345,13 @@ impl<M: Shareable> Source for Handlers<'_, '_, M> {
     }
 
     fn perform(&mut self, offer: u32, read: &[(Place, u32)], outcomes: &mut Vec<Outcome>) {
-        let program = &self.programs[offer as usize];
-        let (operations, steps) = (program.operations.clone(), program.steps.clone());
+        let operations = SmallVec::<[u32; 16]>::from_slice(&self.programs[offer as usize].operations);
         let mut start = Progress {
-            values: read.to_vec(),
+            values: SmallVec::from_slice(read),
             outcome: Outcome::default(),
         };
         self.add_operations(&mut start, &operations);
-        let mut all = vec![start];
-        for step in steps {
-            all = all.iter().flat_map(|progress| self.run_step(progress, step)).collect();
-        }
-        for Progress { values, mut outcome } in all {
-            let changed = read.iter().zip(values).filter(|(before, after)| before.1 != after.1);
-            let replaced = changed.map(|(before, (place, after))| (place, SlotChange::Replace(before.1, after)));
-            outcome.changes.extend(replaced);
-            outcomes.push(outcome);
-        }
+        self.finish(offer as usize, 0, start, read, outcomes);
     }
 
     fn operate(&mut self, operations: u32, value: u32) -> (u32, u32) {
@@ -335,6 +407,7 @@ impl<M: Shareable> Source for Handlers<'_, '_, M> {
         /// A program with its two lists, and its cell in the index.
         const PROGRAM_BYTES: usize = 144;
         let operated = self.operated.capacity() * size_of::<[u32; 5]>();
-        self.space.arena.bytes() + self.programs.len() * PROGRAM_BYTES + operated
+        let steps = self.known_steps.bytes() + size_of_val(&self.step_outcomes[..]);
+        self.space.arena.bytes() + steps + self.programs.len() * PROGRAM_BYTES + operated
     }
 }
