@@ -51,7 +51,7 @@ impl Case {
         }
     }
 
-    fn last_world<'b>(&self, built: &'b ClusterSetup) -> World<'b> {
+    pub(crate) fn last_world<'b>(&self, built: &'b ClusterSetup) -> World<'b> {
         let mut world = settled(&built.config);
         let mut scratch = Scratch::default();
         for decision in &self.found.decisions {

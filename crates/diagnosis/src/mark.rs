@@ -15,13 +15,14 @@ use models::levels::Feature;
 use models::message::coordination::Call;
 use models::message::upgrade::UpgradeCommand;
 use models::message::{Command, Msg};
+use models::replication::remote_store;
 use models::state::ledger::{Excuse, Ledger};
 use models::state::log::Log;
 use models::state::replica::{Replica, Role};
 use models::state::slots::{Slot, Value};
 use models::terms::disks::{Damage, DirectoryChange, DiskEffect, DiskEvent, FileFault, LogCommand};
 use models::terms::tiered::{TierChange, TierCommand, TierFact};
-use models::terms::{BrokerId, Choice, Code, Event, Fault, Lane, Node, Partition, Timer, UncleanElection};
+use models::terms::{BrokerId, Choice, Code, Event, Fault, Lane, Node, Offset, Partition, Timer, UncleanElection};
 use models::{Kafka, World, authority};
 use serde::Deserialize;
 use sim_core::trace::perform;
@@ -148,6 +149,10 @@ pub enum Mark {
     LateFirstHeartbeat,
     /// A broker that an operator has unregistered registers again, and leaves an ELR for that.
     UnregisteredLeftElr,
+    /// A consumer continues after another record than it has read, and that record is deleted.
+    ContinuedAtLogStart,
+    /// The record of the violation is deleted. A remote segment begins at or before it, but none has a leader epoch for it.
+    DeletedInRemoteGap,
 }
 
 impl Mark {
@@ -227,6 +232,7 @@ impl Marks {
             (Mark::LateRegistration, lowers_broker_epoch(before, after)),
             (Mark::IgnoredOffsets, has_ignored_offsets(after)),
             (Mark::GapAfterPowerLoss, leaves_gap(scratch, after)),
+            (Mark::ContinuedAtLogStart, continues_at_log_start(scratch, after)),
             (Mark::OfflineInIsr, admits_offline_replica(before, after)),
             (Mark::UnregisteredLeftElr, drops_unregistered_from_elr(before, after)),
             (Mark::WipedVoter, has_wiped_voter(before, after)),
@@ -313,6 +319,8 @@ impl Marks {
         self.found.extend(is_skipped.then_some(Mark::SkippedByLeader));
         self.found
             .extend(is_below_kept_log_start(world, subject).then_some(Mark::BelowKeptLogStart));
+        self.found
+            .extend(is_in_remote_gap(world, subject).then_some(Mark::DeletedInRemoteGap));
         self.found.extend(match premise(world, subject) {
             Some(Premise::NotCommitted) => Some(Mark::NotCommitted),
             Some(Premise::Committed(Excuse::CopiesDestroyed { .. })) => Some(Mark::CopiesLost),
@@ -323,6 +331,35 @@ impl Marks {
         });
         self.found
     }
+}
+
+/// Returns the place of the record with this name, if an operator or the retention has deleted it.
+pub(crate) fn deleted_at(world: &World<'_>, record: &str) -> Option<(Partition, Offset)> {
+    world.config().all_partitions().find_map(|partition| {
+        let promises = ledger(world).promises(partition);
+        let mut deleted = promises.committed.range(..promises.purged);
+        let (offset, _) = deleted.find(|(_, known)| known.stored.record.to_string() == record)?;
+        Some((partition, *offset))
+    })
+}
+
+fn is_in_remote_gap(world: &World<'_>, record: &str) -> bool {
+    deleted_at(world, record).is_some_and(|(partition, offset)| {
+        let segments = || {
+            remote_store(world, partition)
+                .into_iter()
+                .flat_map(|store| store.metadata.segments())
+        };
+        let mut parts = segments().flat_map(|segment| segment.parts());
+        segments().any(|segment| segment.extent.base <= offset)
+            && parts.all(|(_, part)| !(part.base..part.end).contains(&offset))
+    })
+}
+
+fn continues_at_log_start(scratch: &Scratch<Kafka>, after: &World<'_>) -> bool {
+    scratch.ops.iter().any(|(_, op)| {
+        matches!(op, Op::Record(_, Fact::Skipped { partition, at, .. }) if *at <= ledger(after).promises(*partition).purged)
+    })
 }
 
 fn is_below_kept_log_start(world: &World<'_>, record: &str) -> bool {
@@ -597,15 +634,19 @@ fn has_wiped_voter(before: &World<'_>, after: &World<'_>) -> bool {
 
 fn is_quorum_broken(world: &World<'_>) -> bool {
     let names = ["one-controller-per-epoch", "metadata-complete", "metadata-agreement"];
-    let properties = names
+    names.into_iter().any(|name| violates_invariant(world, name))
+}
+
+/// Whether a state violates the part of a property that must hold in each state.
+pub(crate) fn violates_invariant(world: &World<'_>, property: &str) -> bool {
+    let invariant = checker::properties::find(property).and_then(|entry| entry.states);
+    let mut instances = invariant
         .into_iter()
-        .filter_map(|name| checker::properties::find(name)?.states);
-    properties
-        .flat_map(|property| (property.instances)(world.config()))
-        .any(|instance| {
-            let values: Vec<&Value> = instance.slots.iter().map(|slot| world.get(*slot)).collect();
-            (instance.check)(world.config(), &values).is_err()
-        })
+        .flat_map(|invariant| (invariant.instances)(world.config()));
+    instances.any(|instance| {
+        let values: Vec<&Value> = instance.slots.iter().map(|slot| world.get(*slot)).collect();
+        (instance.check)(world.config(), &values).is_err()
+    })
 }
 
 fn has_observer_ahead(world: &World<'_>) -> bool {

@@ -10,6 +10,8 @@ use crate::case::Case;
 use crate::catalogue::Catalogue;
 use crate::judge::Judged;
 use crate::known::{Known, KnownKind};
+use crate::mark::{deleted_at, violates_invariant};
+use crate::remaining::NO_PROMISED_LOSS;
 use crate::small::small_scenario;
 
 /// Why it happens.
@@ -190,6 +192,7 @@ impl Outcome {
         }
         let reason = case.reason();
         Self {
+            harm: harm_of(case),
             faults,
             story: story(case, &reason),
             case: Some(case.clone()),
@@ -228,4 +231,19 @@ impl Outcome {
             !self.cause.is_allowed(),
         )
     }
+}
+
+/// A leader that offers deleted offsets blocks the consumers that ask for them, but it has lost no record.
+fn harm_of(case: &Case) -> Harm {
+    if case.property() == "tiered-readable" {
+        let built = case.built();
+        let world = case.last_world(&built);
+        let has_loss = [case.property(), NO_PROMISED_LOSS]
+            .iter()
+            .any(|name| violates_invariant(&world, name));
+        if !has_loss && deleted_at(&world, &case.found.violation.failure.about).is_some() {
+            return Harm::Stuck;
+        }
+    }
+    Harm::of(case.property())
 }

@@ -149,7 +149,9 @@ impl Outcome {
                 "leave a partition without a leader"
             }
             (_, "isr-recovers" | "replica-rebuilds") => "keep a replica out of the ISR",
-            (_, "reads-catch-up" | "intact-records-readable") => "keep a consumer from reading a record",
+            (_, "reads-catch-up" | "intact-records-readable" | "tiered-readable") => {
+                "keep a consumer from reading a record"
+            }
             (_, "reassignment-completes") => "keep a reassignment from completing",
             (_, "shutdown-ends") => "keep a broker from shutting down",
             (_, "rebalance-ends") => "keep a rebalance from ending",
