@@ -156,10 +156,11 @@ impl Known {
         defect.is_unfixed(&RulesInForce::of_preset(release)) && !sets_fix
     }
 
-    /// Whether it can violate this property. The properties about the same harm differ only in the records that they exempt.
+    /// Whether it can violate this property. The properties about the same harm differ only in the cases that they exempt.
     pub(crate) fn is_about(&self, property: &str) -> bool {
         let is_listed = |listed: &String| match (property, listed.as_str()) {
             ("no-promised-loss" | "no-acked-loss", "no-committed-loss") | ("no-read-loss", "reads-stable") => true,
+            ("complete-replica-leads", "leader-returns" | "partition-recovers") => true,
             _ => listed == property,
         };
         let mut signature = self.signature.iter();

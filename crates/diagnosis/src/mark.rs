@@ -11,7 +11,7 @@ use models::coordinator::CoordinatorError;
 use models::coordinator::group::Request;
 use models::coordinator::group::member::Stage;
 use models::fact::{DiskFact, Fact};
-use models::levels::Feature;
+use models::levels::{Feature, UpdateKind, check_update};
 use models::message::coordination::Call;
 use models::message::upgrade::UpgradeCommand;
 use models::message::{Command, Msg};
@@ -153,6 +153,10 @@ pub enum Mark {
     ContinuedAtLogStart,
     /// The record of the violation is deleted. A remote segment begins at or before it, but none has a leader epoch for it.
     DeletedInRemoteGap,
+    /// A complete replica does not lead, but each partition to which Kafka promises a leader has one.
+    NoEligibleReplica,
+    /// The controller refuses an upgrade that it would accept without the nodes that are down.
+    RunningNodesSupportUpgrade,
 }
 
 impl Mark {
@@ -206,6 +210,11 @@ pub(crate) fn marks_in(built: &ClusterSetup, run: &Found) -> BTreeSet<Mark> {
             Alone::GoesOn
         });
     }
+    marks.found.extend(match run.violation.property {
+        "complete-replica-leads" if has_promised_leaders(&world) => Some(Mark::NoEligibleReplica),
+        "upgrade-ends" if running_nodes_support_upgrade(&world) => Some(Mark::RunningNodesSupportUpgrade),
+        _ => None,
+    });
     marks.finish(&world, &run.violation.failure.about)
 }
 
@@ -463,6 +472,28 @@ fn awaits_unclean_election(world: &World<'_>) -> bool {
         let is_offline = cluster.partition(partition).is_some_and(|state| state.leader.is_none());
         is_offline && cluster.unclean(config, partition) == UncleanElection::Allowed
     })
+}
+
+fn has_promised_leaders(world: &World<'_>) -> bool {
+    let names = ["leader-returns", "partition-recovers"].into_iter();
+    let mut promises = names.filter_map(|name| checker::properties::find(name)?.end);
+    promises.all(|promise| (promise.check)(world).is_ok())
+}
+
+fn running_nodes_support_upgrade(world: &World<'_>) -> bool {
+    let (config, cluster) = (world.config(), authority(world));
+    let mut members = cluster.members(config, config.releases.single_controller);
+    members
+        .brokers
+        .retain(|(id, _)| matches!(world.get(Slot::Life(*id)), Value::Life(life) if life.is_up()));
+    for (node, id) in config.quorum.iter().flat_map(|roster| roster.controllers()) {
+        if matches!(world.get(Slot::RaftManager(node)), Value::RaftManager(manager) if !manager.member.is_up()) {
+            members.controllers.retain(|(other, _)| *other != id);
+            members.listed_voters.retain(|other| *other != id);
+        }
+    }
+    let update = [(Feature::Metadata, cluster.active_release(config).metadata_version())];
+    check_update(&cluster.levels(config), &members, &update, UpdateKind::Upgrade).is_ok()
 }
 
 fn has_any_elr(world: &World<'_>) -> bool {
