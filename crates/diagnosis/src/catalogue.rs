@@ -4,7 +4,8 @@ use std::sync::OnceLock;
 
 use models::config::TimeModel;
 use models::rules::plane;
-use sim_formats::scenario::changes::switch_of;
+use sim_formats::build::build;
+use sim_formats::scenario::changes::{changed, switch_of};
 use sim_formats::scenario::schema::Scenario;
 use sim_formats::trace::TraceFile;
 
@@ -57,44 +58,101 @@ impl Catalogued {
     }
 }
 
+/// A violation whose run can be repeated under other rules.
+pub(crate) trait Repeatable {
+    fn scenario(&self) -> &Scenario;
+
+    fn property(&self) -> &str;
+
+    /// Whether the run has the violation in this scenario. `None` if that cannot be simulated.
+    fn appears_in(&self, scenario: &Scenario) -> Option<bool>;
+
+    /// Whether each of its steps is known to be possible in this scenario.
+    fn keeps_steps_in(&self, scenario: &Scenario) -> bool;
+
+    /// Whether other rules remove the violation. That counts only if a repetition under the same rules has it.
+    fn is_absent_in(&self, scenario: &Scenario) -> bool {
+        scenario != self.scenario()
+            && self.appears_in(scenario) == Some(false)
+            && self.appears_in(self.scenario()) == Some(true)
+    }
+
+    fn is_cured_by_fix_of(&self, bug: &Known) -> bool {
+        !bug.missing_fixes(self.scenario()).is_empty() && self.is_absent_in(&changed(self.scenario(), &bug.fix()))
+    }
+}
+
+impl Repeatable for Case {
+    fn scenario(&self) -> &Scenario {
+        &self.scenario
+    }
+
+    fn property(&self) -> &str {
+        self.found.violation.property
+    }
+
+    fn appears_in(&self, scenario: &Scenario) -> Option<bool> {
+        let appears = self.repeated_in(scenario).is_some();
+        (appears || build(scenario, Some(TimeModel::Free)).is_ok()).then_some(appears)
+    }
+
+    fn keeps_steps_in(&self, scenario: &Scenario) -> bool {
+        self.is_possible_in(scenario)
+    }
+}
+
 /// Returns the bug that a shrunk trace shows: that of its own scenario, or one of its release whose fix cures it.
 pub fn attribute(catalogue: Catalogue, case: &Case) -> Option<&'static Known> {
-    let cures = |bug: &&Catalogued| !bug.known.fix().is_empty() && case.is_cured_by(&bug.known.fix());
-    let named = catalogue().iter().find(|bug| bug.known.name == case.scenario.name);
-    if let Some(bug) = named.filter(cures) {
+    attribute_run(catalogue, case, &|| None)
+}
+
+/// Like [`attribute`], for any run. The result of `by_signature` takes precedence over the other bugs of the release.
+pub(crate) fn attribute_run(
+    catalogue: Catalogue,
+    run: &dyn Repeatable,
+    by_signature: &dyn Fn() -> Option<&'static Known>,
+) -> Option<&'static Known> {
+    let scenario = run.scenario();
+    let named = catalogue().iter().find(|bug| bug.known.name == scenario.name);
+    if let Some(bug) = named.filter(|bug| run.is_cured_by_fix_of(&bug.known)) {
         return Some(&bug.known);
     }
-    // No release is to blame for a trace that needs a rule which the scenario has changed.
-    let mut stock = case.scenario.clone();
+    // No release is to blame for a run that needs a rule which the scenario has changed.
     let is_fix = |switch: &String| {
         let mut of_switch = catalogue().iter().filter(|bug| bug.known.fix().contains_key(switch));
-        of_switch.any(|bug| {
-            bug.presets.contains(&case.scenario.preset.as_str()) && bug.known.missing_fixes(&case.scenario).is_empty()
-        })
+        of_switch
+            .any(|bug| bug.presets.contains(&scenario.preset.as_str()) && bug.known.missing_fixes(scenario).is_empty())
     };
+    let mut stock = scenario.clone();
     stock
         .switches
-        .retain(|switch, _| has_fix(&case.scenario, switch) || is_fix(switch));
-    case.repeated_in(&stock)?;
+        .retain(|switch, _| has_fix(scenario, switch) || is_fix(switch));
+    if run.is_absent_in(&stock) {
+        return None;
+    }
+    by_signature().or_else(|| of_release(catalogue, run))
+}
+
+/// Returns a bug of the release whose fix cures a run.
+fn of_release(catalogue: Catalogue, run: &dyn Repeatable) -> Option<&'static Known> {
     // A bug that has a signature of its own is recognised only by that.
-    let has_signature = |bug: &Catalogued| {
+    let has_signature = |bug: &Known| {
         let mut listed = crate::known::all().iter();
-        listed.any(|known| known.name == bug.known.name && !known.is_historic())
+        listed.any(|known| known.name == bug.name && !known.is_historic())
     };
-    let bugs = catalogue()
+    let (same_property, others): (Vec<&Known>, Vec<&Known>) = catalogue()
         .iter()
-        .filter(|bug| bug.known.kind == KnownKind::Defect && !has_signature(bug));
-    let curing: Vec<&Catalogued> = bugs
-        .filter(|bug| bug.is_in_release(&case.scenario))
-        .filter(cures)
-        .collect();
+        .filter(|bug| {
+            bug.known.kind == KnownKind::Defect && !has_signature(&bug.known) && bug.is_in_release(run.scenario())
+        })
+        .map(|bug| &bug.known)
+        .partition(|bug| bug.is_about(run.property()));
     // Another rule may only make a step impossible, which proves little. So a bug needs the same property, or the same steps.
-    let evidence = |bug: &Catalogued| {
-        (
-            bug.known.is_about(case.property()),
-            case.is_possible_with(&bug.known.fix()),
-        )
-    };
-    let best = curing.into_iter().rev().max_by_key(|bug| evidence(bug))?;
-    (evidence(best) != (false, false)).then_some(&best.known)
+    let keeps_steps = |bug: &&Known| run.keeps_steps_in(&changed(run.scenario(), &bug.fix()));
+    let (with_both, with_property): (Vec<&Known>, Vec<&Known>) = same_property.into_iter().partition(keeps_steps);
+    let mut suspects = with_both
+        .into_iter()
+        .chain(with_property)
+        .chain(others.into_iter().filter(keeps_steps));
+    suspects.find(|bug| run.is_cured_by_fix_of(bug))
 }

@@ -19,7 +19,7 @@ use super::{Cause, Harm, Outcome};
 use crate::case::{Case, checking};
 use crate::catalogue::Catalogue;
 use crate::judge::Judge;
-use causes::Causes;
+use causes::{Causes, Repetitions};
 use run::{ALLOWED_LOSS, Symptom, of_loss};
 pub use run::{Repeat, Run};
 
@@ -125,21 +125,27 @@ pub fn allowed(scenario: &Scenario, violation: &Violation, premise: Option<Premi
 impl Run {
     /// Returns its outcomes, the worst first. Without a script to `repeat`, a fix is tried with the same steps.
     pub fn outcomes(&self, repeat: Option<Repeat<'_>>, catalogue: Catalogue) -> Vec<Outcome> {
-        let mut causes = Causes::new(self, repeat, catalogue);
+        let repetitions = Repetitions::default();
         let mut all: Vec<Outcome> = Vec::new();
-        for mut symptom in self.symptoms() {
-            let accepted = causes.expected_risk(&symptom);
-            if let Some(outcome) = self.as_in_a_search(&symptom, catalogue) {
-                symptom.outcome = outcome;
-            } else if !symptom.outcome.cause.is_allowed() || symptom.is_outage() {
-                symptom.outcome.cause = causes.of(&symptom).unwrap_or(symptom.outcome.cause);
-            } else if let Cause::Allowed { risk, .. } = &mut symptom.outcome.cause {
-                *risk = accepted;
+        for symptom in &self.symptoms() {
+            let causes = Causes {
+                run: self,
+                symptom,
+                repeat,
+                repetitions: &repetitions,
+            };
+            let mut outcome = symptom.outcome.clone();
+            if let Some(judged) = self.as_in_a_search(symptom, catalogue) {
+                outcome = judged;
+            } else if !outcome.cause.is_allowed() || symptom.is_outage() {
+                outcome.cause = causes.known(catalogue).unwrap_or(outcome.cause);
+            } else if let Cause::Allowed { risk, .. } = &mut outcome.cause {
+                *risk = causes.expected_risk();
             }
-            if symptom.outcome.cause == Cause::New {
-                symptom.outcome.cause = causes.among(&all, &symptom).unwrap_or(Cause::New);
+            if outcome.cause == Cause::New {
+                outcome.cause = causes.among(&all).unwrap_or(Cause::New);
             }
-            all.push(symptom.outcome);
+            all.push(outcome);
         }
         all.sort_by_key(|outcome| outcome.harm);
         // One row is enough for a harm and its cause, and an invariant needs none if its cause has a harm.
