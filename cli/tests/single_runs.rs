@@ -43,6 +43,24 @@ const LAST_REPLICA: &str = r#"(
     ],
 )"#;
 
+/// Only the entries of `x` are lost.
+const TWO_PRODUCERS: &str = r#"(
+    name: "two-producers",
+    control: Kraft(controllers: [90]),
+    brokers: [1, 2, 3],
+    topics: [
+        (name: "t", assignment: [[3]]), (name: "u", assignment: [[3]]),
+        (name: "__transaction_state", assignment: [[1, 2]], config: {"min.insync.replicas": 1, "unclean.leader.election.enable": true}),
+    ],
+    script: [
+        Stop(broker: 2, how: Clean),
+        Transaction(client: "a", does: Init(id: "x")), Transaction(client: "a", does: Write(topic: "t", value: "a")),
+        Stop(broker: 1, how: Kill), Start(broker: 2), Settle(),
+        Transaction(client: "b", does: Init(id: "y")), Transaction(client: "b", does: Write(topic: "u", value: "b")),
+        Run(command: "kafka-transactions abort --topic u --partition 0 --start-offset 0"), Transaction(client: "b", does: Commit),
+    ],
+)"#;
+
 /// Runs a command beside `a.ron`, and returns its output.
 #[track_caller]
 fn check(scenario: &str, line: &str, code: i32, expected: &[&str]) -> String {
@@ -117,4 +135,13 @@ fn a_replay_does_not_blame_a_release_for_a_changed_rule() {
     );
     assert!(text.starts_with("verdict    LOST: m1 was acknowledged, and is gone (known bug KIP-101, fixed in 0.11"));
     check("", "replay kafka-19850", 0, &["(allowed:"]);
+}
+
+#[test]
+fn a_lost_entry_explains_only_the_transaction_of_its_own_producer() {
+    let expected = [
+        "b in u-0 was committed, but consumers do not get it (allowed: aborted-commit)",
+        "in t-0, and no coordinator will end it (allowed: unclean election)",
+    ];
+    check(TWO_PRODUCERS, "run a.ron", 1, &expected);
 }

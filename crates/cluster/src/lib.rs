@@ -33,6 +33,7 @@
 pub mod admin;
 mod agenda;
 pub mod applications;
+mod client_violations;
 mod clients;
 mod cluster;
 pub mod compare;

@@ -20,6 +20,7 @@ use super::simulation::Simulation;
 use super::{Cluster, Saved};
 use crate::agenda::Task;
 use crate::applications::ApplicationContext;
+use crate::client_violations::{ClientViolation, client_violations};
 use crate::clients::Workload;
 use crate::context::Context;
 use crate::coordinators::MemberTimeout;
@@ -176,18 +177,26 @@ impl<'c, 'w> Cluster<'c, Journal<'c, 'w>> {
     }
 
     /// Checks the properties of clients. The cluster must be quiescent.
-    pub(crate) fn check_clients(&mut self) {
+    ///
+    /// Adds the first violation of each property with each kind of loss to `found`.
+    pub(crate) fn check_clients(&mut self, found: &mut Vec<ClientViolation>) {
         let built = self.simulation.guide.built().clone();
         if built.client_properties.is_empty() {
             return;
         }
         let clients = applications::observe_clients(self);
-        let Simulation { core, guide, .. } = &mut self.simulation;
         for property in &built.client_properties {
-            if let Err(failure) = (property.check)(&clients) {
-                let property = property.name;
-                guide.violated(core.world(), core.now(), Violation { property, failure });
+            let Err(failure) = (property.check)(&clients) else {
+                continue;
+            };
+            for violation in client_violations(self, &clients, property, self.guide().decisions().len()) {
+                if !found.iter().any(|earlier| earlier.is_like(&violation)) {
+                    found.push(violation);
+                }
             }
+            let Simulation { core, guide, .. } = &mut self.simulation;
+            let property = property.name;
+            guide.violated(core.world(), core.now(), Violation { property, failure });
         }
     }
 

@@ -75,6 +75,8 @@ pub(crate) struct Coordinators {
     /// The last line about the members of each group in the journal.
     pub(super) summaries: BTreeMap<String, String>,
     pub(super) last_timeouts: BTreeMap<String, (Instant, MemberTimeout)>,
+    /// The records that `kafka-transactions abort` has aborted.
+    pub(crate) aborted_by_operator: BTreeSet<RecordId>,
     pub(super) unconfirmed: Vec<Unconfirmed>,
     /// The time of the next check of the retention of offsets.
     pub(super) next_retention: Instant,
@@ -111,7 +113,7 @@ impl Coordinators {
     }
 
     /// Returns all entries that coordinators of transactions have written.
-    pub(super) fn states(&self) -> impl Iterator<Item = (&String, &txn::Metadata)> {
+    pub(crate) fn states(&self) -> impl Iterator<Item = (&String, &txn::Metadata)> {
         self.stored.values().filter_map(|record| match record {
             Record::Transaction(id, entry) => Some((id, entry.as_ref()?)),
             Record::Group(..) => None,

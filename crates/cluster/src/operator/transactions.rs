@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use models::coordinator::txn::{Marker, Producer, ProducerEntry};
 use models::decisions::producers::states;
+use models::terms::Header;
 use models::terms::ids::{BrokerId, Partition};
 use sim_core::{Instant, Span};
 use sim_formats::internal_topics::TRANSACTION_STATE;
@@ -228,6 +229,16 @@ fn abort_at(context: &mut dyn ApplicationContext<'_>, partition: &TopicPartition
         producer: open_producer,
         outcome: TxnResult::Abort,
     };
+    let leader = working_leader(context.world(), place);
+    for batch in leader.map_or_else(Vec::new, |id| {
+        context.records().transactional_batches(context.world(), (id, place))
+    }) {
+        let is_of_producer =
+            matches!(batch.header.as_deref(), Some(Header::Data(stamp)) if stamp.producer == open_producer);
+        if is_of_producer && i64::from(batch.base.0) >= start {
+            context.coordinators_mut().aborted_by_operator.extend(&batch.records);
+        }
+    }
     let now = context.now();
     let end = now + TIMEOUT;
     let number =

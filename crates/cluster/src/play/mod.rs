@@ -35,6 +35,8 @@ use sim_tools::tools::groups::GroupView;
 
 use crate::Cluster;
 use crate::applications::ApplicationContext;
+#[doc(hidden)]
+pub use crate::client_violations::ClientViolation;
 use crate::context::Context;
 use crate::driver::Goal;
 use crate::guide::Observer;
@@ -100,6 +102,9 @@ pub struct Played {
     pub violations: Vec<(usize, Violation)>,
     /// The reason of each violation, with the names of partitions and records.
     pub reasons: Vec<String>,
+    /// The violations of groups and transactions, with what can explain them.
+    #[doc(hidden)]
+    pub client_violations: Vec<ClientViolation>,
     /// The groups that have read records again, with the number of these reads.
     pub repeated: Vec<(String, u64)>,
     /// The groups without a coordinator at the end, whose offsets were not checked.
@@ -270,6 +275,7 @@ struct Player<'p, 'w> {
     written: Vec<(ClientId, Partition, RecordId)>,
     /// Number of script events played so far.
     begun: usize,
+    client_violations: Vec<ClientViolation>,
 }
 
 impl<'p, 'w> Player<'p, 'w> {
@@ -284,6 +290,7 @@ impl<'p, 'w> Player<'p, 'w> {
             wrote_to: BTreeMap::new(),
             written: Vec::new(),
             begun: 0,
+            client_violations: Vec::new(),
         }
     }
 
@@ -330,7 +337,7 @@ impl<'p, 'w> Player<'p, 'w> {
         }
         if !self.is_over() && end.is_none() {
             self.cluster.check_liveness();
-            self.cluster.check_clients();
+            self.cluster.check_clients(&mut self.client_violations);
         }
     }
 
@@ -374,6 +381,7 @@ impl<'p, 'w> Player<'p, 'w> {
             labels: run.labels,
             violations: run.violations,
             reasons: run.reasons,
+            client_violations: self.client_violations,
             repeated,
             unchecked,
             reached: run.reached,

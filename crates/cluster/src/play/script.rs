@@ -45,7 +45,7 @@ impl<'c, 'w> Player<'c, 'w> {
             Event::Start { broker, disk, .. } => self.start(*broker, *disk),
             Event::Settle { label, .. } => {
                 if self.cluster.run(self.cluster.settled_by(), &Goal::Settled) {
-                    self.cluster.check_clients();
+                    self.cluster.check_clients(&mut self.client_violations);
                 }
                 if let Some(label) = label {
                     self.label(label);

@@ -194,6 +194,14 @@ impl Records {
         self.content(record)?.mark
     }
 
+    /// Returns the producer ids that have written this value in a transaction.
+    pub(crate) fn transactional_writers(&self, value: &str) -> impl Iterator<Item = i64> {
+        self.contents.values().filter_map(move |content| match content.mark? {
+            Mark::Written(producer, ..) if content.value.as_deref() == Some(value) => Some(producer.id),
+            Mark::Written(..) | Mark::Ended(..) => None,
+        })
+    }
+
     /// Returns the key of a record, if it has one.
     pub fn key(&self, record: RecordId) -> Option<&str> {
         self.content(record)?.key.as_deref()

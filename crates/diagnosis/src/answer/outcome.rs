@@ -93,7 +93,7 @@ impl Cause {
     pub fn of_known(known: Option<&'static Known>, catalogue: Catalogue) -> Self {
         let Some(known) = known else { return Self::New };
         if known.kind != KnownKind::Defect {
-            return Self::allowed(&known.name, &known.title).with_risk(known);
+            return Self::of_risk(known);
         }
         let mut same = catalogue()
             .iter()
@@ -121,6 +121,10 @@ impl Cause {
             )),
             _ => case.premise().map(Self::of_premise),
         }
+    }
+
+    pub(crate) fn of_risk(risk: &'static Known) -> Self {
+        Self::allowed(&risk.name, &risk.title).with_risk(risk)
     }
 
     fn with_risk(mut self, known: &'static Known) -> Self {

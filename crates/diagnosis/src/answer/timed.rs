@@ -39,21 +39,27 @@ pub fn outcomes(played: &Played, catalogue: Catalogue) -> Vec<Outcome> {
 /// Returns what happens in a trace that this build repeats.
 pub fn of_trace(trace: &TraceFile, catalogue: Catalogue) -> Vec<Outcome> {
     let decisions = trace.decisions();
-    if trace.pace() == TimeModel::Clock && !trace.scenario.script.is_empty() {
+    let mut client_violations = Vec::new();
+    if trace.pace() == TimeModel::Clock && !(trace.scenario.script.is_empty() && trace.scenario.meanwhile.is_empty()) {
         // Only a play has the clients of a script. With room for one more step, it ends by itself.
         let options = Options {
             seed: trace.header.seed,
             until: Until::Step(decisions.len() + 1),
         };
         if let Ok(played) = play(&trace.scenario, &options, None)
-            && played.decisions == decisions
+            && played.decisions.starts_with(&decisions)
         {
-            return outcomes(&played, catalogue);
+            if played.decisions.len() == decisions.len() {
+                return outcomes(&played, catalogue);
+            }
+            client_violations = played.client_violations;
+            client_violations.retain(|found| found.step <= decisions.len());
         }
     }
     let Some(mut run) = Run::of_steps(&trace.scenario, trace.pace(), &decisions, 0) else {
         return Vec::new();
     };
+    run.client_violations = client_violations;
     if let Some(violated) = &trace.header.violated
         && let Some(entry) = checker::properties::find(&violated.property)
     {
@@ -140,7 +146,7 @@ impl Run {
             } else if !outcome.cause.is_allowed() || symptom.is_outage() {
                 outcome.cause = causes.known(catalogue).unwrap_or(outcome.cause);
             } else if let Cause::Allowed { risk, .. } = &mut outcome.cause {
-                *risk = causes.expected_risk();
+                *risk = risk.or_else(|| causes.expected_risk());
             }
             if outcome.cause == Cause::New {
                 outcome.cause = causes.among(&all).unwrap_or(Cause::New);

@@ -12,12 +12,11 @@ use models::{Kafka, World};
 use sim_cluster::external::is_internal;
 use sim_cluster::irregularities::{Irregularity, IrregularityKind};
 use sim_cluster::losses::{Loss, State, losses};
-use sim_cluster::play::{Ended, Played};
+use sim_cluster::play::{ClientViolation, Ended, Played};
 use sim_cluster::{Cluster, Observer};
-use sim_core::trace::{Decision, perform};
+use sim_core::trace::Decision;
 use sim_core::{Recorded, Scratch};
 use sim_formats::build::{ClusterSetup, build};
-use sim_formats::internal_topics::{GROUP_OFFSETS, TRANSACTION_STATE};
 use sim_formats::scenario::schema::{Faults, Scenario};
 
 use crate::answer::{Cause, Harm, Outcome};
@@ -34,6 +33,7 @@ pub struct Run {
     values: Vec<Value>,
     /// The first violation of each property, after so many steps.
     pub(super) violations: Vec<(usize, Violation)>,
+    pub(super) client_violations: Vec<ClientViolation>,
     pub(super) losses: Vec<Loss>,
     irregularities: Vec<Irregularity>,
     /// Whether the cluster has had the time to recover.
@@ -61,6 +61,7 @@ impl Run {
             decisions: played.decisions.clone(),
             values: played.values.clone(),
             violations,
+            client_violations: played.client_violations.clone(),
             losses: played.losses.clone(),
             irregularities: played.irregularities.clone(),
             is_complete: played.ended == Ended::Quiet,
@@ -93,6 +94,7 @@ impl Run {
                 .map(|slot| cluster.world().get(*slot).clone())
                 .collect(),
             violations: cluster.violations().to_vec(),
+            client_violations: Vec::new(),
             losses: cluster.losses(),
             irregularities: cluster.irregularities(),
             is_complete: true,
@@ -149,6 +151,7 @@ impl Run {
             built,
             decisions,
             violations,
+            client_violations: Vec::new(),
             irregularities: Vec::new(),
             is_complete: false,
         })
@@ -174,6 +177,11 @@ impl Run {
         let mut at_end: Vec<Outcome> = self.losses.iter().filter_map(|loss| of_loss(loss, &world)).collect();
         at_end.extend(self.irregularities.iter().filter_map(of_irregularity));
         for (steps, Violation { property, failure }) in &self.violations {
+            let of_clients = self.symptoms_of_clients(property, &world);
+            if !of_clients.is_empty() {
+                symptoms.extend(of_clients);
+                continue;
+            }
             let value = self
                 .built
                 .values
@@ -193,10 +201,7 @@ impl Run {
                     .losses
                     .iter()
                     .find(has_subject)
-                    .and_then(|loss| Some(of_loss(loss, &world)?.cause))
-                    .or_else(|| self.allowed_loss_in(TRANSACTION_STATE, *steps)),
-                "transaction-ends" => self.allowed_loss_in(TRANSACTION_STATE, *steps),
-                "offsets-kept" | "nothing-skipped" => self.allowed_loss_in(GROUP_OFFSETS, *steps),
+                    .and_then(|loss| Some(of_loss(loss, &world)?.cause)),
                 // Without a clock, `as_in_a_search` asks for the producer.
                 "no-duplicate" | "order-per-key" => {
                     let same = at_end.iter().filter(|other| other.harm == Harm::of(property));
@@ -221,24 +226,31 @@ impl Run {
         symptoms
     }
 
-    /// Returns the cause if an internal topic has lost records within so many steps, and Kafka allows each of these losses.
-    fn allowed_loss_in(&self, topic: &str, steps: usize) -> Option<Cause> {
-        let config = &self.built.config;
-        // Without a clock, the properties have these excuses themselves.
-        if config.pace == TimeModel::Free {
-            return None;
+    /// Returns the violations of a property of clients. One is allowed if its group or producer has losses, and only allowed ones.
+    fn symptoms_of_clients(&self, property: &str, world: &World<'_>) -> Vec<Symptom> {
+        if !["offsets-kept", "nothing-skipped", "exactly-once", "transaction-ends"].contains(&property) {
+            return Vec::new();
         }
-        let (mut world, mut scratch) = (self.built.initial(), Scratch::default());
-        let mut acknowledged = Acknowledged::of(&world);
-        for decision in self.decisions.iter().take(steps) {
-            perform(&mut world, decision, &mut scratch).ok()?;
-            acknowledged.note(&world, &scratch, &decision.action);
-        }
-        let mut missing = acknowledged.missing(&world);
-        missing.retain(|one| config.topic_of(one.partition).name == topic);
-        let losses = losses(config, missing, |record| self.built.record(record), |_| Vec::new());
-        let causes = losses.iter().filter_map(|loss| Some(of_loss(loss, &world)?.cause));
-        causes.min_by_key(Cause::is_allowed).filter(Cause::is_allowed)
+        let violations = self
+            .client_violations
+            .iter()
+            .filter(|found| found.violation.property == property);
+        let symptoms = violations.map(|found| {
+            let failure = &found.violation.failure;
+            let abort = crate::known::all()
+                .iter()
+                .find(|known| found.is_aborted_by_operator && known.name == "aborted-commit");
+            let causes = found.losses.iter().filter_map(|loss| Some(of_loss(loss, world)?.cause));
+            let cause = abort
+                .map(Cause::of_risk)
+                .or(causes.min_by_key(Cause::is_allowed))
+                .unwrap_or(Cause::New);
+            Symptom {
+                steps: found.step,
+                outcome: Outcome::new(property, &failure.about, &failure.reason, cause),
+            }
+        });
+        symptoms.collect()
     }
 
     pub(super) fn faults(&self) -> Faults {
