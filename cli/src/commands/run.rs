@@ -277,28 +277,6 @@ struct PlayReport<'p> {
     prolonged: Option<ProlongedOutage>,
 }
 
-impl PlayReport<'_> {
-    /// Returns the summary of the properties, in which one that was not evaluated does not count as checked.
-    fn properties(&self) -> String {
-        let summary = self.played.verdict();
-        let corrected = || {
-            let (names, reason) = timed::text::not_evaluated(self.played)?;
-            let (first, rest) = summary.split_once('\n')?;
-            let (count, result) = first.strip_prefix("properties  ")?.split_once(" checked, ")?;
-            let first = match count.parse::<usize>().ok()? - names.len() {
-                0 => "none checked".to_owned(),
-                count if self.played.violations.is_empty() => format!("{count} checked, {count} ok"),
-                count => format!("{count} checked, {result}"),
-            };
-            let names = names.join(", ");
-            Some(format!(
-                "properties  {first}\n            not evaluated, because {reason}: {names}\n{rest}"
-            ))
-        };
-        corrected().unwrap_or(summary)
-    }
-}
-
 /// Prints lines of an answer in the columns of the summary.
 fn print_in_summary(out: &mut Output, lines: impl IntoIterator<Item = Line>) {
     for line in lines {
@@ -313,25 +291,23 @@ impl Report for PlayReport<'_> {
     const SCHEMA: &'static str = "sim.run/1";
 
     fn text(&self, out: &mut Output) {
-        let (played, verdict) = (self.played, self.played.verdict());
+        let played = self.played;
         // `--watch` has printed the events already.
         if self.args.watch {
             out.text(played.tables(self.show));
         } else {
-            let (head, text) = (played.head(), played.text(self.show));
-            out.text(&head);
+            out.text(played.head());
             if let Some(words) = self.settings.strip_prefix(", ") {
                 writeln!(out, "settings  {words}");
             }
-            let text = text.strip_prefix(&head).unwrap_or(&text);
-            out.text(text.strip_suffix(&verdict).unwrap_or(text));
+            out.text(played.body(self.show));
         }
         print_in_summary(out, timed::text::events(&self.answer.outcomes));
         out.text(played.outages());
         for (at, line) in self.prolonged.iter().flat_map(ProlongedOutage::lines).enumerate() {
             writeln!(out, "{:<12}{line}", if at == 0 { "known" } else { "" });
         }
-        out.text(self.properties());
+        out.text(played.verdict());
         for irregularity in &played.irregularities {
             let [what, why] = irregularity.sentences();
             writeln!(out, "records     {what}\n            {why}");
@@ -400,7 +376,7 @@ impl Report for PlayReport<'_> {
             "violations": violations,
             "history": self.history.as_ref().map(History::json),
             "differences": self.differences,
-            "not_evaluated": timed::text::not_evaluated(played).map(|(names, _)| names),
+            "not_evaluated": played.not_evaluated().map(|(names, _)| names),
             "outcomes": outcomes::json(&self.answer.outcomes),
         });
         sparse(&OPTIONAL, json)

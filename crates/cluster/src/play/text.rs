@@ -3,6 +3,7 @@
 use std::fmt::Write;
 
 use checker::properties::applies::summary;
+use checker::properties::shared::{Quiet, is_governed, ledger};
 use checker::properties::{no_acked_loss, no_committed_loss};
 use checker::watch::Watch;
 use models::state::slots::{Slot, Value};
@@ -39,13 +40,17 @@ pub struct Show(pub Vec<Table>);
 impl Played {
     /// Returns the whole text.
     pub fn text(&self, show: &Show) -> String {
-        let mut out = self.head();
-        out.push_str(&self.event_text(show));
+        self.head() + &self.body(show) + &self.verdict()
+    }
+
+    /// Returns the events and the tables.
+    #[doc(hidden)]
+    pub fn body(&self, show: &Show) -> String {
+        let mut out = self.event_text(show);
         let at_end = matches!(self.entries.last(), Some(Entry::Label { step, .. }) if *step == self.decisions.len());
         if !at_end {
             out.push_str(&self.tables(show));
         }
-        out.push_str(&self.verdict());
         out
     }
 
@@ -140,6 +145,30 @@ impl Played {
         Some(sentence(&[setting]))
     }
 
+    /// Returns the liveness properties that the last state has exempted, and the reason.
+    #[doc(hidden)]
+    pub fn not_evaluated(&self) -> Option<(Vec<&'static str>, &'static str)> {
+        let world = self.world();
+        if self.ended != Ended::Quiet || Quiet::new(&world).is_some() {
+            return None;
+        }
+        let built = &self.built;
+        let mut names: Vec<&str> = built.liveness.iter().map(|property| property.name).collect();
+        names.retain(|name| {
+            built.properties.iter().all(|property| property.name != *name)
+                && self.violations.iter().all(|(_, violation)| violation.property != *name)
+        });
+        let reason = match (is_governed(&world), built.config.has_zookeeper()) {
+            (false, false) => "the controller quorum has no majority or no leader at the end",
+            (false, true) => "no controller is active at the end",
+            (true, _) if ledger(world.get(Slot::Ledger)).is_told_late() => {
+                "a broker has applied an outdated list of brokers"
+            }
+            (true, _) => "a fault lasts to the end",
+        };
+        (!names.is_empty()).then_some((names, reason))
+    }
+
     /// Returns the number of checked properties, and the violated ones.
     pub fn verdict(&self) -> String {
         let built = &self.built;
@@ -151,17 +180,27 @@ impl Played {
         }
         names.sort_unstable();
         names.dedup();
-        let checked = names.len();
+        let (exempt, reason) = self.not_evaluated().unwrap_or_default();
+        let checked = names.len() - exempt.len();
         let violated: Vec<&str> = self
             .violations
             .iter()
             .map(|(_, violation)| violation.property)
             .collect();
         let mut out = match violated.is_empty() {
-            true if built.checks_nothing() => "properties  none checked\n".to_owned(),
+            true if built.checks_nothing() || checked == 0 && !exempt.is_empty() => {
+                "properties  none checked\n".to_owned()
+            }
             true => format!("properties  {checked} checked, {checked} ok\n"),
             false => format!("properties  {checked} checked, violated: {}\n", violated.join(", ")),
         };
+        if !exempt.is_empty() {
+            let _ = writeln!(
+                out,
+                "            not evaluated, because {reason}: {}",
+                exempt.join(", ")
+            );
+        }
         if !built.not_applicable.is_empty() {
             let _ = writeln!(out, "            {}", summary(&built.not_applicable));
         }

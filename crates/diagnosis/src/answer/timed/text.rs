@@ -1,8 +1,5 @@
 //! Words the answer of a single run.
 
-use checker::properties::shared::{Quiet, is_governed, ledger};
-use models::state::slots::Slot;
-use sim_cluster::play::{Ended, Played};
 use sim_formats::scenario::schema::Scenario;
 
 use crate::answer::text::Line;
@@ -27,30 +24,4 @@ pub fn heading(outcomes: &[Outcome], scenario: &Scenario, catalogue: Catalogue) 
     }
     lines.insert(1, Line::Prose("cluster", phrases::cluster(scenario, catalogue)));
     lines
-}
-
-/// Returns the properties that a play counts as checked although its last state has exempted them, and the reason.
-pub fn not_evaluated(played: &Played) -> Option<(Vec<&'static str>, &'static str)> {
-    let world = played.world();
-    if played.ended != Ended::Quiet || Quiet::new(&world).is_some() {
-        return None;
-    }
-    let built = &played.built;
-    let mut names: Vec<&str> = built.liveness.iter().map(|property| property.name).collect();
-    names.retain(|name| {
-        built.properties.iter().all(|property| property.name != *name)
-            && played
-                .violations
-                .iter()
-                .all(|(_, violation)| violation.property != *name)
-    });
-    let reason = match (is_governed(&world), built.config.has_zookeeper()) {
-        (false, false) => "the controller quorum has no majority or no leader at the end",
-        (false, true) => "no controller is active at the end",
-        (true, _) if ledger(world.get(Slot::Ledger)).is_told_late() => {
-            "a broker has applied an outdated list of brokers"
-        }
-        (true, _) => "a fault lasts to the end",
-    };
-    (!names.is_empty()).then_some((names, reason))
 }
