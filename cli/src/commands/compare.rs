@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use models::config::TimeModel;
 use serde_json::{Value, json};
 use sim_cluster::compare::{
-    Counted, Difference, Plane, Row, Side, Unserved, acts_apart, follow_and_settle, played, steps_apart, under_preset,
+    Counted, Difference, Plane, Row, Side, Unserved, acts_apart, follow_and_settle, side_of, steps_apart, under_preset,
 };
 use sim_cluster::losses::{Loss, LostRecord, State, gone, names};
 use sim_cluster::play::{Options, Until, play};
@@ -46,8 +46,8 @@ impl Experiment {
                     seed,
                     until: Until::Quiet,
                 };
-                let outcomes = timed::outcomes(&play(scenario, &options, None)?, scenarios::catalogued);
-                Ok((played(name, scenario, &options)?, outcomes))
+                let played = play(scenario, &options, None)?;
+                Ok((side_of(name, &played), timed::outcomes(&played, scenarios::catalogued)))
             }
         }
     }

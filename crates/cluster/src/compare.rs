@@ -231,7 +231,12 @@ fn page(replayed: &ReplayedTrace<'_>, step: &Step) -> String {
 /// # Errors
 /// Fails if the scenario cannot be simulated.
 pub fn played(name: &str, scenario: &Scenario, options: &Options) -> Result<Side, Refusal> {
-    let played = play(scenario, options, None)?;
+    Ok(side_of(name, &play(scenario, options, None)?))
+}
+
+/// Returns a play as a side.
+#[doc(hidden)]
+pub fn side_of(name: &str, played: &Played) -> Side {
     let rows = played.entries.iter().filter_map(|entry| match entry {
         Entry::Line {
             step,
@@ -246,16 +251,16 @@ pub fn played(name: &str, scenario: &Scenario, options: &Options) -> Result<Side
         }),
         Entry::Label { .. } => None,
     });
-    Ok(Side {
+    Side {
         name: name.to_owned(),
-        preset: scenario.preset.clone(),
+        preset: played.scenario.preset.clone(),
         rows: rows.collect(),
         impossible: Vec::new(),
         violation: played.violations.first().cloned(),
         losses: played.losses.clone(),
         settled: !matches!(played.ended, Ended::Restless | Ended::TooLong),
-        account: Some(account(&played)),
-    })
+        account: Some(account(played)),
+    }
 }
 
 fn account(played: &Played) -> Account {
