@@ -146,7 +146,7 @@ fn an_accepted_loss_has_its_premise() {
 fn the_steps_of_kip_903_violate_isr_complete() {
     let folder = folder_with("kip-903.trace.ron");
     let replayed = folder.line("replay kip-903.trace.ron").stdout;
-    assert!(replayed.contains("violates isr-complete"), "{replayed}");
+    assert!(replayed.contains("VIOLATED isr-complete"), "{replayed}");
     assert_eq!(
         answer(&folder, "explain kip-903.trace.ron", 0)["known"]["name"],
         "kip-903"

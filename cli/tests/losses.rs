@@ -42,7 +42,7 @@ fn a_run_ends_with_the_lost_records() {
 fn a_comparison_names_the_records_that_all_sides_lose() {
     let lines = folder().line("compare gone.ron --releases kraft-3.9,kraft-4.4").stdout;
     assert!(
-        lines.contains("kraft-4.4  no violation; 3 acknowledged records are gone"),
+        lines.contains("kraft-4.4  LOST: paid1 was acknowledged, and is gone (allowed: "),
         "{lines}"
     );
     assert!(

@@ -37,6 +37,8 @@ fn a_page_has_every_step_of_its_trace() {
     let steps = trace["steps"].as_array().expect("a trace has steps");
     assert_eq!(steps.len(), 12);
     let replayed = folder.line(&format!("replay {TRACE}")).stdout;
+    let verdict = trace["answer"][0][1].as_str().expect("a whole trace has a verdict");
+    assert!(replayed.starts_with(&format!("verdict    {verdict}")), "{replayed}");
     for step in steps {
         let text = step["text"].as_str().expect("a step has a text");
         assert!(replayed.contains(text), "{text}\n{replayed}");

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use sim_cluster::compare::{
     Counted, Difference, Plane, Row, Side, Unserved, acts_apart, follow_and_settle, side_of, steps_apart, under_preset,
 };
-use sim_cluster::losses::{Loss, LostRecord, State, gone, names};
+use sim_cluster::losses::{Loss, LostRecord, State, names};
 use sim_cluster::play::{Options, Until, play};
 use sim_core::Span;
 use sim_diagnosis::answer::{Outcome, timed};
@@ -300,8 +300,12 @@ impl Report for CompareReport<'_> {
         out.line("");
         let mut rows = Vec::new();
         for (side, outcomes) in sides.iter().zip(outcomes) {
-            rows.push(vec![side.name.clone(), verdict(side)]);
-            rows.extend(outcomes.iter().map(|outcome| vec![String::new(), outcome.event()]));
+            let mut name = side.name.clone();
+            rows.extend(
+                verdict(side, outcomes)
+                    .into_iter()
+                    .map(|line| vec![std::mem::take(&mut name), line]),
+            );
         }
         out.columns(&rows);
         print_losses(out, sides);
@@ -442,25 +446,19 @@ fn print_outages(out: &mut Output, sides: &[Side]) {
 }
 
 /// Describes the result of a side.
-fn verdict(side: &Side) -> String {
-    let mut text = match &side.violation {
-        Some((step, violation)) => format!(
-            "step {step} violates {}: {}",
-            violation.property, violation.failure.reason
-        ),
-        None if side.settled => "no violation".to_owned(),
-        None => "no violation, but the cluster did not settle".to_owned(),
-    };
-    match gone(&side.losses) {
-        0 => {}
-        1 => text.push_str("; 1 acknowledged record is gone"),
-        count => text.push_str(&format!("; {count} acknowledged records are gone")),
+fn verdict(side: &Side, outcomes: &[Outcome]) -> Vec<String> {
+    let mut lines: Vec<String> = outcomes.iter().map(Outcome::event).collect();
+    if lines.is_empty() {
+        lines.push("no violation".to_owned());
+    }
+    if !side.settled && side.violation.is_none() {
+        lines[0] += ", but the cluster did not settle";
     }
     if !side.impossible.is_empty() {
         let steps: Vec<String> = side.impossible.iter().map(ToString::to_string).collect();
-        text.push_str(&format!(" (not possible: {})", steps.join(", ")));
+        lines[0] += &format!(" (not possible: {})", steps.join(", "));
     }
-    text
+    lines
 }
 
 /// # JSON: sim.compare/1

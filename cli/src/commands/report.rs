@@ -12,6 +12,8 @@ use page::report::{
 };
 use serde_json::{Value, json};
 use sim_core::words::joined;
+use sim_diagnosis::answer::text::Line;
+use sim_diagnosis::answer::timed;
 use sim_diagnosis::case::Case;
 use sim_diagnosis::known::identify;
 use sim_formats::build::build;
@@ -153,7 +155,17 @@ fn trace_data(opened: &LoadedTrace) -> Result<data::Trace, CallError> {
         client_story: opened.story_of_clients(&replayed, &causality),
         client_requests: opened.requests(false),
     };
-    Ok(explained_trace(&trace_input(opened, &replayed, &causality), analysis))
+    let heading = opened
+        .outcomes()
+        .map(|all| timed::text::heading(&all, &opened.trace.scenario, scenarios::catalogued));
+    let answer = heading.into_iter().flatten().map(|line| match line {
+        Line::Prose(label, text) | Line::Whole(label, text) => (label, text),
+        Line::Bare(text) => ("", text),
+    });
+    Ok(data::Trace {
+        answer: answer.collect(),
+        ..explained_trace(&trace_input(opened, &replayed, &causality), analysis)
+    })
 }
 
 /// Returns the cluster of a trace with the fix of its bug: that of the catalogue, or that of a known defect.

@@ -93,17 +93,27 @@ function openBranch(branch) {
   change({ branch, step: fork + 1 });
 }
 
+/** Returns a line such as "LOST: m1 was acknowledged, and is gone", with its outcome in bold. */
+function outcomeLine(text) {
+  const [outcome] = text.split(":");
+  return [element("b", { class: outcome === "none found" ? "" : "bad" }, outcome), text.slice(outcome.length), element("br", {})];
+}
+
 function renderHead() {
-  const { name, scenario, preset, classes, seed, violated, lost, branches } = currentTrace();
+  const { name, scenario, preset, classes, seed, violated, lost, branches, answer } = currentTrace();
   document.documentElement.lang = spoken();
   show("title", data.title === name ? name : `${data.title}: ${name}`);
   const end = lost
     ? word(lost.acknowledged ? "acked-lost" : "committed-lost", lost.record, lost.promised, violated.step)
     : violated?.reason;
   const bad = violated && element("b", { class: "bad" }, `${word(lost ? "lost" : "violated")} `);
-  show("verdict", bad ? [bad, end] : word("not-violated"));
+  // The answer exists only in English, and only for a whole trace of the model.
+  const lines = spoken() === "en" ? (answer ?? []) : [];
+  const outcomes = lines.filter(([label]) => label !== "cluster").map(([, text]) => outcomeLine(text));
+  show("verdict", outcomes.length > 0 ? outcomes.flat() : bad ? [bad, end] : word("not-violated"));
+  const rules = lines.find(([label]) => label === "cluster")?.[1] ?? `${word("rules")} ${preset}`;
   const claim = violated && `${violated.property}: ${told(violated.claim) ?? ""}`;
-  const source = classes ? [word("classes", classes)] : [`${word("rules")} ${preset}`, `${word("seed")} ${seed}`];
+  const source = classes ? [word("classes", classes)] : [rules, `${word("seed")} ${seed}`];
   show("facts", [claim, `${word("scenario")} ${scenario}`, ...source].filter(Boolean).join(" · "));
   const branch = branches[view.branch - 1];
   const back = element("button", { type: "button", click: () => change({ branch: 0, step: branch.at ?? 0 }) }, word("close"));

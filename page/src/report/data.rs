@@ -37,6 +37,9 @@ pub struct Trace {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub classes: Option<String>,
     pub seed: u64,
+    /// The first lines of `sim replay`, each with its label. They are in English.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub answer: Vec<(&'static str, String)>,
     pub violated: Option<Violation>,
     pub lost: Option<Lost>,
     pub story: Option<Story>,

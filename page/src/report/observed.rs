@@ -81,6 +81,7 @@ pub fn observed_trace(input: ObservedInput<'_>) -> Trace {
         branches: Vec::new(),
         film,
         differs: None,
+        answer: Vec::new(),
         left_out: is_cut_short.then_some(LeftOut::EarlyPictures).into_iter().collect(),
     }
 }

@@ -96,6 +96,7 @@ fn convert(input: &TraceInput<'_, '_>, tracker: Option<CellTracker>, analysis: &
         branches,
         film,
         differs: input.difference.clone(),
+        answer: Vec::new(),
         left_out,
     }
 }

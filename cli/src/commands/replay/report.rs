@@ -59,15 +59,19 @@ impl Report for Steps<'_> {
             replayed_trace,
             shown,
         } = *self;
-        if let Some(all) = self.outcomes() {
+        let found = self.outcomes();
+        if let Some(all) = &found {
             outcomes::print(
                 out,
-                &timed::text::heading(&all, &opened.trace.scenario, scenarios::catalogued),
+                &timed::text::heading(all, &opened.trace.scenario, scenarios::catalogued),
             );
             out.line("");
         }
-        head(out, opened);
         let violated = opened.trace.header.violated.as_ref();
+        // Scripts search for `violates nothing`. Otherwise the verdict replaces this line.
+        if found.is_none() || violated.is_none() {
+            head(out, opened);
+        }
         let violated = violated.filter(|violated| violated.step <= shown.to);
         // A script continues after a violation.
         let broken = violated.map_or(shown.to, |violated| violated.step);
