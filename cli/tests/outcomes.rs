@@ -2,6 +2,18 @@
 
 use proptest::prelude::*;
 use serde_json::{Value, json};
+use sim_cluster::compare::{Plane, under_preset};
+use sim_diagnosis::answer::Harm;
+use sim_diagnosis::case::{Case, checking};
+use sim_diagnosis::judge::Judge;
+use sim_diagnosis::remaining::Remaining;
+use sim_diagnosis::search::{Effort, search_from};
+use sim_diagnosis::small::small_scenario;
+use sim_formats::scenario::changes::changed;
+use sim_formats::scenario::config_value::ConfigValue;
+use sim_formats::scenario::ron_options;
+use sim_formats::scenario::schema::{Acks, Expectation, NodeId, Scenario};
+use sim_formats::trace::TraceFile;
 
 use crate::folder::{Folder, root};
 use crate::known::answer;
@@ -274,11 +286,8 @@ fn the_steps_of_a_known_bug_fit_other_ids_partitions_and_controllers() {
         ("(stop: 3)", true),
         ("(kill: 2)", false),
     ] {
-        let scenario = sim_formats::scenario::ron_options()
-            .from_str(&scenario.replace("FAULTS", faults))
-            .unwrap();
-        let mut survey =
-            sim_diagnosis::survey::Survey::new(sim_diagnosis::judge::Judge::of(&scenario), scenarios::catalogued, 0);
+        let scenario = ron_options().from_str(&scenario.replace("FAULTS", faults)).unwrap();
+        let mut survey = sim_diagnosis::survey::Survey::new(Judge::of(&scenario), scenarios::catalogued, 0);
         survey.try_known_steps();
         assert_eq!(
             survey.loss().and_then(|loss| loss.cause.name()),
@@ -373,6 +382,139 @@ fn a_planted_bug_is_new_beside_each_kind_of_known_loss() {
         assert_eq!(control["outcomes"][0]["outcome"], "lost", "{line}");
         let planted = result(&folder, &format!("{line} --set truncation=high-watermark"), 1);
         assert_eq!(causes(&planted)[0], "lost: new", "{line}");
+    }
+}
+
+/// The invariants whose violation puts an acknowledged record at risk.
+const BEFORE_A_LOSS: [&str; 9] = [
+    "isr-complete",
+    "leader-complete",
+    "quorum-superset",
+    "no-cut-below-hw",
+    "unclean-bounded",
+    "rollback-safe",
+    "metadata-complete",
+    "damage-stays-local",
+    "log-start-stays-local",
+];
+
+/// Returns the scenario of a stored loss under a release that has it, with room for a follower to lag and then to lead.
+/// Returns `None` if no release has it.
+fn around(name: &str, case: &Case) -> Option<Scenario> {
+    let mut scenario = checking(&case.scenario, &["no-committed-loss"]);
+    if let Some(bug) = scenarios::catalogued().iter().find(|bug| bug.known.name == name)
+        && !bug.is_in_release(&scenario)
+    {
+        let has_same_plane = |preset: &&&str| preset.starts_with("zk") == scenario.preset.starts_with("zk");
+        let release = bug.presets.iter().max_by_key(has_same_plane)?;
+        if !has_same_plane(&release) {
+            Plane::ZooKeeper.apply(&mut scenario);
+        }
+        scenario = under_preset(&scenario, release);
+    }
+    scenario.name = "around".to_owned();
+    scenario.expect = Expectation::Holds;
+    scenario.witnesses.clear();
+    scenario.faults = small_scenario(case).faults;
+    scenario.faults.kill = scenario.faults.kill.max(1);
+    scenario.faults.expiry = scenario.faults.expiry.max(2);
+    let config = case.built().config;
+    let has_spare_replica = config.partitions.iter().any(|partition| {
+        partition.assignment.len() > usize::from(config.topics[usize::from(partition.topic.0)].settings.min_isr)
+    });
+    let waits_for_all = scenario
+        .clients
+        .iter()
+        .any(|client| matches!(client.writes(), Some((Acks::All, _))));
+    if !has_spare_replica || !waits_for_all {
+        let topic = r#"(name: "other", assignment: [[1, 2]], config: {"min.insync.replicas": 1})"#;
+        let producer = r#"Producer(id: "other", topic: "other", acks: All, records: 1, retries: 0)"#;
+        scenario.topics.push(ron_options().from_str(topic).unwrap());
+        scenario.clients.push(ron_options().from_str(producer).unwrap());
+        if scenario.brokers.len() == 1 {
+            scenario.brokers.push(NodeId(2));
+        }
+    }
+    Some(scenario)
+}
+
+#[test]
+#[ignore = "slow"]
+fn a_planted_bug_is_new_beside_each_known_bug_and_accepted_risk_that_loses_a_record() {
+    // No release commits with an ISR that the controller has not accepted yet.
+    let plant = [("maximal_isr".to_owned(), ConfigValue::Text("off".to_owned()))].into();
+    let folder = Folder::new();
+    let exit_code = |scenario: &Scenario, runs: u32| {
+        folder.write("a.ron", ron_options().to_string(scenario).unwrap());
+        folder
+            .line(&format!(
+                "explore a.ron --fail-on new --sampler explorer --runs {runs} --jobs 1"
+            ))
+            .code
+    };
+    let mut results = Vec::new();
+    for (name, text) in scenarios::builtin::traces() {
+        let trace = TraceFile::parse(name, text).unwrap();
+        let property = trace.header.violated.as_ref().unwrap().property.as_str();
+        if Harm::of(property) != Harm::Lost && !BEFORE_A_LOSS.contains(&property) {
+            continue;
+        }
+        let case = Case {
+            found: trace.built().unwrap().violation_of(&trace.decisions()).unwrap(),
+            scenario: trace.scenario,
+        };
+        let Some(control) = around(name, &case) else { continue };
+        let planted = changed(&control, &plant);
+        // The seeds may meet the planted bug first, so this search begins behind the known one. Only that of a bug without a fix
+        // exempts records or ends runs.
+        let judge = Judge {
+            catalogue: Some(scenarios::catalogued),
+            ..Judge::of(&planted)
+        };
+        let mut remaining = Remaining::of(&planted);
+        assert!(remaining.pass(&judge.judge_whole(&case)), "{name}");
+        let is_new_behind = remaining.scenario.switches != planted.switches
+            || (0..60).any(|seed| {
+                let effort = Effort {
+                    events: 30_000,
+                    work: 0,
+                    seed,
+                };
+                search_from(&mut remaining, judge, effort).unwrap().unknown().is_some()
+            });
+        results.push((name, (exit_code(&control, 1), exit_code(&planted, 60), is_new_behind)));
+    }
+    assert!(results.len() >= 50, "{results:?}");
+    results.retain(|(_, result)| *result != (0, 1, true));
+    assert_eq!(results, []);
+}
+
+#[test]
+fn an_accepted_risk_is_allowed_outside_its_own_trace() {
+    let folder = Folder::new();
+    for name in [
+        "kafka-19850",
+        "stale-registration",
+        "slow-leader",
+        "ineligible-replica",
+        "deleted-epochs",
+    ] {
+        let (_, text) = scenarios::builtin::traces().find(|(other, _)| *other == name).unwrap();
+        folder.write("a.trace.ron", text.replace(&format!("name: {name:?}"), r#"name: "a""#));
+        let found = causes(&answer(&folder, "replay a.trace.ron", 0));
+        assert!(found.iter().any(|cause| cause.ends_with(name)), "{found:?}");
+    }
+}
+
+#[test]
+fn a_leader_that_offers_deleted_offsets_has_lost_no_record() {
+    for (name, harm) in [
+        ("remote-gap", "stuck"),
+        ("stale-log-start", "stuck"),
+        ("shadowed-segment", "lost"),
+    ] {
+        let replayed = answer(&Folder::new(), &format!("replay {name}"), 0);
+        assert_eq!(causes(&replayed), [format!("{harm}: {name}")]);
     }
 }
 
