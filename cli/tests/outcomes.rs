@@ -498,6 +498,7 @@ fn an_accepted_risk_is_allowed_outside_its_own_trace() {
         "slow-leader",
         "ineligible-replica",
         "deleted-epochs",
+        "old-message-format",
     ] {
         let (_, text) = scenarios::builtin::traces().find(|(other, _)| *other == name).unwrap();
         folder.write("a.trace.ron", text.replace(&format!("name: {name:?}"), r#"name: "a""#));

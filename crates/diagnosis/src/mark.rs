@@ -6,11 +6,11 @@ use checker::explore::Found;
 use checker::losses::{CopyLossCause, Premise, Removal, premise};
 use checker::quiescence::{Alone, Order, let_alone};
 use models::client::{Client, Work};
-use models::config::TimeModel;
+use models::config::{MessageFormat, TimeModel};
 use models::coordinator::CoordinatorError;
 use models::coordinator::group::Request;
 use models::coordinator::group::member::Stage;
-use models::fact::{DiskFact, Fact};
+use models::fact::{DiskFact, Fact, Stored};
 use models::levels::{Feature, UpdateKind, check_update};
 use models::message::coordination::Call;
 use models::message::upgrade::UpgradeCommand;
@@ -87,6 +87,8 @@ pub enum Mark {
     UncleanElectionIsDue,
     /// A follower truncates a committed record to its own high watermark.
     TruncatedToHighWatermark,
+    /// It does so in a topic whose message format has no leader epochs. A fetch in flight may commit the record only afterwards.
+    TruncatedWithoutEpochs,
     /// A replica joins the ISR without a committed record, although its disk has lost nothing.
     AdmittedBehind,
     /// A replica joins the ISR without a committed record, after a loss on its disk.
@@ -178,6 +180,7 @@ struct Marks {
     rebuilding: BTreeSet<(Node, Partition)>,
     /// The replicas whose disks have lost anything.
     damaged: BTreeSet<(Partition, BrokerId)>,
+    truncated_without_epochs: Vec<(Partition, Stored)>,
     skips: Skips,
     migration: Option<MigrationMarks>,
 }
@@ -189,6 +192,7 @@ pub(crate) fn marks_in(built: &ClusterSetup, run: &Found) -> BTreeSet<Mark> {
         found: BTreeSet::from_iter(built.config.has_zookeeper().then_some(Mark::ZooKeeper)),
         rebuilding: BTreeSet::new(),
         damaged: BTreeSet::new(),
+        truncated_without_epochs: Vec::new(),
         skips: Skips::default(),
         migration: MigrationMarks::of(&world),
     };
@@ -280,6 +284,12 @@ impl Marks {
             };
             let promises = ledger(after).promises(removal.partition);
             let is_committed = |stored| promises.committed.values().any(|known| known.stored == stored);
+            if matches!(removal.cause, CopyLossCause::OwnHighWatermark { .. })
+                && after.config().topic_of(removal.partition).format == MessageFormat::WithoutEpochs
+            {
+                self.truncated_without_epochs
+                    .extend(removal.records.iter().map(|stored| (removal.partition, *stored)));
+            }
             match removal.cause {
                 CopyLossCause::Power | CopyLossCause::Wipe => {
                     self.damaged.insert((removal.partition, removal.broker));
@@ -324,6 +334,15 @@ impl Marks {
             .extend(has_observer_ahead(world).then_some(Mark::ObserverAheadOfLeader));
         self.found
             .extend(awaits_unclean_election(world).then_some(Mark::UncleanElectionIsDue));
+        let is_committed = |(partition, stored): &(Partition, Stored)| {
+            ledger(world).promises(*partition).committed_at(stored.offset) == Some(stored)
+        };
+        self.found.extend(
+            self.truncated_without_epochs
+                .iter()
+                .any(is_committed)
+                .then_some(Mark::TruncatedWithoutEpochs),
+        );
         let is_skipped = self.skips.leader_has_skipped(world, subject);
         self.found.extend(is_skipped.then_some(Mark::SkippedByLeader));
         self.found

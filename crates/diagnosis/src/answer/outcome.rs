@@ -9,7 +9,7 @@ use super::story::story;
 use crate::case::Case;
 use crate::catalogue::Catalogue;
 use crate::judge::Judged;
-use crate::known::{Known, KnownKind};
+use crate::known::{Known, KnownKind, identify};
 use crate::mark::{deleted_at, violates_invariant};
 use crate::remaining::NO_PROMISED_LOSS;
 use crate::small::small_scenario;
@@ -181,6 +181,10 @@ impl Outcome {
         let mut cause = match (Cause::of_settings(case), judged.known) {
             (Some(allowed), Some(risk)) if risk.kind != KnownKind::Defect => allowed.with_risk(risk),
             (Some(allowed), _) => allowed,
+            // A search may have met the risk with the fix of a bug, without which the same steps show that bug.
+            (None, Some(risk)) if risk.kind == KnownKind::Accepted => {
+                Cause::of_known(identify(case).or(Some(risk)), catalogue)
+            }
             (None, known) => Cause::of_known(
                 known.or_else(|| crate::catalogue::attribute(catalogue, case)),
                 catalogue,
