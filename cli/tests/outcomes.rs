@@ -508,6 +508,12 @@ fn an_accepted_risk_is_allowed_outside_its_own_trace() {
 }
 
 #[test]
+fn a_loss_without_elr_is_not_new_if_elr_would_excuse_it() {
+    let replayed = answer(&folder(), "replay excused-with-elr.trace.ron", 0);
+    assert_eq!(causes(&replayed), ["lost: kip-966"]);
+}
+
+#[test]
 fn a_leader_that_offers_deleted_offsets_has_lost_no_record() {
     for (name, harm) in [
         ("remote-gap", "stuck"),

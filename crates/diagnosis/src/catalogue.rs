@@ -9,7 +9,7 @@ use sim_formats::scenario::changes::{changed, switch_of};
 use sim_formats::scenario::schema::Scenario;
 use sim_formats::trace::TraceFile;
 
-use crate::case::Case;
+use crate::case::{Case, checking};
 use crate::known::{Known, KnownKind, has_fix};
 
 /// Returns all bugs. It is a function because most answers need none of them, and reading them takes time.
@@ -103,14 +103,20 @@ impl Repeatable for Case {
 
 /// Returns the bug that a shrunk trace shows: that of its own scenario, or one of its release whose fix cures it.
 pub fn attribute(catalogue: Catalogue, case: &Case) -> Option<&'static Known> {
-    attribute_run(catalogue, case, &|| None)
+    // A bug is listed with its first invariant, which the run has then broken on its way to the harm.
+    let of_invariant = || {
+        let earlier = case.with_properties_of(&checking(&case.scenario, &[]))?;
+        let bug = (earlier.property() != case.property()).then(|| of_release(catalogue, &earlier))?;
+        bug.filter(|bug| case.is_cured_by_fix_of(bug))
+    };
+    attribute_run(catalogue, case, &|| of_release(catalogue, case).or_else(of_invariant))
 }
 
-/// Like [`attribute`], for any run. The result of `by_signature` takes precedence over the other bugs of the release.
+/// Like [`attribute`], for any run. It calls `find` only if the release is to blame.
 pub(crate) fn attribute_run(
     catalogue: Catalogue,
     run: &dyn Repeatable,
-    by_signature: &dyn Fn() -> Option<&'static Known>,
+    find: &dyn Fn() -> Option<&'static Known>,
 ) -> Option<&'static Known> {
     let scenario = run.scenario();
     let named = catalogue().iter().find(|bug| bug.known.name == scenario.name);
@@ -130,11 +136,11 @@ pub(crate) fn attribute_run(
     if run.is_absent_in(&stock) {
         return None;
     }
-    by_signature().or_else(|| of_release(catalogue, run))
+    find()
 }
 
 /// Returns a bug of the release whose fix cures a run.
-fn of_release(catalogue: Catalogue, run: &dyn Repeatable) -> Option<&'static Known> {
+pub(crate) fn of_release(catalogue: Catalogue, run: &dyn Repeatable) -> Option<&'static Known> {
     // A bug that has a signature of its own is recognised only by that.
     let has_signature = |bug: &Known| {
         let mut listed = crate::known::all().iter();

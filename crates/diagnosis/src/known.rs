@@ -8,7 +8,7 @@ use models::rules::defects::Defect;
 use models::rules::{NEWEST, NEWEST_WITH_ZOOKEEPER, RulesInForce, plane, preset};
 use serde::{Deserialize, Serialize};
 use sim_cluster::compare::under_preset;
-use sim_formats::scenario::changes::switch_of;
+use sim_formats::scenario::changes::{changed, switch_of};
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::names::switch_value;
 use sim_formats::scenario::schema::{Omission, Scenario};
@@ -177,7 +177,12 @@ impl Known {
             return false;
         }
         let is_set = |(switch, value): (&String, &String)| switch_of(&case.scenario, switch).as_ref() == Some(value);
-        let is_cured = || !signature.fix.iter().all(is_set) && case.is_cured_by(&self.fix());
+        // `no-acked-loss` also fails for a loss that has an excuse with the fix, which `no-committed-loss` takes for a cure.
+        let gets_excuse = || {
+            let fixed = || case.repeated_in(&changed(&case.scenario, &self.fix()));
+            case.property() == "no-acked-loss" && !case.is_allowed() && fixed().is_some_and(|fixed| fixed.is_allowed())
+        };
+        let is_cured = || !signature.fix.iter().all(is_set) && (case.is_cured_by(&self.fix()) || gets_excuse());
         if self.is_historic() {
             return self.is_of_release(&case.scenario) && is_cured();
         }

@@ -10,7 +10,7 @@ use sim_formats::scenario::schema::{Expectation, Scenario};
 
 use super::run::{Repeat, Run, Symptom};
 use crate::answer::{Cause, Harm, Outcome};
-use crate::catalogue::{Catalogue, Repeatable, attribute_run};
+use crate::catalogue::{Catalogue, Repeatable, attribute_run, of_release};
 use crate::known::{self, Known, KnownKind};
 use crate::mark::{Mark, marks_in};
 
@@ -28,7 +28,9 @@ pub(super) struct Causes<'c> {
 impl Causes<'_> {
     /// Returns the known bug or the accepted risk that explains the symptom.
     pub(super) fn known(&self, catalogue: Catalogue) -> Option<Cause> {
-        let known = attribute_run(catalogue, self, &|| self.by_signature())?;
+        let known = attribute_run(catalogue, self, &|| {
+            self.by_signature().or_else(|| of_release(catalogue, self))
+        })?;
         Some(Cause::of_known(Some(known), catalogue))
     }
 
