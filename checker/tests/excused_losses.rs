@@ -277,6 +277,19 @@ fn a_transaction_may_hang_only_if_its_marker_or_an_entry_of_a_coordinator_may_be
     assert!(hangs(next));
 }
 
+#[test]
+fn a_transaction_may_hang_if_a_leader_in_between_had_its_marker_at_an_earlier_offset() {
+    let config = transaction(Fault::Kill);
+    // m1 is no marker.
+    for (record, hangs) in [(61, false), (1, true)] {
+        let ended = Bench::finished(&config).appends(DATA, 0, 62, abort());
+        let open = ended.appends(DATA, 0, 60, in_transaction());
+        let between = open.elects_uncleanly(DATA, 1, 1).commits(DATA, 1, 0, record);
+        let returned = between.elects_uncleanly(DATA, 2, 2);
+        assert_eq!(returned.in_the_end("transaction-ends").is_err(), hangs);
+    }
+}
+
 /// Commits `m1` before or after an unclean election, and moves it to the remote store. Returns the verdicts in this order.
 fn with_remote_record(judge: impl Fn(Bench<'_>) -> Result<(), Failure>) -> [Result<(), Failure>; 2] {
     let mut config = Config::small(Features::KRAFT_4_4, 2, 1);

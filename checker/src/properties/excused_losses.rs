@@ -52,13 +52,18 @@ impl ExcusedLosses {
         !offsets.is_empty() && (offsets.start < self.deleted_below || self.offsets.range(offsets).next().is_some())
     }
 
-    /// Whether a record was lost at one of these offsets, and the losses are not only records of producers.
+    /// Whether a record may have been lost while the log got these offsets, and the losses are not only records of producers.
     pub(super) fn may_include_marker(&self, config: &Config, leader: &OneReplica<'_>, offsets: Range<Offset>) -> bool {
         let is_data = |record: RecordId| config.client_ids().any(|id| config.records_of(id).contains(&record.0));
-        if !self.is_within(offsets.clone()) {
+        // A leader in between can have had a shorter log, and so have written the marker at any earlier offset.
+        let start = match has_leader_between(leader, &offsets) {
+            true => Offset::ZERO,
+            false => offsets.start,
+        };
+        if !self.is_within(start..offsets.end) {
             return false;
         }
-        let deleted = (offsets.start.0..self.deleted_below.0).map(Offset);
+        let deleted = (start.0..self.deleted_below.0).map(Offset);
         // Logs that have diverged have their markers at different offsets, so a lost one counts wherever it was.
         let mut lost = deleted.chain(self.offsets.iter().copied());
         lost.any(|offset| {
@@ -121,6 +126,14 @@ impl ExcusedLosses {
         }
         affected
     }
+}
+
+/// Whether a replica that was not in sync may have led after the record before these offsets, and before the leader of the last one.
+fn has_leader_between(leader: &OneReplica<'_>, offsets: &Range<Offset>) -> bool {
+    let epoch_before = |end: Offset| Some(leader.log.batches().iter().find(|batch| batch.end() == end)?.epoch);
+    let current = leader.promises().decided.map(|(epoch, _)| epoch);
+    let epochs = epoch_before(offsets.start).zip(epoch_before(offsets.end).or(current));
+    !elections_were_clean(leader.promises()) && epochs.is_some_and(|(first, last)| first.0 + 1 < last.0)
 }
 
 /// Whether some committed record of a partition is deleted, or may be lost with an excuse. For checks that do not see its log.
