@@ -1,7 +1,8 @@
 //! A loss excuses the properties of groups, transactions and tiered storage only for what depends on the lost records.
 
 use models::World;
-use models::config::Config;
+use models::config::coordination::Coordinated;
+use models::config::{Config, PartitionConfig};
 use models::coordinator::TxnResult;
 use models::coordinator::group::Entry;
 use models::coordinator::txn::{Marker, Producer};
@@ -255,6 +256,26 @@ fn a_transaction_may_end_wrongly_if_its_coordinator_had_an_entry_to_lose() {
     assert_eq!(before.judge("exactly-once"), Ok(()));
     let after = aborted().elects_uncleanly(HOME, 2, 1).commits(HOME, 1, 0, 50);
     fails(after.judge("exactly-once"), "m1", HIDDEN);
+
+    let elected = || aborted().commits(HOME, 0, 0, 50).elects_uncleanly(HOME, 2, 1);
+    assert_eq!(elected().commits(HOME, 1, 0, 51).judge("exactly-once"), Ok(()));
+    fails(elected().commits(HOME, 1, 1, 51).judge("exactly-once"), "m1", HIDDEN);
+}
+
+#[test]
+fn a_loss_of_another_coordinator_excuses_no_open_transaction() {
+    let mut config = transaction(Fault::Kill);
+    let replicas = config.placed(HOME).assignment.clone();
+    config.partitions.push(PartitionConfig::new(TopicIndex(1), 1, replicas));
+    config.coordination.as_mut().unwrap().transactions.push(Coordinated {
+        name: "y".to_owned(),
+        home: Partition(2),
+    });
+    for home in [HOME, Partition(2)] {
+        let open = Bench::finished(&config).appends(DATA, 0, 1, in_transaction());
+        let lost = open.commits(home, 0, 50, 61).elects_uncleanly(home, 1, 1);
+        assert_eq!(lost.in_the_end("transaction-ends").is_ok(), home == HOME);
+    }
 }
 
 #[test]

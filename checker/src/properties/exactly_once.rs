@@ -6,6 +6,7 @@ use std::fmt::Display;
 
 use models::Kafka;
 use models::config::Config;
+use models::config::coordination::Coordinated;
 use models::coordinator::TxnResult;
 use models::decisions::producers::decided;
 use models::fact::{Ending, Polled};
@@ -15,7 +16,7 @@ use models::terms::ids::{BrokerId, ClientId, Partition, RecordId};
 use sim_core::{Failure, Property};
 
 use super::About;
-use super::excused_losses::{ExcusedLosses, may_have_lost_records};
+use super::excused_losses::{ExcusedLosses, may_have_lost_records, was_continued_by_each_leader};
 use super::shared::{OneReplica, replicas, was_made_again};
 use crate::clients::{Clients, TransactionResult};
 
@@ -115,10 +116,15 @@ impl Property<Kafka> for ExactlyOnce {
 
 /// Whether the coordinator of a record's producer may have lost an entry. It can then reuse an epoch, or change a decision.
 fn has_lost_its_state(config: &Config, ledger: &Ledger, record: RecordId) -> bool {
+    transactional_id(config, record)
+        .is_some_and(|id| may_have_lost_records(ledger, id.home) && !was_continued_by_each_leader(ledger, id.home))
+}
+
+/// Returns the `transactional.id` of a record's producer.
+pub(super) fn transactional_id(config: &Config, record: RecordId) -> Option<&Coordinated> {
     let coordination = config.coordination();
-    let workload =
-        transaction(config, record).and_then(|(client, _)| coordination.producers[&client].transactions.as_ref());
-    workload.is_some_and(|own| may_have_lost_records(ledger, coordination.transaction(own.id).home))
+    let (client, _) = transaction(config, record)?;
+    Some(coordination.transaction(coordination.producers[&client].transactions.as_ref()?.id))
 }
 
 /// Fails if two committed transactions of one group have processed the same record.

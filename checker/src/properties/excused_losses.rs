@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use models::config::Config;
-use models::state::ledger::Ledger;
+use models::state::ledger::{Excuse, Ledger};
 use models::terms::Header;
 use models::terms::ids::{Offset, Partition, RecordId};
 
@@ -143,6 +143,21 @@ pub(super) fn may_have_lost_records(ledger: &Ledger, partition: Partition) -> bo
     let has_deleted = was_made_again(promises) || promises.purged > Offset::ZERO;
     let has_failures = !is_intact(promises) || ledger.damaged_brokers(partition).next().is_some();
     has_deleted || has_failures && promises.committed.keys().any(is_declared)
+}
+
+/// Whether the unclean elections of a partition have lost nothing: each leader has committed a record behind all earlier ones.
+pub(super) fn was_continued_by_each_leader(ledger: &Ledger, partition: Partition) -> bool {
+    let promises = ledger.promises(partition);
+    let committed = || promises.committed.values().map(|known| known.stored);
+    let (Some(first), Some((current, _))) = (committed().next(), promises.decided) else {
+        return false;
+    };
+    let mut excuses = committed().filter_map(|stored| ledger.excuse(partition, stored.offset, stored.record));
+    promises.gave_way.is_empty()
+        && promises.purged == Offset::ZERO
+        && !was_made_again(promises)
+        && excuses.all(|excuse| excuse == Excuse::UncleanElection)
+        && (first.epoch.0..=current.0).all(|epoch| committed().any(|stored| stored.epoch.0 == epoch))
 }
 
 /// Whether the record at an offset has replaced another one, even if it was deleted since.

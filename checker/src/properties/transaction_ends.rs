@@ -12,6 +12,7 @@ use models::terms::{Batch, Header, Offset, Partition};
 use sim_core::Failure;
 
 use super::About;
+use super::exactly_once::transactional_id;
 use super::excused_losses::ExcusedLosses;
 use super::shared::{OneReplica, Quiet, ledger};
 use crate::clients::Clients;
@@ -87,22 +88,34 @@ fn unfinished(quiet: &Quiet<'_, '_>) -> Option<Failure> {
     if let Some(failure) = intact.find_map(|(id, own)| stuck(&id.name, own)) {
         return Some(failure);
     }
-    // It may also have forgotten an open transaction, and with it the producer id by which to recognise that.
-    if coordination.transactions.iter().any(has_lost_entries) {
-        return None;
-    }
     leaders.into_iter().find_map(|leader| {
         let (log, name) = (leader.log, config.topic_partition(leader.partition));
         let has_owner = |id: i64| {
             let mut all = known.iter().filter_map(|(_, own)| own.metadata.as_ref());
             all.any(|own| own.producer.id == id && own.partitions.contains(&name))
         };
-        hanging(log.batches(), has_owner).find(|id| !may_have_lost_marker(config, &leader, *id))?;
+        // Such a coordinator may also have forgotten an open transaction. Offsets alone do not show whose transaction it is.
+        let may_be_forgotten = |producer_id| match writer(config, log.batches(), producer_id) {
+            Some(id) => has_lost_entries(id),
+            None => coordination.transactions.iter().any(has_lost_entries),
+        };
+        hanging(log.batches(), has_owner)
+            .find(|id| !may_be_forgotten(*id) && !may_have_lost_marker(config, &leader, *id))?;
         let stable = last_stable_offset(log.batches(), log.high_watermark());
         let reason = format!(
             "{name} has an open transaction that no coordinator will end; its last stable offset stays at {stable}"
         );
         Some(Failure::new(name.to_string(), reason))
+    })
+}
+
+/// Returns the `transactional.id` that has written records with this producer id.
+fn writer<'c>(config: &'c Config, batches: &[Batch], producer_id: i64) -> Option<&'c Coordinated> {
+    batches.iter().find_map(|batch| match batch.header.as_deref() {
+        Some(Header::Data(stamp)) if stamp.producer.id == producer_id => {
+            transactional_id(config, *batch.records.first()?)
+        }
+        _ => None,
     })
 }
 
