@@ -52,10 +52,15 @@ impl<'c> Bench<'c> {
 
     /// Only the ledger learns of this deletion.
     fn deletes_below(self, offset: u32) -> Self {
+        self.deletes_in_epoch(1, offset)
+    }
+
+    fn deletes_in_epoch(self, epoch: u16, offset: u32) -> Self {
         let deletion = Fact::Purged {
             partition: DATA,
             topic: Default::default(),
             below: Offset(offset),
+            epoch: LeaderEpoch(epoch),
         };
         self.told(broker(2), deletion)
     }
@@ -140,6 +145,17 @@ fn a_deletion_excuses_the_deleted_record_and_not_a_later_one_at_its_offset() {
         assert_eq!(retried.log(2, &[], 0).judge(property), Ok(()));
         let late_commit = hidden().deletes_below(1).commits(DATA, 0, 0, 3);
         assert_eq!(answered(late_commit).judge(property), Ok(()));
+    }
+}
+
+#[test]
+fn a_deletion_on_a_deposed_leader_does_not_excuse_the_record_of_its_successor() {
+    let config = Config::small(Features::KRAFT_4_4, 2, 3);
+    for (epoch, record, is_promised) in [(0, 2, true), (1, 2, false), (0, 1, false)] {
+        let elected = Bench::with_m1(&config).elects_uncleanly(DATA, 2, 1);
+        let replaced = elected.commits(DATA, 1, 0, record).told(PRODUCER, acked(0, record));
+        let lost = replaced.deletes_in_epoch(epoch, 1).log(2, &[], 0);
+        assert_eq!(lost.judge("no-promised-loss").is_err(), is_promised);
     }
 }
 

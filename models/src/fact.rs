@@ -253,6 +253,8 @@ pub enum Fact {
         topic: TopicId,
         /// The new log start offset.
         below: Offset,
+        /// The leader epoch of the replica. A deposed leader does not have the records of later ones.
+        epoch: LeaderEpoch,
     },
     /// A replica dropped its deleted records below this offset. The ledger drops them, too.
     Forgotten(Partition, Offset),

@@ -292,6 +292,7 @@ pub fn on_delete_records(mut at: PartitionSide<'_>, cx: &mut Context<'_>, below:
             partition: at.partition,
             topic: at.log.topic(),
             below,
+            epoch: at.replica.leader_epoch,
         });
         at.schedule_log_tasks(cx);
         at.arm_delayed_fetch_timeouts(cx);

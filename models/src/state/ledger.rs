@@ -173,7 +173,12 @@ impl Ledger {
             Fact::Skipped { .. } | Fact::EndTold { .. } | Fact::StartedOver { .. } | Fact::TookLate { .. } => {}
             Fact::Truncated { .. } | Fact::IsrProposed { .. } | Fact::Ordered(_) => {}
             Fact::ToldLate => self.remarks.told_late = true,
-            Fact::Purged { partition, below, .. } => self.of(*partition).purge(*below),
+            Fact::Purged {
+                partition,
+                below,
+                epoch,
+                ..
+            } => self.purge(*partition, *below, *epoch),
             Fact::Forgotten(partition, below) => self.with_failures(*partition, |failures, promises| {
                 failures.forget(promises.purged.min(*below));
                 promises.forget(*below);
@@ -190,6 +195,22 @@ impl Ledger {
             let is_forfeited = self.forfeited_at(partition, offset).any(|other| other == *record);
             self.of(partition).answered(acks, offset, *record, is_forfeited);
         }
+    }
+
+    /// Records a deletion by a replica in this leader epoch. It spares the records with which a later leader has replaced others.
+    fn purge(&mut self, partition: Partition, below: Offset, epoch: LeaderEpoch) {
+        let promises = self.promises(partition);
+        let is_spared = |stored: &Stored| {
+            // The retry of a deleted record stays deleted.
+            let mut replaced = self.forfeited_at(partition, stored.offset);
+            stored.epoch > epoch && replaced.any(|other| other != stored.record)
+        };
+        let replacements = promises
+            .gave_way
+            .range(..below)
+            .filter_map(|offset| promises.committed_at(*offset));
+        let spared: Vec<Stored> = replacements.copied().filter(is_spared).collect();
+        self.of(partition).purge(below, &spared);
     }
 
     /// Keeps the committed records of a deleted topic.
@@ -366,6 +387,7 @@ mod tests {
             partition: P,
             topic: TopicId(0),
             below: Offset(1),
+            epoch: LeaderEpoch(0),
         };
         for (stored, is_promised) in [(M1, false), (M2, true)] {
             let mut ledger = told(&[(broker(1), committed(M1, &[1, 2], 2)), (broker(1), purged.clone())]);

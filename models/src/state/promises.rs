@@ -66,7 +66,7 @@ pub struct Promises {
     /// Records that a disk lost before their commit. Such a disk does not count as a copy.
     pub lost_early: BTreeSet<(Offset, RecordId, BrokerId)>,
     /// Offsets at which a record was replaced. Some logs may still have the earlier one. A deletion removes its offsets, so
-    /// one below `purged` has a record that was committed after the deletion.
+    /// one below `purged` has a record that was committed after the deletion, or by a later leader than the one that deleted.
     pub gave_way: BTreeSet<Offset>,
     /// Records acknowledged under acks=all, by offset.
     pub acked: BTreeMap<Offset, Promise>,
@@ -152,11 +152,15 @@ impl Promises {
     }
 
     /// Ends the promises about deleted records. Committed records stay, because they show how far the log has reached.
-    pub(super) fn purge(&mut self, below: Offset) {
+    pub(super) fn purge(&mut self, below: Offset, spared: &[Stored]) {
+        let spared_at = |offset: &Offset| Some(spared.iter().find(|stored| stored.offset == *offset)?.record);
         self.purged = self.purged.max(below);
-        self.gave_way.retain(|offset| *offset >= below);
-        self.acked.retain(|offset, _| *offset >= below);
-        self.acked_alone.retain(|offset, _| *offset >= below);
+        self.gave_way
+            .retain(|offset| *offset >= below || spared_at(offset).is_some());
+        self.acked
+            .retain(|offset, promise| *offset >= below || spared_at(offset) == Some(promise.record));
+        self.acked_alone
+            .retain(|offset, record| *offset >= below || spared_at(offset) == Some(*record));
     }
 
     /// Drops all entries about deleted records below an offset.

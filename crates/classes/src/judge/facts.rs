@@ -291,6 +291,7 @@ impl<'f> Facts<'f> {
             partition: change.partition,
             topic: TopicId(0),
             below: now.start,
+            epoch: now.leader_epoch,
         })
     }
 }

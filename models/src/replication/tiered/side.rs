@@ -128,6 +128,7 @@ impl TieredSide<'_> {
             partition: self.partition,
             topic: self.log.topic(),
             below,
+            epoch: self.replica.leader_epoch,
         });
     }
 
