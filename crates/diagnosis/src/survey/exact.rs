@@ -25,7 +25,8 @@ const REPLICAS_MAX: usize = 8;
 /// A producer that does not wait for the followers or for its responses multiplies the states with each record.
 const RECORDS_AHEAD_MAX: u64 = 2;
 /// With several requests in flight, a producer has so many states of its own that the same work takes far longer.
-const PIPELINE_COST: u64 = 10;
+/// With ZooKeeper, three replicas and several records, only a harmless fault ends within the work, and it needs little.
+const COST: u64 = 10;
 const BYTES_MAX: u64 = 256 << 20;
 /// The states of the breadth-first search beside the symbolic one.
 const STATES_MAX: u64 = 1_000;
@@ -60,9 +61,17 @@ impl Survey<'_> {
             .senders
             .values()
             .any(|sender| sender.settings.in_flight > 1);
+        let records: u64 = self
+            .scenario()
+            .clients
+            .iter()
+            .filter_map(Client::writes)
+            .map(|(_, records)| records)
+            .sum();
+        let is_costly = has_pipeline || built.config.has_zookeeper() && replicas > 2 && records > RECORDS_AHEAD_MAX;
         let options = ExactOptions {
             max_memory: Some(self.judge.bytes_max.min(BYTES_MAX)),
-            max_work: Some(*WORK.get(faults)? / if has_pipeline { PIPELINE_COST } else { 1 }),
+            max_work: Some(*WORK.get(faults)? / if is_costly { COST } else { 1 }),
             max_states: Some(STATES_MAX),
             tolerated: others
                 .iter()
