@@ -23,7 +23,9 @@ macro_rules! variants {
 
 variants! {
     "forgotten-proposal": "three-crashes", "three-cuts", "three-pauses", "three-shutdowns", "two-timeouts";
-    "forgotten-proposal": "plain-move", "plain-move-one-crash";
+    "forgotten-proposal": "plain-move", "plain-move-one-crash", "move-restart", "move-cut", "grow-restart-crash";
+    "forgotten-proposal": "grow-restart-election", "grow-crash-election", "grow-cut-election", "two-restarts-crash";
+    "missed-deposition": "election-restarts";
 }
 
 static CATALOGUED: LazyLock<Vec<Catalogued>> = LazyLock::new(|| {

@@ -10,6 +10,7 @@ use scenarios::builtin;
 use sim_steps::{Played, STEPS_MAX, Steps};
 
 scenarios::replay_all!(the_steps_of_public_reports_happen: "reports");
+scenarios::replay_all!(the_variants_of_known_bugs_happen: "variants");
 
 fn parse(text: &str) -> Steps {
     Steps::parse("test.steps", text, &builtin::scenario).unwrap_or_else(|problems| panic!("{}\n{text}", problems[0]))
