@@ -9,18 +9,21 @@ python3 benches/survives.py target/release/sim 0 8        only the rows with the
 import json
 import os
 import re
+import shutil
 import subprocess
 import sys
 import tempfile
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from concurrent.futures import ThreadPoolExecutor
-from functools import partial
+from functools import cache, partial
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 PAGE = Path(__file__).resolve().parent.parent / "docs/survives.md"
+OPERATION_FILES = Path(__file__).resolve().parent / "operations"
 SCENARIO = re.compile(r"^```ron (\S+)\n(.*?)^```", re.MULTILINE | re.DOTALL)
-RELEASES = ["zk-3.9", "kraft-3.9", "kraft-4.4"]
+KRAFT = ["kraft-3.9", "kraft-4.4"]
+RELEASES = ["zk-3.9", *KRAFT]
 FAULTS = ["kill", "power", "cut"]
 # The differences from three replicas, acks=all and min.insync.replicas=2.
 SETTINGS = [
@@ -55,13 +58,58 @@ PAIRS = {
     },
 }
 
+
+class Operation(NamedTuple):
+    title: str
+    file: str
+    # What `--faults` needs for the operation itself: the commands of the file, and the clean shutdowns.
+    budget: str
+    # The releases in which a check without a fault ends within seconds. A list keeps the cells away from any limit of memory.
+    checked: Sequence[str] = ()
+    # The file and the budget of a pair that contains this operation.
+    part_of: tuple[str, str] | None = None
+
+
+OPERATIONS = [
+    Operation("replace a follower (4,1,2)", "follower", "admin=1", KRAFT, ("follower-minimum", "admin=3")),
+    Operation("replace the leader (4,2,3)", "leader", "admin=1", KRAFT),
+    Operation("replace both followers (1,4,5)", "followers", "admin=1", KRAFT),
+    Operation("replace the leader and a follower (4,5,3)", "two-replicas", "admin=1"),
+    Operation("replace all replicas (4,5,6)", "all-replicas", "admin=1"),
+    Operation("add a replica (1,2,3,4)", "grow", "admin=1", KRAFT, ("grow-minimum", "admin=3")),
+    Operation("elect another leader (3,1,2)", "election", "admin=2", RELEASES, ("election-minimum", "admin=4")),
+    Operation("change min ISR", "minimum", "admin=2", RELEASES, ("election-minimum", "admin=4")),
+    Operation("restart a broker", "restart", "stop=1", KRAFT, ("minimum", "admin=2,stop=1")),
+    Operation("two moves (1,2,4 and 5,2,4)", "two-moves", "admin=2", KRAFT),
+    Operation("add a replica + replace the leader (5,2,3,4)", "move-grow", "admin=2", KRAFT),
+    Operation("replace a follower + elect", "follower-election", "admin=2", KRAFT),
+    Operation("replace both followers (4,5,1) + elect", "followers-election", "admin=2"),
+    Operation("replace a follower + change min ISR", "follower-minimum", "admin=3", KRAFT),
+    Operation("replace a follower + restart", "follower", "admin=1,stop=1"),
+    Operation("replace the leader + restart", "leader", "admin=1,stop=1"),
+    Operation("replace both followers + restart", "followers", "admin=1,stop=1"),
+    Operation("add a replica + elect", "grow-election", "admin=2", KRAFT),
+    Operation("add a replica + change min ISR", "grow-minimum", "admin=3", KRAFT),
+    Operation("add a replica + restart", "grow", "admin=1,stop=1"),
+    Operation("elect another leader + change min ISR", "election-minimum", "admin=4", KRAFT),
+    Operation("elect another leader + restart", "election", "admin=2,stop=1"),
+    Operation("change min ISR + restart", "minimum", "admin=2,stop=1"),
+    Operation("two restarts", "restart", "stop=2"),
+    Operation("three restarts", "restart", "stop=3"),
+    Operation("three elections", "elections", "admin=6"),
+]
+# A check with so little memory ends within a second, and then tries the steps of the known bugs.
+MEMORY_FOR_KNOWN_STEPS = "64MiB"
+
 Json = dict[str, Any]
 Ask = Callable[[str], Json]
 
 
+@cache
 def ask(sim: Path, arguments: str) -> Json:
-    """Runs a command beside the scenario of the page."""
+    """Runs a command beside the scenarios of the page."""
     with tempfile.TemporaryDirectory() as folder:
+        shutil.copytree(OPERATION_FILES, folder, dirs_exist_ok=True)
         for name, scenario in SCENARIO.findall(PAGE.read_text(encoding="utf-8")):
             Path(folder, name).write_text(scenario)
         flags = ["--jobs", "1", "--no-config", "--quiet", "--format", "json"]
@@ -77,6 +125,10 @@ def cause_of_loss(result: Json) -> str | None:
         if outcome["outcome"] == "lost" and not outcome["further_crashes"]:
             return {"allowed": "allowed", "new": "NEW"}.get(outcome["cause"], f"`{outcome['name']}`")
     return None
+
+
+def link(text: str, command: str) -> str:
+    return f'[{text}](#repeat-a-cell "sim {command}")'
 
 
 def cell(sim: Ask, flags: str, fault: str) -> str:
@@ -98,7 +150,7 @@ def cell(sim: Ask, flags: str, fault: str) -> str:
         if checked["verdict"] == "violated":
             fewest, cause, command = safe, cause_of_loss(checked), proof
         safe -= 1
-    loss = f'[**{fewest}**](#repeat-a-cell "sim {command}") {cause}' if cause else f'[none found](#repeat-a-cell "sim {command}")'
+    loss = f"{link(f'**{fewest}**', command)} {cause}" if cause else link("none found", command)
     return loss if fewest == 1 else f"{loss}; {safe or 'none'} proved safe"
 
 
@@ -116,9 +168,48 @@ def row_of_pairs(release: str, first: str, sim: Ask) -> str:
     return f"`{release}` | `{first}` | " + ", ".join(f"`{second}`" for second in PAIRS[release][first].split() if holds(second))
 
 
+def search_operation(sim: Ask, release: str, operation: Operation, faults: list[str]) -> tuple[str | None, str]:
+    """Returns the cause of a loss, if there is one, and the command that repeats the search."""
+
+    def arguments(file: str, budget: str, kinds: list[str]) -> str:
+        return f"{file}.ron --release {release} --faults {budget}" + "".join(f",{kind}=1" for kind in kinds)
+
+    question = arguments(operation.file, operation.budget, faults)
+    if not faults and release in operation.checked:
+        checked = sim(f"check {question} --expect violates")
+        if checked["verdict"] == "holds" or cause_of_loss(checked):
+            return cause_of_loss(checked), f"check {question}"
+    # `explore` tries the known steps and then random runs, even after a loss. Running these halves apart saves seconds for each loss.
+    if release in KRAFT and (cause := cause_of_loss(sim(f"check {question} --max-mem {MEMORY_FOR_KNOWN_STEPS}"))):
+        return cause, f"explore {question}"
+    # Random runs take most of the time, so cells share a wider search. A power loss can keep all data, as a crash does.
+    wider_faults = ["power" if fault == "kill" else fault for fault in faults] if release in KRAFT else ["kill", "cut"]
+    file, budget = operation.part_of or (operation.file, operation.budget)
+    for asked in (arguments(file, budget, wider_faults), question):
+        if not (cause := cause_of_loss(sim(f"explore {asked} --expect violates")["results"][0])):
+            break
+    return cause, f"explore {asked}"
+
+
+def row_of_operation(release: str, operation: Operation, sim: Ask) -> str:
+    def text(cause: str | None, command: str) -> str:
+        if cause:
+            return f"{link('**lost**', command)} {cause}"
+        return link("proved safe" if command.startswith("check") else "none found", command)
+
+    # With ZooKeeper, a power loss needs no operation to lose a record.
+    faults = [fault for fault in FAULTS if release in KRAFT or fault != "power"]
+    cause, command = search_operation(sim, release, operation, [])
+    with_fault = ["lost" if cause else text(*search_operation(sim, release, operation, [fault])) for fault in faults]
+    return " | ".join([operation.title, text(cause, command), *with_fault])
+
+
 TABLES: dict[str, list[Callable[[Ask], str]]] = {
     "| other settings |": [partial(row_of_settings, release, settings) for settings in SETTINGS for release in RELEASES],
     "| release | one fault |": [partial(row_of_pairs, release, first) for release, pairs in PAIRS.items() for first in pairs],
+    **{
+        f"| operation in `{release}` |": [partial(row_of_operation, release, operation) for operation in OPERATIONS] for release in RELEASES
+    },
 }
 
 

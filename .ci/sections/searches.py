@@ -147,8 +147,9 @@ def check_holds(run: Run, *arguments: Word) -> None:
 
 
 def survives(run: Run) -> None:
-    # The rows of the usual settings with KRaft, of acks=1, and of the pairs in 4.4.
-    rows = [] if run.has_size(100, "the other rows of docs/survives.md") else [1, 2, 15, 16, 17, 24, 25, 26, 27]
+    # The rows of acks=1, and in 4.4 those of the usual settings, of the pairs of faults, and of six operations that lose a record.
+    quick = [2, 15, 16, 17, 24, 25, 26, 27, 85, 87, 88, 99, 101, 108]
+    rows = [] if run.has_size(100, "the other rows of docs/survives.md") else quick
     run.check(sys.executable, ROOT / "benches" / "survives.py", run.sim(), *rows)
 
 
