@@ -25,6 +25,7 @@ variants! {
     "forgotten-proposal": "three-crashes", "three-cuts", "three-pauses", "three-shutdowns", "two-timeouts";
     "forgotten-proposal": "plain-move", "plain-move-one-crash", "move-restart", "move-cut", "grow-restart-crash";
     "forgotten-proposal": "grow-restart-election", "grow-crash-election", "grow-cut-election", "two-restarts-crash";
+    "forgotten-proposal": "election-cut";
     "missed-deposition": "election-restarts";
 }
 

@@ -9,7 +9,7 @@ use models::config::{Config, PartitionConfig, TimeModel};
 use models::message::Command;
 use models::rules::defects::behind_closed_races;
 use models::rules::{Exercised, plane};
-use models::terms::Fault;
+use models::terms::{Fault, Partition};
 use sim_core::Scratch;
 use sim_core::trace::perform;
 use sim_formats::build::{ClusterSetup, commands};
@@ -58,6 +58,8 @@ pub enum Gap {
     Mechanism(Mechanism),
     /// Without a clock, the timeout of a follower or of a request is a fault of its own, also behind a cut link or a stalled disk.
     Timeouts,
+    /// Without a clock, `exactly-once` judges each partition alone.
+    PartialCommit,
     /// Liveness was not judged in states without an active controller.
     NoController,
     /// Liveness was not judged after a broker had applied an outdated list of live brokers.
@@ -116,6 +118,8 @@ impl Gaps {
             fired.iter().any(|fault| CAUSES_OF_LAG.contains(fault)) && exercise.reached.has("record-acked");
         let lacks_timeouts = config.pace == TimeModel::Free && scenario.faults.expiry == 0;
         all.extend((delays_writes && lacks_timeouts).then_some(Gap::Timeouts));
+        let is_disturbed = !fired.is_empty() || !others.is_empty();
+        all.extend((is_disturbed && can_miss_partial_commit(built)).then_some(Gap::PartialCommit));
         all.extend(unjudged(exercise.reached).filter(|_| !built.liveness.is_empty()));
         all.extend(closed_races(scenario, config));
         all.extend(unexplained_omissions(scenario).map(|property| Gap::Omitted(property.to_owned())));
@@ -192,6 +196,21 @@ fn unjudged(reached: Reached) -> impl Iterator<Item = Gap> {
         .map(|(_, gap)| gap)
 }
 
+fn can_miss_partial_commit(built: &ClusterSetup) -> bool {
+    let config = &built.config;
+    let is_written = |partition: &Partition| {
+        config
+            .coordination
+            .iter()
+            .any(|clients| clients.has_transactions(*partition))
+    };
+    built
+        .properties
+        .iter()
+        .any(|property| property.name == exactly_once::ABOUT.name)
+        && config.all_partitions().filter(is_written).count() > 1
+}
+
 fn is_replicated(partition: &PartitionConfig) -> bool {
     partition.hosts.len() > 1
 }
@@ -221,6 +240,7 @@ impl Gap {
             Self::Command(command) => ("command", command),
             Self::Mechanism(mechanism) => ("mechanism", mechanism.witness),
             Self::Timeouts => ("mechanism", "timeouts"),
+            Self::PartialCommit => ("mechanism", "partial-commit"),
             Self::NoController => ("unjudged", "no-controller"),
             Self::OutdatedBrokers => ("unjudged", "outdated-brokers"),
             Self::ClosedRace { bug, .. } | Self::Unmodelled { bug, .. } => ("bug", bug),
@@ -236,7 +256,8 @@ impl fmt::Display for Gap {
             Self::Timeouts => {
                 f.write_str("timeouts of followers and requests are fully searched only with the fault `expiry`")
             }
-            Self::Fault(fault) => write!(f, "the fault {fault} never happened"),
+            Self::PartialCommit => f.write_str("a transaction that commits in only some partitions is missed if its producer gets no response (half-commit)"),
+Self::Fault(fault) => write!(f, "the fault {fault} never happened"),
             Self::Command(command) => write!(f, "{command} never succeeded"),
             Self::Mechanism(mechanism) => write!(f, "{}, which {} is about", mechanism.if_unused, mechanism.property),
             Self::NoController => f.write_str("liveness was not judged in states without an active controller"),

@@ -401,6 +401,7 @@ impl Answer {
             .collect();
         let mut absent = self.watched.clone();
         absent.retain(|harm| possible.iter().all(|outcome| outcome.harm != *harm) && *harm != Harm::BrokenInvariant);
+        absent.retain(|harm| *harm != Harm::BrokenTransaction || !self.gaps.contains(&Gap::PartialCommit));
         absent.retain(|harm| *harm != Harm::Lost || head.is_some() || !self.asks_about_losses());
         possible.retain(|outcome| {
             head.is_none_or(|head| head.harm != outcome.harm) && outcome.harm != Harm::BrokenInvariant

@@ -53,6 +53,7 @@ impl Survey<'_> {
             return;
         };
         let start = settled(&built.config);
+        let orders = orders_of_replicas(&start);
         let applicable = self.applicable(is_wanted);
         let bugs = (self.catalogue)()
             .iter()
@@ -66,8 +67,8 @@ impl Survey<'_> {
             }
             // If the last fault of a trace is not in the budget, another one may do the harm after the invariant has broken.
             let properties = [violated.property.as_str(), isr_complete::ABOUT.name];
-            for partition in written_partitions(&built.config) {
-                let roles = Roles::of(&theirs.config, &start, partition);
+            for (partition, replicas) in &orders {
+                let roles = Roles::of(&theirs.config, &built.config, *partition, replicas);
                 let mut properties = properties.iter().filter(|name| applicable.contains(name));
                 if let Some(found) = properties.find_map(|property| roles.replay(trace, &start, property)) {
                     let loss = applicable
@@ -157,6 +158,24 @@ fn written_partitions(config: &Config) -> Vec<Partition> {
     kinds.into_values().collect()
 }
 
+/// Returns those partitions with their replicas. A reassignment treats the followers differently, so they then also change roles.
+fn orders_of_replicas(start: &World<'_>) -> Vec<(Partition, Vec<BrokerId>)> {
+    let mut orders = Vec::new();
+    for partition in written_partitions(start.config()) {
+        let mut replicas = authority(start)
+            .partition(partition)
+            .map(|state| state.replicas.to_vec())
+            .unwrap_or_default();
+        orders.push((partition, replicas.clone()));
+        let moves_it = |command: &Command| matches!(command, Command::Reassign(moved, _) if *moved == partition);
+        if replicas.len() > 2 && start.config().admin.iter().any(moves_it) {
+            replicas[1..].reverse();
+            orders.push((partition, replicas));
+        }
+    }
+    orders
+}
+
 /// Which nodes of a scenario stand for those of a trace.
 struct Roles {
     brokers: BTreeMap<BrokerId, BrokerId>,
@@ -181,12 +200,9 @@ fn by_role(config: &Config, partition: Partition, replicas: &[BrokerId]) -> Vec<
 }
 
 impl Roles {
-    fn of(theirs: &Config, start: &World<'_>, partition: Partition) -> Self {
-        let ours = start.config();
+    fn of(theirs: &Config, ours: &Config, partition: Partition, our_replicas: &[BrokerId]) -> Self {
         let their_replicas = theirs.partitions.first().map_or(&[][..], |first| &first.assignment);
-        let our_replicas = authority(start)
-            .partition(partition)
-            .map_or(&[][..], |state| &state.replicas);
+
         let brokers =
             by_role(theirs, Partition(0), their_replicas)
                 .into_iter()
