@@ -51,3 +51,10 @@ fn a_stalled_disk_makes_a_write_time_out() {
         &["duplicated: enable.idempotence=false"],
     );
 }
+
+#[test]
+#[ignore = "slow"]
+fn a_harm_that_the_settings_allow_comes_before_a_bug_with_the_same_faults() {
+    let line = "explore tour --release 4.0 --faults power-all=1 --property no-read-loss";
+    check(line, 1, &["read-then-gone: all promised copies destroyed"]);
+}

@@ -14,6 +14,9 @@ use crate::mark::{deleted_at, violates_invariant};
 use crate::remaining::NO_PROMISED_LOSS;
 use crate::small::small_scenario;
 
+/// The cause of a loss that no setting prevents.
+pub(super) const SILENT_DAMAGE: &str = "silent damage";
+
 /// Why it happens.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Cause {
@@ -85,7 +88,7 @@ impl Cause {
                 "too many unclean shutdowns",
                 &format!("after unclean shutdowns of {promised} in-sync replicas, Kafka elects the last known leader"),
             ),
-            other => Self::allowed("silent damage", &other.to_string()),
+            other => Self::allowed(SILENT_DAMAGE, &other.to_string()),
         }
     }
 
@@ -227,15 +230,15 @@ impl Outcome {
         self.faults.listed().map(|(_, number)| usize::from(number)).sum()
     }
 
-    /// Orders the outcomes of an answer. Of two with the same harm, the more likely one needs no guide, or fewer faults.
+    /// Orders the outcomes of an answer. Of two with the same harm, a bug that needs a guide is the less likely, and then the one with more faults.
     pub(crate) fn rank(&self) -> impl Ord + use<> {
         let relevance = (self.cause != Cause::New, !self.is_asked, self.is_minor());
         (
             relevance,
             self.harm,
             self.further_crashes,
-            self.needs_guide,
-            self.fault_count(),
+            self.needs_guide && !self.cause.is_allowed(),
+ self.fault_count(),
             !self.cause.is_allowed(),
         )
     }

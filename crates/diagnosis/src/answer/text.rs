@@ -8,6 +8,7 @@ use sim_core::words::{counted, grouped, labelled_list, plural, prose_list};
 use sim_text::input::quote::quoted;
 use sim_text::input::wrap;
 
+use super::outcome::SILENT_DAMAGE;
 use super::phrases::{self, bug_name};
 use super::story::is_implied;
 use super::{Answer, Cause, Extent, Harm, Outcome, Threshold};
@@ -97,7 +98,7 @@ impl Cause {
     /// Returns the end of a verdict.
     fn ending(&self) -> String {
         match self {
-            Self::Allowed { by, risk, .. } if risk.is_some_and(|risk| risk.name == *by) => {
+            Self::Allowed { by, risk, .. } if by == SILENT_DAMAGE || risk.is_some_and(|risk| risk.name == *by) => {
                 ". Kafka does not promise otherwise.".to_owned()
             }
             Self::Allowed { .. } => ". Your settings allow this.".to_owned(),
@@ -138,7 +139,8 @@ impl Outcome {
     fn effect(&self) -> String {
         let effect = match (self.harm, self.property.as_str()) {
             (_, "no-sent-loss") => "lose a record that was sent",
-            (Harm::Lost, _) => "lose an acknowledged record",
+            (Harm::Lost, _) if matches!(&self.cause, Cause::Allowed { by, .. } if by == SILENT_DAMAGE) => "destroy the leader's copy of an acknowledged record",
+(Harm::Lost, _) => "lose an acknowledged record",
             (Harm::Duplicated, _) => "store a record twice",
             (Harm::Reordered, _) => "change the order of a producer's records",
             (Harm::ReadThenGone, _) => "remove a record that a consumer has read",
@@ -365,7 +367,7 @@ impl Answer {
         let mut sentences: Vec<String> = self.unused_faults().take(1).map(never).collect();
 
         if phrases::ignores_unclean_setting(&self.scenario) {
-            sentences.push("This release IGNORES unclean.leader.election.enable (KAFKA-12670).".to_owned());
+            sentences.push("Unlike ZooKeeper, KRaft IGNORES unclean.leader.election.enable in this release (KAFKA-12670).".to_owned());
         }
         sentences
     }
