@@ -114,6 +114,8 @@ fn a_loss_that_kafka_accepts_is_named_with_a_trace_by_both_engines() {
     );
     let (text, saved) = check(&folder, "case.ron --checkpoint kept", 0);
     assert_eq!(saved["accepted_loss"]["verdict"], "undecided");
+    assert!(text.starts_with("verdict    LOST"), "{text}");
+    let (text, _) = check(&folder, "case.ron --faults kill=1 --checkpoint kept", 0);
     assert!(
         !text.contains("no acknowledged record is lost") && text.contains("`--property no-acked-loss`"),
         "{text}"

@@ -144,13 +144,7 @@ impl Ledger {
                 quorum,
                 min_isr,
                 ..
-            } => self.with_failures(*partition, |failures, promises| {
-                // Before 3.7, a leader also commits below the minimum. It then refuses to acknowledge with `acks=all`.
-                let promised = (*min_isr).min(quorum.len() as u8);
-                for stored in records {
-                    failures.commit(promises, (*epoch, quorum), *stored, promised);
-                }
-            }),
+            } => self.commit(*partition, *epoch, records, quorum, *min_isr),
             Fact::Acked {
                 partition,
                 acks,
@@ -186,6 +180,16 @@ impl Ledger {
             Fact::Progress(progress) => self.remarks.commits.record(node, *progress),
             Fact::Ended | Fact::Upgrade(_) | Fact::Tier(..) | Fact::Dropped(_) | Fact::WrittenBy { .. } => {}
         }
+    }
+
+    fn commit(&mut self, partition: Partition, epoch: LeaderEpoch, records: &[Stored], quorum: &Brokers, min_isr: u8) {
+        // Before 3.7, a leader also commits below the minimum. It then refuses to acknowledge with `acks=all`.
+        let promised = min_isr.min(quorum.len() as u8);
+        self.with_failures(partition, |failures, promises| {
+            for stored in records {
+                failures.commit(promises, (epoch, quorum), *stored, promised);
+            }
+        });
     }
 
     /// Records a successful produce response.

@@ -238,7 +238,7 @@ impl Outcome {
             self.harm,
             self.further_crashes,
             self.needs_guide && !self.cause.is_allowed(),
- self.fault_count(),
+            self.fault_count(),
             !self.cause.is_allowed(),
         )
     }

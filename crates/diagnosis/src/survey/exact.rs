@@ -8,6 +8,7 @@ use models::Kafka;
 use models::settle::settled;
 use models::terms::Fault;
 use sim_core::trace::Decision;
+use sim_formats::build::ClusterSetup;
 use sim_formats::scenario::schema::{Acks, Client};
 use sim_search::engine::SearchVerdict;
 use sim_search::symbolic::FairCycles;
@@ -49,29 +50,9 @@ impl Survey<'_> {
 
     pub(super) fn prove_with(&mut self, others: &[&str]) -> Option<Proof> {
         let built = Remaining::of(self.scenario()).built();
-        let faults = self.failures(built.config.brokers.len());
-        let replicas: usize = built
-            .config
-            .partitions
-            .iter()
-            .map(|partition| partition.hosts.len())
-            .sum();
-        let has_pipeline = built
-            .config
-            .senders
-            .values()
-            .any(|sender| sender.settings.in_flight > 1);
-        let records: u64 = self
-            .scenario()
-            .clients
-            .iter()
-            .filter_map(Client::writes)
-            .map(|(_, records)| records)
-            .sum();
-        let is_costly = has_pipeline || built.config.has_zookeeper() && replicas > 2 && records > RECORDS_AHEAD_MAX;
         let options = ExactOptions {
             max_memory: Some(self.judge.bytes_max.min(BYTES_MAX)),
-            max_work: Some(*WORK.get(faults)? / if is_costly { COST } else { 1 }),
+            max_work: Some(self.work_for_proof(&built)?),
             max_states: Some(STATES_MAX),
             tolerated: others
                 .iter()
@@ -80,13 +61,7 @@ impl Survey<'_> {
             ..ExactOptions::default()
         };
         let question = built.question();
-        let mut writes = self.scenario().clients.iter().filter_map(Client::writes);
-        let runs_ahead =
-            writes.any(|(acks, records)| (acks != Acks::All || has_pipeline) && records > RECORDS_AHEAD_MAX);
-        if runs_ahead && faults > 0
-            || replicas > REPLICAS_MAX
-            || !(1..=PROPERTIES_MAX - others.len()).contains(&question.property_count())
-        {
+        if !(1..=PROPERTIES_MAX - others.len()).contains(&question.property_count()) {
             return None;
         }
         let mut watch = |_| match (self.judge.is_stopped)() {
@@ -119,6 +94,37 @@ impl Survey<'_> {
             },
             watched: options.tolerated.iter().map(|property| property.name).collect(),
         })
+    }
+
+    /// Returns the work that a proof may take, or `None` if it has no chance to end soon.
+    fn work_for_proof(&self, built: &ClusterSetup) -> Option<u64> {
+        let faults = self.failures(built.config.brokers.len());
+        let replicas: usize = built
+            .config
+            .partitions
+            .iter()
+            .map(|partition| partition.hosts.len())
+            .sum();
+        let has_pipeline = built
+            .config
+            .senders
+            .values()
+            .any(|sender| sender.settings.in_flight > 1);
+        let records: u64 = self
+            .scenario()
+            .clients
+            .iter()
+            .filter_map(Client::writes)
+            .map(|(_, records)| records)
+            .sum();
+        let is_costly = has_pipeline || built.config.has_zookeeper() && replicas > 2 && records > RECORDS_AHEAD_MAX;
+        let mut writes = self.scenario().clients.iter().filter_map(Client::writes);
+        let runs_ahead =
+            writes.any(|(acks, records)| (acks != Acks::All || has_pipeline) && records > RECORDS_AHEAD_MAX);
+        if runs_ahead && faults > 0 || replicas > REPLICAS_MAX {
+            return None;
+        }
+        WORK.get(faults).map(|work| if is_costly { work / COST } else { *work })
     }
 
     /// Returns the size of the fault budget. A power loss of all brokers counts once for each.

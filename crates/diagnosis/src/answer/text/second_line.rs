@@ -1,0 +1,125 @@
+//! Words the second line of a verdict: the other harms, and what the search does not cover.
+
+use models::terms::Fault;
+use sim_core::words::{labelled_list, plural, prose_list};
+
+use super::noun;
+use crate::answer::phrases::{self, bug_name};
+use crate::answer::{Answer, Extent, Harm, Outcome};
+use crate::gaps::Gap;
+
+impl Answer {
+    /// Names what the scenario asks for, and what has had less effect than a user would expect.
+    fn without_effect(&self) -> Vec<String> {
+        let never = |fault| match fault {
+            Fault::Wipe | Fault::Shorten | Fault::RemoveFile | Fault::SpoilFile | Fault::Restore => {
+                format!("The fault {fault} NEVER HAPPENED: it needs a stopped broker, as with kill=1 or stop=1.")
+            }
+            _ => format!("The fault {fault} NEVER HAPPENED."),
+        };
+        let mut sentences: Vec<String> = self.unused_faults().take(1).map(never).collect();
+
+        if phrases::ignores_unclean_setting(&self.scenario) {
+            sentences.push(
+                "Unlike ZooKeeper, KRaft IGNORES unclean.leader.election.enable in this release (KAFKA-12670)."
+                    .to_owned(),
+            );
+        }
+        sentences
+    }
+
+    /// Returns the second line, which answers for the other harms. After a loss, they can wait for the line `also`.
+    pub(super) fn other_harms(&self, head: Option<&Outcome>) -> Option<String> {
+        if head.is_some_and(Outcome::is_loss) {
+            return self.beside_a_loss();
+        }
+        if head.is_some_and(|head| head.further_crashes > 0) && !self.outcomes.iter().any(Outcome::is_loss) {
+            return Some(format!(
+                "With {}, no loss was found.",
+                phrases::budget(&self.scenario.faults)
+            ));
+        }
+        let mut possible: Vec<&Outcome> = self
+            .outcomes
+            .iter()
+            .filter(|outcome| outcome.further_crashes == 0)
+            .collect();
+        let mut absent = self.watched.clone();
+        absent.retain(|harm| possible.iter().all(|outcome| outcome.harm != *harm) && *harm != Harm::BrokenInvariant);
+        absent.retain(|harm| *harm != Harm::BrokenTransaction || !self.gaps.contains(&Gap::PartialCommit));
+        absent.retain(|harm| *harm != Harm::Lost || head.is_some() || !self.asks_about_losses());
+        possible.retain(|outcome| {
+            head.is_none_or(|head| head.harm != outcome.harm) && outcome.harm != Harm::BrokenInvariant
+        });
+        // The first lines are for the records. An outage that nobody has asked about stands under `also`.
+        possible.retain(|outcome| outcome.harm != Harm::Stuck || outcome.counts());
+        possible.sort_by_key(|outcome| outcome.harm);
+        possible.dedup_by_key(|outcome| outcome.harm);
+        let mut sentences = self.without_effect();
+        if !possible.is_empty() {
+            let with_cause = |outcome: &&Outcome| match outcome.cause.is_allowed() {
+                true => outcome.effect(),
+                false => format!("{} ({})", outcome.effect(), outcome.cause.label()),
+            };
+            let start = if head.is_some() {
+                "Faults can also"
+            } else {
+                "But faults can"
+            };
+            sentences.push(format!(
+                "{start} {}.",
+                prose_list(possible.iter().map(with_cause), "and")
+            ));
+        }
+        let nouns = prose_list(absent.iter().map(|harm| noun(*harm)), "or");
+        // A search past a known bug has its fix, so it proves nothing about the release.
+        let is_proved =
+            matches!(self.extent, Extent::AllStates(_)) && self.violated.is_none() && !self.proof_lacks_timeouts();
+        match &self.extent {
+            Extent::FirstViolation | Extent::Inconclusive(_) => {}
+            _ if absent.is_empty() || self.gaps.iter().any(|gap| matches!(gap, Gap::Unmodelled { .. })) => {}
+            _ if is_proved => sentences.push(format!("There is no {nouns}.")),
+            Extent::AllStates(_) | Extent::Sample(_) => sentences.push(format!("No {nouns} was found.")),
+        }
+        sentences.extend(self.about_gaps(head));
+        (!sentences.is_empty()).then(|| sentences.join(" "))
+    }
+
+    fn beside_a_loss(&self) -> Option<String> {
+        if matches!(self.extent, Extent::Inconclusive(_)) {
+            return Some("The search for anything else is INCONCLUSIVE.".to_owned());
+        }
+        let is_searched = matches!(self.extent, Extent::AllStates(_) | Extent::Sample(_));
+        let asks_otherwise = is_searched
+            && self.violated.is_none()
+            && !self.asks_about_losses()
+            && self
+                .scenario
+                .properties
+                .iter()
+                .any(|name| Harm::of(name) != Harm::BrokenInvariant)
+            && self.counted().all(|outcome| !outcome.is_asked);
+        asks_otherwise.then(|| format!("But in this search, {}.", self.claim()))
+    }
+
+    fn about_gaps(&self, head: Option<&Outcome>) -> Vec<String> {
+        let mut sentences = Vec::new();
+        if self.gaps.contains(&Gap::Timeouts) {
+            sentences.push("Timeouts are searched only in part.".to_owned());
+        }
+        let named = self.gaps.iter().map(Gap::kind_and_name);
+        let bugs: Vec<String> = named
+            .filter(|(kind, _)| *kind == "bug")
+            .map(|(_, bug)| bug_name(bug))
+            .collect();
+        if !bugs.is_empty() {
+            sentences.push(format!(
+                "The search cannot reach the known {}.",
+                labelled_list("bug", bugs)
+            ));
+        } else if head.is_none_or(Outcome::is_minor) && self.gaps.iter().any(|gap| *gap != Gap::Timeouts) {
+            sentences.push(format!("See the {} below.", plural(self.gaps.len(), "gap", "gaps")));
+        }
+        sentences
+    }
+}
