@@ -124,3 +124,16 @@ fn the_tour_has_the_usual_control_plane_of_a_release() {
     check("", "explore tour --release 2.8 --runs 1", 0, "Kafka 2.8 (ZooKeeper)");
     check("", "explore tour --release 3.3 --runs 1", 0, "Kafka 3.3 (KRaft)");
 }
+
+#[test]
+fn a_search_says_that_it_can_miss_a_partial_commit() {
+    for (assignment, has_gap) in [("[[1]]", false), ("[[1], [2]]", true)] {
+        let folder = Folder::new();
+        let cluster = r#"name: "a", control: Kraft(controllers: [4]), brokers: [1, 2, 3], faults: (kill: 1)"#;
+        let clients = r#"clients: [Transactional(id: "p", topic: "t", records: 2)]"#;
+        let topics = format!(r#"topics: [(name: "t", assignment: {assignment})]"#);
+        folder.write("a.ron", format!("({cluster}, {topics}, {clients})"));
+        let ran = folder.line("explore a.ron --sampler explorer --runs 1 --format json");
+        assert_eq!(ran.stdout.contains("partial-commit"), has_gap, "{}", ran.stderr);
+    }
+}

@@ -232,7 +232,9 @@ impl Outcome {
 
     /// Orders the outcomes of an answer. Of two with the same harm, a bug that needs a guide is the less likely, and then the one with more faults.
     pub(crate) fn rank(&self) -> impl Ord + use<> {
-        let relevance = (self.cause != Cause::New, !self.is_asked, self.is_minor());
+        // If the settings let a record vanish, the fix of a bug with the same harm would not help.
+        let is_minor = self.is_minor() && self.harm != Harm::ReadThenGone;
+        let relevance = (self.cause != Cause::New, !self.is_asked, is_minor);
         (
             relevance,
             self.harm,

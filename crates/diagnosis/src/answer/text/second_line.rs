@@ -107,6 +107,9 @@ impl Answer {
         if self.gaps.contains(&Gap::Timeouts) {
             sentences.push("Timeouts are searched only in part.".to_owned());
         }
+        if self.gaps.contains(&Gap::PartialCommit) {
+            sentences.push("The search can miss a transaction that commits in part.".to_owned());
+        }
         let named = self.gaps.iter().map(Gap::kind_and_name);
         let bugs: Vec<String> = named
             .filter(|(kind, _)| *kind == "bug")
