@@ -264,7 +264,9 @@ impl Experiment<'_> {
             found.extend(rules.iter().filter_map(|rule| self.untried(rule)));
         } else if !found.iter().any(|cause| is_switch(cause.rule)) {
             // A defect that needs a setting has its fix as a cause, too.
-            let fixes = rules.iter().filter(|rule| fix.contains_key(rule.name));
+            // So has the risk of a static quorum, because Kafka offers a dynamic one.
+            let is_fix = |rule: &str| fix.contains_key(rule) || is_accepted && rule == "voter_identity";
+            let fixes = rules.iter().filter(|rule| is_fix(rule.name));
             found.extend(fixes.filter_map(|rule| self.untried(rule)));
         }
         found.sort_by_key(|cause| {
