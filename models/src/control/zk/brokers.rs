@@ -119,6 +119,9 @@ impl KafkaControllerSide<'_> {
     }
 
     /// Plans the removal of the offline replicas of a broker from their ISRs, and the notification of the other replicas.
+    ///
+    /// Differs from Kafka: the controller removes a dead broker only from the ISRs that it knows, whereas Kafka reads
+    /// them from ZooKeeper first. So before 2.7, a broker that dies just after a leader has added it can stay in the ISR.
     pub(super) fn remove_replicas(&self, cx: &Context<'_>, cluster: &Cluster, plan: &mut Plan, gone: BrokerId) {
         let round = plan.next_round();
         for (partition, _) in cluster.partitions().filter(|(id, _)| !self.is_doomed(cx, *id)) {
@@ -242,7 +245,10 @@ impl KafkaControllerSide<'_> {
         let Some(active) = &mut self.controller.active else {
             return;
         };
-        let Some(known) = active.cluster.broker(id).copied().filter(|known| known.epoch == epoch) else {
+        // Before KIP-380, the request has no broker epoch.
+        let is_current =
+            |known: &Registration| known.epoch == epoch || !cx.config().rules(self.me).control_broker_epoch().is_on();
+        let Some(known) = active.cluster.broker(id).copied().filter(is_current) else {
             let stale = Msg::ControlledShutdownAnswer(Err(Code::StaleBrokerEpoch));
             return cx.send(Node::Broker(id), stale);
         };
