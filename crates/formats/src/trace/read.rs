@@ -106,44 +106,51 @@ impl TraceFile {
         Ok(trace)
     }
 
-    /// Turns back each rule that whole servers have corrected, if the steps need that.
+    /// Turns back the fewest rules that whole servers have corrected, if the steps need that. Each gets the value that was the
+    /// only rule, or the default, up to 0.3.0.
     fn keep_rules_before_whole_servers(&mut self, built: &ClusterSetup) {
-        if built.config.ensemble.is_some() {
-            self.keep_earlier_rule_if_needed("elected_controller_starts", "off");
+        let config = &built.config;
+        let has_transactions = config
+            .coordination
+            .iter()
+            .any(|clients| !clients.transactions.is_empty());
+        let has_idempotence = config.senders.values().any(|sender| sender.settings.idempotent);
+        let has_directories = config.has_zookeeper() && config.disks.directories > 1;
+        let mut rules = vec![
+            ("elected_controller_starts", "off", config.ensemble.is_some()),
+            ("early_coordinator", "off", has_transactions),
+            ("missed_deadline", "never", has_idempotence),
+            ("offline_directories", "off", has_directories),
+        ];
+        rules.retain(|(switch, _, applies)| *applies && !self.scenario.switches.contains_key(*switch));
+        if rules.is_empty() || self.fits() {
+            return;
         }
-        let mut coordination = built.config.coordination.iter();
-        if coordination.any(|clients| !clients.transactions.is_empty()) {
-            self.keep_earlier_rule_if_needed("early_coordinator", "off");
-        }
-        if built.config.senders.values().any(|sender| sender.settings.idempotent) {
-            self.keep_earlier_rule_if_needed("missed_deadline", "never");
-        }
-        if built.config.has_zookeeper() && built.config.disks.directories > 1 {
-            self.keep_earlier_rule_if_needed("offline_directories", "off");
+        let mut subsets = Vec::from_iter(1..1_u32 << rules.len());
+        subsets.sort_by_key(|subset| subset.count_ones());
+        let fitting = subsets.into_iter().find_map(|subset| {
+            let chosen = rules.iter().enumerate().filter(|(index, _)| subset >> index & 1 == 1);
+            self.with_earlier_rules(chosen.map(|(_, (switch, value, _))| (*switch, *value)))
+        });
+        if let Some(earlier) = fitting {
+            *self = earlier;
         }
     }
 
-    /// Gives a switch the value that was the only rule, or the default, up to 0.3.0, if the steps fit only with that.
-    fn keep_earlier_rule_if_needed(&mut self, switch: &str, value: &str) {
-        let fits = |trace: &Self| {
-            trace
-                .built()
-                .is_ok_and(|built| Replay::new(trace, &built).finish().is_ok())
-        };
-        if self.scenario.switches.contains_key(switch) || fits(self) {
-            return;
-        }
+    /// Returns the trace with these values of switches, if its steps fit them.
+    fn with_earlier_rules<'r>(&self, rules: impl Iterator<Item = (&'r str, &'r str)>) -> Option<Self> {
         let mut earlier = self.clone();
-        let value = ConfigValue::Text(value.to_owned());
-        earlier.scenario.switches.insert(switch.to_owned(), value);
-        if let Ok(built) = earlier.built()
-            && earlier.header.rules_revision < LOCK_STEP_REVISION
-        {
-            earlier.keep_earlier_model_if_needed(&built);
+        let switches = rules.map(|(switch, value)| (switch.to_owned(), ConfigValue::Text(value.to_owned())));
+        earlier.scenario.switches.extend(switches);
+        if earlier.header.rules_revision < LOCK_STEP_REVISION {
+            earlier.keep_earlier_model_if_needed(&earlier.built().ok()?);
         }
-        if fits(&earlier) {
-            *self = earlier;
-        }
+        earlier.fits().then_some(earlier)
+    }
+
+    fn fits(&self) -> bool {
+        self.built()
+            .is_ok_and(|built| Replay::new(self, &built).finish().is_ok())
     }
 
     /// Selects the earlier model if the steps fit only with it. All other traces keep their scenario as it was written.
