@@ -141,14 +141,10 @@ pub(crate) fn attribute_run(
 
 /// Returns a bug of the release whose fix cures a run.
 pub(crate) fn of_release(catalogue: Catalogue, run: &dyn Repeatable) -> Option<&'static Known> {
-    // A bug that has a signature of its own is recognised only by that. So is one whose fix is only for KRaft: with ZooKeeper, the
-    // switch of KIP-903 keeps each follower out of the ISR, which would seem to cure any loss.
-    let has_zookeeper = plane(&run.scenario().preset) == Some("zk");
+    // A bug that has a signature of its own is recognised only by that.
     let has_signature = |bug: &Known| {
         let mut listed = crate::known::all().iter();
-        listed.any(|known| {
-            known.name == bug.name && (!known.is_historic() || has_zookeeper && !known.is_of_release(run.scenario()))
-        })
+        listed.any(|known| known.name == bug.name && !known.is_historic())
     };
     let (same_property, others): (Vec<&Known>, Vec<&Known>) = catalogue()
         .iter()

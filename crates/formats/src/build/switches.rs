@@ -86,5 +86,9 @@ fn with_changes(scenario: &Scenario, before: Features) -> Result<Features, Refus
     if fence_removed && !scenario.switches.contains_key("expired_controller") {
         features.expired_controller = ExpiredController::Continues;
     }
+    // With ZooKeeper, the metadata of a leader has no broker epochs to compare, so this switch changes nothing.
+    if matches!(scenario.control, Control::ZooKeeper { .. }) && scenario.migration.is_none() {
+        features.isr_broker_epoch = before.isr_broker_epoch;
+    }
     Ok(features)
 }
