@@ -250,6 +250,39 @@ t-0  isr 2,3 -> 2,3,1",
 #[test]
 fn an_event_that_is_not_possible_says_so_and_changes_nothing() {
     check("kraft-3.9", "Resume(broker: 1)", "resume broker 1: not possible here");
+    let verdict = played("kraft-3.9", "Resume(broker: 1)", "", Until::Quiet).verdict();
+    assert!(
+        verdict.ends_with("skipped     resume broker 1: not possible here\n"),
+        "{verdict}"
+    );
+}
+
+#[test]
+fn the_verdict_names_a_transaction_that_is_open_at_the_end() {
+    let verdict = |end: &str| {
+        let script = format!(
+            r#"Transaction(client: "a", does: Init(id: "x")),
+            Transaction(client: "a", does: Write(topic: "t", partition: 0, value: "m1")), {end}"#
+        );
+        played("kraft-4.4", &script, "", Until::Quiet).verdict()
+    };
+    let open = "transaction still open in t-0, so read_committed stops at offset 0";
+    // The coordinator has no majority of replicas left, so no timeout can abort it.
+    let without_coordinator = verdict("Stop(broker: 2, how: Kill), Stop(broker: 3, how: Kill)");
+    assert!(without_coordinator.contains(open), "{without_coordinator}");
+    let committed = verdict(r#"Transaction(client: "a", does: Commit)"#);
+    assert!(
+        !committed.contains(open) && !committed.contains("no producer"),
+        "{committed}"
+    );
+}
+
+#[test]
+fn the_switch_of_kip_903_keeps_no_follower_out_of_the_isr_with_zookeeper() {
+    let script = "Stop(broker: 3, how: Clean), Settle(), Start(broker: 3)";
+    let events = |more| event_lines(&played("zk-3.9", script, more, Until::Quiet).entries);
+    assert!(events("").contains("isr 1,2 -> 1,2,3"));
+    assert_eq!(events(r#"switches: {"isr_broker_epoch": "on"},"#), events(""));
 }
 
 #[test]

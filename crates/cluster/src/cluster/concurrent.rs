@@ -17,6 +17,7 @@ use crate::context::Context;
 use crate::driver::Driver;
 use crate::execution::Origin;
 use crate::guide::{Choices, Observer};
+use crate::journal::NOT_POSSIBLE;
 use crate::metadata::has_topic;
 use crate::processes;
 use crate::processes::Process;
@@ -89,7 +90,7 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
                     self.perform(&step.action);
                 }
             }
-            Err(why) => self.note(format!("{command}: not possible here: {}", why.0)),
+            Err(why) => self.note(format!("{command}{NOT_POSSIBLE}: {}", why.0)),
         }
     }
 

@@ -1,6 +1,7 @@
 //! The public calls of a cluster with a [`Journal`]: it opens from a scenario, checks properties, and can go back in time.
 
 use checker::watch::Violation;
+use models::decisions::producers::last_stable_offset;
 use models::message::Acks;
 use models::terms::ids::TopicIndex;
 use models::{Kafka, World};
@@ -31,10 +32,12 @@ use crate::irregular_records::irregular_records;
 use crate::irregularities::Irregularity;
 use crate::journal::{After, AfterViolation, Bounds, Ended, Entry, Journal, PowerLoss, RunResult, Watched};
 use crate::losses::Loss;
+use crate::metadata::working_leader;
 use crate::operator::{SettingsWait, Timeouts};
 use crate::quiescence::Quiescence;
 use crate::records::Records;
 use crate::settings::ClusterSettings;
+use crate::state::replica_log;
 use crate::timeline::{Recorder, Timeline, record_name};
 use crate::view::{Seen, View, edition};
 use crate::{admin, applications, clients, lost_records};
@@ -209,6 +212,19 @@ impl<'c, 'w> Cluster<'c, Journal<'c, 'w>> {
     /// Returns the committed records that are stored twice or out of order, and those in which replicas differ.
     pub fn irregularities(&self) -> Vec<Irregularity> {
         irregular_records(self, &self.simulation.files)
+    }
+
+    /// Returns the partitions whose leaders have an open transaction below their high watermarks, with its first offset.
+    pub(crate) fn open_transactions(&self) -> Vec<(String, u32)> {
+        let world = Context::world(self);
+        let of_partition = |partition| {
+            let leader = working_leader(world, partition)?;
+            let high_watermark = replica_log(world, leader, partition)?.high_watermark();
+            let batches = Context::records(self).transactional_batches(world, (leader, partition));
+            let stable = last_stable_offset(&batches, high_watermark);
+            (stable < high_watermark).then(|| (world.config().partition_name(partition), stable.0))
+        };
+        world.config().all_partitions().filter_map(of_partition).collect()
     }
 
     /// Describes the outages, losses and irregular records since the last call. After a fault without an outage, says so.

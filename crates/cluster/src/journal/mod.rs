@@ -20,3 +20,4 @@ pub use effects::{After, AfterFault, Effect, LostMajority, sentences};
 pub use entries::{About, AfterViolation, Ended, Entry, Watched};
 pub use outages::Outage;
 pub use run::Journal;
+pub(crate) use script::NOT_POSSIBLE;

@@ -8,6 +8,9 @@ use sim_tools::tools::groups::GroupView;
 use super::entries::{About, Entry};
 use super::run::Journal;
 
+/// Follows the sentence of an event that has changed nothing, such as the start of a broker that runs.
+pub(crate) const NOT_POSSIBLE: &str = ": not possible here";
+
 /// The place of a line that is written after the lines of its results, and stands before them.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Bookmark {
@@ -44,7 +47,7 @@ impl Journal<'_, '_> {
     pub(crate) fn insert_event_line(&mut self, at: Bookmark, sentence: String, was_possible: bool) {
         let (step, text) = match was_possible {
             true => (at.step + 1, sentence),
-            false => (at.step, format!("{sentence}: not possible here")),
+            false => (at.step, format!("{sentence}{NOT_POSSIBLE}")),
         };
         let line = Entry::Line {
             step,

@@ -109,6 +109,10 @@ pub struct Played {
     pub repeated: Vec<(String, u64)>,
     /// The groups without a coordinator at the end, whose offsets were not checked.
     pub unchecked: Vec<String>,
+    /// The partitions that end with an open transaction, and their last stable offsets. No property fails while a coordinator may
+    /// still end it.
+    #[doc(hidden)]
+    pub open_transactions: Vec<(String, u32)>,
     /// Witnesses reached.
     pub reached: Reached,
     /// The times without a working leader.
@@ -355,6 +359,7 @@ impl<'p, 'w> Player<'p, 'w> {
         let groups = self.cluster.all_groups();
         let repeated = self.cluster.core().ledger.repeated_reads();
         let unchecked = self.cluster.coordinators().without_coordinator(self.cluster.world());
+        let open_transactions = self.cluster.open_transactions();
         let losses = self.cluster.losses();
         let irregularities = self.cluster.irregularities();
         let time = self.cluster.now().saturating_since(self.cluster.guide().begin());
@@ -384,6 +389,7 @@ impl<'p, 'w> Player<'p, 'w> {
             client_violations: self.client_violations,
             repeated,
             unchecked,
+            open_transactions,
             reached: run.reached,
             outages: run.outages,
             faults: run.faults,

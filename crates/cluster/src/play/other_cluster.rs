@@ -6,6 +6,7 @@ use sim_formats::scenario::schema::NodeId;
 use sim_tools::tools::storage::inconsistent_cluster_id;
 
 use super::Player;
+use crate::journal::NOT_POSSIBLE;
 use crate::view::CLUSTER_ID;
 
 /// The cluster id on such a disk.
@@ -16,7 +17,7 @@ impl Player<'_, '_> {
     pub(super) fn start_on_foreign_disk(&mut self, node: NodeId, start: Happening) {
         let sentence = format!("{start} on a disk of another cluster");
         if self.foreign.contains(&node) || self.cluster.world().find(&Action::Environment(start)).is_none() {
-            return self.add_event_line(format!("{sentence}: not possible here"));
+            return self.add_event_line(format!("{sentence}{NOT_POSSIBLE}"));
         }
         self.add_event_line(sentence);
         let ids = (CLUSTER_ID, OTHER_CLUSTER_ID);

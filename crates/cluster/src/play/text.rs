@@ -17,7 +17,7 @@ use sim_tools::tools::groups::{GroupTable, GroupView, describe};
 use sim_tools::tools::logs::logs;
 
 use super::Played;
-use crate::journal::{Ended, Entry};
+use crate::journal::{Ended, Entry, NOT_POSSIBLE};
 use crate::view::{Seen, View, dialect, edition, quorum_text};
 
 /// Tables that can be shown.
@@ -208,6 +208,7 @@ impl Played {
             let [what, why] = loss.sentences();
             let _ = writeln!(out, "records     {what}\n            {why}");
         }
+        out += &self.open_transaction_lines();
         for group in &self.unchecked {
             let _ = writeln!(
                 out,
@@ -232,10 +233,27 @@ impl Played {
             }
             out.push('\n');
         }
+        out += &self.skipped_events();
         if self.ended == Ended::Restless {
             out.push_str("the cluster did not settle\n");
         }
         out
+    }
+
+    fn open_transaction_lines(&self) -> String {
+        let line = |(partition, offset): &(String, u32)| {
+            format!("transaction still open in {partition}, so read_committed stops at offset {offset}\n")
+        };
+        self.open_transactions.iter().map(line).collect()
+    }
+
+    /// Returns a line for each event of the script that has changed nothing, because the verdict then says nothing about it.
+    fn skipped_events(&self) -> String {
+        let line = |entry: &Entry| match entry {
+            Entry::Line { text, .. } if text.contains(NOT_POSSIBLE) => Some(format!("skipped     {text}\n")),
+            _ => None,
+        };
+        self.entries.iter().filter_map(line).collect()
     }
 }
 

@@ -177,7 +177,16 @@ pub fn left_out(scenario: &Scenario, pace: TimeModel) -> impl Iterator<Item = Le
 
 /// Returns the reason why a property does not apply to this scenario, if there is one.
 fn lacking(scenario: &Scenario, pace: TimeModel, name: &str) -> Option<NotApplicable> {
-    applies::not_applicable(name, |need| meets_need(scenario, pace, need))
+    let mut lacking = applies::not_applicable(name, |need| meets_need(scenario, pace, need))?;
+    // These properties do not cover the records of a script's transactions, which have their own.
+    let of_producers = [Need::Writes, Need::Answers, Need::AcksAll].map(Need::reason);
+    if uses_transactions(scenario)
+        && !meets_need(scenario, pace, Need::Writes)
+        && of_producers.contains(&lacking.reason)
+    {
+        lacking.reason = "no write outside of a transaction";
+    }
+    Some(lacking)
 }
 
 /// Returns true if the cluster, clients, script or faults of a scenario meet a requirement of a property.

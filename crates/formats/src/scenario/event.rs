@@ -423,7 +423,7 @@ pub enum Event {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         at: Option<TimeSpan>,
     },
-    /// The log directory of a broker fails. Example: `DirFail(broker: 1)`.
+    /// All log directories of a broker fail. Example: `DirFail(broker: 1)`.
     DirFail {
         broker: NodeId,
         /// Earliest virtual time.

@@ -82,7 +82,11 @@ pub const EVENTS: &[(&str, &str, &str)] = &[
         r#"SlowDisk(broker: 1, lasts: "5s")"#,
         "The disk stalls for this time, or until the broker starts again",
     ),
-    ("DirFail", "DirFail(broker: 1)", "The log directory fails"),
+    (
+        "DirFail",
+        "DirFail(broker: 1)",
+        "All its log directories fail, so it halts; `ChangeDirectory` fails one",
+    ),
     ("FullDisk", "FullDisk(broker: 1)", "The disk is full, until it is freed"),
     (
         "ChangeDirectory",
