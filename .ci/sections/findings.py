@@ -3,7 +3,7 @@
 import re
 from dataclasses import dataclass
 
-from run import ROOT, SKIPPED, Run, Word
+from run import ROOT, SKIPPED, Json, Run, Word
 
 ROW = re.compile(r'^ +name: "(?P<name>[\w-]+)",.*?^ +servers: (?P<kind>\w+)\((?P<fields>[^\n]*)\),$', re.MULTILINE | re.DOTALL)
 FIELDS = re.compile(r'kafka: "(?P<kafka>[\d.]+)", seed: (?P<seed>\d+)(, control: (?P<control>OwnPlan|Step))?')
@@ -56,9 +56,29 @@ def check_wording(run: Run) -> None:
         run.check("sh", "-c", '"$0" replay "$1" --kafka 4.4.0 --no-config | grep -F "$2"', run.sim(), given, wanted)
 
 
+def saved_search(run: Run, name: str, kafka: str, seed: int) -> Json:
+    """Returns the replay of the script that one seed of a search has saved, which must be the same run."""
+    scenario = ROOT / "real" / "tests" / "real" / f"{name}.ron"
+    flags: list[Word] = ["--kafka", kafka, "--servers", "--seed", seed]
+    found = run.ask("explore", scenario, *flags, "--runs", 1, "--no-shrink", "--out", run.work)
+    replayed = run.ask("replay", run.work / f"{name}-{seed}.ron", *flags)
+    digests = [each["digest"] for each in found.json.get("runs", [])]
+    replayed.expect(digests == [replayed.json.get("digest")], "the saved script gives another run than its search")
+    return replayed.json
+
+
+def check_searches(run: Run) -> None:
+    # Here a broker ends by itself, and the search looks at it before it draws the next fault.
+    saved_search(run, "zookeeper", "3.9.1", 248)
+    lost = saved_search(run, "power", "4.4.0", 46).get("outcomes", [])
+    is_allowed = bool(lost) and all("last known leader" in (outcome["allowed"] or "") for outcome in lost)
+    run.expect(is_allowed, "a loss after the election of the last known leader is not called allowed")
+
+
 def on_servers(run: Run) -> None:
     run.need("need_jdk25")
     check_wording(run)
+    check_searches(run)
     for result in run.portion(results(run), "findings"):
         replay(run, result.name, result, "seen")
         if result.has_control_plan:

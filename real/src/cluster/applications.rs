@@ -15,7 +15,7 @@ use crate::Error;
 /// The default of `max.block.ms`, and of `transaction.timeout.ms`.
 const MINUTE: Duration = Duration::from_secs(60);
 /// The beginnings of the properties that a consumer may have. Others could lead it to another cluster.
-const ALLOWED: [&str; 10] = [
+const ALLOWED: [&str; 12] = [
     "group.",
     "session.",
     "heartbeat.",
@@ -26,6 +26,8 @@ const ALLOWED: [&str; 10] = [
     "enable.auto.",
     "isolation.",
     "client.id",
+    "client.rack",
+    "metadata.max.age.ms",
 ];
 
 /// A state of consumers or of a coordinator, as a text.
@@ -77,7 +79,7 @@ pub(crate) fn request(action: &ClientCommand) -> Result<(Value, String), &'stati
                 .iter()
                 .all(|(key, _)| ALLOWED.iter().any(|start| key.starts_with(start)))
             {
-                return Err("a consumer takes only the properties of its group, its polls and its offsets");
+                return Err("a consumer takes only the properties of its group, its polls, its offsets and its rack");
             }
             let mut request = of_member(name, "join");
             let fixed = [("client.id".to_owned(), name.clone())];

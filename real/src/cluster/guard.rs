@@ -1,8 +1,10 @@
 //! Refuses the settings and arguments with which a plan, a recording or notes could load code, or read a file of this machine.
 
+use std::collections::BTreeMap;
 use std::path::{Component, Path};
 
 use sim_classes::untrusted::{is_harmless, is_own_class};
+use sim_formats::recording::NodeId;
 use sim_tools::command::client::ClientCommand;
 use sim_tools::command::tools::flags_of;
 use sim_tools::command::{Command, Words};
@@ -66,6 +68,11 @@ pub(crate) fn of_command(command: &Command) -> Option<String> {
 /// Returns why one of these settings is refused.
 pub(crate) fn of_settings(settings: &[(String, String)]) -> Option<String> {
     settings.iter().find_map(|(name, value)| of_setting(name, value))
+}
+
+/// Returns why the rack of a broker is refused, which becomes one of its settings.
+pub(crate) fn of_racks(racks: &BTreeMap<NodeId, String>) -> Option<String> {
+    racks.values().find_map(|rack| of_setting("broker.rack", rack))
 }
 
 /// Returns why the arguments of a tool are refused. Those of a recording have passed no parser.

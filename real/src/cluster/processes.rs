@@ -84,6 +84,11 @@ impl Cluster {
         self.servers.contains_key(&process)
     }
 
+    /// Like [`Self::runs`], but does not note an end. That would stop the polls of this server, and so change a simulated run.
+    pub(crate) fn is_alive(&mut self, process: Process) -> bool {
+        self.servers.get_mut(&process).is_some_and(Server::runs)
+    }
+
     /// Returns the brokers that run and are not paused.
     pub fn awake(&self) -> Vec<NodeId> {
         self.poller.awake()

@@ -37,6 +37,7 @@ struct Response {
     digest: i64,
     events: Vec<Event>,
     log: Vec<(u64, String)>,
+    notes: Vec<(u64, String)>,
     failure: Option<String>,
 }
 
@@ -64,6 +65,7 @@ struct Run {
     relay_events: Vec<Event>,
     observer: Option<Observer>,
     log: Vec<(Duration, String)>,
+    notes: Vec<(Duration, String)>,
 }
 
 impl Simulation {
@@ -104,6 +106,11 @@ impl Simulation {
     /// Returns Kafka's log since the last call.
     pub(crate) fn take_log(&self) -> Vec<(Duration, String)> {
         std::mem::take(&mut self.lock().run.log)
+    }
+
+    /// Returns what has happened without an order since the last call, such as the restart of a client.
+    pub(crate) fn take_notes(&self) -> Vec<(Duration, String)> {
+        std::mem::take(&mut self.lock().run.notes)
     }
 
     pub(crate) fn check(&self) -> Result<(), Error> {
@@ -206,6 +213,9 @@ impl State {
             let line = line.replace(&format!("{}/", self.root.path().display()), "");
             run.log.push((Duration::from_nanos(ns), line));
         }
+        let notes = response.notes.into_iter();
+        run.notes
+            .extend(notes.map(|(ns, text)| (Duration::from_nanos(ns), text)));
         for event in response.events {
             match event {
                 Event::Done(id, result) => done.extend(run.callbacks.remove(&id).map(|callback| (callback, result))),

@@ -100,6 +100,9 @@ impl Servers {
     /// Returns the run from a time on, unless the JVM has failed. Its result would then say nothing about Kafka.
     fn journal(&self, cluster: &Cluster, seed: u64, began: Duration) -> Result<Journal, Error> {
         self.simulation.check()?;
+        for (at, text) in self.simulation.take_notes() {
+            cluster.transcript.add_at(at, format!("# {text}"));
+        }
         let since_start = |lines: Vec<(Duration, String)>| {
             lines
                 .into_iter()

@@ -19,9 +19,18 @@ pub struct Outcome {
     pub allowed: Option<String>,
 }
 
+/// The events of a run that can allow a loss.
+#[derive(Clone, Copy)]
+pub(super) struct Happened<'r> {
+    /// Those that have succeeded.
+    pub commands: &'r [Command],
+    /// The topics in which a KRaft controller has elected a replica that was in neither the ISR nor the ELR.
+    pub unclean_topics: &'r [String],
+}
+
 impl Outcome {
-    /// Reads an outcome of `servers/clients/Outcomes.java`. `commands` are those that have succeeded in its run.
-    pub(super) fn of(found: &Value, scenario: &Scenario, commands: &[Command]) -> Self {
+    /// Reads an outcome of `servers/clients/Outcomes.java`.
+    pub(super) fn of(found: &Value, scenario: &Scenario, happened: Happened<'_>) -> Self {
         let harm = match found["harm"].as_str().unwrap_or_default() {
             "Lost" => Harm::Lost,
             "Duplicated" => Harm::Duplicated,
@@ -39,25 +48,28 @@ impl Outcome {
         Self {
             harm,
             text: found["text"].as_str().unwrap_or_default().to_owned(),
-            allowed: by_client.or_else(|| allowed_loss(lossy_topic?, scenario, commands)),
+            allowed: by_client.or_else(|| allowed_loss(lossy_topic?, scenario, happened)),
         }
     }
 }
 
 /// Returns why Kafka does not promise to keep the committed records of a topic.
-pub(super) fn allowed_loss(topic: &str, scenario: &Scenario, commands: &[Command]) -> Option<String> {
+pub(super) fn allowed_loss(topic: &str, scenario: &Scenario, happened: Happened<'_>) -> Option<String> {
     let mut lossy: BTreeSet<NodeId> = BTreeSet::new();
+    let mut crashed: BTreeSet<NodeId> = BTreeSet::new();
+    let brokers_among = |processes: &[Process]| {
+        let brokers = scenario.brokers.iter().copied();
+        Vec::from_iter(brokers.filter(|id| processes.contains(&Process::Node(*id))))
+    };
     let mut arguments: Vec<&str> = Vec::new();
-    for command in commands {
+    for command in happened.commands {
         match command {
             Command::Process(ProcessCommand::PowerAll) => return Some("all brokers lose power".to_owned()),
             Command::Process(ProcessCommand::Change(ProcessChange::PowerLoss | ProcessChange::Wipe, processes, _)) => {
-                lossy.extend(
-                    scenario
-                        .brokers
-                        .iter()
-                        .filter(|id| processes.contains(&Process::Node(**id))),
-                );
+                lossy.extend(brokers_among(processes));
+            }
+            Command::Process(ProcessCommand::Change(ProcessChange::Kill, processes, _)) => {
+                crashed.extend(brokers_among(processes));
             }
             // A command that names no topic may be about any.
             Command::Tool(call) if call.words.args.iter().any(|word| word == topic) || !call.words.has("--topic") => {
@@ -92,6 +104,15 @@ pub(super) fn allowed_loss(topic: &str, scenario: &Scenario, commands: &[Command
         .iter()
         .filter_map(|value| value.parse().ok())
         .min()?;
-    (lossy.len() >= min_isr)
-        .then(|| format!("min.insync.replicas={min_isr}, and as many brokers lose power or their disks"))
+    if lossy.len() >= min_isr {
+        return Some(format!(
+            "min.insync.replicas={min_isr}, and as many brokers lose power or their disks"
+        ));
+    }
+    // The controller cannot tell a crash from a power loss. With an empty ELR, it elects the last known leader.
+    let has_unclean_leader = happened.unclean_topics.iter().any(|name| name == topic);
+    let is_last_known = has_unclean_leader && !lossy.is_empty() && lossy.union(&crashed).count() >= min_isr;
+    is_last_known.then(|| {
+        format!("min.insync.replicas={min_isr}, and after as many unclean shutdowns, the last known leader is elected")
+    })
 }

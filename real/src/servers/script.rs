@@ -1,11 +1,13 @@
 //! Plays the events of a script on whole servers, then ends all faults, and checks the records.
 
 use std::collections::{BTreeMap, VecDeque};
+use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use models::terms::tiered::StoreHealth;
 use serde::Serialize;
 use serde_json::{Value, json};
+use sim_core::rng::{Purpose, Stream};
 use sim_diagnosis::answer::Harm;
 use sim_formats::recording::{NodeId, Process, TopicPartition};
 use sim_formats::scenario::event::{ConsumerChange, Event};
@@ -14,6 +16,7 @@ use sim_tools::command::Command;
 use sim_tools::command::client::ClientCommand;
 use sim_tools::command::process::{LinkChange, ProcessChange, ProcessCommand};
 
+use super::outcome::Happened;
 use super::{Journal, Outcome, Servers, Setup};
 use crate::Error;
 use crate::cluster::{Cluster, Listener, requests};
@@ -40,12 +43,14 @@ pub struct Played {
     pub outcomes: Vec<Outcome>,
     /// What could not be judged.
     pub unchecked: Vec<String>,
-    /// The clients that an exception has ended.
+    /// The exceptions that have ended a client, and those in Kafka's log that point to a bug.
     pub failures: Vec<String>,
     /// Whether a process or a link has failed, or an operator has acted.
     pub has_faults: bool,
     pub sent: u64,
     pub acknowledged: u64,
+    /// The records that consumers have got. One that they get twice counts twice.
+    pub read: u64,
 }
 
 /// A partition in the newest metadata that a broker has.
@@ -73,6 +78,8 @@ pub(super) struct Player<'s> {
     paused: Vec<Process>,
     stopping: Vec<Process>,
     has_new_fault: bool,
+    /// The number of late requests, once the last one has arrived.
+    late_requests: Arc<OnceLock<Value>>,
 }
 
 impl Servers {
@@ -104,7 +111,17 @@ impl<'s> Player<'s> {
             }
         }
         cluster.settle()?;
-        for application in &setup.applications {
+        let faults = &setup.scenario.faults;
+        let mut random = Stream::new(seed, Purpose::Workload);
+        for mut application in setup.applications.iter().cloned() {
+            if let Some(timeouts) = (faults.expiry > 0)
+                .then(|| application.shorten_timeouts(&mut random))
+                .flatten()
+            {
+                cluster
+                    .transcript
+                    .add(format!("# client {} has {timeouts}", application.name));
+            }
             let mut request = json!(application);
             request["op"] = "application".into();
             request["servers"] = cluster.bootstrap().into();
@@ -124,6 +141,7 @@ impl<'s> Player<'s> {
             paused: Vec::new(),
             stopping: Vec::new(),
             has_new_fault: false,
+            late_requests: servers.simulation.promise(json!({"op": "late", "count": faults.late})),
         })
     }
 
@@ -144,13 +162,16 @@ impl<'s> Player<'s> {
     /// Ends all faults, waits for the cluster to recover, and reads its records.
     pub fn finish(mut self) -> Result<Played, Error> {
         self.play_meanwhile(Duration::MAX)?;
+        let has_ended = || self.late_requests.get().is_some();
+        self.servers.simulation.advance(Duration::MAX, &has_ended)?;
         let is_ordinary = |command: &Command| {
             matches!(
                 command,
-                Command::Client(_) | Command::Process(ProcessCommand::Link(LinkChange::Slow(_), ..))
+                Command::Client(_) | Command::Wait(_) | Command::Process(ProcessCommand::Link(LinkChange::Slow(_), ..))
             )
         };
-        let has_faults = !self.succeeded[self.setup.creations.len()..].iter().all(is_ordinary);
+        let has_faults = !self.succeeded[self.setup.creations.len()..].iter().all(is_ordinary)
+            || self.late_requests.get().is_some_and(|count| count != 0);
         let partitions = self.partitions();
         self.cluster.transcript.add("# all faults end");
         let dead = self.recover()?;
@@ -158,14 +179,18 @@ impl<'s> Player<'s> {
             json!({"op": "check", "servers": self.cluster.bootstrap(), "brokers": self.setup.scenario.brokers.len()});
         let checked = self.cluster.agent_response(&request, CHECK)?;
         let found = checked["outcomes"].as_array().into_iter().flatten();
-        let found = found.map(|found| Outcome::of(found, &self.setup.scenario, &self.succeeded));
+        let texts = |list: &Value| serde_json::from_value::<Vec<String>>(list.clone()).unwrap_or_default();
+        let happened = Happened {
+            commands: &self.succeeded,
+            unclean_topics: &texts(&checked["unclean_topics"]),
+        };
+        let found = found.map(|found| Outcome::of(found, &self.setup.scenario, happened));
         let mut outcomes: Vec<Outcome> = dead
             .into_iter()
             .chain(found)
             .chain(divergence(&self.partitions()))
             .collect();
         outcomes.sort_by_key(|outcome| (outcome.allowed.is_some(), outcome.harm));
-        let texts = |list: &Value| serde_json::from_value(list.clone()).unwrap_or_default();
         Ok(Played {
             journal: self.servers.journal(&self.cluster, self.seed, self.began)?,
             script: self.script,
@@ -176,6 +201,7 @@ impl<'s> Player<'s> {
             failures: texts(&checked["failures"]),
             sent: checked["sent"].as_u64().unwrap_or(0),
             acknowledged: checked["acknowledged"].as_u64().unwrap_or(0),
+            read: checked["read"].as_u64().unwrap_or(0),
         })
     }
 
@@ -228,8 +254,10 @@ impl<'s> Player<'s> {
                 self.paused.retain(|each| !processes.contains(each))
             }
             ProcessChange::Start | ProcessChange::Wipe => {
-                let ending: Vec<Process> = self.stopping.extract_if(.., |each| processes.contains(each)).collect();
+                let mut ending: Vec<Process> = self.stopping.extract_if(.., |each| processes.contains(each)).collect();
                 self.cluster.await_end(&ending)?;
+                // Only a shutdown that hangs ends in a crash.
+                ending.retain(|each| self.cluster.is_alive(*each));
                 self.change(
                     ProcessChange::Kill,
                     if change == ProcessChange::Wipe {

@@ -42,7 +42,7 @@ fn commands(fault: Fault) -> Option<(&'static str, &'static str)> {
         Fault::Pause => ("docker pause $1", "docker unpause $1"),
         Fault::Reset => (".reset $1 $2", ""),
         Fault::Cut | Fault::Expiry => (".cut $1 $2", ".heal $1 $2"),
-        Fault::CutOneWay | Fault::Late => (".cut $1 $2 one-way", ".heal $1 $2"),
+        Fault::CutOneWay => (".cut $1 $2 one-way", ".heal $1 $2"),
         Fault::Store => (".store down", ".store up"),
         _ => return None,
     })
@@ -79,10 +79,10 @@ impl Setup {
         lacking.extend(
             (faults.consumer_pause > 0).then(|| "the fault `consumer-pause` (`pause` hits clients, too)".to_owned()),
         );
-        // The settings cause the snapshots.
+        // The settings cause the snapshots, and the JVM chooses the late requests.
         for (fault, count) in faults
             .listed()
-            .filter(|(fault, _)| ![Fault::Admin, Fault::Snapshot].contains(fault))
+            .filter(|(fault, _)| ![Fault::Admin, Fault::Snapshot, Fault::Late].contains(fault))
         {
             lacking.extend(commands(fault).is_none().then(|| format!("the fault `{fault}`")));
             draws.extend((0..count).map(|_| Draw::Fault(fault)));
@@ -172,11 +172,10 @@ impl Search<'_> {
             Draw::Fault(fault) => fault,
             Draw::Operator(event) => return self.player.play(&timed(event, due)),
         };
-        let Some((begin, end)) = self.lines(fault) else {
-            return Ok(());
-        };
+        // Without a target, the script must still have the time that the search has waited.
+        let (begin, end) = self.lines(fault).unwrap_or(("sleep 0".to_owned(), String::new()));
         let length = match fault {
-            Fault::Expiry | Fault::Late => TIMEOUT,
+            Fault::Expiry => TIMEOUT,
             _ => self.time_up_to(&LENGTHS_MS),
         };
         self.recoveries
@@ -243,7 +242,7 @@ impl Search<'_> {
         if !is_of_link && (head.controllers.len().max(head.zookeepers as usize) == 1 || fault == Fault::Wipe) {
             servers = head.brokers.iter().copied().map(Process::Node).collect();
         }
-        servers.retain(|server| is_of_link || fault == Fault::Wipe || self.player.cluster.runs(*server));
+        servers.retain(|server| is_of_link || fault == Fault::Wipe || self.player.cluster.is_alive(*server));
         let first = self.take_server(&mut servers)?;
         let second = if is_of_link {
             self.take_server(&mut servers)?

@@ -15,7 +15,7 @@ use sim_tools::command::process::{ProcessChange, ProcessCommand};
 use sim_tools::command::{Command, Nodes, Words};
 
 use super::clients::{Application, acks_of, applications, assignor_class};
-use super::outcome::allowed_loss;
+use super::outcome::{Happened, allowed_loss};
 use crate::cluster::{Runtime, application_request, check_mode, guard, unsupported_change, unsupported_tool};
 use crate::{Error, Kafka};
 
@@ -78,6 +78,7 @@ impl Setup {
             .iter()
             .flat_map(|each| each.producer.0.clone().into_iter().chain(each.consumer.0.clone()));
         guard::of_settings(&of_servers.chain(of_clients).collect::<Vec<_>>())
+            .or_else(|| guard::of_racks(&scenario.racks))
             .map_or(Ok(()), |why| Err(Error::new(why)))?;
         let built = only_topics(scenario)?;
         setup.creations = creations(scenario, &built)?;
@@ -98,11 +99,15 @@ impl Setup {
         let of_producer = acks
             .find(|acks| ["0", "1"].contains(&acks.as_str()))
             .map(|acks| format!("acks={acks}"));
+        let happened = Happened {
+            commands: &self.creations,
+            unclean_topics: &[],
+        };
         of_producer.or_else(|| {
             self.scenario
                 .topics
                 .iter()
-                .find_map(|topic| allowed_loss(&topic.name, &self.scenario, &self.creations))
+                .find_map(|topic| allowed_loss(&topic.name, &self.scenario, happened))
         })
     }
 

@@ -122,7 +122,15 @@ fn report(
             report.rows.push(("see it", format!("{command} --log")));
             report
         }
-        None => ServersReport::of_clean_search(runs, unchecked(setup, runs), &criteria),
+        None => {
+            let mut report = ServersReport::of_clean_search(runs, unchecked(setup, runs), &criteria);
+            if let Some(run) = runs.iter().find(|run| !run.failures.is_empty()) {
+                let (_, command) = save(call, args, setup, run)?;
+                let first = format!("in seed {}, {}", run.journal.seed, run.failures[0]);
+                report.rows.extend([("exception", first), ("see it", command)]);
+            }
+            report
+        }
     };
     for (outcome, run) in found
         .iter()

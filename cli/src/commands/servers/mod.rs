@@ -48,9 +48,8 @@ impl Request<'_> {
     /// Plays an input that only whole servers take: a plan, a finding without a trace, or a script beside the clients of a search.
     /// Returns `None` for any other.
     pub fn try_plan(&self, call: &mut Call<'_>) -> Option<CommandResult> {
-        let is_unchanged = call.settings.overrides.is_empty() && call.settings.named_preset().is_none();
-        if let Some(scenario) = self.script_with_clients().filter(|_| is_unchanged) {
-            return Some(self.script(call, &scenario, false));
+        if let Some(scenario) = self.script_with_clients() {
+            return Some(self.saved_search(call, scenario));
         }
         let is_plan = match self.file() {
             Some(text) => {
@@ -130,6 +129,13 @@ impl Request<'_> {
             .chain(&all_problems)
             .all(is_harmless)
             .then_some(scenario)
+    }
+
+    /// Plays such a scenario with the changes of the command line, which are validated without its script.
+    fn saved_search(&self, call: &mut Call<'_>, mut scenario: Scenario) -> CommandResult {
+        let script = std::mem::take(&mut scenario.script);
+        let changed = input::apply_overrides(scenario, self.given, &call.settings, |_| Ok(()), call.out)?;
+        self.script(call, &Scenario { script, ..changed }, false)
     }
 
     fn stored_plan(&self, call: &mut Call<'_>) -> CommandResult {

@@ -173,11 +173,8 @@ impl ServersReport {
                 .flat_map(|_| &played.unchecked)
                 .map(|text| ("unchecked", text.clone())),
         );
-        rows.extend(played.failures.iter().map(|text| ("client", text.clone())));
-        rows.push((
-            "records",
-            format!("{} sent, {} acknowledged", played.sent, played.acknowledged),
-        ));
+        rows.extend(played.failures.iter().map(|text| ("exception", text.clone())));
+        rows.push(("records", records(std::slice::from_ref(&played))));
         let verdict = verdict_word(violation.is_some(), exit);
         Self {
             outcomes: played.outcomes,
@@ -190,21 +187,7 @@ impl ServersReport {
 
     pub fn of_clean_search(runs: &[Played], unchecked: Vec<String>, criteria: &Criteria) -> Self {
         let exit = criteria.exit(None, &unchecked);
-        let total = |count: fn(&Played) -> u64| runs.iter().map(count).sum::<u64>();
-        let mut rows = vec![(
-            "records",
-            format!(
-                "{} sent, {} acknowledged",
-                total(|run| run.sent),
-                total(|run| run.acknowledged)
-            ),
-        )];
-        rows.extend(runs.iter().find_map(|run| {
-            Some((
-                "client",
-                format!("in seed {}, {}", run.journal.seed, run.failures.first()?),
-            ))
-        }));
+        let rows = vec![("records", records(runs))];
         let summary = without_harm(&format!("in {}", counted(runs.len(), "seed")), &unchecked, exit);
         let cluster = runs[0].journal.cluster.clone();
         Self {
@@ -264,6 +247,21 @@ fn explain(plan: &Plan, confirmation: &Confirmation) -> (Option<String>, Vec<(&'
 pub fn kind(outcome: &Outcome) -> String {
     let allowed = outcome.allowed.as_ref().map(|reason| format!(" (allowed: {reason})"));
     outcome.harm.word().to_owned() + &allowed.unwrap_or_default()
+}
+
+/// Returns `5 sent, 3 acknowledged, 2 failed or aborted first, 3 read`, without the parts that are zero.
+fn records(runs: &[Played]) -> String {
+    let total = |count: fn(&Played) -> u64| runs.iter().map(count).sum::<u64>();
+    let (sent, acknowledged) = (total(|run| run.sent), total(|run| run.acknowledged));
+    let others = [
+        (sent - acknowledged, "failed or aborted first"),
+        (total(|run| run.read), "read"),
+    ];
+    let others = others.into_iter().filter(|(count, _)| *count > 0);
+    others.fold(
+        format!("{sent} sent, {acknowledged} acknowledged"),
+        |text, (count, word)| format!("{text}, {count} {word}"),
+    )
 }
 
 fn without_harm(place: &str, unchecked: &[String], exit: Exit) -> String {
@@ -343,7 +341,8 @@ impl Report for ServersReport {
     /// - `outcomes`: Each has a `harm`, a `text`, and in `allowed` the setting or fault that allows it, or null. A plan has none.
     /// - `unchecked`: What could not be judged.
     /// - `partitions`: The `partition`, its `leader`, `epoch` and `isr`, and the `logs` of its replicas, after the last event.
-    /// - `runs`, `scenario`: For a search, the `seed`, `digest`, `outcomes` and clients' `failures` of each run, and the saved file.
+    /// - `runs`, `scenario`: For a search, the `seed`, `digest`, `outcomes` and `failures` of each run, and the saved file. A failure is
+    ///   an exception that has ended a client, or one in Kafka's log that points to a bug.
     fn json(&self) -> Value {
         let timed = |lines: &[(Duration, String)]| {
             each(

@@ -18,9 +18,10 @@ import servers.runtime.Scheduler;
 import servers.runtime.SimulatedProcess;
 
 /** The processes and the network of one seed. Time passes only during the order {@code advance}. */
-final class Run {
+final class Run implements KafkaLog.Observer {
     private final Scheduler scheduler;
     private final Traffic traffic;
+    private final LateRequests lateRequests;
     private final Network network;
     private final Requests requests;
     private final Clients clients;
@@ -29,14 +30,28 @@ final class Run {
     private final List<Object> events = new ArrayList<>();
 
     private final List<Object> log = new ArrayList<>();
+    /** What has happened without an order, for the reader of the run. */
+    private final List<Object> notes = new ArrayList<>();
 
     Run(Path root, JsonNode order) throws ReflectiveOperationException {
         scheduler = new Scheduler(order.get("seed").asLong());
-        traffic = new Traffic(root.toString(), events::add);
+        Consumer<String> note = text -> notes.add(List.of(scheduler.nowNs(), text));
+        lateRequests = new LateRequests(scheduler, note);
+        traffic = new Traffic(root.toString(), events::add, lateRequests);
         network = new Network(scheduler, traffic);
         requests = new Requests(scheduler, network);
-        clients = new Clients(scheduler);
-        KafkaLog.listen(order.get("level").textValue(), line -> log.add(List.of(scheduler.nowNs(), line)));
+        clients = new Clients(scheduler, note);
+        KafkaLog.listen(order.get("level").textValue(), line -> log.add(List.of(scheduler.nowNs(), line)), this);
+    }
+
+    @Override
+    public void onException(String host, String exception) {
+        clients.addFailure(Traffic.name(host) + " logs " + exception);
+    }
+
+    @Override
+    public void onUncleanElection(String topicId) {
+        clients.noteUncleanElection(topicId);
     }
 
     void execute(JsonNode order) throws IOException, ReflectiveOperationException {
@@ -57,6 +72,7 @@ final class Run {
             case "stall" -> network.stall(host, to, true);
             case "deliver" -> network.stall(host, to, false);
             case "reset" -> network.reset(host, to);
+            case "late" -> lateRequests.cause(order.get("count").asInt(), done);
             case "request" -> requests.send(order.get("port").asInt(), Traffic.bytes(order), ns, done);
             case "client" -> clients.call(order.get("request"), ns, done);
             case "relay" -> order.get("ports").forEach(port -> traffic.relay(port.asInt()));
@@ -81,9 +97,12 @@ final class Run {
                 "events",
                 List.copyOf(events),
                 "log",
-                List.copyOf(log));
+                List.copyOf(log),
+                "notes",
+                List.copyOf(notes));
         events.clear();
         log.clear();
+        notes.clear();
         return response;
     }
 

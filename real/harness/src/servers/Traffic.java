@@ -32,6 +32,7 @@ final class Traffic implements Network.Observer {
 
     private final String root;
     private final Consumer<Object> events;
+    private final LateRequests lateRequests;
     private final Set<Integer> relayedPorts = new HashSet<>();
     /** The connections whose next response belongs to a relayed request. Servers have one request in flight. */
     private final Set<Long> relayed = new HashSet<>();
@@ -41,7 +42,8 @@ final class Traffic implements Network.Observer {
     private boolean watchesClients;
     private long digest;
 
-    Traffic(String root, Consumer<Object> events) {
+    Traffic(String root, Consumer<Object> events, LateRequests lateRequests) {
+        this.lateRequests = lateRequests;
         this.root = root;
         this.events = events;
     }
@@ -53,6 +55,11 @@ final class Traffic implements Network.Observer {
 
     static String text(byte[] bytes) {
         return new String(bytes, StandardCharsets.ISO_8859_1);
+    }
+
+    /** Returns {@code node 1}, or a name such as {@code client x}. */
+    static String name(String host) {
+        return host.matches("(zk)?\\d+") ? "node " + host : host;
     }
 
     long digest() {
@@ -68,6 +75,14 @@ final class Traffic implements Network.Observer {
         skipped = others;
         watchesClients = isOfClient;
         watcher = done;
+    }
+
+    @Override
+    public void sends(Endpoint sender, byte[] request) {
+        // A tool whose request is late would report a failure, although its command has an effect.
+        if (isNode(sender.peer()) && (isNode(sender) || sender.host().startsWith("client "))) {
+            lateRequests.offer(sender, api(request));
+        }
     }
 
     @Override

@@ -28,6 +28,8 @@ import servers.runtime.SimulatedProcess;
 final class Application {
     private static final Duration POLL = Duration.ofSeconds(1);
     private static final int STEADY_PAUSE_MS = 100;
+    /** Between two calls of a transaction, a varied application works for up to 2 to this power in milliseconds. */
+    private static final int WORK_BITS_MAX = 9;
 
     final SimulatedProcess process;
     final String name;
@@ -45,11 +47,17 @@ final class Application {
     private final JsonNode description;
     private final History history;
     private final SplittableRandom random;
+    /** Whether the seed chooses among the ways in which the documentation lets an application use the clients. */
+    private final boolean isVaried;
+
+    private final boolean flushesBeforeEnd;
+    private final boolean retriesCommit;
     private KafkaProducer<String, String> producer;
     private KafkaConsumer<String, String> consumer;
     private History.Sender sender;
     private int sent;
     private boolean isClosing;
+    private boolean isDone;
 
     Application(SimulatedProcess process, JsonNode description, History history) {
         this.process = process;
@@ -61,6 +69,10 @@ final class Application {
         reader = consumerProperties.containsKey("group.id") ? "group " + consumerProperties.get("group.id") : name;
         random = process.scheduler.stream("pauses of " + name);
         isWriting = source == null;
+        isVaried = description.get("pause_ms_max").asInt() > 0;
+        SplittableRandom habits = process.scheduler.stream("habits of " + name);
+        flushesBeforeEnd = !isVaried || habits.nextInt(3) == 0;
+        retriesCommit = !isVaried || habits.nextInt(3) > 0;
     }
 
     void start() {
@@ -78,7 +90,9 @@ final class Application {
                 if (consumer != null) {
                     consumer.close();
                 }
+                isDone = true;
             } catch (KafkaException | IllegalStateException e) {
+                LoggerFactory.getLogger(Application.class).info("The application ends", e);
                 failure = e;
             }
             isWriting = false;
@@ -89,6 +103,12 @@ final class Application {
     /** Whether it writes an output for each record that it reads. */
     boolean copies() {
         return source != null && description.hasNonNull("target");
+    }
+
+    /** A new process of a plain producer would only be another producer. */
+    boolean mayRestart() {
+        boolean hasCoordinator = !description.get("ends").isEmpty() || consumerProperties.containsKey("group.id");
+        return isVaried && hasCoordinator && !isDone && !isClosing;
     }
 
     void change(String change) {
@@ -154,19 +174,35 @@ final class Application {
         producer.beginTransaction();
         try {
             body.run(transaction);
-            producer.flush();
+            if (flushesBeforeEnd) {
+                producer.flush();
+            } else {
+                compute();
+            }
             if (end.equals("Commit")) {
                 transaction.end = End.UNKNOWN;
-                retry(producer::commitTransaction);
+                commit();
                 transaction.end = End.COMMITTED;
                 return true;
             }
         } catch (KafkaException e) {
+            // A producer whose commit has timed out may only retry it, or close.
+            if (e instanceof TimeoutException && transaction.end == End.UNKNOWN) {
+                throw e;
+            }
             LoggerFactory.getLogger(Application.class).warn("The application aborts its transaction", e);
         }
         retry(producer::abortTransaction);
         transaction.end = End.ABORTED;
         return false;
+    }
+
+    private void commit() throws InterruptedException {
+        if (retriesCommit) {
+            retry(producer::commitTransaction);
+        } else {
+            producer.commitTransaction();
+        }
     }
 
     private void read() throws InterruptedException {
@@ -201,18 +237,30 @@ final class Application {
                     && !transact(
                             ends.path(transactions++).asText("Commit"), transaction -> copy(records, transaction))) {
                 records.partitions()
-                        .forEach(partition -> consumer.seek(
+                        .forEach(partition -> rewind(
                                 partition, records.records(partition).getFirst().offset()));
             }
         }
     }
 
-    private void copy(ConsumerRecords<String, String> records, Transaction transaction) {
+    /** With the consumer protocol, a member can lose a partition at any time, and not only in a poll. */
+    private void rewind(TopicPartition partition, long offset) {
+        try {
+            consumer.seek(partition, offset);
+        } catch (IllegalStateException notAssigned) {
+            LoggerFactory.getLogger(Application.class).info("The application has lost {}", partition);
+        }
+    }
+
+    private void copy(ConsumerRecords<String, String> records, Transaction transaction) throws InterruptedException {
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
         for (ConsumerRecord<String, String> record : records) {
             TopicPartition partition = new TopicPartition(source, record.partition());
             send(History.outputOf(reader, partition, record.offset()), transaction);
             offsets.put(partition, new OffsetAndMetadata(record.offset() + 1));
+        }
+        if (!flushesBeforeEnd) {
+            compute();
         }
         producer.sendOffsetsToTransaction(offsets, consumer.groupMetadata());
     }
@@ -232,6 +280,11 @@ final class Application {
     private void pause() throws InterruptedException {
         int longestMs = description.get("pause_ms_max").asInt();
         Thread.sleep(longestMs == 0 ? STEADY_PAUSE_MS : random.nextInt(random.nextBoolean() ? longestMs : 10));
+    }
+
+    /** Lets some time pass, so that the next call finds the writes before it queued, in flight or done. */
+    private void compute() throws InterruptedException {
+        Thread.sleep(random.nextInt(1 << random.nextInt(WORK_BITS_MAX + 1)));
     }
 
     /** After a timeout, a producer allows only the same call again. */

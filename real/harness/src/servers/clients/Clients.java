@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -15,16 +16,39 @@ import servers.runtime.SimulatedProcess;
 
 /** Runs Kafka's tools, the clients of commands and those of a scenario, each in a simulated process. */
 public final class Clients {
+    private static final int RESTARTS_MAX = 6;
+    /** One in so many clients that end stays down. The others restart within one of two times. */
+    private static final int STAYS_DOWN_ODDS = 5;
+
+    private static final List<Integer> RESTART_DELAYS_MS = List.of(1_500, 15_000);
+
     private final Scheduler scheduler;
+    private final Consumer<String> notes;
     private final History history = new History();
     private final Map<String, Application> applications = new TreeMap<>();
     /** The agent of real clusters. Its class is in no package, so it cannot be imported. */
     private final Class<?> agent = Class.forName("Agent");
 
     private SimulatedProcess agentProcess;
+    private boolean isChecking;
 
-    public Clients(Scheduler scheduler) throws ReflectiveOperationException {
+    public Clients(Scheduler scheduler, Consumer<String> notes) throws ReflectiveOperationException {
         this.scheduler = scheduler;
+        this.notes = notes;
+    }
+
+    /** Notes an exception for the result of the run. */
+    public void addFailure(String text) {
+        if (history.failures.add(text)) {
+            notes.accept(text);
+        }
+    }
+
+    public void noteUncleanElection(String topicId) {
+        if (history.uncleanTopicIds.isEmpty()) {
+            notes.accept("the controller elects a leader that is not known to be in sync");
+        }
+        history.uncleanTopicIds.add(topicId);
     }
 
     /** Passes the response to a request on. At the limit it kills the client, and passes null. */
@@ -34,7 +58,10 @@ public final class Clients {
         SimulatedProcess process =
                 switch (request.get("op").asText()) {
                     case "tool" -> tool(request, response);
-                    case "application" -> application(request, response);
+                    case "application" -> {
+                        response.complete(Map.of());
+                        yield start(request, RESTARTS_MAX);
+                    }
                     case "change" -> {
                         Application target =
                                 applications.get(request.get("name").asText());
@@ -43,6 +70,7 @@ public final class Clients {
                         yield target.process;
                     }
                     case "check" -> {
+                        isChecking = true;
                         SimulatedProcess checker = new SimulatedProcess(scheduler, "checker");
                         checker.spawn(
                                 "the check of the records",
@@ -64,13 +92,42 @@ public final class Clients {
         return texts;
     }
 
-    private SimulatedProcess application(JsonNode request, CompletableFuture<Object> response) {
+    private SimulatedProcess start(JsonNode request, int restartsLeft) {
         String name = request.get("name").asText();
         Application application = new Application(new SimulatedProcess(scheduler, "client " + name), request, history);
         applications.put(name, application);
         application.start();
-        response.complete(Map.of());
+        application.process.status.thenRun(() -> {
+            if (application.failure != null) {
+                addFailure("client " + name + " ends with " + describe(application.failure));
+            }
+            if (application.mayRestart() && restartsLeft > 0) {
+                restartLater(request, restartsLeft);
+            }
+        });
         return application.process;
+    }
+
+    /** A producer in an error state only wraps the exception that has caused it. */
+    private static String describe(Throwable failure) {
+        String cause = failure.getCause() == null ? "" : ", caused by " + describe(failure.getCause());
+        return failure.getClass().getSimpleName() + ": " + failure.getMessage() + cause;
+    }
+
+    /** Does what a service manager does. The new process meets what the old one has left at its coordinator. */
+    private void restartLater(JsonNode request, int restartsLeft) {
+        String name = request.get("name").asText();
+        SplittableRandom random = scheduler.stream("restart of " + name);
+        if (random.nextInt(STAYS_DOWN_ODDS) == 0) {
+            return;
+        }
+        long delayMs = random.nextInt(RESTART_DELAYS_MS.get(random.nextInt(RESTART_DELAYS_MS.size())));
+        scheduler.at(scheduler.deadlineNs(delayMs * Scheduler.MS), () -> {
+            if (!isChecking && applications.get(name).mayRestart()) {
+                notes.accept("client " + name + " starts again");
+                start(request, restartsLeft - 1);
+            }
+        });
     }
 
     private SimulatedProcess askAgent(JsonNode request, CompletableFuture<Object> response)

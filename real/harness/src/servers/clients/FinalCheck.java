@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -52,6 +53,8 @@ final class FinalCheck {
     /** The partitions that have a leader, without the internal ones. */
     private final List<TopicPartition> partitions = new ArrayList<>();
 
+    private final Set<String> uncleanTopics = new TreeSet<>();
+
     FinalCheck(JsonNode request, History history, Collection<Application> applications) {
         this.history = history;
         this.applications = applications;
@@ -66,6 +69,10 @@ final class FinalCheck {
         boolean hasRecovered = await("Stuck", this::unrecovered)
                 && await("Stuck", this::unfinished)
                 && await("SkippedOffset", this::unread);
+        if (hasRecovered) {
+            checkLatestReaders();
+        }
+        noteEndedReaders();
         // A producer that still runs could write behind the end that is read now.
         applications.forEach(application -> application.process.kill());
         boolean isRead = await("Stuck", this::readAll);
@@ -78,10 +85,6 @@ final class FinalCheck {
         if (isRead) {
             outcomes.judge(hasRecovered);
         }
-        List<String> failures = applications.stream()
-                .filter(application -> application.failure != null)
-                .map(application -> application.name + " has ended with " + application.failure)
-                .toList();
         long acknowledged =
                 history.sends.stream().filter(send -> send.partition != null).count();
         return Map.of(
@@ -90,7 +93,11 @@ final class FinalCheck {
                 "unchecked",
                 history.unchecked,
                 "failures",
-                failures,
+                List.copyOf(history.failures),
+                "unclean_topics",
+                uncleanTopics,
+                "read",
+                history.reads.size(),
                 "sent",
                 history.sends.size(),
                 "acknowledged",
@@ -126,6 +133,9 @@ final class FinalCheck {
                 .names()
                 .get();
         for (TopicDescription topic : describe(names)) {
+            if (hadUncleanElection(topic)) {
+                uncleanTopics.add(topic.name());
+            }
             for (TopicPartitionInfo info : topic.partitions()) {
                 TopicPartition partition = new TopicPartition(topic.name(), info.partition());
                 if (info.leader() == null || info.leader().isEmpty()) {
@@ -150,6 +160,15 @@ final class FinalCheck {
                     .forEach(partition -> problems.add("the reassignment of " + partition + " has not ended"));
         }
         return problems.stream().findFirst();
+    }
+
+    /** Uses reflection, because topics have ids only since 2.8. */
+    private boolean hadUncleanElection(TopicDescription topic) throws ReflectiveOperationException {
+        return !history.uncleanTopicIds.isEmpty()
+                && history.uncleanTopicIds.contains(TopicDescription.class
+                        .getMethod("topicId")
+                        .invoke(topic)
+                        .toString());
     }
 
     /** The method has had another name before 3.1. */
@@ -199,6 +218,36 @@ final class FinalCheck {
                         .allMatch(Application::copies))
                 .flatMap(reader -> outcomes.uncopied(reader.reader, reader.source).stream())
                 .findFirst();
+    }
+
+    /** A reader with {@code auto.offset.reset=latest} skips records if it has no committed offset. */
+    private void checkLatestReaders() throws Exception {
+        List<Application> readers = running()
+                .filter(application -> "latest".equals(application.consumerProperties.get("auto.offset.reset")))
+                .toList();
+        if (readers.isEmpty() || !await("Stuck", this::readAll)) {
+            return;
+        }
+        for (Application reader : readers) {
+            // The group may still wait for a member that has crashed.
+            for (int second = 0; second < LAG_SECONDS && skipped(reader).isPresent(); second++) {
+                TimeUnit.SECONDS.sleep(1);
+            }
+            skipped(reader).ifPresent(text -> outcomes.add("SkippedOffset", text, null, "auto.offset.reset=latest"));
+        }
+    }
+
+    private Optional<String> skipped(Application reader) {
+        return outcomes.skipped(reader.reader, reader.source);
+    }
+
+    /** A script that ends a reader knows that, but an exception can end the last one unnoticed. */
+    private void noteEndedReaders() {
+        applications.stream()
+                .filter(application -> application.source != null && application.failure != null)
+                .filter(failed -> running().noneMatch(other -> other.reader.equals(failed.reader)))
+                .forEach(
+                        failed -> history.unchecked.add("what " + failed.reader + " has left unread, as it has ended"));
     }
 
     private Stream<Application> running() {

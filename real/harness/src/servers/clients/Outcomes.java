@@ -2,7 +2,6 @@ package servers.clients;
 
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -11,10 +10,12 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import servers.clients.History.End;
 import servers.clients.History.Read;
@@ -70,15 +71,27 @@ final class Outcomes {
 
     /** Describes a committed record of a topic whose offset a reader has not had. */
     Optional<String> unread(String reader, String topic) {
-        Set<List<Object>> read = new HashSet<>();
-        history.reads.stream()
-                .filter(each -> each.reader().equals(reader))
-                .forEach(each -> read.add(List.of(each.partition(), each.offset())));
+        return unreadFrom(reader, topic, read -> 0);
+    }
+
+    /** The same for a reader that begins at the end of each partition, so that only the later records count. */
+    Optional<String> skipped(String reader, String topic) {
+        return unreadFrom(reader, topic, read -> read.isEmpty() ? Long.MAX_VALUE : read.first());
+    }
+
+    private Optional<String> unreadFrom(String reader, String topic, ToLongFunction<SortedSet<Long>> firstOffset) {
         return logs.keySet().stream()
                 .filter(partition -> partition.topic().equals(topic))
-                .flatMap(partition -> logs.get(partition).committed.keySet().stream()
-                        .filter(offset -> !read.contains(List.of(partition, offset)))
-                        .map(offset -> reader + " has not read offset " + offset + " of " + partition))
+                .flatMap(partition -> {
+                    SortedSet<Long> read = history.reads.stream()
+                            .filter(each -> each.reader().equals(reader)
+                                    && each.partition().equals(partition))
+                            .map(Read::offset)
+                            .collect(Collectors.toCollection(TreeSet::new));
+                    return logs.get(partition).committed.tailMap(firstOffset.applyAsLong(read)).keySet().stream()
+                            .filter(offset -> !read.contains(offset))
+                            .map(offset -> reader + " has not read offset " + offset + " of " + partition);
+                })
                 .findFirst();
     }
 
@@ -152,17 +165,21 @@ final class Outcomes {
     /** A script can send a value several times. An output that is written again must still be committed only once. */
     private void checkOnce(List<Send> same) {
         Send first = same.getFirst();
-        long copies = logsOf(first.topic)
-                .mapToLong(log -> Collections.frequency(
-                        (first.transaction == null ? log.all : log.committed).values(), first.value))
-                .sum();
-        if (copies > (first.isCopy ? 1 : same.size())) {
+        List<String> places = logs.keySet().stream()
+                .filter(partition -> partition.topic().equals(first.topic))
+                .flatMap(partition -> {
+                    Log log = logs.get(partition);
+                    return (first.transaction == null ? log.all : log.committed)
+                            .entrySet().stream()
+                                    .filter(record -> record.getValue().equals(first.value))
+                                    .map(record -> "at offset " + record.getKey() + " of " + partition);
+                })
+                .toList();
+        if (places.size() > (first.isCopy ? 1 : same.size())) {
             boolean isIdempotent = same.stream().allMatch(send -> send.sender.isIdempotent());
-            add(
-                    "Duplicated",
-                    first.value + " is in " + first.topic + " " + copies + " times",
-                    first.topic,
-                    isIdempotent ? null : NOT_IDEMPOTENT);
+            String sender = first.isCopy || first.sender.name().isEmpty() ? "" : " of " + first.sender.name();
+            String text = first.value + sender + " is " + String.join(", and ", places);
+            add("Duplicated", text, first.topic, isIdempotent ? null : NOT_IDEMPOTENT);
         }
     }
 
@@ -229,12 +246,6 @@ final class Outcomes {
             history.unchecked.add("the transactions that write the same value");
         }
         return offsets.size() == 1 ? offsets.getFirst() : -1;
-    }
-
-    private Stream<Log> logsOf(String topic) {
-        return logs.keySet().stream()
-                .filter(partition -> partition.topic().equals(topic))
-                .map(logs::get);
     }
 
     /** Groups the sends in their order, without those whose key is null. */

@@ -24,6 +24,8 @@ public final class Endpoint implements Closeable {
     public final boolean isClient;
     /** Runs when it has connected, has received something, or has ended. */
     public Runnable onChange = () -> {};
+    /** Runs when its process closes it. */
+    public Runnable onClose = () -> {};
 
     public final Deque<ByteBuffer> received = new ArrayDeque<>();
 
@@ -113,6 +115,7 @@ public final class Endpoint implements Closeable {
                 && bytes.length == lastRequest.bytes.length
                 && Arrays.equals(bytes, HEADER_BYTES, bytes.length, lastRequest.bytes, HEADER_BYTES, bytes.length);
         repeats = isRepeat ? repeats + 1 : 0;
+        network.observer.sends(this, bytes);
         lastRequest =
                 send(Kind.DATA, bytes, Math.clamp(repeats - FREE_REPEATS, 0, REPEAT_DELAYS_MAX) * REPEAT_DELAY_NS);
     }
@@ -155,6 +158,7 @@ public final class Endpoint implements Closeable {
             network.observer.closes(id, false);
         }
         send(Kind.CLOSE, null, 0);
+        onClose.run();
     }
 
     /** Ends the connection at both ends. What is in flight is lost. */
@@ -177,7 +181,16 @@ public final class Endpoint implements Closeable {
         deliver();
     }
 
-    void setStalled(boolean stalls) {
+    public boolean hasUndeliveredData() {
+        return inFlight.stream().anyMatch(packet -> packet.kind == Kind.DATA);
+    }
+
+    public boolean isStalled() {
+        return isStalled;
+    }
+
+    /** Holds what this end sends, or delivers it. */
+    public void setStalled(boolean stalls) {
         isStalled = stalls;
         deliver();
     }

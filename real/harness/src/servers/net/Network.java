@@ -36,6 +36,9 @@ public final class Network {
 
     /** Sees the messages of all connections. */
     public interface Observer {
+        /** A client's end is about to send a request. */
+        default void sends(Endpoint sender, byte[] request) {}
+
         /** Returns true if a message has to wait for {@link Endpoint#forward}. */
         boolean holds(Endpoint sender, byte[] message);
 

@@ -1,6 +1,8 @@
 package servers.runtime;
 
+import harness.Frames;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.slf4j.event.EventRecodingLogger;
@@ -16,6 +18,16 @@ public final class KafkaLog extends EventRecodingLogger {
 
     private static int levelMin = Integer.MAX_VALUE;
     private static Consumer<String> listener;
+    private static Observer observer;
+
+    /** Learns what only Kafka's log tells. */
+    public interface Observer {
+        /** A host has logged an exception that points to a bug. */
+        void onException(String host, String exception);
+
+        /** A KRaft controller has elected a replica that is in neither the ISR nor the ELR. */
+        void onUncleanElection(String topicId);
+    }
 
     public KafkaLog(String name) {
         super(new SubstituteLogger(name, null, true), new ArrayDeque<>(0) {
@@ -28,7 +40,8 @@ public final class KafkaLog extends EventRecodingLogger {
     }
 
     /** Passes each line from a level such as {@code INFO} on, or none without a level. */
-    public static void listen(String level, Consumer<String> lines) {
+    public static void listen(String level, Consumer<String> lines, Observer ofRun) {
+        observer = ofRun;
         levelMin = level == null ? Integer.MAX_VALUE : Level.valueOf(level).toInt();
         listener = lines;
     }
@@ -46,6 +59,10 @@ public final class KafkaLog extends EventRecodingLogger {
 
     private static void write(SubstituteLoggingEvent event) {
         int level = event.getLevel().toInt();
+        // Kafka: PartitionChangeBuilder.tryElection.
+        if (observer != null && String.valueOf(event.getMessage()).contains("using an unclean election")) {
+            observer.onUncleanElection(String.valueOf(event.getArgumentArray()[0]));
+        }
         if (level < Math.min(levelMin, Level.WARN.toInt()) || !Simulation.isActive() || Simulation.isUnobserved()) {
             return;
         }
@@ -55,12 +72,30 @@ public final class KafkaLog extends EventRecodingLogger {
             if (level >= Level.WARN.toInt()) {
                 SimulatedProcess.current().check(event.getThrowable());
                 System.err.println(text);
+                reportBug(event.getThrowable());
             }
             if (level >= levelMin) {
                 listener.accept("[" + SimulatedProcess.current().host + "] " + text);
             }
         } finally {
             Calls.endUnobserved();
+        }
+    }
+
+    /** Kafka has classes of its own for the failures that it expects. An exception during a shutdown does no harm. */
+    private static void reportBug(Throwable thrown) {
+        if (thrown != null && thrown.getCause() != null) {
+            reportBug(thrown.getCause());
+        } else if (thrown instanceof RuntimeException
+                && thrown.getClass() != RuntimeException.class
+                && thrown.getClass().getPackageName().matches("java\\.(lang|util)")) {
+            List<String> methods =
+                    Frames.of(thrown).stream().map(Frames::methodOf).toList();
+            if (!methods.isEmpty() && methods.stream().noneMatch(method -> method.endsWith("Server.shutdown"))) {
+                observer.onException(
+                        SimulatedProcess.current().host,
+                        thrown.getClass().getSimpleName() + " in " + methods.getFirst());
+            }
         }
     }
 

@@ -53,6 +53,17 @@ final class OutcomesTest {
     }
 
     @Test
+    void aReaderThatBeginsAtTheEndSkipsOnlyRecordsAfterItsFirst() {
+        Outcomes outcomes = new Outcomes(history, Map.of(PARTITION, log));
+        log.committed.putAll(Map.of(0L, "a", 1L, "b"));
+        assertEquals(Optional.empty(), outcomes.skipped("g", "t"));
+        history.reads.add(new History.Read("g", true, PARTITION, 1, "b"));
+        assertEquals(Optional.empty(), outcomes.skipped("g", "t"));
+        log.committed.put(2L, "c");
+        assertEquals(Optional.of("g has not read offset 2 of t-0"), outcomes.skipped("g", "t"));
+    }
+
+    @Test
     void aGroupThatCopiesCommitsAnOutputForEachInput() {
         Outcomes.Log target = new Outcomes.Log();
         Outcomes outcomes = new Outcomes(history, Map.of(PARTITION, log, new TopicPartition("out", 0), target));

@@ -29,6 +29,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import servers.LateRequests;
 import servers.net.Endpoint;
 import servers.net.Network;
 import servers.net.Sockets;
@@ -164,6 +165,28 @@ final class SimulationTest implements Network.Observer {
         client.kill();
         runFor(1);
         assertEquals(List.of(7, 5L, -1, 6L), seen);
+    }
+
+    @Test
+    void aLateRequestArrivesOnlyAfterItsSenderHasClosedTheConnection() {
+        Network network = new Network(scheduler, this);
+        LateRequests late = new LateRequests(scheduler, note -> {});
+        process.spawn(
+                "server",
+                () -> seen.add(new ServerSocket(9092).accept().getInputStream().read()));
+        runFor(1);
+        Endpoint client = network.connect("client x", 9092);
+        late.cause(1, count -> seen.add(count + " late"));
+        runFor(25);
+        for (int kind = 0; !client.isStalled(); kind++) {
+            late.offer(client, "KIND_" + kind);
+        }
+        client.write(new byte[] {7});
+        runFor(20);
+        assertEquals(List.of(), seen);
+        client.close();
+        runFor(16);
+        assertEquals(List.of("1 late", 7), seen);
     }
 
     @Test
