@@ -90,6 +90,7 @@ impl LiveCluster {
         head.settings.extend(plan.settings_of_nodes());
         head.sentence = format!("sim confirm delays messages between the nodes. Claim: {}", plan.claim);
         let mut cluster = Cluster::new(runtime, head, plan.directories, timeouts.patience)?;
+        cluster.configure(plan.racks().unwrap_or_default(), Vec::new());
         // The nodes need their timeouts to give a controller up, after a failover or the rollback of a migration.
         if has_one_controller {
             cluster.add_relay_settings(

@@ -11,6 +11,7 @@
 //!
 //! It can damage files and log directories with each [`DiskFault`]. `sim confirm lost-topic-id --plan` prints an example.
 
+use std::collections::BTreeMap;
 use std::fmt;
 
 use serde::{Deserialize, Serialize};
@@ -34,11 +35,13 @@ const QUORUM_MAX: usize = 5;
 /// The settings that name the servers of a plan's control plane, without their addresses.
 const VOTERS: &str = "controller.quorum.voters";
 const ENSEMBLE: &str = "zookeeper.connect";
+const RACK: &str = "broker.rack";
 
 /// A run on a cluster with one KRaft controller. If it changes the mode of a node, it begins with ZooKeeper.
 ///
 /// The setting `("controller.quorum.voters", "10,11,12")` gives it a quorum, and `("zookeeper.connect", "zk1")` or
-/// `"zk1,zk2,zk3"` gives it ZooKeeper. Its first broker is then the first controller.
+/// `"zk1,zk2,zk3"` gives it ZooKeeper. Its first broker is then the first controller. `("broker.rack", "a,b")` has one rack for
+/// each broker.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Plan {
@@ -250,13 +253,20 @@ impl Plan {
         Some(voters)
     }
 
-    /// Returns the settings without those that name its servers. The cluster refuses any other value of them.
+    /// Returns the rack of each broker, if the setting lists them.
+    pub(super) fn racks(&self) -> Option<BTreeMap<NodeId, String>> {
+        let (_, value) = self.settings.iter().find(|(key, _)| key == RACK)?;
+        let racks = Vec::from_iter(value.split(',').map(|rack| rack.trim().to_owned()));
+        (racks.len() == self.brokers.len()).then(|| self.brokers.iter().copied().zip(racks).collect())
+    }
+
+    /// Returns the settings without those that name its servers or racks. The cluster refuses any other list of servers.
     pub(super) fn settings_of_nodes(&self) -> Vec<(String, String)> {
         let names_servers =
             |key: &str| key == VOTERS && self.voters().is_some() || key == ENSEMBLE && self.zookeepers().is_some();
         self.settings
             .iter()
-            .filter(|(key, _)| !names_servers(key))
+            .filter(|(key, _)| !names_servers(key) && (key != RACK || self.racks().is_none()))
             .cloned()
             .collect()
     }
@@ -285,7 +295,8 @@ impl Plan {
                 "a broker needs 1 to {DIRECTORIES_MAX} log directories"
             )));
         }
-        if let Some(why) = guard::of_settings(&self.settings_of_nodes()) {
+        let racks = self.racks().unwrap_or_default();
+        if let Some(why) = guard::of_settings(&self.settings_of_nodes()).or_else(|| guard::of_racks(&racks)) {
             return Err(Error::new(why));
         }
         if self.zookeepers().is_some()
