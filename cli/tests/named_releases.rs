@@ -339,3 +339,28 @@ fn a_default_of_an_old_release_that_is_not_modelled_is_named_where_it_matters() 
     }
     assert_eq!(named("run calm.sh --release zk-0.8.1"), [false, false]);
 }
+
+const TWO_BROKERS: &str = r#"(
+    name: "two", preset: "zk-3.9", control: ZooKeeper(ensemble: 1), brokers: [1, 2],
+    topics: [(name: "t", assignment: [[2, 1]])],
+)"#;
+
+#[test]
+fn a_stopped_broker_that_joins_the_isr_before_kip_841_is_no_new_bug() {
+    let folder = Folder::new();
+    folder.write("two.ron", TWO_BROKERS);
+    for release in ["2.5", "2.8"] {
+        let line = format!("check two.ron --release {release} --faults stop=2 --property isr-recovers");
+        let checked = folder.line(&line).stdout;
+        assert!(checked.contains("KIP-841") && !checked.contains("NEW"), "{checked}");
+    }
+}
+
+#[test]
+fn a_controller_before_kip_380_does_not_refuse_a_shutdown_for_its_broker_epoch() {
+    let folder = Folder::new();
+    folder.write("two.ron", TWO_BROKERS);
+    let checked = folder.line("check two.ron --release 2.1 --faults stop=1,expiry=1 --property leader-returns");
+    assert!(!checked.stdout.contains("NEW"), "{}", checked.stdout);
+    assert!(checked.stdout.starts_with("verdict"), "{}", checked.stdout);
+}

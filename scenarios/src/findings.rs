@@ -155,6 +155,8 @@ enum Affected {
     Since(u32, u32),
     /// This release, and perhaps others, which nobody has checked.
     AtLeast(String),
+    /// The same for several releases.
+    AtLeastAll(Vec<String>),
     Exactly(Vec<String>),
     WithZooKeeper,
     /// A version of a client, with any broker.
@@ -186,11 +188,12 @@ impl Finding {
         first_word.starts_with("KAFKA-").then_some(first_word)
     }
 
-    /// Returns the ticket or the KIP in which others have described it.
+    /// Returns the ticket, the KIP or the pull request in which others have described it.
     #[doc(hidden)]
     pub fn reported_in(&self) -> Option<&str> {
         let first_word = self.ticket.as_deref()?.split([',', ' ']).next();
-        self.own_ticket().or(first_word.filter(|word| word.starts_with("KIP-")))
+        self.own_ticket()
+            .or(first_word.filter(|word| word.starts_with("KIP-") || word.starts_with("apache/kafka#")))
     }
 
     #[doc(hidden)]
@@ -290,6 +293,10 @@ impl Finding {
                 texts.collect::<Vec<String>>().join("; ")
             }
             Affected::AtLeast(preset) => format!("{}; others not checked", number_of(preset)),
+            Affected::AtLeastAll(presets) => {
+                let numbers = Vec::from_iter(presets.iter().map(|preset| number_of(preset)));
+                format!("{}; others not checked", numbers.join(", "))
+            }
             Affected::Exactly(presets) => Vec::from_iter(presets.iter().map(|own| number_of(own))).join(" and "),
             Affected::WithZooKeeper => "with ZooKeeper".to_owned(),
             Affected::Client(version) => version.clone(),
@@ -311,7 +318,9 @@ impl Finding {
                     release.version >= self.since() && is_catalogued && is_unfixed
                 }
                 Affected::AtLeast(preset) => preset == name,
-                Affected::Exactly(presets) => presets.iter().any(|preset| preset == name),
+                Affected::AtLeastAll(presets) | Affected::Exactly(presets) => {
+                    presets.iter().any(|preset| preset == name)
+                }
                 Affected::WithZooKeeper => release.control_plane == ControlPlane::ZooKeeper,
                 Affected::Client(_) | Affected::Withdrawn => false,
             }
@@ -323,7 +332,10 @@ impl Finding {
 
     /// Whether the releases that it does not affect are known to be free of it.
     pub fn has_all_releases(&self) -> bool {
-        !matches!(self.releases, Affected::AtLeast(_) | Affected::Client(_))
+        !matches!(
+            self.releases,
+            Affected::AtLeast(_) | Affected::AtLeastAll(_) | Affected::Client(_)
+        )
     }
 
     fn since(&self) -> Version {

@@ -93,6 +93,8 @@ pub enum Mark {
     AdmittedBehind,
     /// A replica joins the ISR without a committed record, after a loss on its disk.
     AdmittedAfterLoss,
+    /// A replica joins the ISR although its broker is not registered, is fenced, or shuts down.
+    AdmittedInactive,
     /// The cluster has ZooKeeper.
     ZooKeeper,
     /// A partition has more replicas than the first one of its topic.
@@ -103,6 +105,8 @@ pub enum Mark {
     ObserverAheadOfLeader,
     /// A member of a group has ended with `FENCED_INSTANCE_ID`.
     InstanceFenced,
+    /// A member of a group has ended with `UNRELEASED_INSTANCE_ID`, although no other client has its instance id.
+    OwnInstanceUnreleased,
     /// A leader begins to copy a segment to the remote store.
     RemoteSegment,
     /// A follower empties its log for a rebuild, but does not complete it.
@@ -247,6 +251,7 @@ impl Marks {
             (Mark::GapAfterPowerLoss, leaves_gap(scratch, after)),
             (Mark::ContinuedAtLogStart, continues_at_log_start(scratch, after)),
             (Mark::OfflineInIsr, admits_offline_replica(before, after)),
+            (Mark::AdmittedInactive, admits_inactive_broker(before, after)),
             (Mark::UnregisteredLeftElr, drops_unregistered_from_elr(before, after)),
             (Mark::WipedVoter, has_wiped_voter(before, after)),
             (
@@ -329,7 +334,9 @@ impl Marks {
         self.found
             .extend((!self.rebuilding.is_empty()).then_some(Mark::UnfinishedRebuild));
         self.found
-            .extend(has_fenced_instance(world).then_some(Mark::InstanceFenced));
+            .extend(has_failed_member(world, CoordinatorError::FencedInstanceId).then_some(Mark::InstanceFenced));
+        self.found
+            .extend(is_refused_for_own_instance(world).then_some(Mark::OwnInstanceUnreleased));
         self.found
             .extend(has_observer_ahead(world).then_some(Mark::ObserverAheadOfLeader));
         self.found
@@ -452,7 +459,8 @@ fn drops_unregistered_from_elr(before: &World<'_>, after: &World<'_>) -> bool {
     })
 }
 
-fn admits_offline_replica(before: &World<'_>, after: &World<'_>) -> bool {
+/// Whether a step adds a replica to an ISR for which the condition holds.
+fn admits(before: &World<'_>, after: &World<'_>, condition: impl Fn(BrokerId, Partition) -> bool) -> bool {
     let (old, new) = (authority(before), authority(after));
     let mut partitions = after.config().all_partitions();
     partitions.any(|partition| {
@@ -460,14 +468,20 @@ fn admits_offline_replica(before: &World<'_>, after: &World<'_>) -> bool {
             return false;
         };
         let mut admitted = state.isr.iter().filter(|id| !earlier.isr.contains(id));
-        // ZooKeeper does not store which replicas are offline.
-        let has_failed =
-            |id| matches!(before.get(Slot::Replica(id, partition)), Value::Replica(it) if it.has_failed_log);
-        admitted.any(|id| match after.config().has_zookeeper() {
-            true => has_failed(*id),
-            false => new.is_in_offline_directory(partition, *id),
-        })
+        admitted.any(|id| condition(*id, partition))
     })
+}
+
+fn admits_offline_replica(before: &World<'_>, after: &World<'_>) -> bool {
+    admits(before, after, |id, partition| match after.config().has_zookeeper() {
+        // ZooKeeper does not store which replicas are offline.
+        true => matches!(before.get(Slot::Replica(id, partition)), Value::Replica(it) if it.has_failed_log),
+        false => authority(after).is_in_offline_directory(partition, id),
+    })
+}
+
+fn admits_inactive_broker(before: &World<'_>, after: &World<'_>) -> bool {
+    admits(before, after, |id, _| !authority(after).is_active(id))
 }
 
 /// Whether a log has lost records in this step, and still ends behind them.
@@ -720,14 +734,26 @@ fn has_observer_ahead(world: &World<'_>) -> bool {
     observers.any(|(_, observer)| latest.is_some_and(|epoch| observer.epoch() > epoch))
 }
 
-fn has_fenced_instance(world: &World<'_>) -> bool {
+/// A member of the model never restarts, so only a second client can be another holder of its instance id.
+fn is_refused_for_own_instance(world: &World<'_>) -> bool {
+    let members = world
+        .config()
+        .coordination
+        .iter()
+        .flat_map(|clients| clients.members.values());
+    let instances = Vec::from_iter(members.filter_map(|member| Some((member.group, member.instance.as_ref()?))));
+    let are_distinct = BTreeSet::from_iter(&instances).len() == instances.len();
+    are_distinct && has_failed_member(world, CoordinatorError::UnreleasedInstanceId)
+}
+
+fn has_failed_member(world: &World<'_>, error: CoordinatorError) -> bool {
     world.values().iter().any(|value| match value {
         Value::Client(Client {
             work: Work::Application(application),
             ..
         }) => {
             let stage = application.job.subscriber().map(|subscriber| &subscriber.member.stage);
-            stage == Some(&Stage::Failed(CoordinatorError::FencedInstanceId))
+            stage == Some(&Stage::Failed(error))
         }
         _ => false,
     })

@@ -17,7 +17,11 @@ pub enum Condition {
     Stall,
     /// One of several log directories fails.
     FailedDirectory,
+    /// A request is handled after its connection has closed.
+    LateRequest,
     Transactions,
+    /// A transaction commits the offsets of a group.
+    OffsetsInTransactions,
     Idempotence,
     BothGroupProtocols,
     StaticMember,
@@ -53,6 +57,11 @@ impl Condition {
             Self::Stall => faults.pause > 0 || faults.slow_disk > 0,
             Self::FailedDirectory => faults.dir_fail > 0 && scenario.log_dirs().len() > 1,
             Self::Transactions => meets_need(scenario, TimeModel::Free, Need::Transactions),
+            Self::LateRequest => faults.late > 0,
+            Self::OffsetsInTransactions => {
+                let mut clients = scenario.clients.iter();
+                clients.any(|client| matches!(client, Client::Transactional { reads: Some(_), .. }))
+            }
             Self::Idempotence => meets_need(scenario, TimeModel::Free, Need::Idempotent),
             Self::BothGroupProtocols => members
                 .next()

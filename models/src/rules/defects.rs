@@ -117,7 +117,8 @@ pub const KAFKA_15665: Defect = Defect {
 pub const KIP_841: Defect = defect(
     "kip-841",
     Nothing,
-    &[("isr_eligible", "on")],
+    // A leader that writes to ZooKeeper itself has no controller that could refuse its ISR.
+    &[("isr_eligible", "on"), ("isr_authority", "alter-partition")],
     "scenarios/bugs/kip-841/story.md",
 );
 pub const KIP_966_CLEAR: Defect = defect(
