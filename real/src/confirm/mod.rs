@@ -68,6 +68,7 @@ pub fn findings() -> impl Iterator<Item = (&'static str, &'static str)> {
         "outdated-coordinator" ".plan.ron",
         "self-fenced-member" ".plan.ron",
         "expired-member-poll" ".plan.ron",
+        "withheld-partition" ".plan.ron",
         "unfinished-rebuild" ".plan.ron",
         "truncated-tiers" ".plan.ron",
         "double-counted-size" ".plan.ron",
