@@ -127,7 +127,8 @@ impl<'g, 'c> Goal<'g, 'c> {
 
     /// Returns each progress that needs no step.
     pub(super) fn starts(&self) -> Vec<Progress> {
-        let state = Some(&self.stage.first_view());
+        let view = self.stage.first_view();
+        let state = Some(&view);
         self.advance(self.beginning(), Moment { step: None, state }, true)
     }
 
