@@ -91,6 +91,10 @@ pub struct Finding {
     pub unlisted: Option<Unlisted>,
 }
 
+/// The trace in which `forgotten-proposal` loses a record in a reassignment without a fault. The web UI draws it.
+#[doc(hidden)]
+pub const PLAIN_MOVE_TRACE: &str = include_str!("../variants/plain-move.trace.ron");
+
 /// The result of a finding on whole Kafka servers. The part `findings` of `.ci/nightly` repeats each run.
 #[doc(hidden)]
 #[derive(Clone, Debug, Deserialize)]

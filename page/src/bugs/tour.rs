@@ -26,7 +26,7 @@ use crate::words::{Words, release, say, verbatim};
 /// A script cannot let a response overtake the metadata, so this finding has a trace, with the action that ends each step but the last.
 const TRACED: (&str, &str, [usize; 5]) = (
     "forgotten-proposal",
-    include_str!("../../../scenarios/variants/plain-move.trace.ron"),
+    scenarios::findings::PLAIN_MOVE_TRACE,
     [4, 7, 11, 16, 19],
 );
 
