@@ -59,7 +59,6 @@ mod operators;
 mod outage;
 mod outcomes;
 mod plan;
-mod profiles;
 mod questions;
 mod quorum;
 mod real_kafka;
