@@ -21,10 +21,10 @@ const LAYERS: &[&[&str]] = &[
     &["crates/classes"],
     &["wire", "real", "scenarios"],
     &["page", "kafka-sim-test", "crates/live"],
-    &["cli", "benches", "book/reference", "unit-tests"],
+    &["cli", "benches", "book/reference", "crates/unit-tests"],
 ];
 
-/// The crates in `crates/` with a single importer, and the reason why each is not a module of that importer.
+/// The crates in `crates/` with fewer than two importers, and the reason why each is not a module of another crate.
 /// Those at the top need no entry, because users know their names.
 const SINGLE_IMPORTER: &[(&str, &str)] = &[
     (
@@ -34,6 +34,10 @@ const SINGLE_IMPORTER: &[(&str, &str)] = &[
     (
         "crates/storage",
         "its rustdoc examples use its name, so that name is released",
+    ),
+    (
+        "crates/unit-tests",
+        "Cargo has one level of optimisation for each package",
     ),
 ];
 

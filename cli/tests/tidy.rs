@@ -135,7 +135,7 @@ fn each_dependency_has_its_line_in_the_decisions() {
 /// A library without tests saves a test program with `test = false` or `doctest = false`. Cargo would skip a later test silently.
 #[test]
 fn no_library_turns_off_tests_that_it_has() {
-    let unit_tests = read("unit-tests/Cargo.toml");
+    let unit_tests = read("crates/unit-tests/Cargo.toml");
     let mut violations = Vec::new();
     for path in files("toml") {
         let manifest = read(&path);
@@ -144,7 +144,7 @@ fn no_library_turns_off_tests_that_it_has() {
         };
         let library: Vec<&str> = rest.lines().take_while(|line| !line.starts_with('[')).collect();
         let folder = format!("{folder}src/");
-        let is_tested_elsewhere = unit_tests.contains(&format!("path = \"../{folder}lib.rs\""));
+        let is_tested_elsewhere = unit_tests.contains(&format!("path = \"../../{folder}lib.rs\""));
         for (source, text) in SOURCES.iter().filter(|(source, _)| source.starts_with(&folder)) {
             let has_example = contains_word(text, "```")
                 && ["/// ```", "//! ```"].iter().any(|fence| {

@@ -89,10 +89,7 @@ fn a_trace_is_read_as_it_was_written_and_fits() {
 
 #[test]
 fn what_happens_in_a_world_can_be_repeated() {
-    // Both this package and `unit-tests` build this test, and their folders have different depths.
-    let parents = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).ancestors();
-    let mut folders = parents.map(|parent| parent.join("scenarios/worlds"));
-    let folder = folders.find(|folder| folder.is_dir()).expect("the repository has it");
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../scenarios/worlds");
     let mut worlds = 0;
     for file in std::fs::read_dir(folder).expect("there is a folder of worlds") {
         let path = file.expect("it can be listed").path();
