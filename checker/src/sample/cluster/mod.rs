@@ -54,39 +54,42 @@ pub fn explore_source(plan: &Plan<'_>, source: &dyn Source, watching: &mut Watch
     let stop = AtomicBool::new(false);
     let outcomes = Mutex::new(Vec::new());
     let watching = Mutex::new(watching);
-    std::thread::scope(|scope| {
-        for _ in 0..plan.jobs.max(1) {
-            scope.spawn(|| {
-                let config = plan.config.clone();
-                let mut run = source.runner(&config);
-                loop {
-                    let at = next.fetch_add(1, Ordering::Relaxed);
-                    let skip = at > lowest.load(Ordering::Relaxed) && plan.on_violation == OnViolation::Stop;
-                    if at >= plan.runs || skip || stop.load(Ordering::Relaxed) {
-                        break;
-                    }
-                    if at % plan.shard.1 != plan.shard.0 {
-                        continue;
-                    }
-                    let outcome = run(plan.first_seed.wrapping_add(at), at);
-                    if outcome.found.is_some() {
-                        lowest.fetch_min(at, Ordering::Relaxed);
-                    }
-                    let is_long = outcome.events > EVENTS_OF_LONG_RUN;
-                    let events = events.fetch_add(outcome.events, Ordering::Relaxed);
-                    outcomes
-                        .lock()
-                        .expect("no thread panics while it holds the outcomes")
-                        .push((at, outcome));
-                    if done.fetch_add(1, Ordering::Relaxed).is_multiple_of(WATCH_EVERY) || is_long {
-                        let mut watching = watching.lock().expect("the watcher does not panic");
-                        if watching(at, events).is_break() {
-                            stop.store(true, Ordering::Relaxed);
-                        }
-                    }
+    let run_seeds = || {
+        let config = plan.config.clone();
+        let mut run = source.runner(&config);
+        loop {
+            let at = next.fetch_add(1, Ordering::Relaxed);
+            let skip = at > lowest.load(Ordering::Relaxed) && plan.on_violation == OnViolation::Stop;
+            if at >= plan.runs || skip || stop.load(Ordering::Relaxed) {
+                break;
+            }
+            if at % plan.shard.1 != plan.shard.0 {
+                continue;
+            }
+            let outcome = run(plan.first_seed.wrapping_add(at), at);
+            if outcome.found.is_some() {
+                lowest.fetch_min(at, Ordering::Relaxed);
+            }
+            let is_long = outcome.events > EVENTS_OF_LONG_RUN;
+            let events = events.fetch_add(outcome.events, Ordering::Relaxed);
+            outcomes
+                .lock()
+                .expect("no thread panics while it holds the outcomes")
+                .push((at, outcome));
+            if done.fetch_add(1, Ordering::Relaxed).is_multiple_of(WATCH_EVERY) || is_long {
+                let mut watching = watching.lock().expect("the watcher does not panic");
+                if watching(at, events).is_break() {
+                    stop.store(true, Ordering::Relaxed);
                 }
-            });
+            }
         }
+    };
+    // One job needs no thread, which WebAssembly lacks.
+    std::thread::scope(|scope| {
+        for _ in 1..plan.jobs {
+            scope.spawn(run_seeds);
+        }
+        run_seeds();
     });
     let interrupted = stop.load(Ordering::Relaxed);
     Part::of(outcomes.into_inner().expect("as above"), interrupted)

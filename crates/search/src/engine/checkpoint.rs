@@ -106,29 +106,27 @@ pub(super) fn build() -> [u8; 8] {
 
 /// Times of the checkpoints of one search.
 pub(super) struct Schedule {
-    written: Instant,
-    pause: Duration,
+    /// When the next one is due. A search without checkpoints reads no clock, which WebAssembly lacks.
+    next: Option<Instant>,
 }
 
 impl Schedule {
     /// Plans the first checkpoint. `None`: there is none.
     pub(super) fn new(every: Option<Duration>) -> Schedule {
         Schedule {
-            written: Instant::now(),
-            pause: every.unwrap_or(Duration::MAX),
+            next: every.and_then(|every| Instant::now().checked_add(every)),
         }
     }
 
     pub(super) fn is_due(&self) -> bool {
-        self.written.elapsed() >= self.pause
+        self.next.is_some_and(|next| Instant::now() >= next)
     }
 
     /// Plans the next checkpoint after one that was begun at `begun`. Large checkpoints are rarer, so that they take at most a tenth
     /// of the time.
     pub(super) fn wrote(&mut self, begun: Instant, every: Duration) {
         let intervals = begun.elapsed().as_millis() * 10 / every.as_millis().max(1);
-        self.written = Instant::now();
-        self.pause = every.saturating_mul(intervals as u32 + 1);
+        self.next = Instant::now().checked_add(every.saturating_mul(intervals as u32 + 1));
     }
 }
 
