@@ -26,6 +26,8 @@ use super::notes::about_to_ask;
 use super::replayed::{ReplayedTrace, Step};
 use crate::damage::event_sentence;
 
+const NOTHING_LOST: &str = ", no unflushed data is lost";
+
 /// Describes one step.
 pub(super) struct StepFormatter<'t, 'c> {
     replayed: &'t ReplayedTrace<'c>,
@@ -467,7 +469,13 @@ impl StepFormatter<'_, '_> {
             Event::StartZooKeeper(id) => format!("ZooKeeper server {id} restarts"),
             Event::StartController(id) => format!("controller {id} restarts"),
             Event::KillController(id) => format!("controller {id} killed"),
-            Event::PowerController(id) => format!("controller {id} loses power{}", self.forgotten(Node::Voter(id))),
+            Event::PowerController(id) => {
+                let forgotten = self.forgotten(Node::Voter(id));
+                format!(
+                    "controller {id} loses power{}",
+                    forgotten.as_deref().unwrap_or(NOTHING_LOST)
+                )
+            }
             Event::WipeController(id) => format!("the data of controller {id} is wiped"),
             Event::StopController(id) => format!("controller {id} stops"),
             Event::PauseController(id) => format!("controller {id} is paused"),
@@ -491,7 +499,7 @@ impl StepFormatter<'_, '_> {
             batches(after - 1).saturating_sub(batches(after))
         });
         let batches = match gone.sum::<usize>() {
-            0 => ", no unflushed data is lost".into(),
+            0 => NOTHING_LOST.into(),
             1 => " and one unflushed batch".into(),
             lost => format!(" and {} unflushed batches", count(lost)),
         };
@@ -499,15 +507,12 @@ impl StepFormatter<'_, '_> {
         let quorum = self.replayed.config().quorum.as_ref();
         let controllers = ids.iter().map(combined);
         let controllers = controllers.filter(|node| quorum.is_some_and(|roster| roster.member(*node).is_some()));
-        let forgotten: String = controllers
-            .map(|node| self.forgotten(node))
-            .filter(|lost| lost.starts_with(" and"))
-            .collect();
+        let forgotten: String = controllers.filter_map(|node| self.forgotten(node)).collect();
         batches + &forgotten
     }
 
     /// Describes the loss of a controller by a power failure: entries of the metadata log, or its vote.
-    fn forgotten(&self, node: Node) -> String {
+    fn forgotten(&self, node: Node) -> Option<String> {
         let after = self.step.number;
         let member = self.replayed.config().roster().member(node);
         let manager = |after| match self.replayed.value(Slot::RaftManager(member?), after)? {
@@ -515,17 +520,17 @@ impl StepFormatter<'_, '_> {
             _ => None,
         };
         let (Some(before), Some(now)) = (manager(after - 1), manager(after)) else {
-            return String::new();
+            return Some(String::new());
         };
         let entries = before.log.entries().len() - now.log.entries().len();
         let vote = before.member.state() != now.member.state();
-        match (entries, vote) {
-            (0, false) => ", no unflushed data is lost".into(),
+        Some(match (entries, vote) {
+            (0, false) => return None,
             (0, true) => " and its unflushed quorum state".into(),
             (1, false) => " and the last entry of its metadata log".into(),
             (lost, false) => format!(" and the last {} entries of its metadata log", count(lost)),
             (_, true) => " and the end of its metadata log, and its unflushed quorum state".into(),
-        }
+        })
     }
 }
 

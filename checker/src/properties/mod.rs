@@ -37,6 +37,7 @@ pub mod ensemble_agreement;
 pub mod exactly_once;
 mod excused_losses;
 pub mod group_owns_once;
+mod harm;
 pub mod isr_active;
 pub mod isr_complete;
 pub mod isr_recovers;
@@ -88,140 +89,124 @@ use sim_core::{Registered, StepProperty};
 
 use disks::{damage_stays_local, gap_stays_local, intact_records_readable, log_start_stays_local};
 use disks::{offsets_rise, start_keeps_batches, writes_resume};
+use harm::Harm::*;
 use migration::{epoch_once, migration_ends, one_ruler, rollback_safe, topics_kept, tree_follows};
 use need::Need::*;
 use table::{checks, clients, ends, states, steps};
 use tiered::{epochs_complete, remote_cleaned, replica_rebuilds, retention_kept, tiered_readable, unclean_bounded};
 use upgrade::{level_is_quiet, levels_supported, minimum_kept, upgrade_ends, voter_stays_removed};
 
+#[doc(hidden)]
+pub use harm::{Harm, Kept};
 pub use table::{About, Checked, Entry, Hosted, Liveness, Losses};
+
+const NO_LEADER: &str = "leave a partition without a leader";
+const OUT_OF_SYNC: &str = "keep a replica out of the ISR";
+const UNREADABLE: &str = "keep a consumer from reading a record";
 
 /// All properties, in the order in which they are listed and checked.
 ///
-/// A row has the kind of the property (`states`, `steps`, `ends` for liveness, or `clients`), its description and check, and the
-/// requirements of [`applies`]. `only_if_named` marks a property that Kafka does not guarantee to all clients. A scenario checks those of
-/// idempotence by default if its producers have the guarantee.
+/// A row has the kind of the property (`states`, `steps`, `ends` for liveness, or `clients`), its description and check, the
+/// requirements of [`applies`], and the harm of a violation. `only_if_named` marks a property that Kafka does not guarantee to all
+/// clients. A scenario checks those of idempotence by default if its producers have the guarantee.
+#[rustfmt::skip]
 pub const PROPERTIES: &[Entry] = &[
-    states::<no_committed_loss::NoCommittedLoss>(no_committed_loss::ABOUT, &[AcksAll]).losses(Losses::OfLeader),
-    states::<leader_complete::LeaderComplete>(leader_complete::ABOUT, &[Writes]).losses(Losses::OfLeader),
-    states::<isr_complete::IsrComplete>(isr_complete::ABOUT, &[Writes]).losses(Losses::OfElectable),
-    states::<log_agreement::LogAgreement>(log_agreement::ABOUT, &[Writes, Followers]),
-    steps(quorum_superset::ABOUT, quorum_superset::check, &[Writes]),
-    steps(no_cut_below_hw::ABOUT, no_cut_below_hw::check, &[Writes, Followers]),
-    states::<reads_stable::ReadsStable>(reads_stable::ABOUT, &[Writes, Consumer]),
-    steps(reads_below_hw::ABOUT, reads_below_hw::check, &[Reads]),
-    states::<end_offset_monotone::EndOffsetMonotone>(end_offset_monotone::ABOUT, &[Writes])
+    states::<no_committed_loss::NoCommittedLoss>(no_committed_loss::ABOUT, &[AcksAll], Lost).losses(Losses::OfLeader)
+        .keeps(Kept::Acknowledged),
+    states::<leader_complete::LeaderComplete>(leader_complete::ABOUT, &[Writes], BrokenInvariant)
+        .losses(Losses::OfLeader).keeps(Kept::Committed).promise("no committed record is lost"),
+    states::<isr_complete::IsrComplete>(isr_complete::ABOUT, &[Writes], BrokenInvariant).losses(Losses::OfElectable),
+    states::<log_agreement::LogAgreement>(log_agreement::ABOUT, &[Writes, Followers], BrokenInvariant),
+    steps(quorum_superset::ABOUT, quorum_superset::check, &[Writes], BrokenInvariant),
+    steps(no_cut_below_hw::ABOUT, no_cut_below_hw::check, &[Writes, Followers], BrokenInvariant),
+    states::<reads_stable::ReadsStable>(reads_stable::ABOUT, &[Writes, Consumer], ReadThenGone).keeps(Kept::Read),
+    steps(reads_below_hw::ABOUT, reads_below_hw::check, &[Reads], BrokenInvariant),
+    states::<end_offset_monotone::EndOffsetMonotone>(end_offset_monotone::ABOUT, &[Writes], BrokenInvariant)
         .and_steps(end_offset_monotone::check),
-    steps(no_silent_skip::ABOUT, no_silent_skip::check, &[Writes, Consumer]),
-    steps(no_needless_reset::ABOUT, no_needless_reset::check, &[Writes, Consumer]),
-    steps(leader_in_isr::ABOUT, leader_in_isr::check, &[]),
-    states::<isr_active::IsrActive>(isr_active::ABOUT, &[Kraft]),
-    steps(one_leader_per_epoch::ABOUT, one_leader_per_epoch::check, &[]),
-    steps(
-        writes_end_with_leadership::ABOUT,
-        writes_end_with_leadership::check,
-        &[Kraft, Writes],
-    ),
-    steps(controller_fenced::ABOUT, controller_fenced::check, &[ZooKeeper]),
-    states::<one_controller_per_epoch::OneControllerPerEpoch>(one_controller_per_epoch::ABOUT, &[Quorum]),
-    states::<metadata_agreement::MetadataAgreement>(metadata_agreement::ABOUT, &[Quorum]),
-    states::<metadata_complete::MetadataComplete>(metadata_complete::ABOUT, &[Quorum]),
-    states::<controller_agreement::ControllerAgreement>(controller_agreement::ABOUT, &[Quorum]),
-    states::<ensemble_agreement::EnsembleAgreement>(ensemble_agreement::ABOUT, &[Servers]),
-    steps(acks_respect_min_isr::ABOUT, acks_respect_min_isr::check, &[AcksAll]),
-    steps(
-        reassignment_keeps_copies::ABOUT,
-        reassignment_keeps_copies::check,
-        &[Kraft, Reassignment],
-    ),
-    ends(leader_returns::ABOUT, leader_returns::check, &[]),
-    ends(write_answered::ABOUT, write_answered::check, &[Answers]),
-    ends(
-        reads_catch_up::ABOUT,
-        reads_catch_up::check,
-        &[Writes, Consumer, NoClock],
-    ),
-    ends(isr_recovers::ABOUT, isr_recovers::check, &[Followers]),
-    ends(
-        reassignment_completes::ABOUT,
-        reassignment_completes::check,
-        &[Reassignment],
-    ),
-    ends(shutdown_ends::ABOUT, shutdown_ends::check, &[Shutdown]),
-    ends(partition_recovers::ABOUT, partition_recovers::check, &[]),
-    states::<no_duplicate_idempotent::NoDuplicateIdempotent>(no_duplicate_idempotent::ABOUT, &[Idempotent])
-        .only_if_named(),
-    states::<order_per_key::OrderPerKey>(order_per_key::ABOUT, &[Order]).only_if_named(),
-    states::<no_acked_loss::NoAckedLoss>(no_acked_loss::ABOUT, &[Answers]).only_if_named(),
-    ends(complete_replica_leads::ABOUT, complete_replica_leads::check, &[]).only_if_named(),
-    steps(one_view::ABOUT, one_view::check, &[Reads]).only_if_named(),
-    clients(offsets_kept::ABOUT, offsets_kept::check, &[Groups, Coordinators])
+    steps(no_silent_skip::ABOUT, no_silent_skip::check, &[Writes, Consumer], SkippedOffset),
+    steps(no_needless_reset::ABOUT, no_needless_reset::check, &[Writes, Consumer], BrokenInvariant),
+    steps(leader_in_isr::ABOUT, leader_in_isr::check, &[], BrokenInvariant),
+    states::<isr_active::IsrActive>(isr_active::ABOUT, &[Kraft], BrokenInvariant),
+    steps(one_leader_per_epoch::ABOUT, one_leader_per_epoch::check, &[], BrokenInvariant),
+    steps(writes_end_with_leadership::ABOUT, writes_end_with_leadership::check, &[Kraft, Writes], BrokenInvariant),
+    steps(controller_fenced::ABOUT, controller_fenced::check, &[ZooKeeper], BrokenInvariant),
+    states::<one_controller_per_epoch::OneControllerPerEpoch>(
+        one_controller_per_epoch::ABOUT, &[Quorum], BrokenInvariant),
+    states::<metadata_agreement::MetadataAgreement>(metadata_agreement::ABOUT, &[Quorum], BrokenInvariant),
+    states::<metadata_complete::MetadataComplete>(metadata_complete::ABOUT, &[Quorum], BrokenInvariant),
+    states::<controller_agreement::ControllerAgreement>(controller_agreement::ABOUT, &[Quorum], BrokenInvariant),
+    states::<ensemble_agreement::EnsembleAgreement>(ensemble_agreement::ABOUT, &[Servers], BrokenInvariant),
+    steps(acks_respect_min_isr::ABOUT, acks_respect_min_isr::check, &[AcksAll], BrokenInvariant),
+    steps(reassignment_keeps_copies::ABOUT, reassignment_keeps_copies::check, &[Kraft, Reassignment], BrokenInvariant),
+    ends(leader_returns::ABOUT, leader_returns::check, &[], Stuck).outage(NO_LEADER),
+    ends(write_answered::ABOUT, write_answered::check, &[Answers], Stuck).outage("leave a write without a response"),
+    ends(reads_catch_up::ABOUT, reads_catch_up::check, &[Writes, Consumer, NoClock], Stuck).outage(UNREADABLE),
+    ends(isr_recovers::ABOUT, isr_recovers::check, &[Followers], Stuck).outage(OUT_OF_SYNC),
+    ends(reassignment_completes::ABOUT, reassignment_completes::check, &[Reassignment], Stuck)
+        .outage("keep a reassignment from completing"),
+    ends(shutdown_ends::ABOUT, shutdown_ends::check, &[Shutdown], Stuck).outage("keep a broker from shutting down"),
+    ends(partition_recovers::ABOUT, partition_recovers::check, &[], Stuck).outage(NO_LEADER),
+    states::<no_duplicate_idempotent::NoDuplicateIdempotent>(no_duplicate_idempotent::ABOUT, &[Idempotent], Duplicated)
+        .only_if_named().promise("no record is stored twice"),
+    states::<order_per_key::OrderPerKey>(order_per_key::ABOUT, &[Order], Reordered).only_if_named()
+        .promise("a producer's records keep their order"),
+    states::<no_acked_loss::NoAckedLoss>(no_acked_loss::ABOUT, &[Answers], Lost).only_if_named()
+        .keeps(Kept::Acknowledged),
+    ends(complete_replica_leads::ABOUT, complete_replica_leads::check, &[], Stuck).only_if_named().outage(NO_LEADER),
+    steps(one_view::ABOUT, one_view::check, &[Reads], BrokenInvariant).only_if_named(),
+    clients(offsets_kept::ABOUT, offsets_kept::check, &[Groups, Coordinators], BrokenInvariant)
         .and_hosted::<offsets_kept::OffsetsKept>(),
-    clients(nothing_skipped::ABOUT, nothing_skipped::check, &[Groups, Coordinators])
+    clients(nothing_skipped::ABOUT, nothing_skipped::check, &[Groups, Coordinators], SkippedOffset)
         .and_hosted::<nothing_skipped::NothingSkipped>(),
-    clients(lag_adds_up::ABOUT, lag_adds_up::check, &[Groups, Clock]),
-    clients(rebalance_ends::ABOUT, rebalance_ends::check, &[Groups, Coordinators])
-        .and_hosted_end(rebalance_ends::check_world),
-    clients(group_owns_once::ABOUT, group_owns_once::check, &[Groups, Coordinators])
-        .and_hosted::<group_owns_once::GroupOwnsOnce>()
-        .only_if_named(),
-    clients(exactly_once::ABOUT, exactly_once::check, &[Transactions, Coordinators])
+    clients(lag_adds_up::ABOUT, lag_adds_up::check, &[Groups, Clock], BrokenInvariant),
+    clients(rebalance_ends::ABOUT, rebalance_ends::check, &[Groups, Coordinators], Stuck)
+        .and_hosted_end(rebalance_ends::check_world).outage("keep a rebalance from ending"),
+    clients(group_owns_once::ABOUT, group_owns_once::check, &[Groups, Coordinators], BrokenInvariant)
+        .and_hosted::<group_owns_once::GroupOwnsOnce>().only_if_named(),
+    clients(exactly_once::ABOUT, exactly_once::check, &[Transactions, Coordinators], BrokenTransaction)
         .and_hosted::<exactly_once::WholeTransactions>(),
-    clients(
-        transaction_ends::ABOUT,
-        transaction_ends::check,
-        &[Transactions, Coordinators],
-    )
-    .and_hosted_end(transaction_ends::check_world),
-    states::<no_sequence_gap::NoSequenceGap>(no_sequence_gap::ABOUT, &[Numbering]).only_if_named(),
-    states::<tiered_readable::TieredReadable>(tiered_readable::ABOUT, &[Tiers]).and_end(tiered_readable::check_end),
-    states::<retention_kept::RetentionKept>(retention_kept::ABOUT, &[Tiers]),
-    states::<epochs_complete::EpochsComplete>(epochs_complete::ABOUT, &[Tiers, Followers]),
-    states::<unclean_bounded::UncleanBounded>(unclean_bounded::ABOUT, &[Tiers, Followers]),
-    ends(replica_rebuilds::ABOUT, replica_rebuilds::check, &[Tiers, Followers]),
-    ends(remote_cleaned::ABOUT, remote_cleaned::check, &[Tiers, NoClock]),
-    states::<rollback_safe::RollbackSafe>(rollback_safe::ABOUT, &[Migration, Writes]),
-    states::<epoch_once::EpochOnce>(epoch_once::ABOUT, &[Migration]),
-    states::<topics_kept::TopicsKept>(topics_kept::ABOUT, &[Migration, Writes]).and_steps(topics_kept::check),
-    states::<one_ruler::OneRuler>(one_ruler::ABOUT, &[Migration]).and_steps(one_ruler::check),
-    ends(tree_follows::ABOUT, tree_follows::check, &[Migration]),
-    ends(migration_ends::ABOUT, migration_ends::check, &[Migration]),
-    states::<levels_supported::LevelsSupported>(levels_supported::ABOUT, &[Upgrade]),
-    steps(level_is_quiet::ABOUT, level_is_quiet::check, &[Upgrade]),
-    steps(minimum_kept::ABOUT, minimum_kept::check, &[Upgrade]),
-    ends(upgrade_ends::ABOUT, upgrade_ends::check, &[Upgrade]).only_if_named(),
-    steps(voter_stays_removed::ABOUT, voter_stays_removed::check, &[AutoJoin]),
-    states::<damage_stays_local::DamageStaysLocal>(damage_stays_local::ABOUT, &[SilentDamage, Writes, Followers])
+    clients(transaction_ends::ABOUT, transaction_ends::check, &[Transactions, Coordinators], Stuck)
+        .and_hosted_end(transaction_ends::check_world).outage("leave a transaction open"),
+    states::<no_sequence_gap::NoSequenceGap>(no_sequence_gap::ABOUT, &[Numbering], BrokenInvariant).only_if_named(),
+    states::<tiered_readable::TieredReadable>(tiered_readable::ABOUT, &[Tiers], Lost)
+        .and_end(tiered_readable::check_end).outage(UNREADABLE),
+    states::<retention_kept::RetentionKept>(retention_kept::ABOUT, &[Tiers], Lost),
+    states::<epochs_complete::EpochsComplete>(epochs_complete::ABOUT, &[Tiers, Followers], BrokenInvariant),
+    states::<unclean_bounded::UncleanBounded>(unclean_bounded::ABOUT, &[Tiers, Followers], BrokenInvariant),
+    ends(replica_rebuilds::ABOUT, replica_rebuilds::check, &[Tiers, Followers], Stuck).outage(OUT_OF_SYNC),
+    ends(remote_cleaned::ABOUT, remote_cleaned::check, &[Tiers, NoClock], Stuck),
+    states::<rollback_safe::RollbackSafe>(rollback_safe::ABOUT, &[Migration, Writes], BrokenInvariant),
+    states::<epoch_once::EpochOnce>(epoch_once::ABOUT, &[Migration], BrokenInvariant),
+    states::<topics_kept::TopicsKept>(topics_kept::ABOUT, &[Migration, Writes], Lost).and_steps(topics_kept::check),
+    states::<one_ruler::OneRuler>(one_ruler::ABOUT, &[Migration], BrokenInvariant).and_steps(one_ruler::check),
+    ends(tree_follows::ABOUT, tree_follows::check, &[Migration], Stuck),
+    ends(migration_ends::ABOUT, migration_ends::check, &[Migration], Stuck),
+    states::<levels_supported::LevelsSupported>(levels_supported::ABOUT, &[Upgrade], BrokenInvariant),
+    steps(level_is_quiet::ABOUT, level_is_quiet::check, &[Upgrade], BrokenInvariant),
+    steps(minimum_kept::ABOUT, minimum_kept::check, &[Upgrade], BrokenInvariant),
+    ends(upgrade_ends::ABOUT, upgrade_ends::check, &[Upgrade], Stuck).only_if_named(),
+    steps(voter_stays_removed::ABOUT, voter_stays_removed::check, &[AutoJoin], BrokenInvariant),
+    states::<damage_stays_local::DamageStaysLocal>(
+        damage_stays_local::ABOUT, &[SilentDamage, Writes, Followers], BrokenInvariant)
         .losses(Losses::OfElectable),
     states::<log_start_stays_local::LogStartStaysLocal>(
-        log_start_stays_local::ABOUT,
-        &[SilentDamage, Writes, Followers],
-    )
-    .losses(Losses::OfElectable),
-    states::<gap_stays_local::GapStaysLocal>(gap_stays_local::ABOUT, &[SilentDamage, Writes, Followers])
+        log_start_stays_local::ABOUT, &[SilentDamage, Writes, Followers], BrokenInvariant)
         .losses(Losses::OfElectable),
-    ends(
-        intact_records_readable::ABOUT,
-        intact_records_readable::check,
-        &[SilentDamage, Writes, Followers],
-    ),
-    ends(
-        writes_resume::ABOUT,
-        writes_resume::check,
-        &[SilentDamage, Writes, Followers],
-    ),
-    steps(
-        start_keeps_batches::ABOUT,
-        start_keeps_batches::check,
-        &[FullDisk, Writes],
-    ),
-    steps(offsets_rise::ABOUT, offsets_rise::check, &[Writes, Followers]).only_if_named(),
-    states::<no_promised_loss::NoPromisedLoss>(no_promised_loss::ABOUT, &[Answers])
-        .losses(Losses::OfLeader)
-        .only_if_named(),
-    states::<no_read_loss::NoReadLoss>(no_read_loss::ABOUT, &[Writes, Consumer]).only_if_named(),
-    states::<no_duplicate::NoDuplicate>(no_duplicate::ABOUT, &[NotIdempotent]).only_if_named(),
-    ends(no_sent_loss::ABOUT, no_sent_loss::check, &[AcksNone, NoClock]).only_if_named(),
+    states::<gap_stays_local::GapStaysLocal>(
+        gap_stays_local::ABOUT, &[SilentDamage, Writes, Followers], BrokenInvariant)
+        .losses(Losses::OfElectable),
+    ends(intact_records_readable::ABOUT, intact_records_readable::check, &[SilentDamage, Writes, Followers], Stuck)
+        .outage(UNREADABLE),
+    ends(writes_resume::ABOUT, writes_resume::check, &[SilentDamage, Writes, Followers], Stuck),
+    steps(start_keeps_batches::ABOUT, start_keeps_batches::check, &[FullDisk, Writes], BrokenInvariant),
+    steps(offsets_rise::ABOUT, offsets_rise::check, &[Writes, Followers], BrokenInvariant).only_if_named(),
+    states::<no_promised_loss::NoPromisedLoss>(no_promised_loss::ABOUT, &[Answers], Lost).losses(Losses::OfLeader)
+        .only_if_named().keeps(Kept::Acknowledged),
+    states::<no_read_loss::NoReadLoss>(no_read_loss::ABOUT, &[Writes, Consumer], ReadThenGone).only_if_named()
+        .keeps(Kept::Read).promise("no record vanishes after it was read"),
+    states::<no_duplicate::NoDuplicate>(no_duplicate::ABOUT, &[NotIdempotent], Duplicated).only_if_named()
+        .promise("no record is stored twice"),
+    ends(no_sent_loss::ABOUT, no_sent_loss::check, &[AcksNone, NoClock], Lost).only_if_named().keeps(Kept::Sent),
 ];
 
 /// The descriptions of all properties.

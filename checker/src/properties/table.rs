@@ -3,6 +3,7 @@
 use models::{Kafka, World};
 use sim_core::{Failure, Property, Registered, StepCheck, StepProperty, register};
 
+use super::harm::{Harm, Kept};
 use super::need::Need;
 use crate::clients::{ClientProperty, Clients};
 
@@ -74,6 +75,18 @@ pub struct Entry {
     pub checked: Checked,
     /// Losses that it covers.
     pub losses: Losses,
+    /// What a violation means for a user.
+    #[doc(hidden)]
+    pub harm: Harm,
+    /// The records that the leader must have. A violation is about one of them.
+    #[doc(hidden)]
+    pub kept: Option<Kept>,
+    /// What faults can do if the cluster is stuck, in the words of a verdict.
+    #[doc(hidden)]
+    pub outage: &'static str,
+    /// What a verdict says if only this property is checked, and holds. By default, it names the property.
+    #[doc(hidden)]
+    pub promise: Option<&'static str>,
 }
 
 /// The checks of a property of clients in a world with coordinators in its slots.
@@ -85,34 +98,37 @@ pub struct Hosted {
     pub end: Option<Liveness>,
 }
 
+type EndCheck = fn(&World<'_>) -> Result<(), Failure>;
+type ClientCheck = fn(&Clients) -> Result<(), Failure>;
+
 /// Creates the row of a state property.
-pub(super) const fn states<P: Property<Kafka> + 'static>(about: About, needs: &'static [Need]) -> Entry {
+pub(super) const fn states<P: Property<Kafka> + 'static>(about: About, needs: &'static [Need], harm: Harm) -> Entry {
     Entry {
         states: Some(register::<Kafka, P>()),
-        ..unchecked(about, needs)
+        ..unchecked(about, needs, harm)
     }
 }
 
 /// Creates the row of a step property.
-pub(super) const fn steps(about: About, check: StepCheck<Kafka>, needs: &'static [Need]) -> Entry {
-    unchecked(about, needs).and_steps(check)
+pub(super) const fn steps(about: About, check: StepCheck<Kafka>, needs: &'static [Need], harm: Harm) -> Entry {
+    unchecked(about, needs, harm).and_steps(check)
 }
 
 /// Creates the row of a liveness property.
-pub(super) const fn ends(about: About, check: fn(&World<'_>) -> Result<(), Failure>, needs: &'static [Need]) -> Entry {
-    unchecked(about, needs).and_end(check)
+pub(super) const fn ends(about: About, check: EndCheck, needs: &'static [Need], harm: Harm) -> Entry {
+    unchecked(about, needs, harm).and_end(check)
 }
 
 /// Creates the row of a property of clients.
-pub(super) const fn clients(about: About, check: fn(&Clients) -> Result<(), Failure>, needs: &'static [Need]) -> Entry {
+pub(super) const fn clients(about: About, check: ClientCheck, needs: &'static [Need], harm: Harm) -> Entry {
     let name = about.name;
     Entry {
         clients: Some(ClientProperty { name, check }),
-        ..unchecked(about, needs)
+        ..unchecked(about, needs, harm)
     }
 }
 
-const fn unchecked(about: About, needs: &'static [Need]) -> Entry {
+const fn unchecked(about: About, needs: &'static [Need], harm: Harm) -> Entry {
     Entry {
         about,
         states: None,
@@ -126,6 +142,10 @@ const fn unchecked(about: About, needs: &'static [Need]) -> Entry {
         needs,
         checked: Checked::ByDefault,
         losses: Losses::NotCovered,
+        harm,
+        kept: None,
+        outage: "keep the cluster from recovering",
+        promise: None,
     }
 }
 
@@ -170,6 +190,20 @@ impl Entry {
     /// Names the losses that the property covers.
     pub(super) const fn losses(self, losses: Losses) -> Self {
         Self { losses, ..self }
+    }
+
+    pub(super) const fn keeps(mut self, kept: Kept) -> Self {
+        self.kept = Some(kept);
+        self
+    }
+
+    pub(super) const fn outage(self, outage: &'static str) -> Self {
+        Self { outage, ..self }
+    }
+
+    pub(super) const fn promise(mut self, promise: &'static str) -> Self {
+        self.promise = Some(promise);
+        self
     }
 }
 

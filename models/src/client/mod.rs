@@ -9,6 +9,7 @@ use crate::Context;
 use crate::config::{Config, TimeModel};
 use crate::message::Msg;
 use crate::state::{Slot, Value};
+use crate::terms::choices::METADATA_BROKER;
 use crate::terms::{BrokerId, Brokers, ClientId, Code, LeaderEpoch, Node, Partition, Timer, TopicId};
 
 pub use consumer::{
@@ -225,7 +226,7 @@ impl ClientSide<'_> {
             .broker_ids()
             .filter(|id| !unreachable.contains(id) && !skipped(id))
             .collect();
-        let chosen = cx.choose("broker that is asked for metadata", brokers.len() as u32);
+        let chosen = cx.choose(METADATA_BROKER, brokers.len() as u32);
         let broker = brokers[chosen as usize];
         self.client.waits_for = Some(broker);
         cx.send(Node::Broker(broker), Msg::Who(partition));

@@ -15,6 +15,7 @@ use crate::state::broker::{Image, Life, Stage};
 use crate::state::log::Log;
 use crate::state::replica::{FetchState, Following, Leading, Peer, Replica, Role};
 use crate::state::{Slot, Value};
+use crate::terms::choices::{OLD_CHECKPOINT, UNFLUSHED_BATCHES_LOST};
 use crate::terms::{BrokerId, Brokers, End, LeaderEpoch, Moment, Node, Partition, Thread, Timer};
 
 /// What new metadata means to a partition.
@@ -188,7 +189,7 @@ pub fn on_end(at: ReplicaSide<'_>, cx: &mut Context<'_>, end: End) {
         End::Power => {
             save_or_not(at.log, cx, down);
             let at_risk = at.log.journal().at_risk() as u32;
-            let lost = cx.choose("unflushed batches lost", at_risk + 1) as usize;
+            let lost = cx.choose(UNFLUSHED_BATCHES_LOST, at_risk + 1) as usize;
             let torn = lost > 0 && cx.choose("the first of them torn", 2) == 1;
             let before = at.log.clone();
             at.log.lose_power(lost, if torn { Tear::Torn } else { Tear::Clean });
@@ -236,7 +237,7 @@ fn lost_since(partition: Partition, before: &Log, log: &Log) -> Fact {
 /// value, which needs a release before KIP-101 or a log without epochs.
 fn save_or_not(log: &mut Log, cx: &mut Context<'_>, down: bool) {
     let due = !down && cx.config().pace == TimeModel::Free && log.checkpoint_is_due();
-    if due && cx.choose("high watermark on disk is old", 2) == 0 {
+    if due && cx.choose(OLD_CHECKPOINT, 2) == 0 {
         log.write_checkpoint();
     }
 }

@@ -8,6 +8,7 @@ use crate::consensus::net::{End, Layer};
 use crate::message::raft::{Msg, Notice};
 use crate::rules::Switch;
 use crate::terms::Offset;
+use crate::terms::choices::ENTRIES_LOST;
 use crate::terms::members::NodeSet;
 
 /// Starts the process from its quorum-state file and its log. Kafka: `QuorumState.initialize`.
@@ -53,7 +54,7 @@ impl Side<'_> {
 pub fn on_end(mut at: Side<'_>, cx: &mut Context<'_>, end: End) {
     at.leave(cx, Role::Down);
     if end == End::Power {
-        let lost = cx.choose("entries lost", at.log.at_risk() as u32 + 1);
+        let lost = cx.choose(ENTRIES_LOST, at.log.at_risk() as u32 + 1);
         at.log.lose(lost as usize);
         if lost > 0 {
             cx.announce(Fact::LostTail);

@@ -5,6 +5,7 @@ use sim_core::Fate;
 use super::member::Role;
 use super::{Context, Fact, Log, Side};
 use crate::consensus::net::End;
+use crate::terms::choices::TRANSACTIONS_LOST;
 
 /// Starts the process, which then looks for a leader.
 pub fn on_start(at: Side<'_>) {
@@ -16,7 +17,7 @@ pub fn on_start(at: Side<'_>) {
 pub fn on_end(mut at: Side<'_>, cx: &mut Context<'_>, end: End) {
     at.leave(cx, Role::Down);
     if end == End::Power {
-        let lost = cx.choose("transactions lost", at.log.at_risk() as u32 + 1);
+        let lost = cx.choose(TRANSACTIONS_LOST, at.log.at_risk() as u32 + 1);
         at.log.lose(lost as usize);
         if lost > 0 {
             cx.announce(Fact::LostTail);

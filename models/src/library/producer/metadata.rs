@@ -9,6 +9,7 @@ use super::turn::Turn;
 use crate::message::Msg;
 use crate::message::producing::{Led, Request, Then};
 use crate::state::sender::Metadata;
+use crate::terms::choices::METADATA_BROKER;
 use crate::terms::{BrokerId, Brokers, Code, Node, PartitionResult, Timer, TopicId, TopicIndex};
 
 impl Turn<'_, '_> {
@@ -122,9 +123,7 @@ impl Turn<'_, '_> {
         let mut brokers: Brokers = brokers.filter(|id| !own.unreachable.contains(id)).collect();
         let least = brokers.iter().map(load).min();
         brokers.retain(|id| Some(load(id)) == least);
-        let broker = brokers[self
-            .cx
-            .choose("broker that is asked for metadata", brokers.len() as u32) as usize];
+        let broker = brokers[self.cx.choose(METADATA_BROKER, brokers.len() as u32) as usize];
         self.own.metadata.asked = Some(broker);
         let request = Request::Metadata(self.own.topic);
         self.cx.send(Node::Broker(broker), Msg::Request(Box::new(request)));

@@ -1,0 +1,49 @@
+//! The kinds of harm that a user asks about.
+
+use serde::Serialize;
+
+/// What happens, the worst first.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Harm {
+    Lost,
+    Duplicated,
+    Reordered,
+    ReadThenGone,
+    BrokenTransaction,
+    SkippedOffset,
+    Stuck,
+    /// A rule of the protocol is broken, and no search has reached a harm from there.
+    BrokenInvariant,
+}
+
+/// The records that a property wants the leader to have.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Kept {
+    Sent,
+    Acknowledged,
+    Committed,
+    Read,
+}
+
+impl Harm {
+    /// Returns what a violation of a property means for a user. The checks of Kafka's own classes have no row.
+    pub fn of(property: &str) -> Self {
+        super::find(property).map_or(Self::BrokenInvariant, |entry| entry.harm)
+    }
+
+    pub fn word(self) -> &'static str {
+        match self {
+            Self::Lost => "lost",
+            Self::Duplicated => "duplicated",
+            Self::Reordered => "reordered",
+            Self::ReadThenGone => "read, then gone",
+            Self::BrokenTransaction => "broken transaction",
+            Self::SkippedOffset => "skipped",
+            Self::Stuck => "stuck",
+            Self::BrokenInvariant => "violated",
+        }
+    }
+}
