@@ -2,7 +2,7 @@
 
 use std::fmt::Display;
 
-pub use crate::process::exit::Exit;
+pub use sim_diagnosis::answer::Exit;
 pub use sim_text::input::diagnostic::reason;
 use sim_text::input::diagnostic::{Diagnostic, Kind, Severity};
 use sim_text::input::spelling::{Listing, unknown_name};

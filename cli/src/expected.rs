@@ -1,11 +1,26 @@
 //! Compares an outcome with the claim of the scenario or of `--expect`.
 
-use sim_diagnosis::answer::Threshold;
+use sim_diagnosis::answer::{Claim, Expected, Threshold};
 use sim_formats::expect::{ExpectationResult, Verdict, meets};
 use sim_formats::scenario::schema::{self, Expectation, Scenario};
 
 use crate::args::{Expect, FailOn};
 use crate::exit::Exit;
+
+/// Returns what a scenario expects, with the changes of `--fail-on` and `--expect`.
+pub fn of_flags(scenario: &Scenario, fail_on: Option<FailOn>, expect: Option<Expect>) -> Expected {
+    let fail_on = fail_on.map(|flag| match flag {
+        FailOn::New => schema::FailOn::New,
+        FailOn::Bug => schema::FailOn::Bug,
+        FailOn::Any => schema::FailOn::Any,
+    });
+    let claim = expect.map(|flag| match flag {
+        Expect::Holds => Claim::Holds,
+        Expect::Violates => Claim::SomeViolation,
+        Expect::Any => Claim::Any,
+    });
+    Expected::of(scenario, fail_on, claim)
+}
 
 /// The claimed verdict.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -69,23 +84,7 @@ pub fn exit_of(result: ExpectationResult) -> Exit {
 
 /// Returns the threshold if the causes of the outcomes decide the exit code. `--expect` asks about violations instead.
 pub fn threshold(scenario: &Scenario, fail_on: Option<FailOn>, expect: Option<Expect>) -> Option<Threshold> {
-    let fail_on = fail_on.map(|flag| match flag {
-        FailOn::New => schema::FailOn::New,
-        FailOn::Bug => schema::FailOn::Bug,
-        FailOn::Any => schema::FailOn::Any,
-    });
-    Threshold::of(scenario, fail_on).filter(|_| expect.is_none())
-}
-
-/// Returns the most severe of several codes. `Unexpected` is more severe than `Unsettled`.
-pub fn worst(exits: impl IntoIterator<Item = Exit>) -> Exit {
-    let rank = |exit: &Exit| match exit {
-        Exit::Expected => 0,
-        Exit::Inconclusive => 1,
-        Exit::Unexpected => 2,
-        Exit::Usage | Exit::UnusableInput | Exit::ReplayMismatch | Exit::Defect | Exit::Interrupted => 3,
-    };
-    exits.into_iter().max_by_key(rank).unwrap_or(Exit::Expected)
+    of_flags(scenario, fail_on, expect).threshold
 }
 
 #[cfg(test)]
@@ -137,10 +136,10 @@ mod tests {
     #[test]
     fn one_surprise_among_several_outcomes_decides() {
         assert_eq!(
-            worst([Exit::Expected, Exit::Unexpected, Exit::Inconclusive]),
+            Exit::worst([Exit::Expected, Exit::Unexpected, Exit::Inconclusive]),
             Exit::Unexpected
         );
-        assert_eq!(worst([Exit::Expected, Exit::Inconclusive]), Exit::Inconclusive);
-        assert_eq!(worst([]), Exit::Expected);
+        assert_eq!(Exit::worst([Exit::Expected, Exit::Inconclusive]), Exit::Inconclusive);
+        assert_eq!(Exit::worst([]), Exit::Expected);
     }
 }

@@ -3,7 +3,6 @@
 use super::{Call, explore, matrix, mutants};
 use crate::args::{Merge, Verb};
 use crate::exit::{CallError, CommandResult, Exit};
-use crate::expected::worst;
 use crate::parts::Parts;
 
 /// Combines the parts of a command.
@@ -20,5 +19,5 @@ pub fn run(call: &mut Call<'_>, args: &Merge) -> CommandResult {
         return Ok(exit);
     }
     call.out.hint(format_args!("the answer is incomplete: {missing}"));
-    Ok(worst([exit, Exit::Inconclusive]))
+    Ok(Exit::worst([exit, Exit::Inconclusive]))
 }

@@ -5,7 +5,7 @@ use std::fmt::Display;
 use clap::ValueEnum;
 use serde_json::{Value, json};
 use sim_diagnosis::answer::text::Line;
-use sim_diagnosis::answer::{Answer, Cause, Outcome};
+use sim_diagnosis::answer::{Answer, Cause, Outcome, Verdict};
 use sim_diagnosis::case::Case;
 use sim_text::input::quote::quoted;
 
@@ -52,17 +52,20 @@ pub fn print(out: &mut Output, lines: &[Line]) {
     for line in lines {
         let text = match line {
             Line::Prose(label, text) if out.wraps() => Line::Whole(label, text.clone()).to_string(),
+            Line::Verdict(verdict, sentence) if out.wraps() => {
+                Line::Whole("verdict", format!("{verdict}: {sentence}")).to_string()
+            }
             line => line.to_string(),
         };
         match line {
-            Line::Prose("verdict", verdict) => {
-                let word = verdict.split(':').next().unwrap_or_default();
-                let tone = match word {
-                    "HOLDS" | "none found" => Tone::Good,
-                    "INCONCLUSIVE" => Tone::Open,
+            Line::Verdict(verdict, _) => {
+                let tone = match verdict {
+                    Verdict::Holds | Verdict::NoneFound => Tone::Good,
+                    Verdict::Inconclusive => Tone::Open,
                     _ => Tone::Bad,
                 };
-                out.line(text.replacen(word, &out.paint(tone, word), 1));
+                let word = verdict.to_string();
+                out.line(text.replacen(&word, &out.paint(tone, &word), 1));
             }
             _ => out.line(text),
         }

@@ -161,6 +161,7 @@ fn trace_data(opened: &LoadedTrace) -> Result<data::Trace, CallError> {
         .outcomes()
         .map(|all| timed::text::heading(&all, &opened.trace.scenario, scenarios::catalogued));
     let answer = heading.into_iter().flatten().map(|line| match line {
+        Line::Verdict(verdict, sentence) => ("verdict", format!("{verdict}: {sentence}")),
         Line::Prose(label, text) | Line::Whole(label, text) => (label, text),
         Line::Bare(text) => ("", text),
     });

@@ -26,7 +26,7 @@ use super::{outcomes, page, shell};
 use crate::args::Run;
 use crate::args::parse::Table;
 use crate::exit::{CallError, CommandResult, Exit};
-use crate::expected::{ExpectedVerdict, exit_of};
+use crate::expected::ExpectedVerdict;
 use crate::file_kind::{self, File};
 use crate::late_directory::{self, ProlongedOutage, TimedRun};
 use crate::process::crash;
@@ -201,7 +201,7 @@ fn answer(played: &Played) -> Answer {
 
 /// Returns the exit code of a play. With `--until`, an inconclusive verdict is as expected.
 fn exit_code(played: &Played, answer: &Answer, until: Until) -> Exit {
-    let by_causes = Threshold::of(&played.scenario, None).map(|threshold| exit_of(threshold.judge(answer)));
+    let by_causes = Threshold::of(&played.scenario, None).map(|threshold| threshold.exit(answer));
     // A threshold that passes has accepted the violations, but the run can still be inconclusive.
     let (expected, violation) = match by_causes {
         None => (ExpectedVerdict::of(&played.scenario, None), played.violation.as_ref()),
@@ -281,6 +281,7 @@ struct PlayReport<'p> {
 fn print_in_summary(out: &mut Output, lines: impl IntoIterator<Item = Line>) {
     for line in lines {
         match line {
+            Line::Verdict(verdict, sentence) => writeln!(out, "{:<12}{verdict}: {sentence}", "verdict"),
             Line::Prose(label, text) | Line::Whole(label, text) => writeln!(out, "{label:<12}{text}"),
             Line::Bare(text) => out.line(text),
         }

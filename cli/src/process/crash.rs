@@ -3,7 +3,7 @@
 use std::panic::PanicHookInfo;
 use std::sync::{Mutex, PoisonError};
 
-use crate::process::exit::Exit;
+use crate::exit::Exit;
 use crate::process::output::to_stderr;
 
 /// The current work, for the crash report.

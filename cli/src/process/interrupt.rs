@@ -6,7 +6,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Condvar, LazyLock, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
-use crate::process::exit::Exit;
+use crate::exit::Exit;
 use crate::process::output::to_stderr;
 
 static STOP_REQUESTED: AtomicBool = AtomicBool::new(false);

@@ -10,7 +10,6 @@
 //! | [`program_name`] | the name by which the program was called, for the commands that it suggests |
 
 pub mod crash;
-pub mod exit;
 pub mod interrupt;
 pub mod jobs;
 pub mod memory;

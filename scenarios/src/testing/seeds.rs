@@ -13,7 +13,7 @@ use models::Kafka;
 use models::config::TimeModel;
 use sim_cluster::play::{AfterViolation, Options, Until, play_and};
 use sim_core::{Registered, StepProperty};
-use sim_diagnosis::answer::text::{Line, Search};
+use sim_diagnosis::answer::text::Line;
 use sim_diagnosis::answer::{Answer, Extent, Threshold, timed};
 use sim_diagnosis::case::Case;
 use sim_diagnosis::judge::Judge;
@@ -361,7 +361,7 @@ fn told(mut answer: Answer, kept: &Result<PathBuf, String>) -> String {
         first.story.push(first.reason.clone());
     }
     let unsaved = kept.clone().err().map(|why| Line::Prose("not saved", why));
-    let lines = answer.lines(Search::Explore, catalogued, Vec::from_iter(unsaved));
+    let lines = answer.lines(catalogued, Vec::from_iter(unsaved));
     let text: String = lines.iter().map(|line| line.to_string() + "\n").collect();
     text.replace("--fail-on new", "`fail_on = new`")
 }

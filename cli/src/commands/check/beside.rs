@@ -4,8 +4,7 @@ use checker::explore::Found;
 use checker::properties::no_acked_loss;
 use models::Kafka;
 use sim_core::Registered;
-use sim_diagnosis::answer::text::Search;
-use sim_diagnosis::answer::{Answer, Extent, Harm};
+use sim_diagnosis::answer::{Answer, Doubt, Extent, Harm, Origin};
 use sim_diagnosis::gaps::Gap;
 use sim_diagnosis::judge::{Judge, Judged};
 use sim_diagnosis::search::Coverage;
@@ -111,7 +110,7 @@ impl<'s> Beside<'s> {
             trace.iter().for_each(|trace| self.survey.add_trace(property, trace));
         }
         // The search has ended before it has seen all states of the release, so a known bug may still lose a record.
-        let is_partial = searched.found.is_some() || matches!(extent, Extent::Inconclusive(_));
+        let is_partial = searched.found.is_some() || matches!(extent, Extent::Inconclusive(..));
         if !self.has_tried_known_steps && self.survey.loss().is_none() {
             match is_partial {
                 true if self.may_search => self.survey.try_known_steps(),
@@ -123,6 +122,7 @@ impl<'s> Beside<'s> {
             self.survey.reduce_faults();
         }
         let mut answer = self.survey.answer(extent, &watched);
+        answer.origin = Origin::Check;
         // A proof lacks the timeouts that follow from a fault, so a short search can still violate one of its properties.
         let behind_timeout = || {
             let lacks_timeouts = searched.verdicts.gaps.all.contains(&Gap::Timeouts);
@@ -133,7 +133,7 @@ impl<'s> Beside<'s> {
         answer.violated = violated.or_else(behind_timeout).map(str::to_owned);
         answer.gaps = [&searched.verdicts.gaps.all[..], &past.gaps].concat();
         answer.remedy = answer
-            .head(Search::Check)
+            .head()
             .filter(|_| self.may_search)
             .and_then(|head| self.survey.remedy(head));
         let saved = past
@@ -148,15 +148,18 @@ impl<'s> Beside<'s> {
 
 fn extent(searched: &CheckReport<'_>) -> Extent {
     match (&searched.found, searched.past_known.coverage) {
-        (None, _) => {
-            report::why_inconclusive(searched).map_or(Extent::AllStates(searched.answer.states()), Extent::Inconclusive)
-        }
+        (None, _) => report::why_inconclusive(searched).map_or(Extent::AllStates(searched.answer.states()), |why| {
+            Extent::Inconclusive(Doubt::Incomplete, why)
+        }),
         (Some(_), Some(Coverage::AllStates(states))) => Extent::AllStates(states),
         // Exit code 0 of `check` stands for a proof.
-        (Some(_), Some(Coverage::Events(events))) if searched.threshold.is_some() => Extent::Inconclusive(format!(
-            "none found in {}, but not all states were searched",
-            counted(events, "random event")
-        )),
+        (Some(_), Some(Coverage::Events(events))) if searched.threshold.is_some() => Extent::Inconclusive(
+            Doubt::Incomplete,
+            format!(
+                "none found in {}, but not all states were searched",
+                counted(events, "random event")
+            ),
+        ),
         (Some(_), Some(Coverage::Events(events))) => Extent::Sample(counted(events, "event")),
         (Some(_), None) => Extent::FirstViolation,
     }

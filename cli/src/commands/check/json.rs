@@ -3,7 +3,6 @@
 use models::config::TimeModel;
 use models::terms::faults::Fault;
 use serde_json::{Value, json};
-use sim_diagnosis::answer::text::Search;
 use sim_formats::build::{left_out, uncounted_losses};
 
 use super::answer::{Bounds, CheckReport};
@@ -52,7 +51,7 @@ pub fn answer(searched: &CheckReport<'_>) -> Value {
     let traced = found.or(searched.unchecked_loss.as_ref().map(|loss| &loss.found));
     let beside = searched
         .outcomes
-        .head(Search::Check)
+        .head()
         .filter(|_| found.is_none() && searched.outcomes.violated.is_some());
     let json = json!({
         "verdict": verdicts.overall().map_or("not-applicable", Verdict::word),

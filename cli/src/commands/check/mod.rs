@@ -36,7 +36,7 @@ use super::Call;
 use super::explore::{TIME_TO_SHRINK, TOUR, expect_on_tour};
 use crate::args::{Check, Expect, Reduce};
 use crate::exit::{CallError, CommandResult, Exit};
-use crate::expected::{ExpectedVerdict, exit_of, threshold};
+use crate::expected::{ExpectedVerdict, threshold};
 use crate::process::memory::MemoryLimit;
 use crate::process::output::grouped;
 use crate::process::{crash, interrupt};
@@ -282,7 +282,7 @@ fn counterexample(
 fn exit(searched: &CheckReport<'_>) -> Exit {
     let exit = match &searched.threshold {
         Some(_) if interrupt::is_requested() => Exit::Interrupted,
-        Some(threshold) => exit_of(threshold.judge(&searched.outcomes)),
+        Some(threshold) => threshold.exit(&searched.outcomes),
         None if searched.past_known.has_gone_on => Exit::Unexpected,
         None => searched.verdicts.exit(&searched.answer, &searched.expected),
     };

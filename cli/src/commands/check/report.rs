@@ -4,7 +4,7 @@ use checker::properties::applies::summary;
 use checker::witness;
 use models::rules::{Features, Reads, Truncation};
 use serde_json::Value;
-use sim_diagnosis::answer::text::{Line, Search};
+use sim_diagnosis::answer::text::Line;
 use sim_formats::expect;
 use sim_search::engine::{SearchVerdict, Stopped};
 use sim_search::search::Traces;
@@ -38,7 +38,7 @@ impl Report for CheckReport<'_> {
         };
         closing.extend(remarks(self));
         closing.push(self.again.clone());
-        outcomes::print(out, &self.outcomes.lines(Search::Check, scenarios::catalogued, closing));
+        outcomes::print(out, &self.outcomes.lines(scenarios::catalogued, closing));
         if out.verbosity >= Verbosity::Verbose || self.args.coverage {
             print_details(out, self);
         } else if self.args.keep_going {

@@ -9,7 +9,7 @@ use sim_search::engine::{Counted, SearchVerdict};
 use super::outcome::{Cycles, SearchOutcome};
 use crate::commands::witnesses::required_witnesses;
 use crate::exit::Exit;
-use crate::expected::{ExpectedVerdict, worst};
+use crate::expected::ExpectedVerdict;
 use crate::process::interrupt;
 
 /// Stands among the missing witnesses if a scenario has only its first state.
@@ -127,7 +127,7 @@ impl Verdicts {
             (SearchVerdict::Violated { property, .. }, _) => expected.judge(expect::Verdict::Violated(property)),
             (_, Some(Verdict::Violated)) => {
                 let violated = self.properties.iter().filter(|it| it.verdict == Verdict::Violated);
-                worst(violated.map(|it| expected.judge(expect::Verdict::Violated(it.counted.name))))
+                Exit::worst(violated.map(|it| expected.judge(expect::Verdict::Violated(it.counted.name))))
             }
             (_, Some(Verdict::Holds)) => expected.judge(expect::Verdict::Holds),
             _ if interrupt::is_requested() => Exit::Interrupted,

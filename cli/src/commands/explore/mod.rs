@@ -35,7 +35,6 @@ use sim_text::input::diagnostic::Diagnostic;
 
 use super::Call;
 use crate::exit::{CallError, CommandResult, Exit};
-use crate::expected::worst;
 use crate::parts::Parts;
 use crate::process::output::{Verbosity, grouped, to_stderr};
 use crate::process::progress::Progress;
@@ -122,7 +121,7 @@ fn answer(
     drop(progress);
     let exit = match interrupt::is_requested() {
         true => Exit::Interrupted,
-        false => worst(rows.iter().map(|row| row.exit)),
+        false => Exit::worst(rows.iter().map(|row| row.exit)),
     };
     let kept = || rows.iter().filter_map(|row| Some(&row.lost.as_ref()?.trace));
     let missing = kept().find(|trace| trace.is_err());

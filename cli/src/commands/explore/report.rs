@@ -8,7 +8,7 @@ use models::terms::faults::Fault;
 use scenarios::bugs::embedded_bug;
 use scenarios::catalogued;
 use serde_json::{Value, json};
-use sim_diagnosis::answer::text::{self, Line, Search};
+use sim_diagnosis::answer::text::{self, Line};
 use sim_diagnosis::answer::{Answer, Outcome};
 use sim_formats::expect::Verdict;
 use sim_text::input::quote::quoted;
@@ -55,9 +55,7 @@ impl Report for ExploreReport<'_> {
         let again = again(self.settings, args, rows).line();
         let lines = match rows {
             [] => Vec::new(),
-            [row] => row
-                .answer
-                .lines(Search::Explore, catalogued, [remarks(self, row), vec![again]].concat()),
+            [row] => row.answer.lines(catalogued, [remarks(self, row), vec![again]].concat()),
             [first, ..] => {
                 let note = strategy_note(self, first).filter(|_| rows.iter().any(|row| row.lost.is_none()));
                 comparison(rows, note.into_iter().chain([again]))

@@ -2,7 +2,7 @@
 
 use checker::explore::{Run, Tried};
 use checker::properties::applies::{NotApplicable, summary};
-use sim_diagnosis::answer::{Answer, Extent};
+use sim_diagnosis::answer::{Answer, Doubt, Extent};
 use sim_diagnosis::gaps::{Exercise, Gaps};
 use sim_diagnosis::remaining::Remaining;
 use sim_diagnosis::survey::Proof;
@@ -144,10 +144,11 @@ impl Row {
     /// Returns how far the search has looked.
     pub fn extent(&self) -> Extent {
         match (self.hollow(), self.all_states) {
-            _ if self.checks_nothing => {
-                Extent::Inconclusive(format!("no property was checked; {}", summary(&self.not_applicable)))
-            }
-            (Some(why), _) => Extent::Inconclusive(why),
+            _ if self.checks_nothing => Extent::Inconclusive(
+                Doubt::Incomplete,
+                format!("no property was checked; {}", summary(&self.not_applicable)),
+            ),
+            (Some(why), _) => Extent::Inconclusive(Doubt::Incomplete, why),
             (None, Some(states)) => Extent::AllStates(states),
             (None, None) if self.has_ended_early() => Extent::FirstViolation,
             (None, None) => Extent::Sample(counted(self.tried.runs, self.unit())),

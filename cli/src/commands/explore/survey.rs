@@ -3,8 +3,7 @@
 use std::cmp::Reverse;
 
 use checker::explore::{Found, Plan, Run, Runner};
-use sim_diagnosis::answer::text::Search;
-use sim_diagnosis::answer::{Answer, Extent, Harm};
+use sim_diagnosis::answer::{Answer, Doubt, Extent, Harm};
 use sim_diagnosis::judge::Judged;
 use sim_diagnosis::remaining::Remaining;
 use sim_diagnosis::survey::{Proof, Survey};
@@ -20,7 +19,6 @@ use super::rules::RuleSet;
 use crate::commands::known::SavedViolation;
 use crate::commands::{Call, outcomes};
 use crate::exit::{CallError, Exit};
-use crate::expected::exit_of;
 
 /// The first seeds with about so many events run a second time, for the outcomes that violate no selected property.
 const REPEATED_EVENTS: u64 = 20_000;
@@ -197,19 +195,22 @@ pub fn conclude(
         .losing
         .filter(|_| !answer.outcomes.iter().any(|outcome| outcome.is_loss()))
     {
-        answer.extent = Extent::Inconclusive(format!(
-            "with seed {seed}, no replica has an acknowledged record, but no run has elected a leader without it"
-        ));
+        answer.extent = Extent::Inconclusive(
+            Doubt::UnconfirmedLoss,
+            format!(
+                "with seed {seed}, no replica has an acknowledged record, but no run has elected a leader without it"
+            ),
+        );
     }
     answer.remedy = adviser
-        .zip(answer.head(Search::Explore))
+        .zip(answer.head())
         .and_then(|(survey, head)| survey.remedy(head));
     let saved: Vec<_> = violations(row)
         .filter_map(|(judged, path)| Some((&judged.case, path?)))
         .collect();
     outcomes::save(call, &mut answer, &saved, &format!("{}-{seed}", row.set.file), seed)?;
     if let Some(threshold) = &row.set.threshold {
-        row.exit = exit_of(threshold.judge(&answer));
+        row.exit = threshold.exit(&answer);
     }
     row.answer = answer;
     Ok(())

@@ -3,28 +3,36 @@
 //! | module | job |
 //! |---|---|
 //! | `harm`, `outcome` | the kinds of harm, and one of them with its cause |
+//! | `verdict` | the first word |
+//! | `expected`, `exit` | what the user expects, and the exit code that follows |
 //! | `story` | the few steps of a trace that explain it |
 //! | [`timed`] | the outcomes of a single run, and their lines |
 //! | [`phrases`] | faults and clusters in words |
 //! | [`text`] | the lines of an answer |
 
+mod exit;
+mod expected;
 mod harm;
 mod outcome;
 pub mod phrases;
 mod story;
 pub mod text;
 pub mod timed;
+mod verdict;
 
+pub use exit::Exit;
+pub use expected::{Claim, Expected, Threshold};
 pub use harm::{Harm, NO_EXCEPTION, STEP_ENDS};
 pub use outcome::{Cause, Outcome};
-use sim_formats::expect::ExpectationResult;
-use sim_formats::scenario::schema::{Expectation, FailOn, Scenario};
+use sim_formats::scenario::schema::Scenario;
+pub use verdict::Verdict;
 
 use crate::gaps::Gap;
 
 /// The outcomes of a scenario, and how far they were searched.
 #[derive(Clone, Debug)]
 pub struct Answer {
+    pub origin: Origin,
     pub scenario: Scenario,
     /// The worst one comes first.
     pub outcomes: Vec<Outcome>,
@@ -33,8 +41,29 @@ pub struct Answer {
     pub extent: Extent,
     /// The first violation of a property that the scenario checks.
     pub violated: Option<String>,
+    /// All such violations, which a [`Claim`] has to accept.
+    pub violations: Vec<Violation>,
     pub gaps: Vec<Gap>,
     pub remedy: Option<Remedy>,
+    /// Whether the user has ended the search.
+    pub is_interrupted: bool,
+}
+
+/// What has produced an answer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Origin {
+    /// Random runs of the model, and the short searches beside them.
+    Explore,
+    /// A search of all states.
+    Check,
+}
+
+/// A violation of a property that the scenario checks.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Violation {
+    pub property: String,
+    /// The known bug that it shows.
+    pub bug: Option<&'static str>,
 }
 
 /// How far a search has looked for violations that are neither allowed nor known.
@@ -46,7 +75,18 @@ pub enum Extent {
     /// The search has ended at its first violation.
     FirstViolation,
     /// The search says nothing, for this reason.
-    Inconclusive(String),
+    Inconclusive(Doubt, String),
+}
+
+/// The kind of reason for which a search says nothing.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Doubt {
+    /// It has reached a limit, or has never exercised what the question is about.
+    Incomplete,
+    /// It has seen all states, and none of them exercises what the question is about.
+    VacuousProof,
+    /// A run has ended without any copy of a record, but no leader was elected without it.
+    UnconfirmedLoss,
 }
 
 /// A change with which a search no longer finds the first outcome.
@@ -62,70 +102,21 @@ impl Answer {
     pub fn new(scenario: &Scenario, mut outcomes: Vec<Outcome>, extent: Extent) -> Self {
         outcomes.sort_by_key(Outcome::rank);
         Self {
+            origin: Origin::Explore,
             scenario: scenario.clone(),
             outcomes,
             watched: Vec::new(),
             extent,
             violated: None,
+            violations: Vec::new(),
             gaps: Vec::new(),
             remedy: None,
+            is_interrupted: false,
         }
     }
 
     /// Returns the outcomes that count for the verdict and for the exit code.
     pub fn counted(&self) -> impl Iterator<Item = &Outcome> {
         self.outcomes.iter().filter(|outcome| outcome.counts())
-    }
-}
-
-/// Decides by the causes of the outcomes whether an answer passes.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Threshold {
-    pub fail_on: FailOn,
-    /// The bug or the property that must appear. That bug fails no threshold.
-    pub expected: Option<String>,
-}
-
-impl Threshold {
-    /// Returns the threshold of a scenario that has `fail_on`, or that expects a bug by name. `flag` replaces the former, and an
-    /// expected property.
-    pub fn of(scenario: &Scenario, flag: Option<FailOn>) -> Option<Self> {
-        let expected = match &scenario.expect {
-            Expectation::Violates(name) => Some(name.to_lowercase()),
-            Expectation::Holds | Expectation::Any => None,
-        };
-        let is_bug = expected.iter().any(|name| checker::properties::find(name).is_none());
-        Some(Self {
-            fail_on: flag.or(scenario.fail_on).or(is_bug.then_some(FailOn::Bug))?,
-            expected: expected.filter(|_| is_bug || flag.is_none()),
-        })
-    }
-
-    /// Returns the first outcome that fails it.
-    pub fn failing<'a>(&self, answer: &'a Answer) -> Option<&'a Outcome> {
-        let is_expected =
-            |outcome: &Outcome| self.expected.is_some() && outcome.cause.name() == self.expected.as_deref();
-        answer
-            .counted()
-            .find(|outcome| outcome.cause.fails(self.fail_on) && !is_expected(outcome))
-    }
-
-    /// Returns the expected bug or property if the answer lacks it.
-    pub fn missing(&self, answer: &Answer) -> Option<&str> {
-        let name = self
-            .expected
-            .as_deref()
-            .filter(|name| answer.violated.as_deref() != Some(name))?;
-        let shows = |outcome: &Outcome| outcome.cause.name() == Some(name) || outcome.property == name;
-        (!answer.outcomes.iter().any(shows)).then_some(name)
-    }
-
-    pub fn judge(&self, answer: &Answer) -> ExpectationResult {
-        match (&answer.extent, self.missing(answer)) {
-            _ if self.failing(answer).is_some() => ExpectationResult::Unexpected,
-            (Extent::AllStates(_), Some(_)) => ExpectationResult::Unexpected,
-            (Extent::Inconclusive(_), _) | (_, Some(_)) => ExpectationResult::Open,
-            (_, None) => ExpectationResult::AsExpected,
-        }
     }
 }

@@ -1,4 +1,4 @@
-//! Words an answer. Scripts search for `LOST`, `VIOLATED`, `HOLDS`, `INCONCLUSIVE` and `none found`, so these words stay.
+//! Words an answer.
 
 mod second_line;
 
@@ -14,7 +14,7 @@ use super::harm::{NO_EXCEPTION, STEP_ENDS};
 use super::outcome::SILENT_DAMAGE;
 use super::phrases::{self, bug_name};
 use super::story::is_implied;
-use super::{Answer, Cause, Extent, Harm, Outcome, Threshold};
+use super::{Answer, Cause, Extent, Harm, Origin, Outcome, Threshold, Verdict};
 use crate::catalogue::Catalogue;
 use crate::gaps::Gap;
 
@@ -28,6 +28,8 @@ const STORY_LINES_MIN: usize = 6;
 /// A paragraph of an answer, behind its label.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Line {
+    /// The first line: its word, and the sentence behind it.
+    Verdict(Verdict, String),
     /// It is wrapped.
     Prose(&'static str, String),
     /// It has a command or a path, and stays in one line.
@@ -39,6 +41,7 @@ pub enum Line {
 impl fmt::Display for Line {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
+            Self::Verdict(verdict, sentence) => Self::Prose("verdict", format!("{verdict}: {sentence}")).fmt(f),
             Self::Prose(label, text) => {
                 let lines = wrap::lines(text, COLUMNS_MAX - LABEL_WIDTH);
                 write!(
@@ -51,13 +54,6 @@ impl fmt::Display for Line {
             Self::Bare(text) => f.write_str(text),
         }
     }
-}
-
-/// The kind of search, which decides the first word of a verdict.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Search {
-    Explore,
-    Check,
 }
 
 impl Harm {
@@ -130,14 +126,6 @@ impl Cause {
 }
 
 impl Outcome {
-    /// Returns the first word of its verdict.
-    pub fn word(&self) -> String {
-        match self.further_crashes {
-            0 => self.harm.word().to_uppercase(),
-            _ => "VIOLATED".to_owned(),
-        }
-    }
-
     /// Returns what faults can do, such as `lose an acknowledged record`.
     fn effect(&self) -> String {
         let effect = match (self.harm, self.property.as_str()) {
@@ -185,13 +173,18 @@ impl Outcome {
 
     /// Words it as the result of a single run: `LOST: m1 was acknowledged, and is gone (known bug KIP-101, fixed in 0.11.0)`.
     pub fn event(&self) -> String {
+        format!("{}: {}", self.verdict(), self.happening())
+    }
+
+    /// Like [`event`](Self::event), without the first word.
+    pub fn happening(&self) -> String {
         let what = match self.property.as_str() {
             "no-committed-loss" | "no-acked-loss" | "no-promised-loss" => {
                 format!("{} was acknowledged, and is gone", self.subject)
             }
             _ => self.reason.clone(),
         };
-        format!("{}: {what} ({})", self.word(), self.cause.label_with_fix())
+        format!("{what} ({})", self.cause.label_with_fix())
     }
 
     /// Returns `lost (known bug KIP-966)`.
@@ -246,43 +239,20 @@ fn under(
 }
 
 impl Answer {
-    /// Returns the outcome of the first line. A limit comes before it, unless `explore` has a loss, and a proof before a minor one.
-    pub fn head(&self, search: Search) -> Option<&Outcome> {
-        let first = self.counted().next();
-        match (&self.extent, search) {
-            _ if self.violated.is_some() => first,
-            (Extent::Inconclusive(_), Search::Explore) => first.filter(|outcome| outcome.is_loss()),
-            (Extent::Inconclusive(_), Search::Check) => None,
-            (_, Search::Check) => first.filter(|outcome| !outcome.is_minor()),
-            (_, Search::Explore) => first,
-        }
-    }
-
-    /// Returns the first word of the verdict.
-    pub fn word(&self, search: Search) -> String {
-        match (self.head(search), &self.extent, search) {
-            (_, _, Search::Check) if self.violated.is_some() => "VIOLATED".to_owned(),
-            (Some(head), ..) => head.word(),
-            (None, Extent::Inconclusive(_), _) => "INCONCLUSIVE".to_owned(),
-            (None, _, Search::Check) => "HOLDS".to_owned(),
-            (None, _, Search::Explore) => "none found".to_owned(),
-        }
-    }
-
     /// Returns all lines. The caller's `closing` lines come last, and count towards the size.
-    pub fn lines(&self, search: Search, catalogue: Catalogue, closing: Vec<Line>) -> Vec<Line> {
-        let head = self.head(search);
+    pub fn lines(&self, catalogue: Catalogue, closing: Vec<Line>) -> Vec<Line> {
+        let head = self.head();
         let sentence = head.map_or_else(|| self.without_outcome(), Outcome::possibility);
-        let verdict = format!("{}: {sentence}", self.word(search));
+        let verdict = self.verdict();
         let mut top = match self.other_harms(head) {
-            None => vec![Line::Prose("verdict", verdict)],
-            Some(others) if LABEL_WIDTH + verdict.len() > COLUMNS_MAX => {
-                vec![Line::Prose(
-                    "verdict",
-                    format!("{}. {others}", verdict.trim_end_matches('.')),
+            None => vec![Line::Verdict(verdict, sentence)],
+            Some(others) if LABEL_WIDTH + format!("{verdict}: {sentence}").len() > COLUMNS_MAX => {
+                vec![Line::Verdict(
+                    verdict,
+                    format!("{}. {others}", sentence.trim_end_matches('.')),
                 )]
             }
-            Some(others) => vec![Line::Prose("verdict", verdict), Line::Prose("", others)],
+            Some(others) => vec![Line::Verdict(verdict, sentence), Line::Prose("", others)],
         };
         top.push(Line::Prose("cluster", self.cluster(head, catalogue)));
 
@@ -293,8 +263,8 @@ impl Answer {
             .iter()
             .filter(|outcome| head.is_none_or(|head| !std::ptr::eq(head, *outcome)));
         rest.extend(under("also", others.flat_map(with_trace), Line::Whole));
-        rest.extend(self.violation_line(search));
-        rest.extend(self.extent_line(head, search));
+        rest.extend(self.violation_line());
+        rest.extend(self.extent_line(head));
         // Another bug or an unused fault cannot undo a loss that was found.
         let matters = |gap: &&Gap| {
             !head.is_some_and(Outcome::is_loss)
@@ -357,7 +327,7 @@ impl Answer {
             Extent::AllStates(_) => format!("with {budget}, {claim}, in any order of events"),
             Extent::Sample(_) => format!("with {budget}, {claim} in random runs"),
             Extent::FirstViolation => unreachable!("a violation has an outcome"),
-            Extent::Inconclusive(why) => why.clone(),
+            Extent::Inconclusive(_, why) => why.clone(),
         }
     }
 
@@ -377,7 +347,7 @@ impl Answer {
         // The verdict names the budget of a green, and the faults of an outcome. Beside those, the budget is worth no second line.
         let budget = phrases::budget(&scenario.faults);
         let fits = LABEL_WIDTH + parts[0].len() + ", ".len() + budget.len() <= COLUMNS_MAX;
-        let is_inconclusive = matches!(self.extent, Extent::Inconclusive(_));
+        let is_inconclusive = matches!(self.extent, Extent::Inconclusive(..));
         parts.extend(head.map_or(is_inconclusive, |_| fits).then_some(budget));
         let steps = scenario
             .prelude
@@ -405,30 +375,30 @@ impl Answer {
     }
 
     /// Names the violated property, which decides the exit code, unless the verdict has said as much.
-    fn violation_line(&self, search: Search) -> Option<Line> {
+    fn violation_line(&self) -> Option<Line> {
         let property = self.violated.as_ref()?;
         let is_loss = property == no_committed_loss::ABOUT.name;
-        let word = if is_loss && search == Search::Explore {
-            "LOST"
+        let word = if is_loss && self.origin != Origin::Check {
+            Verdict::Harm(Harm::Lost)
         } else {
-            "VIOLATED"
+            Verdict::Violated
         };
-        (!is_loss || self.word(search) != word).then(|| Line::Prose("property", format!("{word} {property}")))
+        (!is_loss || self.verdict() != word).then(|| Line::Prose("property", format!("{word} {property}")))
     }
 
-    fn extent_line(&self, head: Option<&Outcome>, search: Search) -> Option<Line> {
+    fn extent_line(&self, head: Option<&Outcome>) -> Option<Line> {
         const NO_PROOF: &str = "A random search is not a proof";
         let has_bug = self.counted().any(|outcome| matches!(outcome.cause, Cause::Bug { .. }));
         let (label, text) = match (&self.extent, head) {
             (_, Some(head)) if head.cause == Cause::New => return None,
-            (Extent::Inconclusive(_) | Extent::FirstViolation, None) => return None,
-            (Extent::Inconclusive(why), Some(_)) => ("new bugs", format!("INCONCLUSIVE: {why}")),
+            (Extent::Inconclusive(..) | Extent::FirstViolation, None) => return None,
+            (Extent::Inconclusive(_, why), Some(_)) => ("new bugs", format!("INCONCLUSIVE: {why}")),
             (Extent::FirstViolation, Some(_)) => (
                 "new bugs",
                 "not searched, because the search ended here. `--fail-on new` searches on".to_owned(),
             ),
             (Extent::AllStates(states), None) => ("searched", format!("all {}", counted(*states, "state"))),
-            (Extent::AllStates(states), Some(_)) if search == Search::Check && self.violated.is_none() => (
+            (Extent::AllStates(states), Some(_)) if self.origin == Origin::Check && self.violated.is_none() => (
                 "searched",
                 format!("all {} states. Each checked property HOLDS", grouped(states)),
             ),
@@ -495,15 +465,11 @@ pub fn comparison(answers: &[(&str, &Answer)], closing: Vec<Line>) -> Vec<Line> 
     let Some((_, first)) = answers.first() else {
         return closing;
     };
-    let heads = || {
-        answers
-            .iter()
-            .filter_map(|(name, answer)| Some((name, answer.head(Search::Explore)?)))
-    };
+    let heads = || answers.iter().filter_map(|(name, answer)| Some((name, answer.head()?)));
     let worst = heads().min_by_key(|(_, head)| (head.cause != Cause::New, head.harm));
     let is_open = answers
         .iter()
-        .any(|(_, answer)| matches!(answer.extent, Extent::Inconclusive(_)));
+        .any(|(_, answer)| matches!(answer.extent, Extent::Inconclusive(..)));
     let verdict = match worst {
         Some((_, worst)) => {
             let count = heads().filter(|(_, head)| head.effect() == worst.effect()).count();
@@ -512,14 +478,11 @@ pub fn comparison(answers: &[(&str, &Answer)], closing: Vec<Line>) -> Vec<Line> 
             } else {
                 count.to_string()
             };
-            format!(
-                "{}: faults can {} under {share} of these rules",
-                worst.word(),
-                worst.effect()
-            )
+            let sentence = format!("faults can {} under {share} of these rules", worst.effect());
+            Line::Verdict(worst.verdict(), sentence)
         }
-        None if is_open => "INCONCLUSIVE: see the table".to_owned(),
-        None => format!("none found: {} under these rules", first.claim()),
+        None if is_open => Line::Verdict(Verdict::Inconclusive, "see the table".to_owned()),
+        None => Line::Verdict(Verdict::NoneFound, format!("{} under these rules", first.claim())),
     };
     let cluster = format!(
         "{}, {}",
@@ -531,10 +494,7 @@ pub fn comparison(answers: &[(&str, &Answer)], closing: Vec<Line>) -> Vec<Line> 
         .switches
         .iter()
         .map(|(switch, value)| format!(", {switch}={value}"));
-    let mut lines = vec![
-        Line::Prose("verdict", verdict),
-        Line::Prose("model", cluster + &switches.collect::<String>()),
-    ];
+    let mut lines = vec![verdict, Line::Prose("model", cluster + &switches.collect::<String>())];
     lines.push(Line::Bare(String::new()));
     lines.extend(table(answers));
     lines.push(Line::Bare(String::new()));
@@ -561,13 +521,13 @@ pub fn comparison(answers: &[(&str, &Answer)], closing: Vec<Line>) -> Vec<Line> 
 fn table(answers: &[(&str, &Answer)]) -> Vec<Line> {
     let mut rows = vec![["rules", "verdict", "after", "cause"].map(str::to_owned)];
     for (name, answer) in answers {
-        let [after, cause] = match (answer.head(Search::Explore), &answer.extent) {
+        let [after, cause] = match (answer.head(), &answer.extent) {
             (Some(head), _) => [phrases::spent(&head.faults), head.cause.label_with_fix()],
             (None, Extent::AllStates(_)) => ["any order of events".to_owned(), "-".to_owned()],
             (None, Extent::Sample(runs)) => [runs.clone(), "a random search is not a proof".to_owned()],
             (None, _) => ["-".to_owned(), answer.without_outcome()],
         };
-        let row = [(*name).to_owned(), answer.word(Search::Explore), after, cause];
+        let row = [(*name).to_owned(), answer.verdict().to_string(), after, cause];
         match rows.iter_mut().find(|earlier| earlier[1..] == row[1..]) {
             Some(earlier) => earlier[0] += &format!(", {name}"),
             None => rows.push(row),

@@ -6,8 +6,8 @@ use sim_classes::finding::{Control, Finding};
 use sim_classes::search::Outcome;
 use sim_classes::setup::Setup;
 use sim_classes::steps::ask_model;
-use sim_diagnosis::answer::text::{Line, Search};
-use sim_diagnosis::answer::{self, Answer, Cause, Extent, Harm, Threshold, phrases};
+use sim_diagnosis::answer::text::Line;
+use sim_diagnosis::answer::{self, Answer, Cause, Doubt, Extent, Harm, Threshold, phrases};
 use sim_diagnosis::case::property_names;
 use sim_formats::build::uncounted_losses;
 use sim_formats::expect::Verdict;
@@ -22,7 +22,7 @@ use crate::commands::known::SavedViolation;
 use crate::commands::outcomes;
 use crate::commands::witnesses::required_witnesses;
 use crate::exit::Exit;
-use crate::expected::{ExpectedVerdict, exit_of};
+use crate::expected::ExpectedVerdict;
 use crate::process::output::{Output, counted, grouped};
 use crate::report::{Report, each, sparse};
 
@@ -63,7 +63,7 @@ impl ClassesReport<'_> {
         if threshold.fail_on == FailOn::New && !self.findings().any(Finding::is_unexplained) {
             answer.outcomes.retain(|outcome| outcome.cause != Cause::New);
         }
-        exit_of(threshold.judge(&answer))
+        threshold.exit(&answer)
     }
 
     fn exit_by_verdict(&self) -> Exit {
@@ -129,7 +129,7 @@ impl ClassesReport<'_> {
         };
         let runs = counted(self.outcome.runs, "run");
         let extent = match (self.hollow(), self.outcome.drawn_clusters) {
-            (Some(why), _) => Extent::Inconclusive(why),
+            (Some(why), _) => Extent::Inconclusive(Doubt::Incomplete, why),
             _ if self.outcome.has_ended_early => Extent::FirstViolation,
             (None, 0) => Extent::Sample(runs),
             (None, drawn) => Extent::Sample(format!("{runs} of {} clusters", drawn + 1)),
@@ -185,11 +185,11 @@ impl ClassesReport<'_> {
     /// Returns the lines of a search of the model, with what differs for Kafka's classes.
     fn answer_lines(&self) -> Vec<Line> {
         let mut answer = self.answer();
-        let head = answer.head(Search::Explore).map(|head| self.saved_as(head));
+        let head = answer.head().map(|head| self.saved_as(head));
         if let Some(head) = head.filter(|_| self.outcome.drawn_clusters > 0) {
             answer.scenario = head.finding.setup.scenario().clone();
         }
-        let mut lines = answer.lines(Search::Explore, scenarios::catalogued, Vec::new());
+        let mut lines = answer.lines(scenarios::catalogued, Vec::new());
         lines.retain(|line| !matches!(line, Line::Whole("see it", _)));
         let cluster = lines
             .iter()

@@ -76,7 +76,7 @@ impl Answer {
         let is_proved =
             matches!(self.extent, Extent::AllStates(_)) && self.violated.is_none() && !self.proof_lacks_timeouts();
         match &self.extent {
-            Extent::FirstViolation | Extent::Inconclusive(_) => {}
+            Extent::FirstViolation | Extent::Inconclusive(..) => {}
             _ if absent.is_empty() || self.gaps.iter().any(|gap| matches!(gap, Gap::Unmodelled { .. })) => {}
             _ if is_proved => sentences.push(format!("There is no {nouns}.")),
             Extent::AllStates(_) | Extent::Sample(_) => sentences.push(format!("No {nouns} was found.")),
@@ -86,7 +86,7 @@ impl Answer {
     }
 
     fn beside_a_loss(&self) -> Option<String> {
-        if matches!(self.extent, Extent::Inconclusive(_)) {
+        if matches!(self.extent, Extent::Inconclusive(..)) {
             return Some("The search for anything else is INCONCLUSIVE.".to_owned());
         }
         let is_searched = matches!(self.extent, Extent::AllStates(_) | Extent::Sample(_));

@@ -3,16 +3,17 @@
 use sim_formats::scenario::schema::Scenario;
 
 use crate::answer::text::Line;
-use crate::answer::{Outcome, phrases};
+use crate::answer::{Outcome, Verdict, phrases};
 use crate::catalogue::Catalogue;
 
 /// Returns the line `verdict`, and a line for each further outcome.
 pub fn events(outcomes: &[Outcome]) -> Vec<Line> {
-    let labels = ["verdict", "also"].into_iter().chain(std::iter::repeat(""));
-    labels
-        .zip(outcomes)
-        .map(|(label, outcome)| Line::Prose(label, outcome.event()))
-        .collect()
+    let line = |(position, outcome): (usize, &Outcome)| match position {
+        0 => Line::Verdict(outcome.verdict(), outcome.happening()),
+        1 => Line::Prose("also", outcome.event()),
+        _ => Line::Prose("", outcome.event()),
+    };
+    outcomes.iter().enumerate().map(line).collect()
 }
 
 /// Returns the first lines of the answer: the outcomes and the cluster.
@@ -20,7 +21,7 @@ pub fn heading(outcomes: &[Outcome], scenario: &Scenario, catalogue: Catalogue) 
     let mut lines = events(outcomes);
     if lines.is_empty() {
         let text = "this run loses no acknowledged record, and breaks no checked property";
-        lines.push(Line::Prose("verdict", format!("none found: {text}")));
+        lines.push(Line::Verdict(Verdict::NoneFound, text.to_owned()));
     }
     lines.insert(1, Line::Prose("cluster", phrases::cluster(scenario, catalogue)));
     lines

@@ -58,6 +58,17 @@ impl Exit {
         }
     }
 
+    /// Returns the most severe of several codes.
+    pub fn worst(exits: impl IntoIterator<Item = Exit>) -> Exit {
+        let rank = |exit: &Exit| match exit {
+            Exit::Expected => 0,
+            Exit::Inconclusive => 1,
+            Exit::Unexpected => 2,
+            Exit::Usage | Exit::UnusableInput | Exit::ReplayMismatch | Exit::Defect | Exit::Interrupted => 3,
+        };
+        exits.into_iter().max_by_key(rank).unwrap_or(Exit::Expected)
+    }
+
     /// Returns the exit code for a kind of problem.
     pub fn of(kind: Kind) -> Exit {
         let code = kind.exit_code();

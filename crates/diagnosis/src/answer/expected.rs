@@ -1,0 +1,161 @@
+//! What a user expects of an answer, and the one function that turns the two into an exit code.
+
+use sim_formats::scenario::schema::{Expectation, FailOn, Scenario};
+
+use super::{Answer, Doubt, Exit, Extent, Origin, Outcome, Violation};
+
+/// What a user expects of an answer.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Expected {
+    pub claim: Claim,
+    /// It decides in place of the claim, which is then [`Claim::Holds`], so that a search goes on past known bugs.
+    pub threshold: Option<Threshold>,
+    /// A known bug that does not contradict [`Claim::Holds`].
+    pub tolerated: Option<&'static str>,
+}
+
+/// A claim about the properties that a scenario checks.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Claim {
+    Holds,
+    Violates(String),
+    SomeViolation,
+    Any,
+}
+
+/// Decides by the causes of the outcomes whether an answer passes.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Threshold {
+    pub fail_on: FailOn,
+    /// The bug or the property that must appear. That bug fails no threshold.
+    pub expected: Option<String>,
+}
+
+impl Expected {
+    /// Returns what a scenario expects. `fail_on` replaces its own, and `claim` replaces both. [`Claim::SomeViolation`] keeps a
+    /// property that the scenario names.
+    pub fn of(scenario: &Scenario, fail_on: Option<FailOn>, claim: Option<Claim>) -> Self {
+        let of_scenario = match &scenario.expect {
+            Expectation::Holds => Claim::Holds,
+            Expectation::Any => Claim::Any,
+            Expectation::Violates(bug) if checker::properties::find(bug).is_none() => Claim::SomeViolation,
+            Expectation::Violates(property) => Claim::Violates(property.clone()),
+        };
+        let (claim, threshold) = match (claim, Threshold::of(scenario, fail_on)) {
+            (Some(Claim::SomeViolation), _) if matches!(of_scenario, Claim::Violates(_)) => (of_scenario, None),
+            (Some(claim), _) => (claim, None),
+            (None, Some(threshold)) => (Claim::Holds, Some(threshold)),
+            (None, None) => (of_scenario, None),
+        };
+        Self {
+            claim,
+            threshold,
+            tolerated: None,
+        }
+    }
+
+    /// Whether a search waits for one violation, and so asks about nothing else.
+    pub fn expects_violation(&self) -> bool {
+        matches!(self.claim, Claim::Violates(_) | Claim::SomeViolation)
+    }
+
+    /// Whether a violation of this property meets the claim.
+    pub fn accepts(&self, property: &str) -> bool {
+        match &self.claim {
+            Claim::Holds => false,
+            Claim::Violates(expected) => expected == property,
+            Claim::SomeViolation | Claim::Any => true,
+        }
+    }
+
+    /// Returns the exit code of an answer.
+    pub fn exit(&self, answer: &Answer) -> Exit {
+        let exit = match &self.threshold {
+            Some(threshold) => threshold.exit(answer),
+            None => self.exit_by_claim(answer),
+        };
+        // A proof or a counterexample stands, whenever the interruption came.
+        let is_decided = answer.origin == Origin::Check && self.threshold.is_none() && exit != Exit::Inconclusive;
+        if answer.is_interrupted && !is_decided {
+            return Exit::Interrupted;
+        }
+        exit
+    }
+
+    fn exit_by_claim(&self, answer: &Answer) -> Exit {
+        let is_accepted = |violation: &Violation| {
+            let is_tolerated = self.claim == Claim::Holds && violation.bug.is_some() && violation.bug == self.tolerated;
+            is_tolerated || self.accepts(&violation.property)
+        };
+        if !answer.violations.iter().all(is_accepted) {
+            return Exit::Unexpected;
+        }
+        match &answer.extent {
+            _ if !answer.violations.is_empty() => Exit::Expected,
+            Extent::AllStates(_) | Extent::Inconclusive(Doubt::VacuousProof, _) if self.expects_violation() => {
+                Exit::Unexpected
+            }
+            _ if self.expects_violation() => Exit::Inconclusive,
+            Extent::Inconclusive(Doubt::Incomplete | Doubt::VacuousProof, _) => Exit::Inconclusive,
+            // No checked property is violated, and the claim is only about those.
+            Extent::Inconclusive(Doubt::UnconfirmedLoss, _) => Exit::Expected,
+            Extent::AllStates(_) | Extent::Sample(_) | Extent::FirstViolation => Exit::Expected,
+        }
+    }
+}
+
+impl std::fmt::Display for Claim {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        match self {
+            Self::Holds => f.write_str("no violation"),
+            Self::Violates(property) => write!(f, "a violation of {property}"),
+            Self::SomeViolation => f.write_str("a violation"),
+            Self::Any => f.write_str("any outcome"),
+        }
+    }
+}
+
+impl Threshold {
+    /// Returns the threshold of a scenario that has `fail_on`, or that expects a bug by name. `flag` replaces the former, and an
+    /// expected property.
+    pub fn of(scenario: &Scenario, flag: Option<FailOn>) -> Option<Self> {
+        let expected = match &scenario.expect {
+            Expectation::Violates(name) => Some(name.to_lowercase()),
+            Expectation::Holds | Expectation::Any => None,
+        };
+        let is_bug = expected.iter().any(|name| checker::properties::find(name).is_none());
+        Some(Self {
+            fail_on: flag.or(scenario.fail_on).or(is_bug.then_some(FailOn::Bug))?,
+            expected: expected.filter(|_| is_bug || flag.is_none()),
+        })
+    }
+
+    /// Returns the first outcome that fails it.
+    pub fn failing<'a>(&self, answer: &'a Answer) -> Option<&'a Outcome> {
+        let is_expected =
+            |outcome: &Outcome| self.expected.is_some() && outcome.cause.name() == self.expected.as_deref();
+        answer
+            .counted()
+            .find(|outcome| outcome.cause.fails(self.fail_on) && !is_expected(outcome))
+    }
+
+    /// Returns the expected bug or property if the answer lacks it.
+    pub fn missing(&self, answer: &Answer) -> Option<&str> {
+        let name = self
+            .expected
+            .as_deref()
+            .filter(|name| answer.violated.as_deref() != Some(name))?;
+        let shows = |outcome: &Outcome| outcome.cause.name() == Some(name) || outcome.property == name;
+        (!answer.outcomes.iter().any(shows)).then_some(name)
+    }
+
+    pub fn exit(&self, answer: &Answer) -> Exit {
+        match (&answer.extent, self.missing(answer)) {
+            _ if self.failing(answer).is_some() => Exit::Unexpected,
+            (Extent::AllStates(_), Some(_)) => Exit::Unexpected,
+            (Extent::Inconclusive(..), _) | (_, Some(_)) => Exit::Inconclusive,
+            (_, None) => Exit::Expected,
+        }
+    }
+}
