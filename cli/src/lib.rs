@@ -4,6 +4,7 @@
 
 #![doc(hidden)]
 
+mod answers;
 pub mod args;
 mod call;
 mod classes;
@@ -27,8 +28,10 @@ mod process;
 mod report;
 mod settings;
 mod steps;
+mod subject;
 mod trace_position;
 mod traces;
+mod trials;
 mod usage;
 
 use std::process::ExitCode;

@@ -495,7 +495,7 @@ fn side_json(side: &Side, outcomes: &[Outcome], has_account: bool) -> Value {
         "impossible": side.impossible,
         "losses": side.losses,
         "account": account,
-        "outcomes": super::outcomes::json(outcomes),
+        "outcomes": crate::answers::outcomes::json(outcomes),
     });
     sparse(&["losses", "account"], json)
 }

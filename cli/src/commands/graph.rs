@@ -7,13 +7,13 @@ use sim_formats::build::build;
 use sim_search::search::drawing::Drawing;
 
 use super::Call;
-use super::check::subject::{Subject, subject};
 use crate::args::{Graph, GraphFormat};
 use crate::exit::{CommandResult, Exit};
 use crate::input;
 use crate::process::output::Output;
 use crate::process::output::{Format, counted};
 use crate::report::{Report, each};
+use crate::subject::{Subject, subject};
 
 /// Draws the states of one scenario, or of a small version of the tour.
 pub fn run(call: &mut Call<'_>, args: &Graph) -> CommandResult {

@@ -76,7 +76,7 @@ fn limits(call: &Call<'_>, args: &Matrix) -> TrialLimits {
         seeds: args.seeds,
         events: args.events,
         check_states: args.check_max_states,
-        ..mutants::default_limits(call)
+        ..crate::trials::limits(&call.settings)
     }
 }
 

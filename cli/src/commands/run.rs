@@ -22,7 +22,8 @@ use sim_tools::tools::pasted::{Table as Stored, differences, has_table};
 
 use super::Call;
 use super::history::History;
-use super::{outcomes, page, shell};
+use super::{page, shell};
+use crate::answers::outcomes;
 use crate::args::Run;
 use crate::args::parse::Table;
 use crate::exit::{CallError, CommandResult, Exit};

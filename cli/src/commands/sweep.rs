@@ -7,15 +7,15 @@ use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::schema::Scenario;
 
 use super::Call;
-use super::explore::refuse_ignored_fields;
-use super::known::SavedViolation;
-use super::search_report::{gap_json, print_gaps};
+use crate::answers::known::SavedViolation;
+use crate::answers::search_report::{gap_json, print_gaps};
 use crate::args::Sweep as Args;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::process::output::{Output, Tone, counted, grouped};
 use crate::process::progress::Progress;
 use crate::process::{crash, interrupt};
 use crate::report::{Report, each};
+use crate::subject::refuse_ignored_fields;
 use crate::{input, overrides, traces};
 
 /// Sweeps the built-in clusters, or a scenario.

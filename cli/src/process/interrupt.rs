@@ -16,6 +16,9 @@ static SEEN: (Mutex<bool>, Condvar) = (Mutex::new(false), Condvar::new());
 /// Maximum time until the command must see the request. Commands that check less often have no partial results.
 const STOP_TIMEOUT: Duration = Duration::from_millis(800);
 
+/// Shrinking may last so much longer than `--budget`, because only a shrunk trace tells its cause.
+pub const TIME_TO_SHRINK: Duration = Duration::from_secs(1);
+
 /// Installs the handler. Without support by the system, Ctrl-C ends the process as usual.
 pub fn install_handler() {
     let installed = ctrlc::set_handler(|| {

@@ -9,7 +9,7 @@
 //! | [`case`], [`mark`], [`skips`], [`small`] | a violation with its scenario, the events of its trace, and the scenario that has only these |
 //! | [`judge`] | a shrunk violation with the known bug that it shows |
 //! | [`search`], [`remaining`] | a bounded search that goes on past known defects |
-//! | [`gaps`], [`unmodelled`] | what a search without a violation has not exercised |
+//! | [`gaps`], [`unmodelled`], [`witnesses`] | what a search without a violation has not exercised |
 //! | [`triage`] | the seeds of `sim explore`, which go on past them, too |
 //! | [`cause`] | the rules that cause a violation |
 //! | [`sweep`] | all small combinations of commands and faults, under two sets of rules |
@@ -31,3 +31,4 @@ pub mod survey;
 pub mod sweep;
 pub mod triage;
 pub mod unmodelled;
+pub mod witnesses;

@@ -14,11 +14,11 @@ use sim_formats::build::ClusterSetup;
 use super::loss::UncheckedLoss;
 use super::outcome::{Counterexample, SearchOutcome};
 use super::past_known::PastKnown;
-use super::subject::Subject;
 use super::verdict::Verdicts;
 use crate::args::Check;
 use crate::exit::Exit;
 use crate::expected::ExpectedVerdict;
+use crate::subject::Subject;
 
 /// The word of `--faults` for kills that spare the controllers of a quorum and the servers of ZooKeeper.
 pub const BROKER_KILL: &str = "broker-kill";

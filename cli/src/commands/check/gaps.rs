@@ -10,7 +10,7 @@ use sim_search::engine::SearchVerdict;
 
 use super::answer::CheckReport;
 use super::outcome::AcceptedLoss;
-use crate::commands::search_report::print_wrapped;
+use crate::answers::search_report::print_wrapped;
 use crate::process::output::Output;
 
 /// Returns the limits that could change the answer.

@@ -8,8 +8,8 @@ use sim_formats::build::{left_out, uncounted_losses};
 use super::answer::{Bounds, CheckReport};
 use super::outcome::{AcceptedLoss, Cycles};
 use super::verdict::Verdict;
-use crate::commands::search_report::gap_json;
-use crate::commands::{harmed, outcomes};
+use crate::answers::search_report::gap_json;
+use crate::answers::{harmed, outcomes};
 use crate::report::{each, sparse};
 
 /// # JSON: sim.check/1

@@ -7,7 +7,7 @@ use checker::exact::ExactProgress;
 use sim_search::engine::{SearchVerdict, Stopped};
 use sim_search::search::Progress as SearchProgress;
 
-use crate::commands::search_report::progress_line;
+use crate::answers::search_report::progress_line;
 use crate::process::interrupt;
 use crate::process::memory::MemoryLimit;
 use crate::process::output::{counted, grouped};

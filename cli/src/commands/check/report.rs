@@ -13,16 +13,16 @@ use super::answer::{Bounds, CheckReport};
 use super::outcome::{Counterexample, Cycles, SymbolicExtent};
 use super::verdict::Verdict;
 use super::{gaps, json};
+use crate::answers::harmed;
+use crate::answers::outcomes::{self, Again};
+use crate::answers::search_report::{print_explored, print_property_lines, print_wrapped};
 use crate::args::{Check, Order};
-use crate::commands::harmed;
-use crate::commands::outcomes::{self, Again};
-use crate::commands::search_report::{print_explored, print_property_lines, print_wrapped};
-use crate::commands::witnesses::RECORD_ACKED;
 use crate::exit::Exit;
 use crate::process::interrupt;
 use crate::process::output::{Output, Verbosity, counted, grouped};
 use crate::report::Report;
 use crate::settings::Settings;
+use sim_diagnosis::witnesses::RECORD_ACKED;
 
 /// The expected number of states that collisions hide, in units of 10^-12, from which it is printed without `-v`.
 const NOTABLE_OMISSIONS_PPT: u64 = 1_000_000_000;

@@ -7,10 +7,10 @@ use sim_formats::scenario::schema::Scenario;
 use sim_search::engine::{Counted, SearchVerdict};
 
 use super::outcome::{Cycles, SearchOutcome};
-use crate::commands::witnesses::required_witnesses;
 use crate::exit::Exit;
 use crate::expected::ExpectedVerdict;
 use crate::process::interrupt;
+use sim_diagnosis::witnesses::required_witnesses;
 
 /// Stands among the missing witnesses if a scenario has only its first state.
 const SECOND_STATE: &str = "a second state";

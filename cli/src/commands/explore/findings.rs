@@ -13,8 +13,9 @@ use sim_formats::scenario::load::event_to_ron;
 use sim_formats::scenario::schema::{Faults, Scenario};
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 
+use crate::answers::harmed;
 use crate::args::Explore;
-use crate::commands::{Call, harmed};
+use crate::commands::Call;
 use crate::exit::CallError;
 use crate::traces;
 

@@ -8,8 +8,8 @@ use sim_diagnosis::triage::Group;
 
 use super::findings::{self, FoundViolation};
 use super::rules::RuleSet;
+use crate::answers::known::SavedViolation;
 use crate::commands::Call;
-use crate::commands::known::SavedViolation;
 use crate::exit::CallError;
 use crate::process::output::{Output, counted, grouped};
 use crate::report::each;

@@ -36,6 +36,7 @@ use sim_text::input::diagnostic::Diagnostic;
 use super::Call;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::parts::Parts;
+use crate::process::interrupt::TIME_TO_SHRINK;
 use crate::process::output::{Verbosity, grouped, to_stderr};
 use crate::process::progress::Progress;
 use crate::process::{crash, interrupt};
@@ -47,10 +48,7 @@ use rules::RuleSet;
 use crate::args::Explore;
 use limits::apply_flags;
 use limits::{STEPS_MAX, is_default_search, refuse_explorer, sampler, seeds, uses_explorer};
-pub use rules::{TOUR, expect_on_tour, refuse_ignored_fields};
-
-/// Shrinking may last so much longer than `--budget`, because only a shrunk trace tells its cause.
-pub const TIME_TO_SHRINK: Duration = Duration::from_secs(1);
+use rules::TOUR;
 
 /// Explores one scenario, or the tour.
 pub fn run(call: &mut Call<'_>, args: &Explore) -> CommandResult {

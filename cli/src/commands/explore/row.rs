@@ -14,9 +14,9 @@ use super::findings::{FoundViolation, NotablePlays};
 use super::groups::{self, SeedGroup};
 use super::rules::RuleSet;
 use super::small_world::SmallWorldSearch;
-use crate::commands::witnesses::required_witnesses;
 use crate::exit::Exit;
 use crate::process::output::counted;
+use sim_diagnosis::witnesses::required_witnesses;
 
 /// The result for one set of rules.
 pub struct Row {

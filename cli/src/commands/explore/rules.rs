@@ -1,12 +1,9 @@
 //! Selects the sets of rules to explore: the scenario's own, or those of the tour.
 
-use checker::properties::applies::Need;
 use models::config::TimeModel;
-use models::rules::Truncation;
 use scenarios::builtin;
 use sim_diagnosis::answer::{Harm, Threshold};
-use sim_formats::build::meets_need;
-use sim_formats::scenario::schema::{Client, Expectation, Faults, Reset, Scenario, Start, Wants};
+use sim_formats::scenario::schema::{Client, Faults, Reset, Scenario, Wants};
 use sim_formats::workload::{IDEMPOTENCE, IN_FLIGHT, KEYS, RETRIES};
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 use sim_text::input::quote::quoted;
@@ -17,6 +14,7 @@ use crate::exit::CallError;
 use crate::expected::{ExpectedVerdict, threshold};
 pub use crate::input::TOUR;
 use crate::settings::Settings;
+use crate::subject::{expect_on_tour, refuse_ignored_fields};
 use crate::{input, overrides, steps};
 
 /// With the faults of the tour, each release with KRaft loses a record by this bug.
@@ -193,52 +191,4 @@ pub fn changes(args: &Explore) -> impl FnOnce(&mut Scenario) -> Result<(), CallE
         }
         overrides::properties(scenario, &args.property)
     }
-}
-
-/// The property that a loss on the tour violates.
-const LOSS: &str = "no-committed-loss";
-
-/// Sets the claim for the tour. Rules that truncate logs to the high watermark must lose records. Under all others,
-/// a loss is a bug to report.
-pub fn expect_on_tour(scenario: &mut Scenario) {
-    let features = models::rules::preset(&scenario.preset).map(|preset| preset.features);
-    let loses = features.is_some_and(|features| features.truncation == Truncation::HighWatermark);
-    scenario.expect = if loses && meets_need(scenario, TimeModel::Free, Need::AcksAll) {
-        Expectation::Violates(LOSS.to_owned())
-    } else {
-        Expectation::Holds
-    };
-}
-
-/// Refuses fields of a scenario that a search would ignore.
-pub fn refuse_ignored_fields(scenario: &Scenario, given: &str) -> Result<(), CallError> {
-    let refuse = |message: &str, path: &str, help: &str| {
-        let problem = Diagnostic::error(Kind::Scenario, message.to_owned()).about(path);
-        Err(input::with_position(problem.help(help.to_owned()), given))
-    };
-    if !scenario.script.is_empty() {
-        let help = format!(
-            "`sim run {file}` plays it; `sim explore {file} --faults kill=1` adds random faults",
-            file = quoted(given)
-        );
-        let message = "a search chooses all events itself, but this scenario has a script";
-        return refuse(message, "script", &help);
-    }
-    if scenario.start == Start::Cold {
-        let help = "remove `start`";
-        return refuse(
-            "a search starts with a settled cluster, not with a cold one",
-            "start",
-            help,
-        );
-    }
-    if scenario.bounds.leader_epochs.is_some() {
-        let help = "limit the faults instead: without faults there are no elections";
-        return refuse(
-            "a search does not support a bound on leader epochs",
-            "bounds.leader_epochs",
-            help,
-        );
-    }
-    Ok(())
 }

@@ -17,7 +17,6 @@ use sim_search::engine::SearchVerdict;
 
 use super::{Call, RuleSet};
 use crate::args::Explore;
-use crate::commands::mutants::default_limits;
 use crate::exit::{CallError, Exit};
 use crate::process::interrupt;
 use crate::process::output::grouped;
@@ -76,7 +75,7 @@ pub fn search_small_world(
     let built = build(&world, Some(TimeModel::Free)).map_err(refused)?;
     let limits = TrialLimits {
         check_states: STATES_MAX.min(call.settings.number("max-states")),
-        ..default_limits(call)
+        ..crate::trials::limits(&call.settings)
     };
     let report = search(&built, &limits, "search", &mut |_, states| {
         progress.tick(|_| {

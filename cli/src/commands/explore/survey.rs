@@ -16,8 +16,9 @@ use super::findings;
 use super::groups::SeedGroup;
 use super::row::Row;
 use super::rules::RuleSet;
-use crate::commands::known::SavedViolation;
-use crate::commands::{Call, outcomes};
+use crate::answers::known::SavedViolation;
+use crate::answers::outcomes;
+use crate::commands::Call;
 use crate::exit::{CallError, Exit};
 
 /// The first seeds with about so many events run a second time, for the outcomes that violate no selected property.

@@ -9,7 +9,7 @@ mod samplers;
 use std::ops::ControlFlow;
 use std::path::Path;
 
-use checker::explore::{SAMPLERS, SamplerKind};
+use checker::explore::SAMPLERS;
 use scenarios::bugs::card::Layer;
 use scenarios::bugs::guard_trials::{self, GuardTest, GuardTrial};
 use scenarios::bugs::quorum_trials::{QuorumTrial, uncovered_rules};
@@ -19,18 +19,14 @@ use scenarios::bugs::{Bug, Catalogue};
 use super::Call;
 use crate::args::{Mutants, Reduce};
 use crate::exit::{CallError, CommandResult, Exit};
-use crate::input;
 use crate::parts::{Part, Parts, share};
 use crate::process::output::grouped;
 use crate::process::progress::Progress;
 use crate::process::{crash, interrupt};
-use crate::settings::Source;
+use crate::{input, trials};
 use report::Trials;
 use row::Row;
 use samplers::KnownSampler;
-
-/// The default sampler. It finds the deep bugs of the catalogue with the fewest events.
-const SAMPLER: SamplerKind = SamplerKind::Pct;
 
 /// Tries the named bugs.
 pub fn run(call: &mut Call<'_>, args: &Mutants) -> CommandResult {
@@ -74,12 +70,12 @@ fn limits_of_call(call: &Call<'_>, args: &Mutants) -> TrialLimits {
     let named = SAMPLERS
         .iter()
         .find(|(name, ..)| args.sampler.as_deref() == Some(*name));
-    let usual = default_limits(call);
+    let usual = trials::limits(&call.settings);
     TrialLimits {
         seeds: args.seeds,
         events: args.events,
         steps: usize::try_from(args.steps).unwrap_or(usize::MAX),
-        sampler: named.map_or(SAMPLER, |(_, kind, _)| *kind),
+        sampler: named.map_or(usual.sampler, |(_, kind, _)| *kind),
         check_states: args.check_max_states,
         control_events: args.control_events,
         check_reduction: match call.settings.reduces(Reduce::Auto) || call.settings.reduces(Reduce::First) {
@@ -240,28 +236,4 @@ fn select_samplers(words: &[String]) -> Result<Vec<KnownSampler>, CallError> {
     }
     let named = |sampler: &&KnownSampler| words.iter().any(|word| word == sampler.0);
     Ok(SAMPLERS.iter().filter(named).copied().collect())
-}
-
-/// The default memory of a search of a trial. It is fixed, so that larger machines give the same tables.
-const CHECK_MEMORY: u64 = 4 << 30;
-
-/// Returns the default limits of a trial.
-pub fn default_limits(call: &Call<'_>) -> TrialLimits {
-    TrialLimits {
-        seeds: 100,
-        events: 200_000,
-        steps: 1_000,
-        sampler: SAMPLER,
-        check_states: 3_000_000,
-        check_reduction: match call.settings.reduces_eagerly() {
-            true => Reduction::Eager,
-            false => Reduction::None,
-        },
-        check_memory: match call.settings.source("max-mem") {
-            Source::Default => call.settings.memory().min(CHECK_MEMORY),
-            Source::Flag | Source::Variable(_) | Source::File(_) => call.settings.memory(),
-        },
-        control_events: 1_000_000,
-        jobs: call.settings.jobs(),
-    }
 }

@@ -12,8 +12,8 @@ use sim_formats::trace::{Parting, TraceStep};
 
 use super::LoadedTrace;
 use super::filter::StepFilter;
+use crate::answers::{harmed, outcomes};
 use crate::commands::history::History;
-use crate::commands::{harmed, outcomes};
 use crate::process::output::Output;
 use crate::process::output::{Tone, counted};
 use crate::report::{Report, sparse};

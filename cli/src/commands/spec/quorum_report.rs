@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use sim_core::Budget;
 use sim_search::engine::{SearchReport, SearchVerdict, Stopped};
 
-use crate::commands::search_report::{
+use crate::answers::search_report::{
     print_explored, print_properties, print_wrapped, properties_json, verdict_word, witnesses_json,
 };
 use crate::process::output::Output;

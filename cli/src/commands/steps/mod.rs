@@ -81,7 +81,7 @@ fn outcome_json(steps: &Steps, outcome: &Outcome<'_>) -> Value {
             "possible": obstacle.possible,
         })),
         "steps_tried": outcome.steps_tried,
-        "outcomes": outcome.outcomes.as_deref().map(super::outcomes::json),
+        "outcomes": outcome.outcomes.as_deref().map(crate::answers::outcomes::json),
         "expectations": each(outcome.played.iter().flat_map(|played| &played.expected), |expected| json!({
             "text": expected.text,
             "needs_all_orders": expected.needs_all_orders,

@@ -14,8 +14,8 @@ use sim_steps::pattern::{Clause, Event, Happening, Pattern, Who};
 use sim_steps::{Line, Mark, Obstacle, Played, Steps, Verdict};
 
 use super::Outcome;
+use crate::answers::{harmed, outcomes};
 use crate::classes::in_model_json;
-use crate::commands::{harmed, outcomes};
 use crate::exit::Exit;
 use crate::process::output::{Output, Tone, counted};
 use crate::report::{Report, each, sparse};

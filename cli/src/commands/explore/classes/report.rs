@@ -16,15 +16,15 @@ use sim_text::input::quote::quoted;
 
 use super::gaps::{self, Gap};
 use super::session::{Results, Saved};
+use crate::answers::known::SavedViolation;
+use crate::answers::outcomes;
 use crate::args::Explore;
 use crate::classes::in_model_json;
-use crate::commands::known::SavedViolation;
-use crate::commands::outcomes;
-use crate::commands::witnesses::required_witnesses;
 use crate::exit::Exit;
 use crate::expected::ExpectedVerdict;
 use crate::process::output::{Output, counted, grouped};
 use crate::report::{Report, each, sparse};
+use sim_diagnosis::witnesses::required_witnesses;
 
 pub struct ClassesReport<'r> {
     pub args: &'r Explore,

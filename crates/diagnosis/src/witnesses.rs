@@ -1,11 +1,12 @@
-//! The witnesses that a search must reach. Without them its verdict is hollow.
+//! The witnesses that a search must reach. Without them its verdict is vacuous.
 
 use checker::properties::{self, applies::Need};
 use checker::witness::Reached;
 use models::config::TimeModel;
-use sim_diagnosis::gaps::reached_by_prelude;
 use sim_formats::build::{ClusterSetup, meets_need};
 use sim_formats::scenario::schema::Scenario;
+
+use crate::gaps::reached_by_prelude;
 
 /// The witness of an acknowledgement under `acks=all`.
 pub const RECORD_ACKED: &str = "record-acked";

@@ -1,17 +1,20 @@
-//! The scenario that `sim check` and `sim graph` search, with the changes of the command line.
+//! The scenario that a command searches, with the changes of the command line.
 
+use checker::properties::applies::Need;
 use models::config::TimeModel;
+use models::rules::Truncation;
 use models::terms::faults::Fault;
 use scenarios::bugs::embedded_bug;
 use scenarios::bugs::small::SmallWorld;
-use sim_formats::build::names;
+use sim_formats::build::{meets_need, names};
 use sim_formats::scenario::load;
-use sim_formats::scenario::schema::{Client, Faults, Scenario};
-use sim_text::input::diagnostic::Severity;
+use sim_formats::scenario::schema::{Client, Expectation, Faults, Scenario, Start};
+use sim_text::input::diagnostic::{Diagnostic, Kind, Severity};
+use sim_text::input::quote::quoted;
 
-use crate::commands::Call;
-use crate::commands::explore::{TOUR, refuse_ignored_fields};
+use crate::call::Call;
 use crate::exit::CallError;
+use crate::input::{self, TOUR};
 use crate::{overrides, steps};
 
 /// A scenario to search.
@@ -109,4 +112,52 @@ fn make_smallest(tour: &mut Scenario) {
         kill: 1,
         ..Default::default()
     };
+}
+
+/// The property that a loss on the tour violates.
+const LOSS: &str = "no-committed-loss";
+
+/// Sets the claim for the tour. Rules that truncate logs to the high watermark must lose records. Under all others,
+/// a loss is a bug to report.
+pub fn expect_on_tour(scenario: &mut Scenario) {
+    let features = models::rules::preset(&scenario.preset).map(|preset| preset.features);
+    let loses = features.is_some_and(|features| features.truncation == Truncation::HighWatermark);
+    scenario.expect = if loses && meets_need(scenario, TimeModel::Free, Need::AcksAll) {
+        Expectation::Violates(LOSS.to_owned())
+    } else {
+        Expectation::Holds
+    };
+}
+
+/// Refuses fields of a scenario that a search would ignore.
+pub fn refuse_ignored_fields(scenario: &Scenario, given: &str) -> Result<(), CallError> {
+    let refuse = |message: &str, path: &str, help: &str| {
+        let problem = Diagnostic::error(Kind::Scenario, message.to_owned()).about(path);
+        Err(input::with_position(problem.help(help.to_owned()), given))
+    };
+    if !scenario.script.is_empty() {
+        let help = format!(
+            "`sim run {file}` plays it; `sim explore {file} --faults kill=1` adds random faults",
+            file = quoted(given)
+        );
+        let message = "a search chooses all events itself, but this scenario has a script";
+        return refuse(message, "script", &help);
+    }
+    if scenario.start == Start::Cold {
+        let help = "remove `start`";
+        return refuse(
+            "a search starts with a settled cluster, not with a cold one",
+            "start",
+            help,
+        );
+    }
+    if scenario.bounds.leader_epochs.is_some() {
+        let help = "limit the faults instead: without faults there are no elections";
+        return refuse(
+            "a search does not support a bound on leader epochs",
+            "bounds.leader_epochs",
+            help,
+        );
+    }
+    Ok(())
 }
