@@ -26,6 +26,7 @@ mod pasted;
 mod placement;
 mod process;
 mod report;
+mod search_host;
 mod settings;
 mod steps;
 mod subject;

@@ -166,8 +166,6 @@ pub struct Settings {
     pub overrides: Vec<String>,
     /// Whether wall-clock figures are printed.
     pub timing: Timing,
-    /// The end of the time limit of an exhaustive search.
-    pub deadline: Option<std::time::Instant>,
     /// How much is printed to stderr.
     pub verbosity: Verbosity,
 }
@@ -208,7 +206,6 @@ impl Settings {
             values,
             overrides: global.set.clone(),
             timing,
-            deadline: None,
             verbosity,
         };
         settings.flag("format", global.format.map(name_of));
@@ -292,6 +289,12 @@ impl Settings {
         [Reduce::Auto, Reduce::Eager, Reduce::First]
             .into_iter()
             .any(|how| self.reduces(how))
+    }
+
+    /// Returns whether `--set` names one of these keys.
+    pub fn overrides_any(&self, keys: &[&str]) -> bool {
+        let mut pairs = self.overrides.iter().filter_map(|word| word.split_once('='));
+        pairs.any(|(key, _)| keys.contains(&key))
     }
 
     /// Returns the value of a numeric setting.

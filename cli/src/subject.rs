@@ -4,13 +4,13 @@ use checker::properties::applies::Need;
 use models::config::TimeModel;
 use models::rules::Truncation;
 use models::terms::faults::Fault;
+use scenarios::ask::question;
 use scenarios::bugs::embedded_bug;
 use scenarios::bugs::small::SmallWorld;
 use sim_formats::build::{meets_need, names};
 use sim_formats::scenario::load;
-use sim_formats::scenario::schema::{Client, Expectation, Faults, Scenario, Start};
-use sim_text::input::diagnostic::{Diagnostic, Kind, Severity};
-use sim_text::input::quote::quoted;
+use sim_formats::scenario::schema::{Client, Expectation, Faults, Scenario};
+use sim_text::input::diagnostic::Severity;
 
 use crate::call::Call;
 use crate::exit::CallError;
@@ -131,33 +131,5 @@ pub fn expect_on_tour(scenario: &mut Scenario) {
 
 /// Refuses fields of a scenario that a search would ignore.
 pub fn refuse_ignored_fields(scenario: &Scenario, given: &str) -> Result<(), CallError> {
-    let refuse = |message: &str, path: &str, help: &str| {
-        let problem = Diagnostic::error(Kind::Scenario, message.to_owned()).about(path);
-        Err(input::with_position(problem.help(help.to_owned()), given))
-    };
-    if !scenario.script.is_empty() {
-        let help = format!(
-            "`sim run {file}` plays it; `sim explore {file} --faults kill=1` adds random faults",
-            file = quoted(given)
-        );
-        let message = "a search chooses all events itself, but this scenario has a script";
-        return refuse(message, "script", &help);
-    }
-    if scenario.start == Start::Cold {
-        let help = "remove `start`";
-        return refuse(
-            "a search starts with a settled cluster, not with a cold one",
-            "start",
-            help,
-        );
-    }
-    if scenario.bounds.leader_epochs.is_some() {
-        let help = "limit the faults instead: without faults there are no elections";
-        return refuse(
-            "a search does not support a bound on leader epochs",
-            "bounds.leader_epochs",
-            help,
-        );
-    }
-    Ok(())
+    question::refuse_ignored_fields(scenario, given).map_err(|problem| input::with_position(*problem, given))
 }

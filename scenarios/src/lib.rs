@@ -3,6 +3,7 @@
 //! | module | job |
 //! |---|---|
 //! | `arbitrary` | proptest strategies for scenarios (feature `proptest`) |
+//! | [`ask`] | the searches of `sim explore` and `sim check` as functions |
 //! | [`bugs`] | the catalogue of real bugs: cards, budgets, trials |
 //! | [`builtin`] | scenarios that are embedded in the program |
 //! | [`findings`] | the bugs that the newest releases still have, ranked |
@@ -15,6 +16,7 @@
 
 #[cfg(any(test, feature = "proptest"))]
 pub mod arbitrary;
+pub mod ask;
 pub mod bugs;
 pub mod builtin;
 mod catalogued;

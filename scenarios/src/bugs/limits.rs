@@ -52,3 +52,21 @@ pub enum TrialError {
 
 /// Progress callback. It gets the current phase with its number of events or states, and can interrupt the trial.
 pub type ProgressCallback<'w> = dyn FnMut(&'static str, u64) -> ControlFlow<()> + Send + 'w;
+
+impl Default for TrialLimits {
+    fn default() -> Self {
+        Self {
+            seeds: 100,
+            events: 200_000,
+            steps: 1_000,
+            // It finds the deep bugs of the catalogue with the fewest events.
+            sampler: SamplerKind::Pct,
+            check_states: 3_000_000,
+            check_reduction: Reduction::Eager,
+            // It is fixed, so that larger machines give the same tables.
+            check_memory: 4 << 30,
+            control_events: 1_000_000,
+            jobs: 1,
+        }
+    }
+}

@@ -8,14 +8,13 @@
 //! # fn main() {}
 //! ```
 //!
-//! A failing seed leaves a trace in the folder `out` of the package. The trace is saved as soon as it is found, and
-//! again after shrinking. The test output ends with the command that shows it. To pin a trace, move it into the folder
+//! A failing seed leaves a shrunk trace in the folder `out` of the package.
+//! The test output ends with the command that shows it. To pin a trace, move it into the folder
 //! of a [`replay_all!`]. Every build must then reproduce the violation step by step. A trace of repaired behaviour is
 //! pinned in the same way; its header names no violation.
 //!
 //! [`replay_all!`]: crate::replay_all
 
-mod outcomes;
 mod replay;
 mod seeds;
 mod subject;

@@ -1,35 +1,26 @@
 //! Runs the seeds of one scenario as a test. Reports and saves the trace of a failing seed.
 
 use std::fmt;
-use std::ops::{ControlFlow, Range};
+use std::ops::Range;
 use std::path::{Path, PathBuf};
 
-use checker::explore::{Found, OnViolation, Plan, SamplerKind, explore};
-use checker::properties::Liveness;
-use checker::shrink::{Minimal, Shrinker};
-use checker::watch::Watch;
+use checker::shrink::Minimal;
 use checker::witness::Reached;
-use models::Kafka;
 use models::config::TimeModel;
 use sim_cluster::play::{AfterViolation, Options, Until, play_and};
-use sim_core::{Registered, StepProperty};
+use sim_core::words::counted;
 use sim_diagnosis::answer::text::Line;
-use sim_diagnosis::answer::{Answer, Extent, Threshold, timed};
-use sim_diagnosis::case::Case;
-use sim_diagnosis::judge::Judge;
-use sim_diagnosis::survey::Survey;
-use sim_formats::build::{ClusterSetup, Refusal, build};
-use sim_formats::expect::{ExpectationResult, Verdict, meets};
-use sim_formats::scenario::schema::{Expectation, Scenario, Start};
+use sim_diagnosis::answer::{Answer, Claim, Exit, Expected, Extent, Outcome, Violation, timed};
+use sim_diagnosis::case::{Case, checking};
+use sim_formats::build::{Refusal, build};
+use sim_formats::scenario::schema::{Expectation, FailOn, Scenario, Start};
 use sim_formats::trace::{Run, TraceFile};
 
-use super::{ScenarioErrors, Subject, outcomes};
+use super::{ScenarioErrors, Subject};
+use crate::ask::explore::{Explored, ViolatingRun};
+use crate::ask::question::{Repeats, Strategy};
+use crate::ask::{self, Question};
 use crate::{catalogued, expected_bug};
-
-/// Default maximum number of steps in a run.
-const STEPS_MAX: u64 = 1_000;
-/// Maximum number of replays for shrinking.
-const TRIES_MAX: u64 = 20_000;
 
 /// Seeds that met the expectation of the scenario.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -89,11 +80,11 @@ pub enum Shrinking {
     Whole,
 }
 
-/// Result of the seeds, before the comparison with the expectation.
-struct SeedsResult {
-    runs: u64,
-    reached: Reached,
-    first: Option<(u64, TraceFile, Option<Found>)>,
+/// The result of the seeds.
+enum Tested {
+    /// None has failed. They have reached these witnesses.
+    Passed(Passed, Reached),
+    Failed(Box<Finding>),
 }
 
 /// Runs these seeds. Saves the trace of a failing one in the folder `out`, which is created if it is missing.
@@ -110,240 +101,204 @@ pub fn try_seeds(subject: &Subject, seeds: Range<u64>, out: &Path) -> Result<Pas
         Ok(scenario) => scenario,
         Err(unusable) => return Err(failed(FailureReason::Unusable(unusable.clone()))),
     };
-    compare_with_expectation(scenario, Threshold::of(scenario, subject.fail_on), &seeds, out).map_err(failed)
-}
-
-fn compare_with_expectation(
-    scenario: &Scenario,
-    threshold: Option<Threshold>,
-    seeds: &Range<u64>,
-    out: &Path,
-) -> Result<Passed, FailureReason> {
-    let refused = |refusal: Refusal| FailureReason::Unusable(ScenarioErrors(vec![*refusal]));
+    let expected = Expected::of(scenario, subject.fail_on, None);
+    let awaited = match (&expected.threshold, &expected.claim) {
+        (Some(threshold), _) => threshold.expected.as_ref(),
+        (None, Claim::Violates(property)) => Some(property),
+        (None, _) => None,
+    };
+    let has_clock = !scenario.script.is_empty() || scenario.start == Start::Cold;
+    let refused = |refusal: Refusal| failed(FailureReason::Unusable(ScenarioErrors(vec![*refusal])));
     expected_bug(scenario).map_err(refused)?;
-    let pace = if scenario.script.is_empty() && scenario.start == Start::Settled {
-        TimeModel::Free
-    } else {
-        TimeModel::Clock
+    let pace = if has_clock { TimeModel::Clock } else { TimeModel::Free };
+    let mut missing = build(scenario, Some(pace)).map_err(refused)?.witnesses;
+    let run_seeds = if has_clock { play_seeds } else { sample_seeds };
+    let (passed, reached) = match run_seeds(scenario, &expected, &seeds, out).map_err(refused)? {
+        Tested::Passed(passed, reached) => (passed, reached),
+        Tested::Failed(finding) => return Err(failed(FailureReason::Violated(finding))),
     };
-    let built = build(scenario, Some(pace)).map_err(refused)?;
-    if let Some(threshold) = threshold {
-        return compare_with_threshold(scenario, &built, &threshold, seeds, out);
-    }
-    let outcome = match pace {
-        TimeModel::Free => sample_seeds(scenario, &built, seeds),
-        TimeModel::Clock => play_seeds(scenario, seeds),
-    };
-    let outcome = outcome.map_err(refused)?;
-    let property = outcome
-        .first
-        .as_ref()
-        .and_then(|(_, trace, _)| trace.header.violated.as_ref());
-    let verdict = property.map_or(Verdict::NoneFound, |violated| Verdict::Violated(&violated.property));
-    let seed = outcome.first.as_ref().map(|(seed, ..)| *seed);
-    match (meets(&scenario.expect, verdict), outcome.first, &scenario.expect) {
-        (ExpectationResult::AsExpected, ..) => {}
-        (_, Some((seed, trace, found)), _) => {
-            let finding = keep(scenario, &built, seed, trace, found, out).map_err(refused)?;
-            return Err(FailureReason::Violated(Box::new(finding)));
-        }
-        (_, None, Expectation::Violates(property)) => return Err(FailureReason::NotFound(property.clone())),
-        (_, None, Expectation::Holds | Expectation::Any) => {}
-    }
-    passed(&built, outcome.reached, outcome.runs, seed)
-}
-
-fn compare_with_threshold(
-    scenario: &Scenario,
-    built: &ClusterSetup,
-    threshold: &Threshold,
-    seeds: &Range<u64>,
-    out: &Path,
-) -> Result<Passed, FailureReason> {
-    let refused = |refusal: Refusal| FailureReason::Unusable(ScenarioErrors(vec![*refusal]));
-    let surveyed = match built.config.pace {
-        TimeModel::Free => outcomes::of_samples(scenario, &plan(scenario, built, seeds), seeds, threshold),
-        TimeModel::Clock => outcomes::of_plays(scenario, seeds, threshold),
-    };
-    let surveyed = surveyed.map_err(refused)?;
-    let Some(failing) = threshold.failing(&surveyed.answer) else {
-        return match (&threshold.expected, surveyed.expected_seed) {
-            (Some(expected), None) => Err(FailureReason::NotFound(expected.clone())),
-            (_, seed) => passed(built, surveyed.reached, surveyed.runs, seed),
-        };
-    };
-    let seed = seeds.start + surveyed.runs - 1;
-    let until = Until::Quiet;
-    let trace = match &failing.case {
-        Some(case) => record_trace(&case.scenario, seed, &case.found),
-        None => {
-            play_and(AfterViolation::GoOn, scenario, &Options { seed, until }, None).and_then(|played| played.trace())
-        }
-    };
-    let trace = trace.map_err(refused)?;
-    let path = trace_path(scenario, seed, out);
-    let kept = save(&trace, out, &path).map(|()| path);
-    // The test is about the outcome that fails it, even if an accepted one is worse.
-    let answer = Answer::new(scenario, vec![failing.clone()], surveyed.answer.extent.clone());
-    Err(FailureReason::Violated(Box::new(Finding {
-        seed,
-        trace,
-        expected: scenario.expect.clone(),
-        shrinking: Shrinking::Whole,
-        told: told(answer, &kept),
-        kept,
-    })))
-}
-
-/// Returns the result of seeds without a failure. `seed` is that of the expected violation.
-fn passed(built: &ClusterSetup, reached: Reached, runs: u64, seed: Option<u64>) -> Result<Passed, FailureReason> {
-    let mut missing = built.witnesses.clone();
     missing.retain(|name| !reached.has(name));
-    if seed.is_none() && !missing.is_empty() {
-        return Err(FailureReason::Hollow(missing));
-    }
-    Ok(Passed { runs, seed })
-}
-
-fn plan<'b>(scenario: &Scenario, built: &'b ClusterSetup, seeds: &Range<u64>) -> Plan<'b> {
-    Plan {
-        sampler: SamplerKind::Swarm,
-        first_seed: seeds.start,
-        runs: seeds.end.saturating_sub(seeds.start),
-        steps_max: usize::try_from(scenario.bounds.steps.unwrap_or(STEPS_MAX)).unwrap_or(usize::MAX),
-        jobs: 1,
-        on_violation: OnViolation::Stop,
-        shard: (0, 1),
-        ..built.plan()
+    match awaited {
+        _ if passed.seed.is_some() => Ok(passed),
+        Some(name) => Err(failed(FailureReason::NotFound(name.clone()))),
+        None if missing.is_empty() => Ok(passed),
+        None => Err(failed(FailureReason::Hollow(missing))),
     }
 }
 
-fn sample_seeds(scenario: &Scenario, built: &ClusterSetup, seeds: &Range<u64>) -> Result<SeedsResult, Refusal> {
-    let (properties, step_properties, liveness) = properties_to_check(scenario, built);
-    let plan = Plan {
-        properties: &properties,
-        step_properties: &step_properties,
-        liveness: &liveness,
-        ..plan(scenario, built, seeds)
+/// Returns the question of `sim explore --runs`, whose seeds have had the same runs in each release.
+fn question(scenario: &Scenario, expected: &Expected, seeds: &Range<u64>) -> Question {
+    // Another property may fail before the expected one.
+    let scenario = match &expected.claim {
+        Claim::Violates(property) => checking(scenario, &[property]),
+        Claim::Holds | Claim::SomeViolation | Claim::Any => scenario.clone(),
     };
-    let tried = explore(&plan, &mut |_, _| ControlFlow::Continue(()));
-    let first = match tried.first {
-        Some((seed, found)) => Some((seed, record_trace(scenario, seed, &found)?, Some(found))),
-        None => None,
+    let mut question = Question::expecting(scenario, expected.clone());
+    question.first_seed = seeds.start;
+    question.seeds = seeds.end.saturating_sub(seeds.start);
+    question.sampling.strategy = Strategy::SingleRuns;
+    question.sampling.small_world = None;
+    // A test needs only what can fail it.
+    question.sampling.passes_known_bugs = expected.threshold.is_some();
+    question.sampling.repeats = match expected.threshold.as_ref().map(|threshold| threshold.fail_on) {
+        None => Repeats::None,
+        Some(FailOn::New | FailOn::Bug) => Repeats::Some,
+        Some(FailOn::Any) => Repeats::All,
     };
-    Ok(SeedsResult {
-        runs: tried.runs,
-        reached: tried.thoroughness.reached,
-        first,
-    })
+    question
 }
 
-/// Returns the properties to check. With an expected violation, these are only its own, because others may fail
-/// earlier.
-fn properties_to_check(
-    scenario: &Scenario,
-    built: &ClusterSetup,
-) -> (Vec<Registered<Kafka>>, Vec<StepProperty<Kafka>>, Vec<Liveness>) {
-    let wanted = |name: &str| match &scenario.expect {
-        Expectation::Violates(property) => property == name,
-        Expectation::Holds | Expectation::Any => true,
-    };
-    let states = built.properties.iter().filter(|property| wanted(property.name));
-    let steps = built.step_properties.iter().filter(|property| wanted(property.name));
-    let ends = built.liveness.iter().filter(|property| wanted(property.name));
-    (
-        states.copied().collect(),
-        steps.copied().collect(),
-        ends.copied().collect(),
-    )
-}
-
-fn record_trace(scenario: &Scenario, seed: u64, found: &Found) -> Result<TraceFile, Refusal> {
-    let (decisions, violation) = (&found.decisions, Some(&found.violation));
-    TraceFile::record(&Run {
-        scenario,
-        pace: TimeModel::Free,
-        seed,
-        decisions,
-        violation,
-    })
-}
-
-fn play_seeds(scenario: &Scenario, seeds: &Range<u64>) -> Result<SeedsResult, Refusal> {
-    let mut outcome = SeedsResult {
-        runs: 0,
-        reached: Reached::default(),
-        first: None,
-    };
-    for seed in seeds.clone() {
-        let played = play_and(
-            AfterViolation::Stop,
-            scenario,
-            &Options {
+fn sample_seeds(scenario: &Scenario, expected: &Expected, seeds: &Range<u64>, out: &Path) -> Result<Tested, Refusal> {
+    let question = question(scenario, expected, seeds);
+    let ask::Findings {
+        answer,
+        exit,
+        details: explored,
+    } = ask::explore(&question, &())?;
+    let passed = |seed| {
+        Tested::Passed(
+            Passed {
+                runs: explored.tried.runs,
                 seed,
-                until: Until::Quiet,
             },
-            None,
-        )?;
-        outcome.runs += 1;
-        outcome.reached.0 |= played.reached.0;
-        if played.violation.is_some() {
-            outcome.first = Some((seed, played.trace()?, None));
-            break;
-        }
-    }
-    Ok(outcome)
-}
-
-/// Saves the trace at once, then shrinks it and saves the result. The trace therefore survives an interrupted test.
-fn keep(
-    scenario: &Scenario,
-    built: &ClusterSetup,
-    seed: u64,
-    mut trace: TraceFile,
-    found: Option<Found>,
-    out: &Path,
-) -> Result<Finding, Refusal> {
-    let path = trace_path(scenario, seed, out);
-    let mut kept = save(&trace, out, &path);
-    let mut shrinking = Shrinking::Whole;
-    let outcomes = if let Some(found) = found {
-        let world = built.initial();
-        let (properties, step_properties, liveness) = properties_to_check(scenario, built);
-        let watch = Watch::new(&world, &properties, &step_properties).ending(&liveness);
-        let shrunk = Shrinker::new(&built.config, world.into_values(), &watch, TRIES_MAX).shrink(&found);
-        shrinking = Shrinking::From(found.decisions.len(), shrunk.minimal);
-        trace = record_trace(scenario, seed, &shrunk.found)?;
-        kept = kept.and_then(|()| save(&trace, out, &path));
-        let case = Case {
-            scenario: scenario.clone(),
-            found: shrunk.found,
-        };
-        let judge = Judge::of(scenario);
-        let mut survey = Survey::new(judge, catalogued, seed);
-        survey.add(&judge.judge_whole(&case));
-        survey.answer(Extent::FirstViolation, &[]).outcomes
-    } else {
-        // The harm of a broken invariant comes after the end of the trace.
-        let until = Until::Quiet;
-        timed::outcomes(
-            &play_and(AfterViolation::GoOn, scenario, &Options { seed, until }, None)?,
-            catalogued,
+            explored.tried.thoroughness.reached,
         )
     };
-    let kept = kept.map(|()| path);
-    Ok(Finding {
+    let Some(threshold) = &expected.threshold else {
+        let Some(first) = &explored.first else {
+            return Ok(passed(None));
+        };
+        let (Exit::Unexpected, ViolatingRun::WithoutClock(run), Some(seed)) = (exit, &first.run, first.seed) else {
+            return Ok(passed(first.seed));
+        };
+        let shrinking = Shrinking::From(first.steps_before, run.1.minimal);
+        let answer = Answer::new(scenario, answer.outcomes, Extent::FirstViolation);
+        return Ok(failure(answer, seed, record(&run.0, seed)?, shrinking, out));
+    };
+    let Some(failing) = threshold.failing(&answer) else {
+        let found = if threshold.missing(&answer).is_none() {
+            threshold.expected.as_ref()
+        } else {
+            None
+        };
+        return Ok(passed(found.map(|name| first_seed_with(name, &question, &explored))));
+    };
+    let seed = first_seed_with(failing.cause.name().unwrap_or(&failing.property), &question, &explored);
+    let trace = record(failing.case.as_ref().expect("a run without a clock has its case"), seed)?;
+    Ok(failure(only(failing, &answer), seed, trace, Shrinking::Whole, out))
+}
+
+/// Returns the first seed with a bug or a property. An outcome that no seed has as a violation comes from the first that can have it.
+fn first_seed_with(name: &str, question: &Question, explored: &Explored) -> u64 {
+    let groups = explored
+        .groups
+        .iter()
+        .filter(|group| [group.first.name(), group.first.case.property()].contains(&name));
+    let of_group = groups.map(|group| question.seed_at(group.places[0])).min();
+    let tried = &explored.tried;
+    let of_runs = tried
+        .first
+        .as_ref()
+        .map(|(seed, _)| *seed)
+        .or(tried.losing.map(|(_, seed)| seed));
+    of_group.or(of_runs).unwrap_or(question.first_seed)
+}
+
+/// Plays the script with each seed, as `sim run --seed` does.
+fn play_seeds(scenario: &Scenario, expected: &Expected, seeds: &Range<u64>, out: &Path) -> Result<Tested, Refusal> {
+    let mut passed = Passed { runs: 0, seed: None };
+    let mut reached = Reached::default();
+    for seed in seeds.clone() {
+        let play = |after| {
+            play_and(
+                after,
+                scenario,
+                &Options {
+                    seed,
+                    until: Until::Quiet,
+                },
+                None,
+            )
+        };
+        // The harm of a broken invariant comes after that violation.
+        let played = play(AfterViolation::GoOn)?;
+        passed.runs += 1;
+        reached.0 |= played.reached.0;
+        let mut answer = Answer::new(
+            scenario,
+            timed::outcomes(&played, catalogued),
+            Extent::Sample(counted(passed.runs, "seed")),
+        );
+        answer.violated = played.violation.as_ref().map(|violation| violation.property.to_owned());
+        answer.violations.extend(
+            answer
+                .violated
+                .clone()
+                .map(|property| Violation { property, bug: None }),
+        );
+        match &expected.threshold {
+            Some(threshold) => {
+                if let Some(failing) = threshold.failing(&answer) {
+                    return Ok(failure(
+                        only(failing, &answer),
+                        seed,
+                        played.trace()?,
+                        Shrinking::Whole,
+                        out,
+                    ));
+                }
+                if threshold.expected.is_some() && threshold.missing(&answer).is_none() {
+                    passed.seed.get_or_insert(seed);
+                }
+            }
+            None if expected.exit(&answer) == Exit::Unexpected => {
+                let answer = Answer::new(scenario, answer.outcomes, Extent::FirstViolation);
+                return Ok(failure(
+                    answer,
+                    seed,
+                    play(AfterViolation::Stop)?.trace()?,
+                    Shrinking::Whole,
+                    out,
+                ));
+            }
+            None if answer.violated.is_some() => {
+                passed.seed = Some(seed);
+                break;
+            }
+            None => {}
+        }
+    }
+    Ok(Tested::Passed(passed, reached))
+}
+
+/// A test is about the outcome that fails it, even if an accepted one is worse.
+fn only(failing: &Outcome, answer: &Answer) -> Answer {
+    Answer::new(&answer.scenario, vec![failing.clone()], answer.extent.clone())
+}
+
+fn record(case: &Case, seed: u64) -> Result<TraceFile, Refusal> {
+    TraceFile::record(&Run {
+        scenario: &case.scenario,
+        pace: TimeModel::Free,
+        seed,
+        decisions: &case.found.decisions,
+        violation: Some(&case.found.violation),
+    })
+}
+
+/// Saves the trace of a failing seed.
+fn failure(answer: Answer, seed: u64, trace: TraceFile, shrinking: Shrinking, out: &Path) -> Tested {
+    let scenario = &answer.scenario;
+    let path = out.join(format!("{}-{}-{seed}.trace.ron", scenario.name, scenario.preset));
+    let kept = save(&trace, out, &path).map(|()| path);
+    Tested::Failed(Box::new(Finding {
         seed,
         expected: scenario.expect.clone(),
-        told: told(Answer::new(scenario, outcomes, Extent::FirstViolation), &kept),
+        told: told(answer, &kept),
         trace,
         shrinking,
         kept,
-    })
-}
-
-fn trace_path(scenario: &Scenario, seed: u64, out: &Path) -> PathBuf {
-    out.join(format!("{}-{}-{seed}.trace.ron", scenario.name, scenario.preset))
+    }))
 }
 
 fn save(trace: &TraceFile, out: &Path, path: &Path) -> Result<(), String> {

@@ -1,24 +1,21 @@
-//! The data of an answer of `sim check`, for its text and its JSON.
+//! The data of an answer of `sim check` with its saved traces, for its text and its JSON.
 
-use models::Kafka;
 use models::config::ClientKind;
-use models::terms::Event;
 use models::terms::faults::Fault;
+use scenarios::ask::check::Checked;
+use scenarios::ask::{Findings, Question};
 use serde::Serialize;
-use sim_core::Action;
 use sim_core::Budget;
+use sim_diagnosis::answer::Answer;
 use sim_diagnosis::answer::text::Line;
-use sim_diagnosis::answer::{Answer, Threshold};
-use sim_formats::build::ClusterSetup;
 
-use super::loss::UncheckedLoss;
-use super::outcome::{Counterexample, SearchOutcome};
-use super::past_known::PastKnown;
-use super::verdict::Verdicts;
+use crate::answers::known::SavedViolation;
+use crate::answers::outcomes;
 use crate::args::Check;
-use crate::exit::Exit;
-use crate::expected::ExpectedVerdict;
+use crate::call::Call;
+use crate::exit::{CallError, Exit};
 use crate::subject::Subject;
+use crate::traces;
 
 /// The word of `--faults` for kills that spare the controllers of a quorum and the servers of ZooKeeper.
 pub const BROKER_KILL: &str = "broker-kill";
@@ -29,22 +26,63 @@ pub struct CheckReport<'b> {
     /// The changes of the command line, each behind a comma.
     pub settings: String,
     pub subject: &'b Subject<'b>,
-    pub kills_only_brokers: bool,
-    pub built: &'b ClusterSetup,
-    pub answer: SearchOutcome,
-    /// The claimed verdict.
-    pub expected: ExpectedVerdict,
-    pub verdicts: Verdicts,
-    /// The first violation with its saved trace.
-    pub found: Option<Counterexample>,
-    pub past_known: PastKnown,
-    /// A loss that the selected properties allow, if there is no violation.
-    pub unchecked_loss: Option<UncheckedLoss>,
-    pub threshold: Option<Threshold>,
-    /// What can happen to the records.
-    pub outcomes: Answer,
+    pub question: &'b Question,
+    pub answer: &'b Answer,
+    pub checked: &'b Checked,
+    pub files: &'b Files,
     pub again: Line,
     pub exit: Exit,
+}
+
+/// The saved traces of a search.
+pub struct Files {
+    /// That of the counterexample, or else that of a loss that the selected properties allow.
+    pub decisive: Option<Result<String, CallError>>,
+    /// The violations of a search that has begun with a known bug. An unknown one comes first.
+    pub past_known: Vec<SavedViolation>,
+}
+
+impl Files {
+    /// Saves each violation and each outcome. `name` is the base name of the files.
+    pub fn save(call: &mut Call<'_>, findings: &mut Findings<Checked>, name: &str) -> Result<Self, CallError> {
+        let (answer, past) = (&mut findings.answer, &findings.details.past_known);
+        let mut violations = Vec::new();
+        for judged in &past.violations {
+            let file = if violations.is_empty() {
+                name.to_owned()
+            } else {
+                format!("{name}-{}", judged.name())
+            };
+            violations.push(SavedViolation::save(call, (judged, &answer.scenario), 0, &file)?);
+        }
+        let mut decisive = past.decisive().map(|position| violations[position].trace.clone());
+        let mut saved: Vec<_> = (past.violations.iter().zip(&violations))
+            .filter_map(|(judged, saved)| Some((&judged.case, saved.trace.as_deref().ok()?)))
+            .collect();
+        if let Some(loss) = &findings.details.unchecked_loss {
+            let kind = if loss.premise.is_some() {
+                "accepted-loss"
+            } else {
+                "loss"
+            };
+            let trace = traces::record(&loss.case.scenario, 0, &loss.case.found)?;
+            let path = decisive.insert(traces::keep(
+                &trace,
+                call.settings.out(),
+                &format!("{name}-{kind}"),
+                call.out,
+            ));
+            saved.extend(path.as_deref().ok().map(|path| (&loss.case, path)));
+        }
+        outcomes::save(call, answer, &saved, name, 0)?;
+        violations.sort_by_key(|violation| violation.known.is_some());
+        let past_known = if past.can_go_on { violations } else { Vec::new() };
+        Ok(Self { decisive, past_known })
+    }
+
+    pub fn decisive_path(&self) -> Option<&str> {
+        self.decisive.as_ref()?.as_deref().ok()
+    }
 }
 
 /// The bounds of the search.
@@ -56,19 +94,19 @@ pub struct Bounds<'s> {
     records: u64,
     faults: serde_json::Map<String, serde_json::Value>,
     max_depth: Option<usize>,
-    max_states: u64,
+    max_states: Option<u64>,
     reductions: &'s [&'static str],
 }
 
 impl<'s> Bounds<'s> {
     pub fn of(searched: &'s CheckReport<'_>) -> Self {
-        let config = &searched.built.config;
+        let config = &searched.checked.built.config;
         let records = config.clients.iter().map(|client| match &client.kind {
             ClientKind::Producer(producer) => u64::from(producer.batches) * u64::from(producer.batch_records),
             ClientKind::Consumer(_) => 0,
         });
         let name = |fault: Fault| match fault {
-            Fault::Kill if searched.kills_only_brokers => BROKER_KILL.to_owned(),
+            Fault::Kill if searched.question.exhaustive.kills_only_brokers => BROKER_KILL.to_owned(),
             _ => fault.name().to_owned(),
         };
         let faults = config.faults.iter().filter_map(|(fault, budget)| match budget {
@@ -82,9 +120,9 @@ impl<'s> Bounds<'s> {
             partitions: config.partitions.len(),
             records: records.sum(),
             faults: faults.collect(),
-            max_depth: searched.answer.max_depth,
-            max_states: searched.answer.max_states,
-            reductions: &searched.answer.reductions,
+            max_depth: searched.question.exhaustive.bounds.max_depth,
+            max_states: searched.checked.outcome.max_states,
+            reductions: &searched.checked.outcome.reductions,
         }
     }
 
@@ -104,16 +142,4 @@ impl<'s> Bounds<'s> {
         parts.extend(self.max_depth.map(|depth| format!("depth<={depth}")));
         format!("{}   rules {}", parts.join(", "), self.preset)
     }
-}
-
-/// Returns the test for the actions that a search leaves out.
-pub fn omitted_actions(kills_only_brokers: bool) -> fn(&Action<Kafka>) -> bool {
-    if kills_only_brokers { kills_no_broker } else { |_| false }
-}
-
-fn kills_no_broker(action: &Action<Kafka>) -> bool {
-    matches!(
-        action,
-        Action::Environment(Event::KillController(_) | Event::KillServer(_) | Event::KillZooKeeper(_))
-    )
 }

@@ -5,7 +5,9 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 use std::{fs, io};
 
-use sim_search::engine::Checkpointing;
+use scenarios::ask::Question;
+use sim_search::engine::{Checkpointing, SearchReport, SearchVerdict, Stopped};
+use sim_text::input::diagnostic::{Diagnostic, Kind};
 
 use crate::args::Check;
 use crate::commands::Call;
@@ -42,6 +44,29 @@ pub fn checkpoint(
         resume(call, &mut kept).map_err(|error| CallError::io(format!("{}: {error}", kept.path.display())))?;
     }
     Ok(Some((kept, lock)))
+}
+
+/// Removes the checkpoint of a complete search, or explains how to resume from it.
+pub fn finish<A>(call: &mut Call<'_>, question: &Question, report: &SearchReport<A>) {
+    let Some(kept) = &question.exhaustive.bounds.checkpoint else {
+        return;
+    };
+    if !matches!(
+        report.verdict,
+        SearchVerdict::Inconclusive(Stopped::MaxStates | Stopped::MaxMemory | Stopped::Interrupted)
+    ) {
+        return kept.remove();
+    }
+    if let Some(why) = &report.unsaved {
+        let problem = Diagnostic::warning(Kind::Io, format!("the last checkpoint was not written: {why}"));
+        call.out.problems(&[problem]);
+    }
+    if kept.path.exists() {
+        let path = kept.path.display();
+        call.out.hint(format_args!(
+            "search saved in {path}: run the same command with --resume to continue it"
+        ));
+    }
 }
 
 /// Lock of a checkpoint, so that only one search uses it.

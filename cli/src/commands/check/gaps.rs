@@ -3,30 +3,30 @@
 use checker::properties::no_acked_loss;
 use models::config::TimeModel;
 use models::terms::faults::Fault;
+use scenarios::ask::check::AcceptedLoss;
 use sim_diagnosis::answer::Outcome;
 use sim_diagnosis::answer::text::Line;
 use sim_formats::build::left_out;
 use sim_search::engine::SearchVerdict;
 
 use super::answer::CheckReport;
-use super::outcome::AcceptedLoss;
 use crate::answers::search_report::print_wrapped;
 use crate::process::output::Output;
 
 /// Returns the limits that could change the answer.
 pub fn lines(searched: &CheckReport<'_>) -> Vec<Line> {
     let mut lines = Vec::from_iter(decided(searched));
-    let holds = searched.answer.report.verdict == SearchVerdict::Holds
-        && !searched.outcomes.outcomes.iter().any(Outcome::is_loss);
+    let holds = searched.checked.outcome.report.verdict == SearchVerdict::Holds
+        && !searched.answer.outcomes.iter().any(Outcome::is_loss);
     let scenario = &searched.subject.scenario;
     let limits = [
         (
-            searched.answer.reductions.contains(&"coarse"),
+            searched.checked.outcome.reductions.contains(&"coarse"),
             "only",
             "runs in which a fetch and its immediate response are one step (--reduce coarse)",
         ),
         (
-            searched.kills_only_brokers,
+            searched.question.exhaustive.kills_only_brokers,
             "only",
             "crashes of brokers, and none of a controller or of ZooKeeper",
         ),
@@ -41,7 +41,7 @@ pub fn lines(searched: &CheckReport<'_>) -> Vec<Line> {
             "other faults, and the other outcomes, which this scenario does not ask about",
         ),
         (
-            holds && matches!(searched.answer.accepted_loss, AcceptedLoss::Undecided),
+            holds && matches!(searched.checked.outcome.accepted_loss, AcceptedLoss::Undecided),
             "",
             "losses that the settings allow: `--property no-acked-loss`",
         ),
@@ -76,8 +76,10 @@ pub fn print_left_out(out: &mut Output, searched: &CheckReport<'_>) {
 
 /// Returns the largest fault budgets that an unfinished search has decided.
 fn decided(searched: &CheckReport<'_>) -> Option<Line> {
-    let (Some(symbolic), SearchVerdict::Inconclusive(_)) = (&searched.answer.symbolic, &searched.answer.report.verdict)
-    else {
+    let (Some(symbolic), SearchVerdict::Inconclusive(_)) = (
+        &searched.checked.outcome.symbolic,
+        &searched.checked.outcome.report.verdict,
+    ) else {
         return None;
     };
     let budgets: Vec<String> = symbolic.decided_faults.iter().map(|budget| words(budget)).collect();

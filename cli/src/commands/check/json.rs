@@ -2,12 +2,12 @@
 
 use models::config::TimeModel;
 use models::terms::faults::Fault;
+use scenarios::ask::check::{AcceptedLoss, Cycles, Verdict};
 use serde_json::{Value, json};
+use sim_diagnosis::search::Coverage;
 use sim_formats::build::{left_out, uncounted_losses};
 
 use super::answer::{Bounds, CheckReport};
-use super::outcome::{AcceptedLoss, Cycles};
-use super::verdict::Verdict;
 use crate::answers::search_report::gap_json;
 use crate::answers::{harmed, outcomes};
 use crate::report::{each, sparse};
@@ -42,20 +42,26 @@ use crate::report::{each, sparse};
 /// - `circle`: How many steps at the end of the trace can repeat for ever.
 /// - `known`: The search past known bugs.
 pub fn answer(searched: &CheckReport<'_>) -> Value {
-    let (answer, verdicts, found) = (&searched.answer, &searched.verdicts, searched.found.as_ref());
+    let (answer, verdicts, found) = (
+        &searched.checked.outcome,
+        &searched.checked.verdicts,
+        searched.checked.counterexample(),
+    );
     let (report, symbolic, scenario) = (&answer.report, answer.symbolic.as_ref(), &searched.subject.scenario);
     let states = match symbolic {
         Some(symbolic) if symbolic.states > u64::MAX.into() => json!(symbolic.states as f64),
         Some(_) | None => json!(report.states),
     };
-    let traced = found.or(searched.unchecked_loss.as_ref().map(|loss| &loss.found));
-    let beside = searched
-        .outcomes
-        .head()
-        .filter(|_| found.is_none() && searched.outcomes.violated.is_some());
+    let traced = found.or(searched.checked.unchecked_loss.as_ref().map(|loss| &loss.case));
+    let is_behind_timeout = found.is_none() && searched.answer.violated.is_some();
+    let beside = if is_behind_timeout {
+        searched.answer.head()
+    } else {
+        None
+    };
     let json = json!({
         "verdict": verdicts.overall().map_or("not-applicable", Verdict::word),
-        "hollow": verdicts.is_hollow,
+        "hollow": verdicts.is_vacuous,
         "distinct_states": states,
         "transitions": report.transitions,
         "depth": report.depth(),
@@ -65,34 +71,34 @@ pub fn answer(searched: &CheckReport<'_>) -> Value {
             "violating_states": property.counted.violating_states,
             "violating_steps": property.counted.violating_steps,
         })),
-        "not_applicable": searched.built.not_applicable,
-        "not_counted": uncounted_losses(scenario).filter(|_| found.is_none()),
+        "not_applicable": searched.checked.built.not_applicable,
+        "not_counted": if found.is_none() { uncounted_losses(scenario) } else { None },
         "witnesses": each(&report.witnesses, |(name, depth)| {
             json!({ "name": name, "reached": !answer.unreached.contains(name), "depth": depth })
         }),
         "bounds": Bounds::of(searched),
         // Both numbers are whole and small, so the quotient is the same on every machine.
         "expected_omissions": report.expected_omissions_ppt() as f64 / 1e12,
-        "property": searched.outcomes.violated,
-        "steps": found.map(|found| &found.case).or(beside.and_then(|it| it.case.as_ref())).map(|case| case.found.decisions.len()),
+        "property": searched.answer.violated,
+        "steps": found.or(beside.and_then(|it| it.case.as_ref())).map(|case| case.found.decisions.len()),
         "circle": match answer.cycles {
             Cycles::Found(steps) => Some(steps),
             Cycles::NotSearched | Cycles::Undecided | Cycles::None => None,
         },
-        "trace": found.and_then(|found| found.path.as_deref().ok()).or(beside.and_then(|it| it.trace.as_deref())),
-        "known": searched.past_known.json(),
+        "trace": found.and_then(|_| searched.files.decisive_path()).or(beside.and_then(|it| it.trace.as_deref())),
+        "known": past_known(searched),
         "engine": if symbolic.is_some() { "symbolic" } else { "explicit" },
         "safety": verdicts.safety().map(Verdict::word),
         "liveness": verdicts.liveness().map(Verdict::word),
         "accepted_loss": accepted_loss(searched),
         "promised_loss": promised_loss(searched),
-        "harmed": traced.map(|found| harmed::of_case(&found.case)).filter(|losses| !losses.is_empty()),
+        "harmed": traced.map(harmed::of_case).filter(|losses| !losses.is_empty()),
         "gaps": each(&verdicts.gaps.all, gap_json),
         "left_out": each(left_out(scenario, TimeModel::Free), |left| json!({ "name": left.name, "promised": left.is_promised })),
         "dropped_faults": faults(&searched.subject.dropped_faults),
         "decided_faults": symbolic.map(|symbolic| each(&symbolic.decided_faults, |budget| faults(budget))),
-        "outcomes": outcomes::json(&searched.outcomes.outcomes),
-        "helps": outcomes::remedy_json(&searched.outcomes),
+        "outcomes": outcomes::json(&searched.answer.outcomes),
+        "helps": outcomes::remedy_json(&searched.answer),
     });
     sparse(
         &[
@@ -107,10 +113,33 @@ pub fn answer(searched: &CheckReport<'_>) -> Value {
     )
 }
 
+/// # JSON: sim.check/1
+///
+/// `known` has these keys.
+///
+/// - `violations`: See `docs/json.md#violations`.
+/// - `others`: Whether other violations remain after the known ones: `none`, `undecided`, or null if no such search ended
+///   cleanly.
+/// - `fixes`, `gaps`: The switches of that search, and its `docs/json.md#gaps`.
+fn past_known(searched: &CheckReport<'_>) -> Value {
+    let (past, violations) = (&searched.checked.past_known, &searched.files.past_known);
+    if violations.is_empty() {
+        return Value::Null;
+    }
+    let others = past.coverage.map(|coverage| match coverage {
+        Coverage::AllStates(_) => "none",
+        Coverage::Events(_) => "undecided",
+    });
+    json!({ "violations": each(violations, |violation| violation.json([])), "others": others, "fixes": past.fixes, "gaps": each(&past.gaps, gap_json) })
+}
+
 fn accepted_loss(searched: &CheckReport<'_>) -> Value {
-    let accepted = searched.unchecked_loss.as_ref().filter(|loss| loss.premise.is_some());
-    let loss = accepted.map(|loss| &loss.found);
-    let verdict = match searched.answer.accepted_loss {
+    let loss = searched
+        .checked
+        .unchecked_loss
+        .as_ref()
+        .filter(|loss| loss.premise.is_some());
+    let verdict = match searched.checked.outcome.accepted_loss {
         AcceptedLoss::NotInQuestion => return Value::Null,
         AcceptedLoss::Found(..) if loss.is_some() => "found",
         AcceptedLoss::Found(..) | AcceptedLoss::Undecided => "undecided",
@@ -118,20 +147,24 @@ fn accepted_loss(searched: &CheckReport<'_>) -> Value {
     };
     json!({
         "verdict": verdict,
-        "premise": accepted.and_then(|loss| Some(loss.premise?.to_string())),
+        "premise": loss.and_then(|loss| Some(loss.premise?.to_string())),
         "reason": loss.map(|loss| &loss.case.found.violation.failure.reason),
         "steps": loss.map(|loss| loss.case.found.decisions.len()),
-        "trace": loss.and_then(|loss| loss.path.as_deref().ok()),
+        "trace": loss.and_then(|_| searched.files.decisive_path()),
     })
 }
 
 fn promised_loss(searched: &CheckReport<'_>) -> Option<Value> {
-    let loss = searched.unchecked_loss.as_ref().filter(|loss| loss.premise.is_none())?;
-    let found = &loss.found.case.found;
+    let loss = searched
+        .checked
+        .unchecked_loss
+        .as_ref()
+        .filter(|loss| loss.premise.is_none())?;
+    let found = &loss.case.found;
     Some(json!({
         "reason": found.violation.failure.reason,
         "steps": found.decisions.len(),
-        "trace": loss.found.path.as_deref().ok(),
+        "trace": searched.files.decisive_path(),
         "known": loss.known,
     }))
 }

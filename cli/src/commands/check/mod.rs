@@ -1,57 +1,32 @@
-//! `sim check`: searches every interleaving within bounds, and reports what can happen to the records.
+//! `sim check`: turns its flags into a question for a search of all states, and saves and prints the answer.
 
 mod answer;
-mod beside;
 mod checkpoint;
-mod counterexample;
-mod explicit;
 mod gaps;
 mod json;
-mod loss;
-mod monitor;
-mod outcome;
-mod past_known;
-mod random_runs;
-mod reductions;
 mod report;
 mod state_graph;
-mod symbolic;
-mod verdict;
 mod workers;
 
-use checker::exact::Question;
-use checker::witness::{self, Reached};
-use models::config::TimeModel;
-use models::rules::Exercised;
-use sim_diagnosis::answer::{Answer, Extent, Outcome, Threshold};
-use sim_diagnosis::case::Case;
-use sim_diagnosis::judge::Judge;
-use sim_formats::build::{ClusterSetup, build};
-use sim_formats::expect::Verdict;
+use scenarios::ask::check::{self, Reductions};
+use scenarios::ask::{self, Question};
 use sim_formats::scenario::schema::Scenario;
-use sim_search::engine::{SearchVerdict, Stopped};
+use sim_search::search::Order as SearchOrder;
+use sim_text::input::diagnostic::{Diagnostic, Kind};
 
 use super::Call;
-use crate::args::{Check, Expect, Reduce};
-use crate::exit::{CallError, CommandResult, Exit};
-use crate::expected::{ExpectedVerdict, threshold};
+use crate::args::{Check, Order, Reduce};
+use crate::exit::{CallError, CommandResult};
 use crate::input::TOUR;
-use crate::process::interrupt::TIME_TO_SHRINK;
+use crate::process::crash;
 use crate::process::memory::MemoryLimit;
 use crate::process::output::grouped;
-use crate::process::{crash, interrupt};
+use crate::search_host::SearchHost;
+use crate::settings::{Settings, Source};
 use crate::subject::{self, expect_on_tour};
-use crate::{input, overrides, traces};
-use answer::{BROKER_KILL, CheckReport, omitted_actions};
-use beside::Beside;
-use counterexample::{save, shortened};
-use loss::UncheckedLoss;
-use outcome::{AcceptedLoss, Cycles, SearchOutcome};
-use past_known::{Continuation, PastKnown};
-use verdict::Verdicts;
-
-/// Maximum number of properties of one search, because a set of them has 32 bits.
-const PROPERTIES_MAX: usize = 32;
+use crate::{expected, input, overrides, traces};
+use answer::{BROKER_KILL, CheckReport, Files};
+use checkpoint::Lock;
 
 /// Searches one scenario, or a small version of the tour.
 pub fn run(call: &mut Call<'_>, args: &Check) -> CommandResult {
@@ -61,68 +36,143 @@ pub fn run(call: &mut Call<'_>, args: &Check) -> CommandResult {
     if args.scenario.as_deref() == Some(TOUR) {
         expect_on_tour(&mut subject.scenario);
     }
-    let threshold = threshold(&subject.scenario, args.fail_on, args.expect);
-    let expected = ExpectedVerdict::of(
-        &subject.scenario,
-        threshold.as_ref().map_or(args.expect, |_| Some(Expect::Holds)),
-    );
     let scenario = &subject.scenario;
+    let mut question = question(&call.settings, args, scenario)?;
+    question.exhaustive.kills_only_brokers = kills_only_brokers;
     let preset = call.settings.preset().map(|preset| format!("-{preset}"));
     let name = format!("{}{}-check", scenario.name, preset.unwrap_or_default());
-    let built = setup(scenario, subject.given)?;
     crash::working_on(format!("{}, rules {}", scenario.name, scenario.preset));
     call.out
         .note(format_args!("searching {} under {}", scenario.name, scenario.preset));
-    let deadline = call.settings.deadline;
-    let judge = Judge {
-        original: scenario,
-        tries_max: call.settings.number("max-tries"),
-        bytes_max: MemoryLimit::new(call.settings.memory()).of_symbolic_search(),
-        is_stopped: &|| {
-            interrupt::is_requested() || deadline.is_some_and(|deadline| deadline.elapsed() > TIME_TO_SHRINK)
-        },
-        catalogue: threshold.as_ref().map(|_| scenarios::catalogued as _),
-    };
-    let mut beside = Beside::new(call, args, judge, &expected, kills_only_brokers);
-    let answer = search(call, args, (scenario, &built), &name, &mut beside)?;
-    if let Some(own) = args.process.filter(|own| *own > 0) {
-        return Ok(finish_worker(call, own, &answer));
+    let _lock = open_files(call, args, &mut question, &name, subject.given)?;
+    let refuse = |problem: Box<Diagnostic>| refusal(*problem, subject.given);
+    let host = SearchHost::new(call, args.budget, &scenario.preset, Some(&name));
+    if let Some(process @ 1..) = args.process {
+        let (report, exit) = check::take_part(&question, &host).map_err(refuse)?;
+        drop(host);
+        checkpoint::finish(call, &question, &report);
+        let states = grouped(report.states);
+        writeln!(
+            call.out,
+            "Process {process} has finished: {states} states together. Process 0 prints the result."
+        );
+        return Ok(exit);
     }
-    let mut searched = CheckReport {
+    let mut findings = ask::check(&question, &host).map_err(refuse)?;
+    let early_trace = host.finish();
+    checkpoint::finish(call, &question, &findings.details.outcome.report);
+    let files = Files::save(call, &mut findings, &name)?;
+    early_trace.replace_by(&findings.answer);
+    let searched = CheckReport {
         args,
         settings: overrides::in_heading(&call.settings, &[], |key| key.starts_with("faults."))
             + &crate::steps::in_heading(scenario),
         subject: &subject,
-        kills_only_brokers,
-        built: &built,
-        answer,
-        verdicts: Verdicts::default(),
-        expected,
-        threshold,
-        found: None,
-        past_known: PastKnown::default(),
-        unchecked_loss: None,
-        outcomes: Answer::new(scenario, Vec::new(), Extent::FirstViolation),
+        question: &question,
+        answer: &findings.answer,
+        checked: &findings.details,
+        files: &files,
         again: report::again(&call.settings, args),
-        exit: Exit::Expected,
+        exit: traces::exit_with(files.decisive.as_ref(), findings.exit),
     };
-    counterexample(call, judge, &mut searched, &name)?;
-    if let (AcceptedLoss::Found(property, trace), None) = (&searched.answer.accepted_loss, &searched.found) {
-        searched.unchecked_loss = Some(UncheckedLoss::save(call, scenario, (property, trace), &name)?);
-    }
-    searched.verdicts = Verdicts::of(scenario, &built, &searched.answer);
-    searched.outcomes = beside.answer(call, &searched, &name)?;
-    let of_timeouts = searched.outcomes.violated.as_deref();
-    searched
-        .verdicts
-        .add_violation(of_timeouts.filter(|_| searched.found.is_none()));
-    searched.exit = exit(&searched);
     let exit = call.answer(&searched, searched.exit)?;
-    let of_loss = searched.unchecked_loss.map(|loss| loss.found);
-    if let Some(Err(refusal)) = searched.found.or(of_loss).map(|found| found.path) {
+    if let Some(Err(refusal)) = &files.decisive {
         call.out.problems(&refusal.0);
     }
     Ok(exit)
+}
+
+fn question(settings: &Settings, args: &Check, scenario: &Scenario) -> Result<Question, CallError> {
+    let mut question = Question::expecting(
+        scenario.clone(),
+        expected::of_flags(scenario, args.fail_on, args.expect),
+    );
+    question.jobs = settings.jobs();
+    question.tries_max = settings.number("max-tries");
+    question.has_deadline = args.budget.is_some();
+    question.keeps_going = args.keep_going;
+    let memory = MemoryLimit::new(settings.memory());
+    let options = &mut question.exhaustive;
+    options.order = order(settings, args)?;
+    options.bytes_max = memory.of_symbolic_search();
+    options.is_coarse = settings.reduces(Reduce::Coarse);
+    options.is_eager = settings.reduces_eagerly();
+    options.bounds.max_states = Some(settings.number("max-states"));
+    options.bounds.max_depth = args.max_depth;
+    options.bounds.max_memory = Some(memory.of_search());
+    options.bounds.exact = args.exact;
+    Ok(question)
+}
+
+/// Returns an order if the call asks for what only a search of single states has: a bound, a count, a reduction or a checkpoint.
+fn order(settings: &Settings, args: &Check) -> Result<Option<SearchOrder>, CallError> {
+    let has_reduction = [Reduce::None, Reduce::Eager, Reduce::Coarse]
+        .into_iter()
+        .any(|how| settings.reduces(how));
+    let has_bound = args.max_depth.is_some() || *settings.source("max-states") != Source::Default;
+    let is_shared = args.checkpoint.is_some() || args.workers.is_some();
+    let order = match args.search {
+        None if !(has_reduction || has_bound || is_shared || args.exact || args.keep_going) => return Ok(None),
+        None | Some(Order::Bfs) => return Ok(Some(SearchOrder::BreadthFirst)),
+        Some(Order::Dfs) => SearchOrder::DepthFirst,
+        Some(Order::Iterative) => SearchOrder::Iterative,
+    };
+    let flags_of_breadth_first = [
+        (args.exact, "--exact"),
+        (args.checkpoint.is_some(), "--checkpoint"),
+        (!args.reduce.is_empty(), "--reduce"),
+        (args.save_graph.is_some(), "--save-graph"),
+        (args.workers.is_some(), "--workers"),
+    ];
+    match flags_of_breadth_first.iter().find(|(is_given, _)| *is_given) {
+        Some((_, flag)) => Err(CallError::usage(format!("{flag} needs --search bfs"))),
+        None => Ok(Some(order)),
+    }
+}
+
+/// Adds the processes and the checkpoint to the question, and writes the graph. `name` is the base name of the checkpoint.
+fn open_files(
+    call: &mut Call<'_>,
+    args: &Check,
+    question: &mut Question,
+    name: &str,
+    given: &str,
+) -> Result<Option<Lock>, CallError> {
+    if args.checkpoint.is_none() && args.workers.is_none() && args.save_graph.is_none() {
+        return Ok(None);
+    }
+    let built = check::setup(question).map_err(|problem| refusal(*problem, given))?;
+    let reductions = Reductions::of(question, &question.exhaustive.cluster(&built)).names();
+    let kills = if question.exhaustive.kills_only_brokers {
+        BROKER_KILL
+    } else {
+        ""
+    };
+    let world = format!(
+        "{reductions:?} {}{kills}",
+        sim_formats::build::description(&question.scenario)
+    );
+    let bounds = &mut question.exhaustive.bounds;
+    let search = format!(
+        "{:?} {:?} {} {world}",
+        bounds.max_depth, bounds.max_states, args.keep_going
+    );
+    bounds.processes = workers::processes(args, search)?;
+    let name = match &bounds.processes {
+        Some(processes) => format!("{name}-{}-of-{}", processes.own, processes.addresses.len()),
+        None => name.to_owned(),
+    };
+    let (checkpoint, lock) = checkpoint::checkpoint(call, args, &name, world)?.unzip();
+    bounds.checkpoint = checkpoint;
+    state_graph::save_if_asked(call, args, question, &built)?;
+    Ok(lock)
+}
+
+fn refusal(problem: Diagnostic, given: &str) -> CallError {
+    if matches!(problem.kind, Kind::Usage | Kind::Io) {
+        return problem.into();
+    }
+    input::with_position(problem, given)
 }
 
 fn apply_flags(call: &mut Call<'_>, args: &Check) -> Result<(), CallError> {
@@ -132,9 +182,6 @@ fn apply_flags(call: &mut Call<'_>, args: &Check) -> Result<(), CallError> {
     call.settings.flag("jobs", args.jobs.map(|jobs| jobs.to_string()));
     call.settings
         .flag("max-mem", args.max_mem.map(|bytes| format!("{}KiB", bytes >> 10)));
-    call.settings.deadline = args
-        .budget
-        .and_then(|budget| std::time::Instant::now().checked_add(budget));
     call.settings.reduce_by(&args.reduce);
     if call.settings.reduces(Reduce::First) {
         call.out
@@ -155,141 +202,4 @@ fn fault_words(words: &[String]) -> Result<(Vec<String>, bool), CallError> {
     let as_kill =
         |word: &String| number_of(BROKER_KILL, word).map_or_else(|| word.clone(), |number| format!("kill={number}"));
     Ok((words.iter().map(as_kill).collect(), has(BROKER_KILL)))
-}
-
-fn setup(scenario: &Scenario, given: &str) -> Result<ClusterSetup, CallError> {
-    let built = build(scenario, Some(TimeModel::Free)).map_err(|problem| input::with_position(*problem, given))?;
-    let count = built.question().property_count();
-    if count > PROPERTIES_MAX {
-        let refusal = CallError::usage(format!(
-            "a search checks at most {PROPERTIES_MAX} properties, and {count} apply here"
-        ));
-        return Err(refusal.help("name some of them with --property, and the others in a second call"));
-    }
-    Ok(built)
-}
-
-/// Searches all states with the engine that the call needs, and then the cycles. `name` is the base name of the files of the search.
-fn search(
-    call: &mut Call<'_>,
-    args: &Check,
-    (scenario, built): (&Scenario, &ClusterSetup),
-    name: &str,
-    beside: &mut Beside<'_>,
-) -> Result<SearchOutcome, CallError> {
-    let (_, kills_only_brokers) = fault_words(&args.faults)?;
-    let question = &Question {
-        is_omitted: omitted_actions(kills_only_brokers),
-        ..built.question()
-    };
-    let description = sim_formats::build::description(scenario) + if kills_only_brokers { BROKER_KILL } else { "" };
-    let mut losses = loss::unselected(scenario);
-    let is_loss_in_question = !losses.is_empty();
-    losses.truncate(PROPERTIES_MAX - question.property_count());
-    let is_symbolic = symbolic::is_selected(&call.settings, args);
-    let mut answer = match is_symbolic {
-        true => {
-            state_graph::save_if_asked(call, args, question)?;
-            let mut others = beside.open_properties();
-            others.truncate(PROPERTIES_MAX - question.property_count() - losses.len());
-            symbolic::search(call, question, &losses, &others, &mut || beside.known_violation())?
-        }
-        false => explicit::search(call, args, question, &losses, (name, &description))?,
-    };
-    if !is_loss_in_question {
-        answer.accepted_loss = AcceptedLoss::NotInQuestion;
-    }
-    answer.exercise.reached = reached(args, question, &answer);
-    if let SearchVerdict::Violated { property, .. } = answer.report.verdict {
-        let is_of_states = question.properties.iter().any(|own| own.name == property);
-        let is_of_liveness = !is_of_states && question.liveness.iter().any(|own| own.name == property);
-        let has_safety = question.property_count() > question.liveness.len();
-        let is_open = is_symbolic && has_safety && is_of_liveness && !matches!(answer.cycles, Cycles::Found(_));
-        answer.is_safe = is_open && symbolic::is_safe(call, question);
-    }
-    Ok(answer)
-}
-
-/// Returns the witnesses of a search, and what else it has exercised.
-fn reached(args: &Check, question: &Question<'_>, answer: &SearchOutcome) -> Reached {
-    let names = witness::ALL.iter().enumerate();
-    let witnesses = names.filter(|(_, (name, _))| !answer.unreached.contains(name));
-    let mut bits = witnesses.fold(question.config.reads.take_exercised(), |bits, (at, _)| bits | 1 << at);
-    // A command may have succeeded before the checkpoint, or in another process.
-    if args.resume || args.workers.is_some() {
-        bits = (0..Exercised::COMMANDS_MAX).fold(bits, |bits, at| bits | Exercised::Command(at).bit());
-    }
-    Reached(bits)
-}
-
-/// Ends a process that has taken part in a search. Process 0 prints the result.
-fn finish_worker(call: &mut Call<'_>, own: usize, answer: &SearchOutcome) -> Exit {
-    let states = grouped(answer.report.states);
-    writeln!(
-        call.out,
-        "Process {own} has finished: {states} states together. Process 0 prints the result."
-    );
-    match answer.report.verdict {
-        SearchVerdict::Inconclusive(Stopped::Interrupted) if interrupt::is_requested() => Exit::Interrupted,
-        _ => Exit::Expected,
-    }
-}
-
-/// Saves the trace of the violation, if there is one, and goes on past a known defect. The verdict gets the trace as it is saved.
-fn counterexample(
-    call: &mut Call<'_>,
-    judge: Judge<'_>,
-    searched: &mut CheckReport<'_>,
-    name: &str,
-) -> Result<(), CallError> {
-    let CheckReport { built, answer, .. } = searched;
-    let SearchVerdict::Violated { property, trace } = &mut answer.report.verdict else {
-        return Ok(());
-    };
-    let found = match answer.needs_shortening && !matches!(answer.cycles, Cycles::Found(_)) {
-        true => shortened(call, built, trace),
-        false => built
-            .violation_of(trace)
-            .expect("a search replays its own trace to the violation"),
-    };
-    trace.clone_from(&found.decisions);
-    // The trace of a symbolic search can pass the violation of another property, and then ends there.
-    if answer.symbolic.is_some() && answer.needs_shortening && !matches!(answer.cycles, Cycles::Found(_)) {
-        *property = found.violation.property;
-    }
-    let is_unbounded = symbolic::is_selected(&call.settings, searched.args) && !searched.kills_only_brokers;
-    let is_open = |threshold: &Threshold| {
-        let case = Case {
-            scenario: judge.original.clone(),
-            found: found.clone(),
-        };
-        let first = Outcome::of(&judge.judge_whole(&case), scenarios::catalogued);
-        threshold
-            .failing(&Answer::new(judge.original, vec![first], Extent::FirstViolation))
-            .is_none()
-    };
-    let continuation = match searched.expected.judge(Verdict::Violated(property)) {
-        _ if is_unbounded && searched.threshold.as_ref().is_some_and(is_open) => Continuation::Exhaustive,
-        Exit::Expected => Continuation::None,
-        _ => Continuation::Bounded,
-    };
-    answer.count_violation(found.violation.property);
-    let mut found = save(call, judge.original, found, name)?;
-    searched.past_known = PastKnown::search(call, judge, name, (&mut found, answer), continuation)?;
-    searched.found = Some(found);
-    Ok(())
-}
-
-fn exit(searched: &CheckReport<'_>) -> Exit {
-    let exit = match &searched.threshold {
-        Some(_) if interrupt::is_requested() => Exit::Interrupted,
-        Some(threshold) => threshold.exit(&searched.outcomes),
-        None if searched.past_known.has_gone_on => Exit::Unexpected,
-        None => searched.verdicts.exit(&searched.answer, &searched.expected),
-    };
-    let saved = searched
-        .found
-        .as_ref()
-        .or(searched.unchecked_loss.as_ref().map(|loss| &loss.found));
-    traces::exit_with(saved.map(|found| &found.path), exit)
 }

@@ -3,26 +3,22 @@
 use checker::properties::applies::summary;
 use checker::witness;
 use models::rules::{Features, Reads, Truncation};
+use scenarios::ask::check::{Cycles, SymbolicExtent, Verdict};
 use serde_json::Value;
 use sim_diagnosis::answer::text::Line;
-use sim_formats::expect;
-use sim_search::engine::{SearchVerdict, Stopped};
+use sim_search::engine::SearchVerdict;
 use sim_search::search::Traces;
 
 use super::answer::{Bounds, CheckReport};
-use super::outcome::{Counterexample, Cycles, SymbolicExtent};
-use super::verdict::Verdict;
 use super::{gaps, json};
 use crate::answers::harmed;
 use crate::answers::outcomes::{self, Again};
 use crate::answers::search_report::{print_explored, print_property_lines, print_wrapped};
 use crate::args::{Check, Order};
 use crate::exit::Exit;
-use crate::process::interrupt;
 use crate::process::output::{Output, Verbosity, counted, grouped};
 use crate::report::Report;
 use crate::settings::Settings;
-use sim_diagnosis::witnesses::RECORD_ACKED;
 
 /// The expected number of states that collisions hide, in units of 10^-12, from which it is printed without `-v`.
 const NOTABLE_OMISSIONS_PPT: u64 = 1_000_000_000;
@@ -31,14 +27,14 @@ impl Report for CheckReport<'_> {
     const SCHEMA: &'static str = "sim.check/1";
 
     fn text(&self, out: &mut Output) {
-        let mut closing = if self.found.is_none() {
+        let mut closing = if self.checked.counterexample().is_none() {
             gaps::lines(self)
         } else {
             Vec::new()
         };
         closing.extend(remarks(self));
         closing.push(self.again.clone());
-        outcomes::print(out, &self.outcomes.lines(scenarios::catalogued, closing));
+        outcomes::print(out, &self.answer.lines(scenarios::catalogued, closing));
         if out.verbosity >= Verbosity::Verbose || self.args.coverage {
             print_details(out, self);
         } else if self.args.keep_going {
@@ -54,10 +50,10 @@ impl Report for CheckReport<'_> {
 /// Prints the violated properties, the bounds, and the statistics of the search.
 fn print_details(out: &mut Output, searched: &CheckReport<'_>) {
     out.line("");
-    if let Some(Counterexample { case, .. }) = &searched.found {
-        let shortest = match searched.answer.cycles {
+    if let Some(case) = searched.checked.counterexample() {
+        let shortest = match searched.checked.outcome.cycles {
             Cycles::Found(steps @ 1..) => format!(", the last {steps} in an endless loop"),
-            _ if searched.answer.traces == Traces::Shortest => ", the fewest possible".to_owned(),
+            _ if searched.checked.outcome.traces == Traces::Shortest => ", the fewest possible".to_owned(),
             _ => String::new(),
         };
         writeln!(
@@ -68,10 +64,16 @@ fn print_details(out: &mut Output, searched: &CheckReport<'_>) {
         );
         print_wrapped(out, "           ", &case.found.violation.failure.reason);
     }
-    searched.past_known.print(out);
+    for violation in &searched.files.past_known {
+        violation.print(out, violation.label(), "");
+    }
+    let fixes = &searched.checked.past_known.fixes;
+    if !fixes.is_empty() {
+        print_wrapped(out, "went on    ", &format!("with `--set {}`", fixes.join(" --set ")));
+    }
     gaps::print_left_out(out, searched);
     writeln!(out, "bounds     {}{}", Bounds::of(searched).text(), searched.settings);
-    match &searched.answer.symbolic {
+    match &searched.checked.outcome.symbolic {
         Some(symbolic) => print_symbolic_extent(out, searched, symbolic),
         None => print_extent(out, searched),
     }
@@ -80,11 +82,10 @@ fn print_details(out: &mut Output, searched: &CheckReport<'_>) {
     if searched.args.coverage {
         coverage(out, searched);
     }
-    let traced = searched
-        .found
-        .iter()
-        .chain(searched.unchecked_loss.iter().map(|loss| &loss.found));
-    traced.for_each(|found| harmed::print(out, &harmed::of_case(&found.case)));
+    let unchecked = searched.checked.unchecked_loss.as_ref().map(|loss| &loss.case);
+    if let Some(case) = searched.checked.counterexample().or(unchecked) {
+        harmed::print(out, &harmed::of_case(case));
+    }
 }
 
 pub fn again(settings: &Settings, args: &Check) -> Line {
@@ -106,10 +107,10 @@ pub fn again(settings: &Settings, args: &Check) -> Line {
 }
 
 fn print_symbolic_extent(out: &mut Output, searched: &CheckReport<'_>, symbolic: &SymbolicExtent) {
-    let report = &searched.answer.report;
+    let report = &searched.checked.outcome.report;
     let extent = match report.verdict {
         SearchVerdict::Holds => "all",
-        SearchVerdict::Violated { .. } if matches!(searched.answer.cycles, Cycles::Found(_)) => "all",
+        SearchVerdict::Violated { .. } if matches!(searched.checked.outcome.cycles, Cycles::Found(_)) => "all",
         SearchVerdict::Violated { .. } | SearchVerdict::Inconclusive(_) => "at least",
     };
     let (states, nodes) = (grouped(symbolic.states), counted(symbolic.nodes, "node"));
@@ -129,16 +130,16 @@ fn print_symbolic_extent(out: &mut Output, searched: &CheckReport<'_>, symbolic:
 }
 
 fn print_extent(out: &mut Output, searched: &CheckReport<'_>) {
-    let report = &searched.answer.report;
+    let report = &searched.checked.outcome.report;
     print_explored(out, report);
-    let widest = searched.answer.values.first();
+    let widest = searched.checked.outcome.values.first();
     let widest = widest.map(|(slot, count)| format!("{} ({slot})", grouped(*count)));
     let widest = widest.unwrap_or_else(|| "none".to_owned());
-    let reductions = match &searched.answer.reductions[..] {
+    let reductions = match &searched.checked.outcome.reductions[..] {
         [] => "none".to_owned(),
         some => some.join(", "),
     };
-    if let Some(note) = &searched.answer.reductions_note {
+    if let Some(note) = &searched.checked.outcome.reductions_note {
         print_wrapped(out, "           ", &format!("reductions {reductions} ({note})"));
         writeln!(out, "           most values of one slot: {widest}");
     } else {
@@ -174,49 +175,9 @@ fn omissions(ppt: u64) -> String {
     }
 }
 
-/// Returns why a search without a violation has no verdict.
-pub fn why_inconclusive(searched: &CheckReport<'_>) -> Option<String> {
-    let (answer, verdicts) = (&searched.answer, &searched.verdicts);
-    let has_time_limit = searched.args.budget.is_some() && !interrupt::is_requested();
-    Some(match &answer.report.verdict {
-        _ if verdicts.overall().is_none() => "NOT APPLICABLE: no property was checked".to_owned(),
-        SearchVerdict::Inconclusive(stopped) => {
-            let limit = match stopped {
-                Stopped::MaxStates => " (--max-states)",
-                Stopped::MaxDepth => " (--max-depth)",
-                Stopped::MaxMemory => " (--max-mem)",
-                Stopped::Interrupted if has_time_limit => " (--budget)",
-                Stopped::Interrupted => "",
-            };
-            format!("stopped at {} states{limit}", grouped(answer.states()))
-        }
-        SearchVerdict::Holds if verdicts.missing.iter().any(|name| name == RECORD_ACKED) => {
-            "no record is ever acknowledged with acks=all, so none can be lost".to_owned()
-        }
-        SearchVerdict::Holds if verdicts.missing.is_empty() && verdicts.is_hollow => {
-            verdicts.gaps.main_question.clone().unwrap_or_default()
-        }
-        SearchVerdict::Holds if verdicts.is_hollow => format!(
-            "no run reaches {}, which the result depends on",
-            verdicts.missing.join(", ")
-        ),
-        SearchVerdict::Holds if verdicts.liveness() == Some(Verdict::Inconclusive) => {
-            let safety = verdicts.safety().map_or("", |_| "safety holds, but ");
-            let why = match answer.cycles {
-                Cycles::Undecided if interrupt::is_requested() => "fair cycles are undecided (interrupted)",
-                Cycles::Undecided if has_time_limit => "fair cycles are undecided (--budget or --max-mem)",
-                Cycles::Undecided => "fair cycles are undecided (too many states for --max-mem)",
-                Cycles::NotSearched | Cycles::None | Cycles::Found(_) => "liveness was not judged in all states",
-            };
-            format!("{safety}{why}")
-        }
-        SearchVerdict::Holds | SearchVerdict::Violated { .. } => return None,
-    })
-}
-
 /// Prints the verdicts of safety and of liveness, each with its violated properties, or with all of them.
 fn print_properties(out: &mut Output, searched: &CheckReport<'_>, has_all: bool) {
-    let (answer, verdicts) = (&searched.answer, &searched.verdicts);
+    let (answer, verdicts) = (&searched.checked.outcome, &searched.checked.verdicts);
     for (heading, verdict, is_liveness) in [
         ("safety", verdicts.safety(), false),
         ("liveness", verdicts.liveness(), true),
@@ -246,33 +207,35 @@ fn print_properties(out: &mut Output, searched: &CheckReport<'_>, has_all: bool)
             .collect();
         print_property_lines(out, &lines);
     }
-    if has_all && !searched.built.not_applicable.is_empty() {
-        print_wrapped(out, "           ", &summary(&searched.built.not_applicable));
+    if has_all && !searched.checked.built.not_applicable.is_empty() {
+        print_wrapped(out, "           ", &summary(&searched.checked.built.not_applicable));
     }
 }
 
 /// Returns the lines that only `check` has.
 fn remarks(searched: &CheckReport<'_>) -> Vec<Line> {
     let mut lines = Vec::new();
-    let (scenario, report) = (&searched.subject.scenario, &searched.answer.report);
+    let (scenario, report) = (&searched.subject.scenario, &searched.checked.outcome.report);
     if !report.exact && report.expected_omissions_ppt() >= NOTABLE_OMISSIONS_PPT {
         lines.push(Line::Prose("note", collisions(report.expected_omissions_ppt())));
     }
-    if !scenario.properties.is_empty() && !searched.built.not_applicable.is_empty() {
-        lines.push(Line::Prose("note", summary(&searched.built.not_applicable)));
+    if !scenario.properties.is_empty() && !searched.checked.built.not_applicable.is_empty() {
+        lines.push(Line::Prose("note", summary(&searched.checked.built.not_applicable)));
     }
     // That no violation was expected goes without saying.
-    if searched.exit == Exit::Unexpected && searched.expected.judge(expect::Verdict::Holds) != Exit::Expected {
+    if searched.exit == Exit::Unexpected && searched.question.expected.expects_violation() {
         lines.push(Line::Prose(
             "expected",
-            format!("{}, and not this result", searched.expected.claim()),
+            format!("{}, and not this result", searched.question.expected.claim),
         ));
     }
     lines.extend(
         searched
+            .question
+            .expected
             .threshold
             .as_ref()
-            .and_then(|threshold| threshold.line(&searched.outcomes)),
+            .and_then(|threshold| threshold.line(&searched.answer)),
     );
     let is_smallest = searched.args.scenario.is_none() && searched.args.faults.is_empty();
     let has_old_rules = scenario
@@ -297,7 +260,7 @@ fn remarks(searched: &CheckReport<'_>) -> Vec<Line> {
 }
 
 fn print_witnesses(out: &mut Output, searched: &CheckReport<'_>) {
-    let never = &searched.answer.unreached;
+    let never = &searched.checked.outcome.unreached;
     let all = witness::ALL.len();
     let names = witness::ALL
         .iter()
@@ -311,21 +274,21 @@ fn print_witnesses(out: &mut Output, searched: &CheckReport<'_>) {
     };
     let text = format!("{} of {all} witnesses{list}", all - never.len());
     print_wrapped(out, "reached    ", &text);
-    if !searched.verdicts.missing.is_empty() {
+    if !searched.checked.verdicts.missing.is_empty() {
         writeln!(
             out,
             "           required, but not reached: {}",
-            searched.verdicts.missing.join(", ")
+            searched.checked.verdicts.missing.join(", ")
         );
     }
 }
 
 fn coverage(out: &mut Output, searched: &CheckReport<'_>) {
-    let is_partial = searched.answer.symbolic.is_some();
+    let is_partial = searched.checked.outcome.symbolic.is_some();
     if is_partial {
         out.line("taken      in the breadth-first search:");
     }
-    for (at, (kind, count)) in searched.answer.report.kinds.iter().enumerate() {
+    for (at, (kind, count)) in searched.checked.outcome.report.kinds.iter().enumerate() {
         let heading = if at == 0 && !is_partial { "taken" } else { "" };
         let count = if *count == 0 {
             "never".to_owned()
@@ -334,7 +297,7 @@ fn coverage(out: &mut Output, searched: &CheckReport<'_>) {
         };
         writeln!(out, "{heading:<11}{kind:<24}{count}");
     }
-    let reads = searched.built.config.reads.bits();
+    let reads = searched.checked.switches_read;
     for (at, (name, source, _)) in Features::TABLE.iter().enumerate() {
         let heading = if at == 0 { "switches" } else { "" };
         let read = match at.min(Reads::LAST_BIT) {
@@ -344,7 +307,7 @@ fn coverage(out: &mut Output, searched: &CheckReport<'_>) {
         };
         writeln!(out, "{heading:<11}{name:<24}{read:<12}{source}");
     }
-    for (at, (slot, count)) in searched.answer.values.iter().enumerate() {
+    for (at, (slot, count)) in searched.checked.outcome.values.iter().enumerate() {
         let heading = if at == 0 { "values" } else { "" };
         writeln!(out, "{heading:<11}{:<40}{}", slot.to_string(), grouped(*count));
     }

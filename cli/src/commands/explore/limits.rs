@@ -1,47 +1,65 @@
-//! The threads, the seeds, the steps and the sampler of a call.
+//! Turns the flags and the settings of a call into a question.
 
 use checker::explore::{SAMPLERS, SamplerKind};
+use scenarios::ask::Question;
+pub(super) use scenarios::ask::explore::STEPS_MAX;
+use scenarios::ask::question::Strategy;
+use sim_diagnosis::answer::Harm;
 use sim_formats::scenario::schema::Scenario;
+use sim_formats::workload::{IDEMPOTENCE, IN_FLIGHT, RETRIES};
 
-use super::rules::{RuleSet, TOUR};
+use super::rules::is_tour;
 use crate::args::Explore;
 use crate::commands::Call;
 use crate::exit::CallError;
 use crate::settings::{Settings, Source, samplers};
-use crate::{input, traces};
+use crate::{expected, input, traces, trials};
 
-/// Maximum steps of a run, unless the scenario sets another limit.
-pub(super) const STEPS_MAX: u64 = 1_000;
-
-/// Number of plays if neither flag nor setting gives one. A play takes a hundred times as long as a run without a clock.
-pub(super) const PLAYS: u64 = 200;
-
-/// Number of explorations if neither flag nor setting gives one. Together they take some seconds, and those of the tour about one.
-const EXPLORATIONS: u64 = 63;
+/// The default number of explorations of the tour. Together they take about a second.
 const EXPLORATIONS_OF_TOUR: u64 = 12;
+/// With the faults of the tour, each release with KRaft loses a record by this bug.
+const BUG_OF_TOUR: &str = "forgotten-proposal";
 
-/// Whether the explorer runs in place of a sampler. Calls that count runs or save them keep `swarm`, so that they repeat the runs of
-/// earlier releases.
-pub(super) fn uses_explorer(settings: &Settings, args: &Explore, scenario: &Scenario) -> bool {
+pub(super) fn question(call: &Call<'_>, args: &Explore, scenario: Scenario) -> Question {
+    let settings = &call.settings;
+    let mut expected = expected::of_flags(&scenario, args.fail_on, args.expect);
+    expected.tolerated = (is_tour(args) && args.faults.is_empty() && args.expect.is_none()).then_some(BUG_OF_TOUR);
+    let mut question = Question::expecting(scenario, expected);
+    question.first_seed = args.seed;
+    question.jobs = settings.jobs();
+    question.tries_max = settings.number("max-tries");
+    question.has_deadline = args.budget.is_some();
+    question.keeps_going = args.keep_going;
+    question.exhaustive.bounds.max_states = Some(settings.number("max-states"));
+    let has_script = !question.scenario.script.is_empty();
+    let sampling = &mut question.sampling;
+    if !has_script {
+        sampling.strategy = strategy(settings, args);
+    }
+    if *settings.source("runs") != Source::Default || !has_script && sampling.strategy == Strategy::SingleRuns {
+        question.seeds = settings.number("runs");
+    } else if is_tour(args) {
+        question.seeds = EXPLORATIONS_OF_TOUR;
+    }
+    sampling.sampler = sampler(call);
+    sampling.shard = args.shard.unwrap_or((0, 1));
+    sampling.shrinks = !args.no_shrink;
+    // Settings for retries decide about duplicates and the order, and not about a loss.
+    if args.property.is_empty() && settings.overrides_any(&[IDEMPOTENCE, RETRIES, IN_FLIGHT]) {
+        sampling.also_asked = &[Harm::Duplicated, Harm::Reordered];
+    }
+    // The small world of a bug has the faults of the catalogue.
+    sampling.small_world = (args.shard.is_none() && args.faults.is_empty()).then(|| trials::limits(settings));
+    question
+}
+
+/// Calls that count runs or save them keep `swarm`, so that they repeat the runs of earlier releases.
+fn strategy(settings: &Settings, args: &Explore) -> Strategy {
     let counts_runs = *settings.source("runs") != Source::Default || args.shard.is_some() || args.save.is_some();
-    scenario.script.is_empty()
-        && (settings.sampler() == sim_explorer::NAME || (settings.sampler() == "auto" && !counts_runs))
-}
-
-/// Whether the call leaves the way of searching open, so that other searches may come before the seeds.
-pub(super) fn is_default_search(settings: &Settings, args: &Explore, scenario: &Scenario) -> bool {
-    settings.sampler() == "auto" && uses_explorer(settings, args, scenario)
-}
-
-/// Returns the number of seeds of a call without a time limit.
-pub(super) fn seeds(settings: &Settings, args: &Explore, set: &RuleSet) -> u64 {
-    match settings.source("runs") {
-        Source::Default if set.has_script() => PLAYS,
-        Source::Default if uses_explorer(settings, args, &set.scenario) => match args.scenario.as_deref() {
-            None | Some(TOUR) => EXPLORATIONS_OF_TOUR,
-            Some(_) => EXPLORATIONS,
-        },
-        _ => settings.number("runs"),
+    match settings.sampler() {
+        "auto" if !counts_runs => Strategy::Default,
+        sim_explorer::NAME => Strategy::Explorer,
+        _ => Strategy::SingleRuns,
     }
 }
 

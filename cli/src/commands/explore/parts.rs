@@ -16,14 +16,14 @@ use crate::parts::{Part, Parts, damaged};
 pub struct SavedRuns(BTreeMap<String, (String, Vec<Run>)>);
 
 fn scenario(set: &RuleSet) -> String {
-    serde_json::to_string(&set.scenario).expect("a scenario can be written as JSON")
+    serde_json::to_string(&set.question.scenario).expect("a scenario can be written as JSON")
 }
 
 /// Writes the runs of a part.
 pub fn save(file: &str, args: &Explore, rows: &[Row], interrupted: bool) -> Result<(), CallError> {
     let mut lines = String::new();
     for (rules, row) in rows.iter().enumerate() {
-        for run in &row.runs {
+        for run in &row.explored.runs {
             let Run { at, events, reads, .. } = run;
             let (violated, reached, fired) = (u8::from(run.is_violated), run.reached.0, run.fired);
             let _ = write!(
@@ -113,7 +113,10 @@ impl SavedRuns {
         match self.0.get_mut(&set.label) {
             Some((known, runs)) if *known == scenario(set) => Ok(std::mem::take(runs)),
             _ => {
-                let refusal = CallError::usage(format!("the parts have another scenario {}", set.scenario.name));
+                let refusal = CallError::usage(format!(
+                    "the parts have another scenario {}",
+                    set.question.scenario.name
+                ));
                 Err(refusal.help("run `sim merge` with the files and variables of `sim explore`"))
             }
         }

@@ -5,19 +5,20 @@ use std::time::Duration;
 use checker::properties::applies::summary;
 use checker::witness;
 use models::terms::faults::Fault;
+use scenarios::ask::explore::{Coverage, FirstViolation, SmallWorldSearch, ViolatingRun};
+use scenarios::ask::question::Strategy;
 use scenarios::bugs::embedded_bug;
 use scenarios::catalogued;
 use serde_json::{Value, json};
+use sim_cluster::losses::Loss;
 use sim_diagnosis::answer::text::{self, Line};
 use sim_diagnosis::answer::{Answer, Outcome};
-use sim_formats::expect::Verdict;
+use sim_formats::build::uncounted_losses;
 use sim_text::input::quote::quoted;
 
-use super::findings::SavedPlay;
-use super::row::Row;
-use super::small_world::SmallWorldSearch;
-use super::{groups, is_default_search, seeds};
+use super::row::{Row, SavedPlay};
 use crate::answers::harmed;
+use crate::answers::known::SavedViolation;
 use crate::answers::outcomes::{self, Again};
 use crate::answers::search_report::gap_json;
 use crate::args::Explore;
@@ -43,7 +44,7 @@ impl ExploreReport<'_> {
     }
 
     fn events(&self) -> u64 {
-        self.rows.iter().map(|row| row.tried.events).sum()
+        self.rows.iter().map(|row| row.explored.tried.events).sum()
     }
 }
 
@@ -57,7 +58,8 @@ impl Report for ExploreReport<'_> {
             [] => Vec::new(),
             [row] => row.answer.lines(catalogued, [remarks(self, row), vec![again]].concat()),
             [first, ..] => {
-                let note = strategy_note(self, first).filter(|_| rows.iter().any(|row| row.lost.is_none()));
+                let has_green = rows.iter().any(|row| row.explored.first.is_none());
+                let note = if has_green { strategy_note(self, first) } else { None };
                 comparison(rows, note.into_iter().chain([again]))
             }
         };
@@ -85,9 +87,9 @@ impl Report for ExploreReport<'_> {
     /// - `timing`: With `--timing`, the `milliseconds` of the search.
     fn json(&self) -> Value {
         let json = json!({
-            "scenario": self.rows.first().map_or("", |row| &row.set.scenario.name),
+            "scenario": self.rows.first().map_or("", |row| &row.set.question.scenario.name),
             "results": each(self.rows, row_json),
-            "runs": self.rows.iter().map(|row| row.tried.runs).sum::<u64>(),
+            "runs": self.rows.iter().map(|row| row.explored.tried.runs).sum::<u64>(),
             "events": self.events(),
             "timing": self.milliseconds().map(|milliseconds| json!({ "milliseconds": milliseconds })),
         });
@@ -110,11 +112,11 @@ fn comparison(rows: &[Row], closing: impl Iterator<Item = Line>) -> Vec<Line> {
 
 /// Says how the result differs from the violation that was expected, or from `--expect holds`.
 fn unmet_claim(row: &Row) -> Option<String> {
-    let claim = row.set.expected.claim();
-    match (&row.lost, row.exit) {
-        _ if row.set.threshold.is_some() => None,
+    let claim = &row.set.question.expected.claim;
+    match (&row.explored.first, row.exit) {
+        _ if row.set.question.expected.threshold.is_some() => None,
         (Some(lost), Exit::Unexpected) => Some(format!("{claim}, but {} is violated", lost.property)),
-        (None, Exit::Inconclusive) if !row.checks_nothing && row.hollow().is_none() => {
+        (None, Exit::Inconclusive) if !checks_nothing(row) && row.explored.vacuous.is_none() => {
             Some(format!("{claim}, but no run has one. That is INCONCLUSIVE"))
         }
         _ => None,
@@ -123,12 +125,13 @@ fn unmet_claim(row: &Row) -> Option<String> {
 
 /// Returns the lines that only `explore` has.
 fn remarks(report: &ExploreReport<'_>, row: &Row) -> Vec<Line> {
-    let (args, set) = (report.args, &row.set);
+    let (args, question, explored) = (report.args, &row.set.question, &row.explored);
     let mut lines = Vec::new();
-    let play = row.lost.as_ref().and_then(|lost| Some(&lost.play.as_ref()?.scenario));
-    let play = play.or(row.notable.lost.as_ref().map(|(play, ..)| play));
+    let play = row.files.first_play.as_ref().or(row.files.lost.as_ref());
     lines.extend(play.and_then(run_command).map(|command| Line::Whole("run it", command)));
-    if let Some((play, (group, count), trace)) = &row.notable.repeated {
+    if let Some(((play, trace), (_, (group, count)))) =
+        row.files.repeated.as_ref().zip(explored.notable.repeated.as_ref())
+    {
         lines.push(Line::Prose(
             "repeated",
             format!("group {group} has read up to {} again", counted(*count, "record")),
@@ -144,49 +147,60 @@ fn remarks(report: &ExploreReport<'_>, row: &Row) -> Vec<Line> {
                 .map(|command| Line::Whole("", command)),
         );
     }
-    if row.notable.restless > 0 {
+    if explored.notable.restless > 0 {
         lines.push(Line::Prose(
             "unsettled",
-            format!("the cluster did not settle in {}", counted(row.notable.restless, "run")),
+            format!(
+                "the cluster did not settle in {}",
+                counted(explored.notable.restless, "run")
+            ),
         ));
     }
-    if args.keep_going && row.tried.failing > 0 {
+    if args.keep_going && row.explored.tried.failing > 0 {
         lines.push(Line::Prose(
             "seeds",
             format!(
                 "{} of {} seeds have a violation",
-                grouped(row.tried.failing),
-                grouped(row.tried.runs)
+                grouped(row.explored.tried.failing),
+                grouped(row.explored.tried.runs)
             ),
         ));
     }
     lines.extend(
-        row.searched
+        explored
+            .small_world
             .as_ref()
             .map(|searched| Line::Prose("note", searched.to_string())),
     );
-    let is_green = row.lost.is_none() && !row.answer.outcomes.iter().any(Outcome::is_loss);
-    lines.extend(strategy_note(report, row).filter(|_| is_green));
-    if !set.scenario.properties.is_empty() && !row.not_applicable.is_empty() && !row.checks_nothing {
-        lines.push(Line::Prose("unchecked", summary(&row.not_applicable)));
+    if explored.first.is_none() && !row.answer.outcomes.iter().any(Outcome::is_loss) {
+        lines.extend(strategy_note(report, row));
+    }
+    if !question.scenario.properties.is_empty() && !row.explored.not_applicable.is_empty() && !checks_nothing(row) {
+        lines.push(Line::Prose("unchecked", summary(&row.explored.not_applicable)));
     }
     // That no violation was expected goes without saying.
-    let expects_violation = set.expected.judge(Verdict::NoneFound) != Exit::Expected;
+    if question.expected.expects_violation() {
+        lines.extend(unmet_claim(row).map(|text| Line::Prose("expected", text)));
+    }
     lines.extend(
-        unmet_claim(row)
-            .filter(|_| expects_violation)
-            .map(|text| Line::Prose("expected", text)),
+        question
+            .expected
+            .threshold
+            .as_ref()
+            .and_then(|threshold| threshold.line(&row.answer)),
     );
-    lines.extend(set.threshold.as_ref().and_then(|threshold| threshold.line(&row.answer)));
     lines.extend(suggest_exhaustive_search(args, row));
     lines
 }
 
 /// Warns that flags have turned off a part of the default search.
 fn strategy_note(report: &ExploreReport<'_>, row: &Row) -> Option<Line> {
-    let text = match (row.is_explored, report.settings.sampler()) {
-        _ if row.set.has_script() || is_default_search(report.settings, report.args, &row.set.scenario) => return None,
-        (false, "auto") => "with --runs, each seed is a single run, and the steps of known bugs are not tried",
+    let text = match (row.set.question.sampling.strategy, report.settings.sampler()) {
+        _ if row.set.has_script() => return None,
+        (Strategy::Default, _) => return None,
+        (Strategy::SingleRuns, "auto") => {
+            "with --runs, each seed is a single run, and the steps of known bugs are not tried"
+        }
         _ => "with --sampler, the steps of known bugs are not tried",
     };
     Some(Line::Prose("note", text.to_owned()))
@@ -202,9 +216,9 @@ fn again(settings: &Settings, args: &Explore, rows: &[Row]) -> Again {
         .switch("no-shrink", args.no_shrink);
     // A time limit gives each machine another number of seeds, so the command names the seed that has ended the search.
     if let ([row], Some(_)) = (rows, args.budget)
-        && let Some((seed, _)) = &row.tried.first
+        && let Some((seed, _)) = &row.explored.tried.first
     {
-        let sampler = if row.is_explored {
+        let sampler = if is_explored(row) {
             sim_explorer::NAME
         } else {
             settings.sampler()
@@ -213,9 +227,9 @@ fn again(settings: &Settings, args: &Explore, rows: &[Row]) -> Again {
     }
     let single_runs = rows
         .first()
-        .filter(|row| !row.is_explored && !row.set.has_script() && args.budget.is_none());
+        .filter(|row| !is_explored(row) && !row.set.has_script() && args.budget.is_none());
     let again = match single_runs {
-        Some(row) => again.each("runs", [seeds(settings, args, &row.set)]),
+        Some(row) => again.each("runs", [row.set.question.seeds]),
         None if args.budget.is_some() => again.budget(args.budget),
         None => again.setting("runs", settings),
     };
@@ -229,11 +243,15 @@ fn again(settings: &Settings, args: &Explore, rows: &[Row]) -> Again {
 /// Prints the violated properties with their seeds and events.
 fn print_violations(out: &mut Output, row: &Row) {
     let label = &row.set.label;
-    let runs = counted(row.tried.runs, row.unit());
-    writeln!(out, "{label}: {} in {runs}.", counted(row.tried.events, "event"));
-    if let Some(lost) = &row.lost {
+    let runs = counted(row.explored.tried.runs, row.set.question.sampling.strategy.unit());
+    writeln!(
+        out,
+        "{label}: {} in {runs}.",
+        counted(row.explored.tried.events, "event")
+    );
+    if let Some(lost) = &row.explored.first {
         let seed = lost.seed.map(|seed| format!(" with seed {seed}")).unwrap_or_default();
-        let shrunk = if lost.shrunk {
+        let shrunk = if lost.minimal.is_some() {
             format!(", shrunk to {}", lost.steps)
         } else {
             String::new()
@@ -245,25 +263,31 @@ fn print_violations(out: &mut Output, row: &Row) {
             counted(lost.steps_before, "event"),
             lost.reason
         );
-        harmed::print(out, &lost.harmed);
+        harmed::print(out, &harmed_in(lost));
     }
-    groups::print(out, &row.groups, row.tried.runs);
-    if let Some((losing, seed)) = row.tried.losing {
+    for (position, saved) in row.files.groups.iter().enumerate() {
+        let seeds = grouped(row.explored.groups[position].places.len());
+        let all = counted(row.explored.tried.runs, "seed");
+        let extent = format!(" in {seeds} of {all}, first with seed {}", row.first_seed_of(position));
+        saved.print(out, saved.label(), &extent);
+    }
+    if let Some((losing, seed)) = row.explored.tried.losing {
         writeln!(
             out,
             "{label}: acknowledged records are gone in {} of {runs}, first with seed {seed}.",
             grouped(losing)
         );
     }
-    if !row.not_applicable.is_empty() {
-        writeln!(out, "{label}: {}.", summary(&row.not_applicable));
+    if !row.explored.not_applicable.is_empty() {
+        writeln!(out, "{label}: {}.", summary(&row.explored.not_applicable));
     }
 }
 
 fn print_coverage(out: &mut Output, rows: &[Row]) {
     let has = |fault: &Fault, fired: bool| {
         let listed = |row: &Row| {
-            row.tried
+            row.explored
+                .tried
                 .thoroughness
                 .faults
                 .iter()
@@ -273,11 +297,15 @@ fn print_coverage(out: &mut Output, rows: &[Row]) {
     };
     let fired = Fault::ALL.iter().filter(|fault| has(fault, true)).count();
     let budget = Fault::ALL.iter().filter(|fault| has(fault, false)).count();
-    let reads = rows.iter().fold(0, |bits, row| bits | row.tried.thoroughness.reads);
-    let switches = rows.first().map_or(0, |row| row.tried.thoroughness.switches.0);
-    let reached = rows.iter().fold(0, |bits, row| bits | row.tried.thoroughness.reached.0);
-    let longest = rows.iter().max_by_key(|row| row.tried.runs);
-    let new = longest.map_or(0, |row| row.tried.thoroughness.new_states);
+    let reads = rows
+        .iter()
+        .fold(0, |bits, row| bits | row.explored.tried.thoroughness.reads);
+    let switches = rows.first().map_or(0, |row| row.explored.tried.thoroughness.switches.0);
+    let reached = rows
+        .iter()
+        .fold(0, |bits, row| bits | row.explored.tried.thoroughness.reached.0);
+    let longest = rows.iter().max_by_key(|row| row.explored.tried.runs);
+    let new = longest.map_or(0, |row| row.explored.tried.thoroughness.new_states);
     let (reads, witnesses) = (reads.count_ones(), witness::Reached(reached).names().count());
     let covered = format!(
         "{reads} of {switches} switches read, {witnesses} of {} witnesses",
@@ -286,7 +314,7 @@ fn print_coverage(out: &mut Output, rows: &[Row]) {
     // Plays count neither their kinds of faults nor their states.
     out.line(match rows.iter().any(|row| row.set.has_script()) {
         true => format!("How thorough: {covered}."),
-        false if rows.iter().any(|row| row.is_explored) => {
+        false if rows.iter().any(is_explored) => {
             format!("How thorough: {fired} of {budget} fault kinds fired, {covered}.")
         }
         false => format!(
@@ -306,6 +334,29 @@ fn print_coverage(out: &mut Output, rows: &[Row]) {
     ));
 }
 
+fn checks_nothing(row: &Row) -> bool {
+    matches!(row.explored.coverage, Coverage::NoPropertyApplies)
+}
+
+/// Whether each seed was an exploration, and not a single run.
+fn is_explored(row: &Row) -> bool {
+    row.set.question.sampling.strategy != Strategy::SingleRuns
+}
+
+/// Returns the acknowledged records that harm to files has cost in a violation.
+fn harmed_in(violation: &FirstViolation) -> Vec<Loss> {
+    match &violation.run {
+        ViolatingRun::WithoutClock(run) => harmed::of_case(&run.0),
+        ViolatingRun::Play(play) => play
+            .played
+            .losses
+            .iter()
+            .filter(|loss| !loss.harms.is_empty())
+            .cloned()
+            .collect(),
+    }
+}
+
 fn run_command(play: &SavedPlay) -> Option<String> {
     let file = quoted(play.file.as_ref()?);
     Some(match play.seed {
@@ -317,8 +368,13 @@ fn run_command(play: &SavedPlay) -> Option<String> {
 /// Suggests an exhaustive search if no run showed a bug of the catalogue.
 fn suggest_exhaustive_search(args: &Explore, row: &Row) -> Option<Line> {
     let name = args.scenario.as_ref()?;
-    let is_complete = row.searched.as_ref().is_some_and(|searched| searched.is_complete);
-    let is_open = row.exit == Exit::Inconclusive && !row.checks_nothing && !is_complete && embedded_bug(name).is_some();
+    let is_complete = row
+        .explored
+        .small_world
+        .as_ref()
+        .is_some_and(|searched| searched.is_complete);
+    let is_open =
+        row.exit == Exit::Inconclusive && !checks_nothing(row) && !is_complete && embedded_bug(name).is_some();
     is_open.then(|| Line::Whole("try", format!("sim check {} --small", quoted(name))))
 }
 
@@ -348,16 +404,24 @@ fn suggest_exhaustive_search(args: &Explore, row: &Row) -> Option<Line> {
 /// - `explorations`: The number of runs, if the strategy is the explorer.
 /// - `token`: Always null. It remains for scripts of the first release.
 fn row_json(row: &Row) -> Value {
-    let lost = row.lost.as_ref();
-    let (play, most_lost) = (lost.and_then(|lost| lost.play.as_ref()), row.notable.lost.as_ref());
+    let lost = row.explored.first.as_ref();
+    let play = row.files.first_play.as_ref();
+    let most_lost = row.explored.notable.lost.as_ref().map(|(play, _)| &play.played);
+    let group = |(position, saved): (usize, &SavedViolation)| {
+        let seeds = row.explored.groups[position].places.len();
+        saved.json([
+            ("seeds", seeds.into()),
+            ("first_seed", row.first_seed_of(position).into()),
+        ])
+    };
     let search =
         |searched: &SmallWorldSearch| json!({ "distinct_states": searched.states, "complete": searched.is_complete });
     let json = json!({
         "rule_set": row.set.label,
         "verdict": match lost {
             Some(_) => "violated",
-            None if row.checks_nothing => "not-applicable",
-            None if row.hollow().is_some() => "inconclusive",
+            None if checks_nothing(row) => "not-applicable",
+            None if row.explored.vacuous.is_some() => "inconclusive",
             None => "none-found",
         },
         "expected": row.exit == Exit::Expected,
@@ -365,24 +429,30 @@ fn row_json(row: &Row) -> Value {
         "property": lost.map(|lost| lost.property),
         "steps": lost.map(|lost| lost.steps),
         "steps_before": lost.map(|lost| lost.steps_before),
-        "trace": lost.and_then(|lost| lost.trace.as_deref().ok()),
+        "trace": row.files.first.as_ref().and_then(|trace| trace.as_deref().ok()),
         "token": null,
-        "file": play.and_then(|play| play.scenario.file.as_deref()),
-        "play_seed": play.map(|play| play.scenario.seed),
-        "losing_runs": row.tried.losing.map(|(runs, _)| runs),
-        "losing_seed": most_lost.map(|(play, ..)| play.seed).or(row.tried.losing.map(|(_, seed)| seed)),
-        "losses": most_lost.map(|(_, losses, _)| losses),
-        "harmed": lost.map(|lost| &lost.harmed).filter(|losses| !losses.is_empty()),
-        "unclean_elections": play.map(|play| &play.unclean_elections),
-        "not_applicable": row.not_applicable,
-        "not_counted": row.not_counted(),
-        "search": row.searched.as_ref().map(search),
+        "file": play.and_then(|play| play.file.as_deref()),
+        "play_seed": play.map(|play| play.seed),
+        "losing_runs": row.explored.tried.losing.map(|(runs, _)| runs),
+        "losing_seed": most_lost.map(|played| played.seed).or(row.explored.tried.losing.map(|(_, seed)| seed)),
+        "losses": most_lost.map(|played| &played.losses),
+        "harmed": lost.map(harmed_in).filter(|losses| !losses.is_empty()),
+        "unclean_elections": lost.and_then(|lost| match &lost.run {
+            ViolatingRun::Play(play) => Some(play.played.unclean_elections()),
+            ViolatingRun::WithoutClock(_) => None,
+        }),
+        "not_applicable": row.explored.not_applicable,
+        "not_counted": if lost.is_none() && !checks_nothing(row) { uncounted_losses(&row.set.question.scenario) } else { None },
+        "search": row.explored.small_world.as_ref().map(search),
         "known": lost.and_then(|lost| lost.known),
-        "violations": groups::json(&row.groups),
-        "hollow": row.hollow(),
-        "gaps": each(&row.gaps.all, gap_json),
-        "explorations": row.is_explored.then_some(row.tried.runs),
-        "all_states": row.all_states.map(|states| u64::try_from(states).unwrap_or(u64::MAX)),
+        "violations": each(row.files.groups.iter().enumerate(), group),
+        "hollow": row.explored.vacuous,
+        "gaps": each(&row.answer.gaps, gap_json),
+        "explorations": is_explored(row).then_some(row.explored.tried.runs),
+        "all_states": match &row.explored.coverage {
+            Coverage::Proved(proof) => Some(u64::try_from(proof.states).unwrap_or(u64::MAX)),
+            Coverage::NoPropertyApplies | Coverage::Seeds => None,
+        },
         "outcomes": outcomes::json(&row.answer.outcomes),
         "helps": outcomes::remedy_json(&row.answer),
     });

@@ -1,65 +1,35 @@
 //! Selects the sets of rules to explore: the scenario's own, or those of the tour.
 
 use models::config::TimeModel;
+use scenarios::ask::Question;
 use scenarios::builtin;
-use sim_diagnosis::answer::{Harm, Threshold};
 use sim_formats::scenario::schema::{Client, Faults, Reset, Scenario, Wants};
-use sim_formats::workload::{IDEMPOTENCE, IN_FLIGHT, KEYS, RETRIES};
+use sim_formats::workload::KEYS;
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 use sim_text::input::quote::quoted;
 
 use super::Call;
-use crate::args::{Expect, Explore};
+use super::limits::{question, refuse_explorer};
+use crate::args::Explore;
 use crate::exit::CallError;
-use crate::expected::{ExpectedVerdict, threshold};
 pub use crate::input::TOUR;
-use crate::settings::Settings;
 use crate::subject::{expect_on_tour, refuse_ignored_fields};
 use crate::{input, overrides, steps};
 
-/// With the faults of the tour, each release with KRaft loses a record by this bug.
-const BUG_OF_TOUR: &str = "forgotten-proposal";
-
 /// One scenario under one set of rules.
-#[derive(Clone)]
 pub struct RuleSet {
     /// The name in the table.
     pub label: String,
     /// The base name of its trace files.
     pub file: String,
-    /// The scenario with the changes of the command line.
-    pub scenario: Scenario,
-    /// The claimed verdict.
-    pub expected: ExpectedVerdict,
-    /// It decides the exit code in place of `expected`, which then claims no violation, so that the search goes on past known bugs.
-    pub threshold: Option<Threshold>,
-    /// A known bug that does not change the exit code.
-    pub tolerated: Option<&'static str>,
-    /// Number of sets in this call.
-    pub of: u32,
+    /// Its scenario has the changes of the command line.
+    pub question: Question,
 }
 
 impl RuleSet {
-    fn new(args: &Explore, label: String, file: String, scenario: Scenario) -> Self {
-        let threshold = threshold(&scenario, args.fail_on, args.expect);
-        let is_tour = is_tour(args);
-        Self {
-            expected: ExpectedVerdict::of(
-                &scenario,
-                threshold.as_ref().map_or(args.expect, |_| Some(Expect::Holds)),
-            ),
-            tolerated: (is_tour && args.faults.is_empty() && args.expect.is_none()).then_some(BUG_OF_TOUR),
-            threshold,
-            label,
-            file,
-            scenario,
-            of: 1,
-        }
-    }
-
     /// Returns true if its runs are plays.
     pub fn has_script(&self) -> bool {
-        !self.scenario.script.is_empty()
+        !self.question.scenario.script.is_empty()
     }
 }
 
@@ -70,47 +40,22 @@ pub fn is_tour(args: &Explore) -> bool {
 /// Returns the sets of rules for a call.
 pub fn of(call: &mut Call<'_>, args: &Explore) -> Result<Vec<RuleSet>, CallError> {
     let given = args.scenario.as_deref().unwrap_or(TOUR);
-    let own = call.settings.preset().is_none();
     // The tour compares rules for one producer and three replicas. With others, the question is about the newest release.
-    let mut keys = call
-        .settings
-        .overrides
-        .iter()
-        .filter_map(|word| Some(word.split_once('=')?.0));
-    if given == TOUR && own && !keys.any(|key| KEYS.contains(&key)) {
-        let tour = builtin::tour();
-        let of = tour.len() as u32;
-        return tour
-            .into_iter()
-            .map(|stop| stop_of_the_tour(call, args, stop, of))
-            .collect();
+    if given == TOUR && call.settings.preset().is_none() && !call.settings.overrides_any(&KEYS) {
+        let tour = builtin::tour().into_iter();
+        return tour.map(|stop| stop_of_the_tour(call, args, stop)).collect();
     }
     let scenario = steps::scenario_to_search(given, &call.settings, changes(args), call.out)?;
-    let pace = match scenario.script.is_empty() {
-        true => {
-            refuse_ignored_fields(&scenario, given)?;
-            TimeModel::Free
-        }
-        false => {
-            allows_faults(&scenario, given)?;
-            call.out.gaps.extend(sim_cluster::switch_gaps(&scenario));
-            TimeModel::Clock
-        }
-    };
-    overrides::applicable(&scenario, &args.property, pace)?;
-    Ok(vec![set_of(call, args, scenario)])
-}
-
-/// Returns the harms that the flags ask about. Settings for retries decide about duplicates and the order, and not about a loss.
-pub fn asked_by_flags(settings: &Settings, args: &Explore) -> &'static [Harm] {
-    let mut keys = settings
-        .overrides
-        .iter()
-        .filter_map(|word| Some(word.split_once('=')?.0));
-    match args.property.is_empty() && keys.any(|key| [IDEMPOTENCE, RETRIES, IN_FLIGHT].contains(&key)) {
-        true => &[Harm::Duplicated, Harm::Reordered],
-        false => &[],
+    if scenario.script.is_empty() {
+        refuse_ignored_fields(&scenario, given)?;
+        overrides::applicable(&scenario, &args.property, TimeModel::Free)?;
+    } else {
+        allows_faults(&scenario, given)?;
+        call.out.gaps.extend(sim_cluster::switch_gaps(&scenario));
+        overrides::applicable(&scenario, &args.property, TimeModel::Clock)?;
+        refuse_explorer(args, "a script")?;
     }
+    Ok(vec![set_of(call, args, scenario)])
 }
 
 /// Reads a scenario that has no script.
@@ -134,30 +79,31 @@ fn allows_faults(scenario: &Scenario, given: &str) -> Result<(), CallError> {
 }
 
 fn set_of(call: &Call<'_>, args: &Explore, mut scenario: Scenario) -> RuleSet {
-    let given = args.scenario.as_deref().unwrap_or(TOUR);
-    let own = call.settings.preset().is_none();
-    if given == TOUR {
+    let file = if is_tour(args) {
         expect_on_tour(&mut scenario);
-    }
-    let file = match (given, own) {
-        (TOUR, _) => scenario.preset.clone(),
-        (_, true) => scenario.name.clone(),
-        (_, false) => format!("{}-{}", scenario.name, scenario.preset),
+        scenario.preset.clone()
+    } else if call.settings.preset().is_none() {
+        scenario.name.clone()
+    } else {
+        format!("{}-{}", scenario.name, scenario.preset)
     };
-    RuleSet::new(args, scenario.preset.clone(), file, scenario)
+    RuleSet {
+        label: scenario.preset.clone(),
+        file,
+        question: question(call, args, scenario),
+    }
 }
 
-fn stop_of_the_tour(
-    call: &mut Call<'_>,
-    args: &Explore,
-    stop: builtin::RuleSet,
-    of: u32,
-) -> Result<RuleSet, CallError> {
+fn stop_of_the_tour(call: &mut Call<'_>, args: &Explore, stop: builtin::RuleSet) -> Result<RuleSet, CallError> {
     let scenario = input::apply_overrides(stop.scenario, TOUR, &call.settings, changes(args), call.out)?;
     overrides::applicable(&scenario, &args.property, TimeModel::Free)?;
+    let mut question = question(call, args, scenario);
+    // The table has no room for it.
+    question.sampling.seeks_remedy = false;
     Ok(RuleSet {
-        of,
-        ..RuleSet::new(args, stop.name.to_owned(), stop.name.to_owned(), scenario)
+        label: stop.name.to_owned(),
+        file: stop.name.to_owned(),
+        question,
     })
 }
 

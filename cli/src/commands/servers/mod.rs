@@ -203,7 +203,6 @@ fn start(call: &mut Call<'_>, kafka: &Kafka, log: Option<&str>) -> Result<Server
     // Kafka gets each setting, whether or not the model has it.
     call.out.gaps.clear();
     call.out.later_rules = None;
-    interrupt::also_on_termination();
     let mut servers = Servers::start(kafka, interrupt::is_requested, &mut |line| call.out.hint(line))?;
     servers.log_level = log.map(str::to_owned);
     Ok(servers)

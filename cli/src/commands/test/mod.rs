@@ -45,7 +45,6 @@ pub fn run(call: &mut Call<'_>, args: &Test) -> CommandResult {
     };
     let cluster = Cluster::start_with(options).map_err(|why| CallError::io(why.0))?;
     set_up(&cluster, args, &trial)?;
-    interrupt::also_on_termination();
     let outcome = wire::trial::run(&cluster, &trial, &interrupt::is_requested, |fault| {
         call.out.hint(format_args!("playing {}", fault.name()))
     });

@@ -42,7 +42,6 @@ const JOBS_MAX: usize = 12;
 /// Searches the classes of the release with this name.
 pub fn run(call: &mut Call<'_>, args: &Explore, name: &str) -> CommandResult {
     apply_flags(call, args)?;
-    interrupt::also_on_termination();
     let scenario = scenario(
         call,
         args,

@@ -82,7 +82,6 @@ pub fn run(call: &mut Call<'_>, args: &Serve, listeners: &str, scenario: Scenari
         confirmed: args.kafka.confirmed.clone(),
         verdict: OnceLock::new(),
     });
-    interrupt::also_on_termination();
     let live = Arc::new(LivePage::new(scenario.clone(), language(call)));
     let options = options(args, listeners, scenario, printer.clone())?;
     // Without --port, the page has the port below that of the first broker.

@@ -1,13 +1,13 @@
 //! Selects the reductions of the explicit engine, and explains why one of them is off or limited.
 
 use checker::cluster::answers_a_fetch;
-use checker::exact::Question;
+use checker::exact::Question as Cluster;
 use checker::reduction::Steps;
 use models::Kafka;
 use sim_search::interned::Interned;
 
-use crate::args::{Check, Reduce};
-use crate::settings::Settings;
+use crate::ask::Question;
+use crate::ask::question::Exhaustive;
 
 /// The reductions of a search.
 pub struct Reductions<'c> {
@@ -15,19 +15,20 @@ pub struct Reductions<'c> {
     pub coarse: bool,
     /// Steps that are taken at once.
     pub eager: Option<Steps<'c>>,
-    /// Why a reduction is off or limited, although the settings select it.
+    /// Why a reduction is off or limited, although the question selects it.
     pub note: Option<String>,
 }
 
 impl<'c> Reductions<'c> {
-    /// Returns the reductions that the settings select and that the search supports.
-    pub fn of(settings: &Settings, args: &Check, question: &Question<'c>) -> Self {
-        let (eager, note) = match settings.reduces_eagerly() {
-            true => eager(args, question),
-            false => (None, None),
+    /// Returns the reductions that the question selects and that the search supports.
+    pub fn of(question: &Question, cluster: &Cluster<'c>) -> Self {
+        let (eager, note) = if question.exhaustive.is_eager {
+            eager(question, cluster)
+        } else {
+            (None, None)
         };
         Self {
-            coarse: settings.reduces(Reduce::Coarse),
+            coarse: question.exhaustive.is_coarse,
             eager,
             note,
         }
@@ -42,8 +43,8 @@ impl<'c> Reductions<'c> {
     }
 
     /// Returns the world with these reductions.
-    pub fn world(self, settings: &Settings, question: &Question<'c>) -> Interned<'c, Kafka> {
-        let world = unreduced_but_for_round_trips(settings, question);
+    pub(super) fn world(self, options: &Exhaustive, cluster: &Cluster<'c>) -> Interned<'c, Kafka> {
+        let world = options.world_with_all_cycles(cluster);
         match self.eager {
             Some(steps) => world.with_steps_at_once(Box::new(steps)),
             None => world,
@@ -51,21 +52,27 @@ impl<'c> Reductions<'c> {
     }
 }
 
-/// Returns the world whose graph has all cycles. `coarse` changes what a step is, so it applies there, too.
-pub fn unreduced_but_for_round_trips<'c>(settings: &Settings, question: &Question<'c>) -> Interned<'c, Kafka> {
-    match settings.reduces(Reduce::Coarse) {
-        true => question.world().with_round_trips(answers_a_fetch),
-        false => question.world(),
+impl Exhaustive {
+    /// Returns the world whose graph has all cycles. `coarse` changes what a step is, so it applies there, too.
+    pub fn world_with_all_cycles<'c>(&self, cluster: &Cluster<'c>) -> Interned<'c, Kafka> {
+        if self.is_coarse {
+            cluster.world().with_round_trips(answers_a_fetch)
+        } else {
+            cluster.world()
+        }
     }
 }
 
-fn eager<'c>(args: &Check, question: &Question<'c>) -> (Option<Steps<'c>>, Option<String>) {
-    for (given, flag) in [(args.exact, "--exact"), (args.keep_going, "--keep-going")] {
+fn eager<'c>(question: &Question, cluster: &Cluster<'c>) -> (Option<Steps<'c>>, Option<String>) {
+    for (given, flag) in [
+        (question.exhaustive.bounds.exact, "--exact"),
+        (question.keeps_going, "--keep-going"),
+    ] {
         if given {
             return (None, Some(format!("eager is off with {flag}")));
         }
     }
-    match Steps::new(question.config, question.properties) {
+    match Steps::new(cluster.config, cluster.properties) {
         Err(unsupported) => (None, Some(format!("eager is off with {unsupported}"))),
         Ok(steps) => {
             let obstacles: Vec<String> = steps.obstacles().iter().map(ToString::to_string).collect();

@@ -11,14 +11,12 @@ use sim_diagnosis::known::{Known, identify};
 use sim_formats::build::{build, left_out};
 use sim_formats::scenario::schema::Scenario;
 
-use super::counterexample::{save, shortened};
-use super::outcome::Counterexample;
-use crate::commands::Call;
-use crate::exit::CallError;
+use super::outcome::shortened;
+use crate::ask::Question;
 
 /// A run that loses an acknowledged record, and violates no selected property.
 pub struct UncheckedLoss {
-    pub found: Counterexample,
+    pub case: Case,
     /// `None` if Kafka promises to keep the record.
     pub premise: Option<Premise>,
     /// The known defect behind a loss without a premise.
@@ -26,7 +24,7 @@ pub struct UncheckedLoss {
 }
 
 /// Returns the properties of lost records that a scenario does not select, the stricter one last. A search tolerates their violations.
-pub fn unselected(scenario: &Scenario) -> Vec<Registered<Kafka>> {
+pub(super) fn unselected(scenario: &Scenario) -> Vec<Registered<Kafka>> {
     let is_unselected = |name: &str| left_out(scenario, TimeModel::Free).any(|left| left.name == name);
     if !is_unselected(no_acked_loss::ABOUT.name) {
         return Vec::new();
@@ -41,23 +39,14 @@ pub fn unselected(scenario: &Scenario) -> Vec<Registered<Kafka>> {
 }
 
 impl UncheckedLoss {
-    /// Shortens and saves a trace that violates one of the [`unselected`] properties.
-    pub fn save(
-        call: &mut Call<'_>,
-        scenario: &Scenario,
-        (property, trace): (&str, &[Decision<Kafka>]),
-        name: &str,
-    ) -> Result<Self, CallError> {
-        let scenario = checking(scenario, &[property]);
+    /// Shortens a trace that violates one of the [`unselected`] properties.
+    pub(super) fn of(question: &Question, property: &str, trace: &[Decision<Kafka>]) -> Self {
+        let scenario = checking(&question.scenario, &[property]);
         let built = build(&scenario, Some(TimeModel::Free)).expect("the same cluster was built with other properties");
-        let found = shortened(call, &built, trace);
+        let found = shortened(question, &built, trace);
         let case = Case { scenario, found };
         let premise = case.premise();
-        let kind = if premise.is_some() { "accepted-loss" } else { "loss" };
-        Ok(Self {
-            premise,
-            known: premise.is_none().then(|| identify(&case)).flatten(),
-            found: save(call, &case.scenario, case.found, &format!("{name}-{kind}"))?,
-        })
+        let known = if premise.is_none() { identify(&case) } else { None };
+        Self { case, premise, known }
     }
 }

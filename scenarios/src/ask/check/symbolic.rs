@@ -1,69 +1,59 @@
-//! Runs the default search, which is symbolic, and decides which calls need the explicit engine instead.
+//! Runs the default search, which is symbolic.
 
 use std::ops::ControlFlow;
 
-use checker::exact::{self, ExactOptions, ExactProgress, ExactReport, Question};
+use checker::exact::{self, ExactOptions, ExactProgress, ExactReport, Question as Cluster};
 use models::Kafka;
 use sim_core::Registered;
+use sim_formats::build::Refusal;
 use sim_search::engine::SearchVerdict;
 use sim_search::search::Traces;
 use sim_search::symbolic::FairCycles;
 
-use super::monitor::Monitor;
-use super::outcome::{AcceptedLoss, Cycles, SearchOutcome, SymbolicExtent};
 use super::random_runs::{RandomRuns, Shortcut};
-use crate::args::{Check, Reduce};
-use crate::commands::Call;
-use crate::exit::CallError;
-use crate::process::output::grouped;
-use crate::settings::{Settings, Source};
+use super::{AcceptedLoss, Cycles, Monitor, SearchOutcome, SymbolicExtent, explicit};
+use crate::ask::host::Progress;
+use crate::ask::{Question, Search};
 
-/// From this size on, the search for fair cycles can take long enough to announce the verdict on safety before it.
-const STATES_WORTH_A_WAIT: u128 = 1_000_000;
 /// The work of [`is_safe`]. It takes some seconds.
 const WORK_OF_SAFETY: u64 = 30_000_000;
 
-/// Whether the call asks for nothing that only a search of single states has: an order, a bound, a count, a reduction or a checkpoint.
-pub fn is_selected(settings: &Settings, args: &Check) -> bool {
-    let has_reduction = [Reduce::None, Reduce::Eager, Reduce::Coarse]
-        .into_iter()
-        .any(|how| settings.reduces(how));
-    let has_bound = args.max_depth.is_some() || *settings.source("max-states") != Source::Default;
-    let is_shared = args.checkpoint.is_some() || args.workers.is_some();
-    !(has_reduction || has_bound || is_shared || args.search.is_some() || args.exact || args.keep_going)
+pub(super) fn options(question: &Question) -> ExactOptions {
+    ExactOptions {
+        threads: question.jobs,
+        max_memory: Some(question.exhaustive.bytes_max),
+        ..ExactOptions::default()
+    }
 }
 
 /// Searches all states, and then the fair cycles. `losses` are the properties of lost records that are not selected, and `others` those
 /// of other outcomes. A search that takes long asks `shortcut` for a violation.
-pub fn search(
-    call: &mut Call<'_>,
-    question: &Question<'_>,
+pub(super) fn search(
+    search: &Search<'_>,
+    cluster: &Cluster<'_>,
     losses: &[Registered<Kafka>],
     others: &[Registered<Kafka>],
     shortcut: Shortcut<'_>,
-) -> Result<SearchOutcome, CallError> {
-    let mut monitor = Monitor::new(&call.settings);
+) -> Result<SearchOutcome, Refusal> {
+    let mut monitor = Monitor::begin(search.host);
     let options = ExactOptions {
-        threads: call.settings.jobs(),
-        max_memory: Some(monitor.memory.of_symbolic_search()),
         tolerated: [losses, others].concat(),
-        ..ExactOptions::default()
+        ..options(search.question)
     };
     let mut announce = |states: u128| {
-        if states >= STATES_WORTH_A_WAIT && question.property_count() > question.liveness.len() {
-            let safety = format!("safety holds in all {} states", grouped(states));
-            call.out.hint(format_args!("{safety}; now searching the fair cycles"));
+        if cluster.property_count() > cluster.liveness.len() {
+            let _ = search.host.progress(Progress::SafetyHolds(states));
         }
     };
-    let before_cycles = (!question.liveness.is_empty()).then_some(&mut announce as &mut dyn FnMut(u128));
-    let (found, cycles) = with_random_runs(question, &options, &mut monitor, before_cycles, shortcut)?;
+    let before_cycles = (!cluster.liveness.is_empty()).then_some(&mut announce as &mut dyn FnMut(u128));
+    let (found, cycles) = with_random_runs(cluster, &options, &mut monitor, before_cycles, shortcut)?;
     let mut report = found.summary();
     monitor.explain(&mut report.verdict);
-    if monitor.memory.is_reached() {
-        call.out
-            .hint("the measured memory of the process has ended the search, so its counts can differ between runs");
-    }
-    let mut outcome = SearchOutcome::new(report, found.values.clone(), call.settings.number("max-states"));
+    let mut outcome = SearchOutcome::new(
+        report,
+        found.values.clone(),
+        search.question.exhaustive.bounds.max_states,
+    );
     outcome.unreached = found.unreached();
     let Some(symbolic) = &found.symbolic else {
         if found.is_eager {
@@ -72,14 +62,8 @@ pub fn search(
         }
         return Ok(outcome);
     };
-    call.out.note(format_args!(
-        "a diagram of {} edges, after following {}, in {:.3} s and {} MiB",
-        grouped(symbolic.edges),
-        grouped(symbolic.work),
-        monitor.elapsed().as_secs_f64(),
-        grouped(symbolic.memory >> 20)
-    ));
-    outcome.exercise.fired = exact::fired(question.config, &symbolic.decided);
+    let _ = monitor.tick(Progress::SymbolicEnded(symbolic));
+    outcome.exercise.fired = exact::fired(cluster.config, &symbolic.decided);
     let trace_of = |loss: &Registered<Kafka>| symbolic.tolerated.iter().find(|(name, _)| *name == loss.name);
     outcome.accepted_loss = match losses.iter().find_map(trace_of) {
         Some((property, trace)) => AcceptedLoss::Found(property, trace.clone()),
@@ -96,10 +80,10 @@ pub fn search(
         states: symbolic.states,
         nodes: symbolic.nodes,
         breadth_first_states: found.breadth_first.states,
-        decided_faults: found.decided_faults(question.config),
+        decided_faults: found.decided_faults(cluster.config),
     });
     (outcome.traces, outcome.needs_shortening) = (Traces::AsFound, true);
-    let is_searched = !question.liveness.is_empty() && symbolic.verdict == SearchVerdict::Holds;
+    let is_searched = !cluster.liveness.is_empty() && symbolic.verdict == SearchVerdict::Holds;
     note_cycles(&mut outcome, cycles, is_searched);
     Ok(outcome)
 }
@@ -119,19 +103,19 @@ fn note_cycles(outcome: &mut SearchOutcome, cycles: FairCycles<Kafka>, is_search
 
 /// Runs the default search. A violation that a random run finds meanwhile ends it, and becomes its verdict.
 fn with_random_runs(
-    question: &Question<'_>,
+    cluster: &Cluster<'_>,
     options: &ExactOptions,
-    monitor: &mut Monitor,
+    monitor: &mut Monitor<'_>,
     before_cycles: Option<&mut dyn FnMut(u128)>,
     shortcut: Shortcut<'_>,
-) -> Result<(ExactReport, FairCycles<Kafka>), CallError> {
-    let mut runs = RandomRuns::new(question, shortcut);
+) -> Result<(ExactReport, FairCycles<Kafka>), Refusal> {
+    let mut runs = RandomRuns::new(cluster, shortcut);
     let mut watch = |reached| match reached {
         ExactProgress::Symbolic(progress) if runs.keep_up_with(progress.work) => ControlFlow::Break(()),
-        _ => monitor.exact(reached),
+        _ => monitor.tick(Progress::States(reached)),
     };
-    let searched = exact::search_with_cycles(question, options, &mut watch, before_cycles);
-    let (mut report, cycles) = searched.map_err(|error| CallError::io(error.to_string()))?;
+    let searched = exact::search_with_cycles(cluster, options, &mut watch, before_cycles);
+    let (mut report, cycles) = searched.map_err(explicit::refusal)?;
     if let Some((found, symbolic)) = runs.found.zip(report.symbolic.as_mut()) {
         symbolic.verdict = SearchVerdict::Violated {
             property: found.violation.property,
@@ -143,17 +127,16 @@ fn with_random_runs(
 
 /// Whether safety holds in all states, as far as a bounded search without liveness can tell. A violation of liveness has ended the
 /// first search before that was known.
-pub fn is_safe(call: &Call<'_>, question: &Question<'_>) -> bool {
-    let mut monitor = Monitor::new(&call.settings);
+pub(super) fn is_safe(search: &Search<'_>, cluster: &Cluster<'_>) -> bool {
+    let mut monitor = Monitor::begin(search.host);
     let options = ExactOptions {
-        max_memory: Some(monitor.memory.of_symbolic_search()),
         max_work: Some(WORK_OF_SAFETY),
-        ..ExactOptions::default()
+        ..options(search.question)
     };
-    let safety = Question {
+    let safety = Cluster {
         liveness: &[],
-        ..*question
+        ..*cluster
     };
-    let mut watch = |reached| monitor.exact(ExactProgress::Symbolic(reached));
+    let mut watch = |reached| monitor.tick(Progress::States(ExactProgress::Symbolic(reached)));
     exact::symbolic(&safety, &options, &mut watch).0.verdict == SearchVerdict::Holds
 }

@@ -15,10 +15,10 @@ const SEEDS_MAX: u64 = 300;
 const WORK_BEFORE_SHORTCUT: u64 = 32_000_000;
 
 /// Returns a violation of safety that is known without a search, such as the steps of a known bug.
-pub type Shortcut<'s> = &'s mut dyn FnMut() -> Option<Found>;
+pub(super) type Shortcut<'s> = &'s mut dyn FnMut() -> Option<Found>;
 
 /// The seeds that have run for a question.
-pub struct RandomRuns<'q> {
+pub(super) struct RandomRuns<'q> {
     question: &'q Question<'q>,
     next_seed: u64,
     shortcut: Option<Shortcut<'q>>,
@@ -52,13 +52,13 @@ impl<'q> RandomRuns<'q> {
                 ..Plan::new(question.config)
             };
             let found = sim_explorer::explore(question.config, &plan, self.next_seed, &|| false).found;
-            let is_allowed = |found: &Found| !found.decisions.iter().any(|own| (question.is_omitted)(&own.action));
+            let is_allowed = |found: &Found| !found.decisions.iter().any(|step| (question.is_omitted)(&step.action));
             self.found = found.filter(is_allowed);
             self.next_seed += 1;
         }
-        if let Some(shortcut) = self
-            .shortcut
-            .take_if(|_| self.found.is_none() && work >= WORK_BEFORE_SHORTCUT)
+        if self.found.is_none()
+            && work >= WORK_BEFORE_SHORTCUT
+            && let Some(shortcut) = self.shortcut.take()
         {
             self.found = shortcut();
         }

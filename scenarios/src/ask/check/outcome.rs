@@ -1,15 +1,17 @@
 //! The result of a search of `sim check`, in the same form for both engines.
 
+use checker::explore::Found;
 use models::Kafka;
+use models::settle::settled;
 use models::state::slots::Slot;
 use models::terms::faults::Fault;
 use sim_core::trace::Decision;
-use sim_diagnosis::case::Case;
 use sim_diagnosis::gaps::Exercise;
+use sim_formats::build::ClusterSetup;
 use sim_search::engine::{Counted, SearchReport, SearchVerdict};
 use sim_search::search::Traces;
 
-use crate::exit::CallError;
+use crate::ask::{Question, Search};
 
 /// The result of a search.
 pub struct SearchOutcome {
@@ -36,14 +38,7 @@ pub struct SearchOutcome {
     pub is_safe: bool,
     /// Number of values of each slot, the largest first.
     pub values: Vec<(Slot, usize)>,
-    pub max_depth: Option<usize>,
-    pub max_states: u64,
-}
-
-/// A violation with its trace.
-pub struct Counterexample {
-    pub case: Case,
-    pub path: Result<String, CallError>,
+    pub max_states: Option<u64>,
 }
 
 /// The extent of a symbolic search.
@@ -89,7 +84,7 @@ impl SearchOutcome {
     }
 
     /// Makes a fair cycle the verdict. The last `length` steps of the trace repeat for ever.
-    pub fn set_cycle(&mut self, property: &'static str, trace: Vec<Decision<Kafka>>, length: usize) {
+    pub(super) fn set_cycle(&mut self, property: &'static str, trace: Vec<Decision<Kafka>>, length: usize) {
         (self.cycles, self.traces) = (Cycles::Found(length), Traces::AsFound);
         let mut properties = self.report.properties.iter_mut();
         // A property of states and of liveness has two entries, and the last one is that of liveness.
@@ -99,8 +94,30 @@ impl SearchOutcome {
         self.report.verdict = SearchVerdict::Violated { property, trace };
     }
 
+    /// Returns the violation of the verdict, whose trace then has only the steps that it needs.
+    pub(super) fn shorten(&mut self, search: &Search<'_>) -> Option<Found> {
+        let SearchVerdict::Violated { property, trace } = &mut self.report.verdict else {
+            return None;
+        };
+        if !self.needs_shortening || matches!(self.cycles, Cycles::Found(_)) {
+            let found = search
+                .built
+                .violation_of(trace)
+                .expect("a search replays its own trace to the violation");
+            trace.clone_from(&found.decisions);
+            return Some(found);
+        }
+        let found = shortened(search.question, search.built, trace);
+        trace.clone_from(&found.decisions);
+        // The trace of a symbolic search can pass the violation of another property, and then ends there.
+        if self.symbolic.is_some() {
+            *property = found.violation.property;
+        }
+        Some(found)
+    }
+
     /// Counts a violation of a property that the search itself has not counted.
-    pub fn count_violation(&mut self, property: &str) {
+    pub(super) fn count_violation(&mut self, property: &str) {
         let mut entries = self
             .report
             .properties
@@ -116,7 +133,11 @@ impl SearchOutcome {
     }
 
     /// Creates the outcome of the explicit engine without reductions.
-    pub fn new(report: SearchReport<Decision<Kafka>>, values: Vec<(Slot, usize)>, max_states: u64) -> Self {
+    pub(super) fn new(
+        report: SearchReport<Decision<Kafka>>,
+        values: Vec<(Slot, usize)>,
+        max_states: Option<u64>,
+    ) -> Self {
         Self {
             unreached: report.unreached().collect(),
             exercise: Exercise::default(),
@@ -131,8 +152,14 @@ impl SearchOutcome {
             accepted_loss: AcceptedLoss::Undecided,
             tolerated: Vec::new(),
             values,
-            max_depth: None,
             max_states,
         }
     }
+}
+
+/// Returns the first violation of a trace without the steps that it does not need.
+pub(super) fn shortened(question: &Question, built: &ClusterSetup, decisions: &[Decision<Kafka>]) -> Found {
+    let watch = built.watch(&settled(&built.config));
+    let found = checker::reduction::shortened(&built.config, &watch, decisions, question.tries_max);
+    found.expect("a search replays its own trace to the violation")
 }

@@ -1,0 +1,195 @@
+//! Gives a search its time limit and its memory limit, shows its progress on stderr, and saves the loss that it announces.
+
+use std::ops::ControlFlow;
+use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::time::{Duration, Instant};
+
+use checker::exact::ExactProgress;
+use scenarios::ask::Host;
+use scenarios::ask::host::{Progress, Stop};
+use sim_diagnosis::answer::{Answer, Outcome};
+
+use crate::answers::search_report::progress_line;
+use crate::call::Call;
+use crate::process::interrupt;
+use crate::process::memory::MemoryLimit;
+use crate::process::output::{Output, Verbosity, counted, grouped};
+use crate::process::progress::Progress as ProgressBar;
+use crate::settings::Settings;
+use crate::traces;
+
+/// Shrinking may last so much longer than `--budget`, because only a shrunk trace tells its cause.
+const TIME_TO_SHRINK: Duration = Duration::from_secs(1);
+/// From this size on, the search for fair cycles can take long enough to announce the verdict on safety before it.
+const STATES_WORTH_A_WAIT: u128 = 1_000_000;
+
+pub struct SearchHost<'h> {
+    settings: &'h Settings,
+    deadline: Option<Instant>,
+    /// What the lines of progress call the search.
+    label: &'h str,
+    /// The base name of the trace of the first loss. A search that answers within seconds announces none.
+    early_name: Option<&'h str>,
+    screen: Mutex<Screen<'h>>,
+}
+
+struct Screen<'h> {
+    out: &'h mut Output,
+    bar: ProgressBar,
+    memory: MemoryLimit,
+    early_trace: EarlyTrace,
+}
+
+/// The path of the trace that was saved while a search went on.
+#[derive(Default)]
+pub struct EarlyTrace(Option<String>);
+
+impl<'h> SearchHost<'h> {
+    pub fn new(call: &'h mut Call<'_>, time: Option<Duration>, label: &'h str, early_name: Option<&'h str>) -> Self {
+        let settings = &call.settings;
+        Self {
+            settings,
+            deadline: time.and_then(|time| Instant::now().checked_add(time)),
+            label,
+            early_name,
+            screen: Mutex::new(Screen {
+                out: call.out,
+                bar: ProgressBar::new(settings.verbosity),
+                memory: MemoryLimit::new(settings.memory()),
+                early_trace: EarlyTrace::default(),
+            }),
+        }
+    }
+
+    /// Erases the progress.
+    pub fn finish(self) -> EarlyTrace {
+        std::mem::take(&mut self.screen().early_trace)
+    }
+
+    fn screen(&self) -> MutexGuard<'_, Screen<'h>> {
+        self.screen.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+impl Host for SearchHost<'_> {
+    fn stop(&self) -> Option<Stop> {
+        if interrupt::is_requested() {
+            return Some(Stop::Interrupt);
+        }
+        let late = Instant::now().checked_duration_since(self.deadline?)?;
+        Some(if late > TIME_TO_SHRINK {
+            Stop::Overdue
+        } else {
+            Stop::Deadline
+        })
+    }
+
+    fn progress(&self, progress: Progress<'_>) -> ControlFlow<Stop> {
+        let (label, screen) = (self.label, &mut *self.screen());
+        match progress {
+            Progress::Seeds { seeds, events } => screen.bar.tick(|seconds| {
+                let speed = grouped(events / seconds);
+                format!(
+                    "{label}: {} seeds, {} events, {speed} events/s",
+                    grouped(seeds),
+                    grouped(events)
+                )
+            }),
+            Progress::SmallWorld(states) => {
+                screen
+                    .bar
+                    .tick(|_| format!("{label}: searching a smaller scenario, {} states", grouped(states)));
+            }
+            Progress::Begun => screen.bar = ProgressBar::new(self.settings.verbosity),
+            Progress::States(ExactProgress::BreadthFirst(reached)) => {
+                screen.tick(|seconds| progress_line(reached, seconds))?
+            }
+            Progress::States(ExactProgress::Symbolic(reached)) => screen.tick(|_| {
+                format!(
+                    "{} decided, {} nodes",
+                    counted(reached.budgets, "fault budget"),
+                    grouped(reached.nodes)
+                )
+            })?,
+            Progress::Graph(states) => screen.tick(|_| format!("{} states kept with their steps", grouped(states)))?,
+            Progress::SafetyHolds(..STATES_WORTH_A_WAIT) => {}
+            Progress::SafetyHolds(states) => {
+                screen.out.hint(format_args!(
+                    "safety holds in all {} states; now searching the fair cycles",
+                    grouped(states)
+                ));
+            }
+            Progress::SymbolicEnded(report) => screen.out.note(format_args!(
+                "a diagram of {} edges, after following {}, in {:.3} s and {} MiB",
+                grouped(report.edges),
+                grouped(report.work),
+                screen.bar.elapsed().as_secs_f64(),
+                grouped(report.memory >> 20)
+            )),
+            Progress::BreadthFirstEnded(report) => {
+                let millis = (screen.bar.elapsed().as_millis() as u64).max(1);
+                screen.out.note(format_args!(
+                    "{} distinct states and {} transitions a second, {} bytes a state, in {}.{:03} s",
+                    grouped(report.states * 1000 / millis),
+                    grouped(report.transitions * 1000 / millis),
+                    report.memory / report.states.max(1),
+                    millis / 1000,
+                    millis % 1000
+                ));
+            }
+        }
+        self.stop().map_or(ControlFlow::Continue(()), ControlFlow::Break)
+    }
+
+    /// Saves the loss before it is announced, because the process may be killed before the search ends.
+    fn found_loss(&self, loss: &Outcome) {
+        let Some(name) = self.early_name else { return };
+        if self.settings.verbosity == Verbosity::Quiet {
+            return;
+        }
+        let trace = loss
+            .case
+            .as_ref()
+            .and_then(|case| traces::record(&case.scenario, 0, &case.found).ok());
+        let path =
+            trace.and_then(|trace| traces::keep_quietly(&trace, self.settings.out(), &format!("{name}-so-far")).ok());
+        let mut screen = self.screen();
+        screen.out.hint(format_args!("found so far: {}", loss.possibility()));
+        if let Some(path) = &path {
+            screen
+                .out
+                .hint(format_args!("until the search ends, its trace is {path}"));
+        }
+        screen.early_trace = EarlyTrace(path);
+    }
+}
+
+impl Screen<'_> {
+    /// Shows a text, which gets the elapsed seconds, and the memory of the process. Breaks if that is near its limit.
+    fn tick(&mut self, text: impl FnOnce(u64) -> String) -> ControlFlow<Stop> {
+        let memory = &mut self.memory;
+        self.bar
+            .tick(|seconds| format!("{}, {} MiB", text(seconds), grouped(memory.resident() >> 20)));
+        let has_warned = memory.is_reached();
+        let flow = memory.check();
+        if flow.is_break() && !has_warned {
+            self.out
+                .hint("the measured memory of the process has ended the search, so its counts can differ between runs");
+        }
+        flow.map_break(|()| Stop::Memory)
+    }
+}
+
+impl EarlyTrace {
+    /// Removes the file if the answer has saved a loss of its own.
+    pub fn replace_by(self, answer: &Answer) {
+        let is_saved = answer
+            .outcomes
+            .iter()
+            .any(|outcome| outcome.is_loss() && outcome.trace.is_some());
+        if is_saved && let Some(path) = self.0 {
+            // A file that stays does no harm.
+            drop(std::fs::remove_file(path));
+        }
+    }
+}

@@ -1,0 +1,224 @@
+//! The search of `sim check`: every order of events within bounds.
+
+mod explicit;
+mod loss;
+mod outcome;
+mod past_known;
+mod random_runs;
+mod reductions;
+mod short_searches;
+mod symbolic;
+mod verdict;
+
+use std::ops::ControlFlow;
+
+use checker::exact::Question as Cluster;
+use checker::witness::{self, Reached};
+use models::Kafka;
+use models::config::TimeModel;
+use models::rules::Exercised;
+use models::terms::Event;
+use sim_core::Action;
+use sim_core::trace::Decision;
+use sim_diagnosis::answer::Exit;
+use sim_diagnosis::case::Case;
+use sim_formats::build::{ClusterSetup, Refusal, build};
+use sim_search::engine::{SearchReport, SearchVerdict, Stopped};
+use sim_text::input::diagnostic::{Diagnostic, Kind};
+
+use super::host::{Host, Progress, Stop};
+use super::question::{Exhaustive, refuse_ignored_fields};
+use super::{Findings, Question, Search};
+pub use loss::UncheckedLoss;
+pub use outcome::{AcceptedLoss, Cycles, SearchOutcome, SymbolicExtent};
+pub use past_known::PastKnown;
+pub use reductions::Reductions;
+use short_searches::ShortSearches;
+pub use verdict::{PropertyVerdict, Verdict, Verdicts};
+
+/// Maximum number of properties of one search, because a set of them has 32 bits.
+const PROPERTIES_MAX: usize = 32;
+
+/// The runs and the counts behind an answer of [`check`].
+pub struct Checked {
+    pub built: ClusterSetup,
+    /// The switches that the search has read, one bit each.
+    pub switches_read: u128,
+    pub outcome: SearchOutcome,
+    pub verdicts: Verdicts,
+    pub past_known: PastKnown,
+    /// A loss that the selected properties allow, if there is no violation.
+    pub unchecked_loss: Option<UncheckedLoss>,
+}
+
+impl Checked {
+    /// Returns the run of the verdict: an unknown violation, or else the first one.
+    pub fn counterexample(&self) -> Option<&Case> {
+        Some(&self.past_known.violations[self.past_known.decisive()?].case)
+    }
+}
+
+/// Searches every order of events within the faults of a scenario, as `sim check` does.
+///
+/// # Errors
+/// If the scenario has a script or cannot be simulated, or if the search cannot write what exceeds its memory.
+pub fn check(question: &Question, host: &dyn Host) -> Result<Findings<Checked>, Refusal> {
+    let built = setup(question)?;
+    let is_overdue = || host.stop() >= Some(Stop::Overdue);
+    let mut search = Search::new(question, &built, host, &is_overdue);
+    search.judge.bytes_max = question.exhaustive.bytes_max;
+
+    // What the settings allow violates no property, and a short search finds it before the long one begins.
+    let mut short_searches = ShortSearches::begin(&search);
+    let mut outcome = search_all_states(&search, &mut short_searches)?;
+    // A known bug must not hide a new one, so the search goes on with its fix.
+    let past_known = PastKnown::search(&search, &mut outcome)?;
+    let unchecked_loss = match &outcome.accepted_loss {
+        AcceptedLoss::Found(property, trace) if past_known.violations.is_empty() => {
+            Some(UncheckedLoss::of(question, property, trace))
+        }
+        _ => None,
+    };
+    let mut checked = Checked {
+        verdicts: Verdicts::of(&question.scenario, &built, &outcome),
+        built: built.clone(),
+        switches_read: built.config.reads.bits(),
+        outcome,
+        past_known,
+        unchecked_loss,
+    };
+    // A broken invariant is not yet a harm, and a proof lacks the timeouts that follow from a fault.
+    let answer = short_searches.finish(&mut checked);
+    Ok(search.findings(answer, checked))
+}
+
+/// Takes part in a search whose answer another process gives. Returns the counts of all processes, and the exit code of this one.
+///
+/// # Errors
+/// Same as [`check`], or if another process fails.
+pub fn take_part(question: &Question, host: &dyn Host) -> Result<(SearchReport<Decision<Kafka>>, Exit), Refusal> {
+    let built = setup(question)?;
+    let report = explicit::breadth_first(&Search::new(question, &built, host, &|| false))?.report;
+    let is_stopped = report.verdict == SearchVerdict::Inconclusive(Stopped::Interrupted);
+    let is_interrupted = is_stopped && host.stop() == Some(Stop::Interrupt);
+    Ok((
+        report,
+        if is_interrupted {
+            Exit::Interrupted
+        } else {
+            Exit::Expected
+        },
+    ))
+}
+
+/// Builds the cluster of a question.
+///
+/// # Errors
+/// If it cannot be searched.
+pub fn setup(question: &Question) -> Result<ClusterSetup, Refusal> {
+    refuse_ignored_fields(&question.scenario, &question.scenario.name)?;
+    let built = build(&question.scenario, Some(TimeModel::Free))?;
+    let count = built.question().property_count();
+    if count > PROPERTIES_MAX {
+        let message = format!("a search checks at most {PROPERTIES_MAX} properties, and {count} apply here");
+        let help = "name some of them with --property, and the others in a second call";
+        return Err(Box::new(Diagnostic::error(Kind::Usage, message).help(help)));
+    }
+    Ok(built)
+}
+
+impl Exhaustive {
+    /// Returns a cluster with its properties, and without the actions that the search leaves out.
+    pub fn cluster<'b>(&self, built: &'b ClusterSetup) -> Cluster<'b> {
+        let kills_no_broker: fn(&Action<Kafka>) -> bool = |action| {
+            matches!(
+                action,
+                Action::Environment(Event::KillController(_) | Event::KillServer(_) | Event::KillZooKeeper(_))
+            )
+        };
+        Cluster {
+            is_omitted: if self.kills_only_brokers {
+                kills_no_broker
+            } else {
+                |_| false
+            },
+            ..built.question()
+        }
+    }
+
+    /// Whether a checkpoint or several processes carry the search. It is then too large to run a second time.
+    fn is_shared(&self) -> bool {
+        self.bounds.checkpoint.is_some() || self.bounds.processes.is_some()
+    }
+
+    /// Whether the short searches may add to this one. They know no bound on depth or states, and kill any process.
+    fn is_unbounded(&self) -> bool {
+        self.order.is_none() && !self.kills_only_brokers
+    }
+}
+
+/// Searches all states with the engine that the question needs, and then the cycles.
+fn search_all_states(search: &Search<'_>, short_searches: &mut ShortSearches<'_>) -> Result<SearchOutcome, Refusal> {
+    let options = &search.question.exhaustive;
+    let cluster = &options.cluster(search.built);
+    let mut losses = loss::unselected(&search.question.scenario);
+    let is_loss_in_question = !losses.is_empty();
+    losses.truncate(PROPERTIES_MAX - cluster.property_count());
+    let mut outcome = if let Some(order) = options.order {
+        explicit::search(search, order, &losses)?
+    } else {
+        let mut others = short_searches.open_properties();
+        others.truncate(PROPERTIES_MAX - cluster.property_count() - losses.len());
+        symbolic::search(search, cluster, &losses, &others, &mut || {
+            short_searches.known_violation()
+        })?
+    };
+    if !is_loss_in_question {
+        outcome.accepted_loss = AcceptedLoss::NotInQuestion;
+    }
+    outcome.exercise.reached = reached(options, cluster, &outcome);
+    if let SearchVerdict::Violated { property, .. } = outcome.report.verdict {
+        let is_of_states = cluster.properties.iter().any(|other| other.name == property);
+        let is_of_liveness = !is_of_states && cluster.liveness.iter().any(|other| other.name == property);
+        let has_safety = cluster.property_count() > cluster.liveness.len();
+        let is_open = has_safety && is_of_liveness && !matches!(outcome.cycles, Cycles::Found(_));
+        outcome.is_safe = options.order.is_none() && is_open && symbolic::is_safe(search, cluster);
+    }
+    Ok(outcome)
+}
+
+/// Returns the witnesses of a search, and what else it has exercised.
+fn reached(options: &Exhaustive, cluster: &Cluster<'_>, outcome: &SearchOutcome) -> Reached {
+    let names = witness::ALL.iter().enumerate();
+    let witnesses = names.filter(|(_, (name, _))| !outcome.unreached.contains(name));
+    let mut bits = witnesses.fold(cluster.config.reads.take_exercised(), |bits, (at, _)| bits | 1 << at);
+    // A command may have succeeded before the checkpoint, or in another process.
+    if options.bounds.checkpoint.iter().any(|checkpoint| checkpoint.resume) || options.bounds.processes.is_some() {
+        bits = (0..Exercised::COMMANDS_MAX).fold(bits, |bits, at| bits | Exercised::Command(at).bit());
+    }
+    Reached(bits)
+}
+
+/// Passes the progress of one exhaustive search to the host, and remembers why the host has ended it.
+struct Monitor<'m> {
+    host: &'m dyn Host,
+    stop: Option<Stop>,
+}
+
+impl<'m> Monitor<'m> {
+    fn begin(host: &'m dyn Host) -> Self {
+        let _ = host.progress(Progress::Begun);
+        Self { host, stop: None }
+    }
+
+    fn tick(&mut self, progress: Progress<'_>) -> ControlFlow<()> {
+        self.host.progress(progress).map_break(|stop| self.stop = Some(stop))
+    }
+
+    /// Names the memory limit in a verdict, if that has interrupted the search.
+    fn explain<A>(&self, verdict: &mut SearchVerdict<A>) {
+        if self.stop == Some(Stop::Memory) && matches!(verdict, SearchVerdict::Inconclusive(Stopped::Interrupted)) {
+            *verdict = SearchVerdict::Inconclusive(Stopped::MaxMemory);
+        }
+    }
+}

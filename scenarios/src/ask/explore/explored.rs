@@ -1,0 +1,284 @@
+//! What the seeds have found, and how much their result says.
+
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
+
+use checker::explore::{Part, Plan, Run, Tried};
+use checker::properties::applies::{NotApplicable, summary};
+use checker::shrink::Minimal;
+use sim_core::words::counted;
+use sim_diagnosis::answer::{Answer, Doubt, Extent, Outcome, Violation};
+use sim_diagnosis::case::Case;
+use sim_diagnosis::gaps::{Exercise, Gaps, unmodelled_bugs};
+use sim_diagnosis::judge::Judged;
+use sim_diagnosis::known::Known;
+use sim_diagnosis::remaining::Remaining;
+use sim_diagnosis::survey::{Proof, Survey};
+use sim_diagnosis::triage::Group;
+use sim_diagnosis::witnesses::required_witnesses;
+
+use super::{NotablePlays, Play, SmallWorldSearch};
+use crate::ask::question::Strategy;
+use crate::ask::{Question, Search};
+
+/// The runs and the counts behind an answer of [`explore`](super::explore).
+pub struct Explored {
+    pub coverage: Coverage,
+    /// Why the absence of a violation says nothing, although a property applies.
+    pub vacuous: Option<String>,
+    pub tried: Tried,
+    pub runs: Vec<Run>,
+    /// The first unknown or expected violation, or else the first known bug.
+    pub first: Option<FirstViolation>,
+    /// The seeds with violations that the scenario does not expect, unless they are plays or were not shrunk. A violation that only
+    /// a short search has found comes first, and has no places.
+    pub groups: Vec<Group>,
+    /// The search of the small world, if the runs have missed a catalogued bug.
+    pub small_world: Option<SmallWorldSearch>,
+    pub notable: NotablePlays,
+    /// The selected properties that do not apply to the scenario.
+    pub not_applicable: Vec<NotApplicable>,
+}
+
+/// How a scenario was searched.
+pub enum Coverage {
+    NoPropertyApplies,
+    /// A search of all states has made the seeds needless.
+    Proved(Proof),
+    Seeds,
+}
+
+pub struct FirstViolation {
+    /// The lowest seed with it. `None` if the search of a small world has found it.
+    pub seed: Option<u64>,
+    pub property: &'static str,
+    pub reason: String,
+    pub known: Option<&'static Known>,
+    /// The number of events as it was found, and in its trace.
+    pub steps_before: usize,
+    pub steps: usize,
+    /// `None` if it was not shrunk.
+    pub minimal: Option<Minimal>,
+    pub run: ViolatingRun,
+}
+
+pub enum ViolatingRun {
+    /// The run for the trace, and the shrunk one, which alone tells its cause.
+    WithoutClock(Box<(Case, Judged)>),
+    /// The script with only the faults that the violation needs.
+    Play(Box<Play>),
+}
+
+impl FirstViolation {
+    pub(super) fn whole(seed: Option<u64>, case: Case, judged: Judged) -> Self {
+        Self {
+            seed,
+            property: case.property(),
+            reason: case.found.violation.failure.reason.clone(),
+            known: None,
+            steps_before: case.found.decisions.len(),
+            steps: case.found.decisions.len(),
+            minimal: None,
+            run: ViolatingRun::WithoutClock(Box::new((case, judged))),
+        }
+    }
+
+    pub(super) fn shrunk(seed: Option<u64>, judged: Judged) -> Self {
+        Self {
+            known: judged.known,
+            steps_before: judged.steps_before,
+            minimal: Some(judged.minimal),
+            ..Self::whole(seed, judged.case.clone(), judged)
+        }
+    }
+}
+
+impl Explored {
+    pub(super) fn new(search: &Search<'_>, plan: &Plan<'_>, part: Part, proof: Option<Proof>) -> Self {
+        Self {
+            coverage: match proof {
+                _ if search.built.checks_nothing() => Coverage::NoPropertyApplies,
+                Some(proof) => Coverage::Proved(proof),
+                None => Coverage::Seeds,
+            },
+            vacuous: None,
+            tried: Tried::of(plan, &part),
+            runs: part.runs,
+            first: None,
+            groups: Vec::new(),
+            small_world: None,
+            notable: NotablePlays::default(),
+            not_applicable: search.built.not_applicable.clone(),
+        }
+    }
+
+    /// Returns the runs up to the one that has ended the search. Other threads may have made more.
+    pub(super) fn counted_runs(&self) -> &[Run] {
+        &self.runs[..self.tried.runs as usize]
+    }
+
+    /// Returns each violation without a clock once.
+    pub(super) fn violations(&self) -> impl Iterator<Item = &Judged> {
+        let of_groups = self.groups.iter().map(|group| &group.first);
+        let first = self.first.as_ref().and_then(|first| match &first.run {
+            ViolatingRun::WithoutClock(run) => Some(&run.1),
+            ViolatingRun::Play(_) => None,
+        });
+        let is_new = |first: &&Judged| {
+            let decisions = &first.case.found.decisions;
+            of_groups.clone().all(|other| other.case.found.decisions != *decisions)
+        };
+        let first = first.filter(is_new);
+        of_groups.chain(first)
+    }
+
+    /// Adds a violation that only the short searches have found, if it changes the verdict or the exit code, or is unknown.
+    pub(super) fn add_violation_that_seeds_missed(&mut self, question: &Question, survey: &Survey<'_>) {
+        let weight = |judged: &Judged| {
+            (
+                judged.known.is_none(),
+                Some(judged.name()) != question.expected.tolerated,
+            )
+        };
+        let of_seeds = self.violations().map(weight).max();
+        let worst = survey
+            .selected_violations()
+            .min_by_key(|judged| Reverse(weight(judged)));
+        if let Some(judged) = worst.filter(|judged| self.tried.first.is_none() && Some(weight(judged)) > of_seeds) {
+            self.first = Some(FirstViolation::shrunk(Some(question.first_seed), judged.clone()));
+            self.groups.insert(
+                0,
+                Group {
+                    places: Vec::new(),
+                    first: judged,
+                },
+            );
+        }
+    }
+
+    /// Returns the answer that `with_extent` makes, with its violations and its gaps.
+    pub(super) fn conclude(&mut self, search: &Search<'_>, with_extent: impl FnOnce(Extent) -> Answer) -> Answer {
+        self.count_seeds_with_known_bugs();
+        let has_ended_early = self.tried.first.is_some() || self.first.iter().any(|first| first.known.is_none());
+        // A search that has ended early claims nothing, so it has no gaps.
+        let gaps = if has_ended_early {
+            Gaps::default()
+        } else {
+            self.gaps(search)
+        };
+        if self.first.is_none() {
+            self.vacuous = self.why_vacuous(search).or(gaps.main_question);
+        }
+        let mut answer = with_extent(match (&self.coverage, &self.vacuous) {
+            (Coverage::NoPropertyApplies, _) => {
+                let why = format!("no property was checked; {}", summary(&self.not_applicable));
+                Extent::Inconclusive(Doubt::Incomplete, why)
+            }
+            (_, Some(why)) => Extent::Inconclusive(Doubt::Incomplete, why.clone()),
+            (Coverage::Proved(proof), None) => Extent::AllStates(proof.states),
+            (Coverage::Seeds, None) if has_ended_early => Extent::FirstViolation,
+            (Coverage::Seeds, None) => {
+                Extent::Sample(counted(self.tried.runs, search.question.sampling.strategy.unit()))
+            }
+        });
+        if let Some((_, seed)) = self.tried.losing
+            && !answer.outcomes.iter().any(Outcome::is_loss)
+        {
+            let doubt = if self.vacuous.is_some() {
+                Doubt::Incomplete
+            } else {
+                Doubt::UnconfirmedLoss
+            };
+            let why = format!(
+                "with seed {seed}, no replica has an acknowledged record, but no run has elected a leader without it"
+            );
+            answer.extent = Extent::Inconclusive(doubt, why);
+        }
+        let of_groups = self
+            .groups
+            .iter()
+            .map(|group| (group.first.case.property(), group.first.known));
+        let violations = of_groups.chain(self.first.iter().map(|first| (first.property, first.known)));
+        answer.violations = violations
+            .map(|(property, known)| Violation {
+                property: property.to_owned(),
+                bug: known.map(|known| known.name.as_str()),
+            })
+            .collect();
+        answer.violated = self.first.as_ref().map(|first| first.property.to_owned());
+        answer.gaps = gaps.all;
+        answer
+    }
+
+    /// Such a seed has gone on with the fix, so its run has no violation of its own.
+    fn count_seeds_with_known_bugs(&mut self) {
+        let places: BTreeSet<&u64> = self.groups.iter().flat_map(|group| &group.places).collect();
+        for run in self
+            .runs
+            .iter_mut()
+            .filter(|run| !run.is_violated && places.contains(&run.at))
+        {
+            run.is_violated = true;
+            self.tried.failing += 1;
+        }
+    }
+
+    fn exercise(&self) -> Exercise {
+        if let Coverage::Proved(proof) = &self.coverage {
+            return proof.exercise;
+        }
+        let fired = self
+            .tried
+            .thoroughness
+            .faults
+            .iter()
+            .filter(|(_, has_fired)| *has_fired);
+        Exercise {
+            reached: self.tried.thoroughness.reached,
+            fired: fired.fold(0, |bits, (fault, _)| bits | 1 << *fault as u32),
+        }
+    }
+
+    /// Returns what the search has not exercised. In a play, the script decides that.
+    fn gaps(&self, search: &Search<'_>) -> Gaps {
+        let scenario = &search.question.scenario;
+        let mut gaps = Gaps::default();
+        if scenario.script.is_empty() && (self.tried.runs > 0 || matches!(self.coverage, Coverage::Proved(_))) {
+            gaps = Gaps::of(scenario, search.built, self.exercise());
+        }
+        // A few single runs may miss it by chance. An exploration has hundreds of them.
+        if search.question.sampling.strategy == Strategy::SingleRuns {
+            gaps.main_question = None;
+        }
+        gaps.all.extend(unmodelled_bugs(scenario, crate::catalogued));
+        for group in &self.groups {
+            let mut remaining = Remaining::of(scenario);
+            remaining.pass(&group.first);
+            gaps.all.extend(remaining.gaps());
+        }
+        gaps
+    }
+
+    /// Returns why the search has not shown enough, if nothing happens in it, or if it lacks a witness that the result depends on.
+    fn why_vacuous(&self, search: &Search<'_>) -> Option<String> {
+        let is_idle = match &self.coverage {
+            Coverage::NoPropertyApplies => return None,
+            Coverage::Proved(proof) => proof.states == 1,
+            Coverage::Seeds => self.tried.events == 0 && self.tried.runs > 0,
+        };
+        if is_idle {
+            return Some("nothing can happen in this scenario".to_owned());
+        }
+        let mut missing = required_witnesses(&search.question.scenario, search.built);
+        missing.retain(|name| !self.exercise().reached.has(name));
+        let is_explored = search.question.sampling.strategy != Strategy::SingleRuns;
+        (is_explored && !missing.is_empty()).then(|| format!("no run reaches {}", missing.join(", ")))
+    }
+}
+
+impl Strategy {
+    /// Returns the word for the work of one seed.
+    pub fn unit(self) -> &'static str {
+        if self == Self::SingleRuns { "run" } else { "seed" }
+    }
+}

@@ -1,0 +1,123 @@
+//! Plays a script with random faults, and keeps the plays that are worth a look.
+
+use checker::explore::{Part, Run};
+use checker::properties::no_acked_loss;
+use sim_cluster::play::{FailingPlay, Played, Removable, Script};
+use sim_diagnosis::answer::{Answer, Harm, Outcome, timed};
+use sim_diagnosis::witnesses::RECORD_ACKED;
+use sim_formats::build::Refusal;
+use sim_formats::scenario::load::event_to_ron;
+use sim_formats::scenario::schema::Scenario;
+
+use super::{Explored, FirstViolation, ViolatingRun, seeds};
+use crate::ask::{Findings, Search};
+
+/// A play with its outcomes, each of which has the added faults as its story.
+pub struct Play {
+    pub played: Played,
+    pub outcomes: Vec<Outcome>,
+}
+
+/// The plays that are worth a look without a violation of their own. The first one wins a tie.
+#[derive(Default)]
+pub struct NotablePlays {
+    /// The play in which most acknowledged records are gone, and the same one up to the first of these losses.
+    pub lost: Option<(Play, Option<Played>)>,
+    /// The play in which a group has read most records again, with the group and their number.
+    pub repeated: Option<(Played, (String, u64))>,
+    /// The number of plays in which the cluster did not settle.
+    pub restless: u64,
+}
+
+pub(super) fn explore(search: &Search<'_>) -> Result<Findings<Explored>, Refusal> {
+    let (question, plan) = (search.question, seeds::plan(search));
+    let script = Script::new(&question.scenario, plan.sampler, question.first_seed)?;
+    let part = match question.sampling.saved_runs.clone() {
+        Some(runs) => Part::joined_from(&plan, &script, runs),
+        None => seeds::sample(search, &plan, &script),
+    };
+    let mut explored = Explored::new(search, &plan, part, None);
+    explored.first = explored
+        .tried
+        .first
+        .as_ref()
+        .map(|(seed, _)| with_needed_faults(search, &script, *seed));
+    explored.notable = notable(search, &script, explored.counted_runs());
+    let mut outcomes = match explored.first.as_ref().map(|first| &first.run) {
+        Some(ViolatingRun::Play(play)) => play.outcomes.clone(),
+        Some(ViolatingRun::WithoutClock(_)) | None => Vec::new(),
+    };
+    for outcome in explored.notable.lost.iter().flat_map(|(play, _)| &play.outcomes) {
+        if outcomes.iter().all(|earlier| earlier.summary() != outcome.summary()) {
+            outcomes.push(outcome.clone());
+        }
+    }
+    let mut answer = explored.conclude(search, |extent| Answer::new(&question.scenario, outcomes, extent));
+    if explored.tried.thoroughness.reached.has(RECORD_ACKED) {
+        answer.watched.push(Harm::Lost);
+    }
+    Ok(search.findings(answer, explored))
+}
+
+/// Removes the faults that the violation of a seed does not need.
+fn with_needed_faults(search: &Search<'_>, script: &Script<'_>, seed: u64) -> FirstViolation {
+    let whole = script.play(seed);
+    let mut failing = FailingPlay::of(&whole.scenario, seed).expect("a seed gives the same play each time");
+    let mut minimal = None;
+    if search.question.sampling.shrinks {
+        let shrunk = failing.shrink(Removable::Faults, search.question.tries_max);
+        minimal = Some(shrunk.minimal);
+        failing = shrunk.found;
+    }
+    let played = failing.play();
+    FirstViolation {
+        seed: Some(seed),
+        property: failing.violation.property,
+        reason: played.reasons.first().cloned().unwrap_or_default(),
+        known: None,
+        steps_before: whole.decisions.len(),
+        steps: played.decisions.len(),
+        minimal,
+        run: ViolatingRun::Play(Box::new(Play::of(played))),
+    }
+}
+
+fn notable(search: &Search<'_>, script: &Script<'_>, runs: &[Run]) -> NotablePlays {
+    let most = |number: fn(&Run) -> u64| {
+        let run = runs
+            .iter()
+            .rev()
+            .filter(|run| number(run) > 0)
+            .max_by_key(|run| number(run))?;
+        Some(script.play(search.question.seed_at(run.at)))
+    };
+    let lost = most(|run| run.lost).map(|played| {
+        let counting = Scenario {
+            properties: vec![no_acked_loss::ABOUT.name.to_owned()],
+            omit: Vec::new(),
+            ..played.scenario.clone()
+        };
+        let until_loss = FailingPlay::of(&counting, played.seed).map(|failing| failing.play());
+        (Play::of(played), until_loss)
+    });
+    let repeated = most(|run| run.repeated).and_then(|played| {
+        let group = played.repeated.iter().rev().max_by_key(|(_, count)| *count)?.clone();
+        Some((played, group))
+    });
+    NotablePlays {
+        lost,
+        repeated,
+        restless: runs.iter().filter(|run| run.is_restless).count() as u64,
+    }
+}
+
+impl Play {
+    fn of(played: Played) -> Self {
+        let mut outcomes = timed::outcomes(&played, crate::catalogued);
+        for outcome in &mut outcomes {
+            let faults = played.scenario.meanwhile.iter().map(event_to_ron);
+            outcome.story = faults.chain([outcome.reason.clone()]).collect();
+        }
+        Self { played, outcomes }
+    }
+}

@@ -1,0 +1,86 @@
+//! Runs some seeds a second time, for the outcomes that violate no selected property.
+
+use checker::explore::{Found, Plan, Run, Runner};
+use sim_diagnosis::remaining::Remaining;
+use sim_diagnosis::survey::Survey;
+use sim_explorer::Options;
+use sim_formats::build::ClusterSetup;
+use sim_formats::scenario::schema::{Acks, Client};
+
+use super::{Explored, seeds};
+use crate::ask::Search;
+use crate::ask::question::{Repeats, Strategy};
+
+/// The first seeds with about so many events run a second time.
+const REPEATED_EVENTS: u64 = 20_000;
+/// So many of the seeds that have lost a record run again, until one of them gives a trace.
+const LOSING_SEEDS_MAX: usize = 20;
+
+/// Adds the outcomes of the seeds. `has_searched_records` says that a short search has looked for those that the settings allow.
+pub(super) fn add_outcomes(
+    search: &Search<'_>,
+    survey: &mut Survey<'_>,
+    explored: &Explored,
+    has_searched_records: bool,
+) {
+    let (question, repeats) = (search.question, search.question.sampling.repeats);
+    let runs = if repeats == Repeats::None {
+        &[]
+    } else {
+        explored.counted_runs()
+    };
+    let repeats_first = repeats != Repeats::None && !has_searched_records && explored.tried.first.is_none();
+    if repeats_first {
+        let mut events = 0;
+        let is_early = |run: &&Run| {
+            events += run.events;
+            repeats == Repeats::All || events - run.events < REPEATED_EVENTS
+        };
+        let first: Vec<&Run> = runs.iter().take_while(is_early).collect();
+        survey.watch_with(survey.open_properties(), &|remaining, built| {
+            repeat(search, &first, remaining, built)
+        });
+    }
+    let losing: Vec<&Run> = runs.iter().filter(|run| run.lost > 0).take(LOSING_SEEDS_MAX).collect();
+    if !losing.is_empty() {
+        survey.watch_with(survey.open_losses(), &|remaining, built| {
+            repeat(search, &losing, remaining, built)
+        });
+    }
+    // A few single runs can miss even the plain loss of a producer that does not wait for the followers.
+    let mut writes = question.scenario.clients.iter().filter_map(Client::writes);
+    if !losing.is_empty() || repeats_first && writes.any(|(acks, _)| acks != Acks::All) {
+        survey.watch_losses();
+    }
+    explored.violations().for_each(|judged| survey.add(judged));
+    if !losing.is_empty() {
+        survey.insist_on_loss();
+    }
+}
+
+/// Returns the first violation of these seeds in a cluster that checks other properties.
+fn repeat(search: &Search<'_>, runs: &[&Run], remaining: &Remaining, built: &ClusterSetup) -> Option<Found> {
+    let (question, first) = (search.question, seeds::plan(search));
+    let mut plan = Plan {
+        sampler: first.sampler,
+        steps_max: first.steps_max,
+        ..built.plan()
+    };
+    if question.sampling.strategy != Strategy::SingleRuns {
+        let explore = |run: &&Run| {
+            remaining
+                .explore(built, &plan, question.seed_at(run.at), Options::default())
+                .found
+        };
+        return runs.iter().find_map(explore);
+    }
+    // The end of a single run depends on whether there is a liveness property.
+    if plan.liveness.is_empty() {
+        plan.liveness = first.liveness;
+    }
+    let mut sampler = Runner::new(&built.config, &plan);
+    runs.iter().find_map(|run| {
+        let found = sampler.run(question.seed_at(run.at), run.at).found;
+        found.filter(|found| !remaining.ends_at_known(built, found))
+    })
+}

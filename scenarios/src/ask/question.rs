@@ -1,0 +1,203 @@
+//! What a search is asked: a cluster with its faults, an expectation, and limits.
+
+use checker::explore::{Run, SamplerKind};
+use sim_diagnosis::answer::{Expected, Harm};
+use sim_formats::build::{Refusal, names};
+use sim_formats::scenario::load;
+use sim_formats::scenario::schema::{Scenario, Start};
+use sim_search::engine::BfsOptions;
+use sim_search::search::Order;
+use sim_text::input::diagnostic::{Diagnostic, Kind, Severity};
+use sim_text::input::quote::quoted;
+
+use crate::bugs::trial::TrialLimits;
+
+/// The default number of plays of a script. A play takes a hundred times as long as a run without a clock.
+const PLAYS: u64 = 200;
+/// The default number of explorations. Together they take some seconds.
+const EXPLORATIONS: u64 = 63;
+/// The default memory of a search of all states.
+const BYTES_MAX: u64 = 2 << 30;
+
+/// A cluster with its faults, what the user expects of it, and the limits of the search.
+#[derive(Clone)]
+#[non_exhaustive]
+pub struct Question {
+    pub scenario: Scenario,
+    /// It decides whether the answer passes. At first, it is what the scenario expects.
+    pub expected: Expected,
+    pub first_seed: u64,
+    /// The number of seeds that [`explore`](super::explore()) runs, unless it can search all states quickly.
+    pub seeds: u64,
+    /// The number of threads. It affects only the speed.
+    pub jobs: usize,
+    /// Maximum replays in a round of shrinking.
+    #[doc(hidden)]
+    pub tries_max: u64,
+    /// Whether the host ends the search at a time. The seeds then go on until it does.
+    #[doc(hidden)]
+    pub has_deadline: bool,
+    /// Whether to count all violations, in place of ending at the first.
+    #[doc(hidden)]
+    pub keeps_going: bool,
+    #[doc(hidden)]
+    pub sampling: Sampling,
+    #[doc(hidden)]
+    pub exhaustive: Exhaustive,
+}
+
+/// The options of [`explore`](super::explore()).
+#[derive(Clone)]
+pub struct Sampling {
+    pub strategy: Strategy,
+    pub sampler: SamplerKind,
+    /// The index of the part of the seeds that this call runs, and the number of parts.
+    pub shard: (u64, u64),
+    /// The runs of all parts, which replace the seeds.
+    pub saved_runs: Option<Vec<Run>>,
+    /// Whether a violation is shrunk.
+    pub shrinks: bool,
+    /// Whether a seed that meets a known bug runs again with its fix. Otherwise that violation ends the search.
+    pub passes_known_bugs: bool,
+    pub repeats: Repeats,
+    /// The harms that the user asks about, although no selected property does.
+    pub also_asked: &'static [Harm],
+    /// Whether the default strategy searches for a change that prevents the worst outcome.
+    pub seeks_remedy: bool,
+    /// With limits, the small world of a bug of the catalogue is searched if the seeds miss that bug.
+    pub small_world: Option<TrialLimits>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Strategy {
+    /// The explorer, between the short searches.
+    Default,
+    /// The explorer alone.
+    Explorer,
+    /// Each seed is a single run of the sampler, or a play of the script.
+    SingleRuns,
+}
+
+/// The seeds that run a second time, for the outcomes that violate no selected property.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Repeats {
+    None,
+    /// Those that have lost a record, and the first ones.
+    Some,
+    All,
+}
+
+/// The options of [`check`](super::check()).
+#[derive(Clone)]
+pub struct Exhaustive {
+    /// The order of a search of single states. Without one, the search is symbolic.
+    pub order: Option<Order>,
+    /// The bounds, the checkpoint and the processes of a search of single states.
+    pub bounds: BfsOptions,
+    /// Maximum estimated memory of a symbolic search.
+    pub bytes_max: u64,
+    /// Whether a fetch and its immediate response are one step.
+    pub is_coarse: bool,
+    /// Whether a search of single states takes the steps at once that commute with all others.
+    pub is_eager: bool,
+    /// Whether kills spare the controllers of a quorum and the servers of ZooKeeper.
+    pub kills_only_brokers: bool,
+}
+
+impl Question {
+    /// Asks whether a scenario meets its own expectation, with the default limits of `sim` and one job.
+    ///
+    /// # Errors
+    /// If the scenario is not valid, or has a field that a search would ignore.
+    pub fn new(scenario: Scenario) -> Result<Self, Refusal> {
+        let problems = load::check(&scenario, &names());
+        if let Some(error) = problems.into_iter().find(|problem| problem.severity == Severity::Error) {
+            return Err(Box::new(error));
+        }
+        crate::expected_bug(&scenario)?;
+        if scenario.script.is_empty() {
+            refuse_ignored_fields(&scenario, &scenario.name)?;
+        }
+        let expected = Expected::of(&scenario, None, None);
+        Ok(Self::expecting(scenario, expected))
+    }
+
+    /// Like [`new`](Self::new), for a scenario that the caller has validated.
+    #[doc(hidden)]
+    pub fn expecting(scenario: Scenario, expected: Expected) -> Self {
+        let has_script = !scenario.script.is_empty();
+        Self {
+            scenario,
+            expected,
+            first_seed: 0,
+            seeds: if has_script { PLAYS } else { EXPLORATIONS },
+            jobs: 1,
+            tries_max: 20_000,
+            has_deadline: false,
+            keeps_going: false,
+            sampling: Sampling {
+                strategy: if has_script {
+                    Strategy::SingleRuns
+                } else {
+                    Strategy::Default
+                },
+                sampler: SamplerKind::Swarm,
+                shard: (0, 1),
+                saved_runs: None,
+                shrinks: true,
+                passes_known_bugs: true,
+                repeats: Repeats::Some,
+                also_asked: &[],
+                seeks_remedy: true,
+                small_world: Some(TrialLimits::default()),
+            },
+            exhaustive: Exhaustive {
+                order: None,
+                bounds: BfsOptions::default(),
+                bytes_max: BYTES_MAX,
+                is_coarse: false,
+                is_eager: true,
+                kills_only_brokers: false,
+            },
+        }
+    }
+
+    /// Returns the seed at a place among those of the search.
+    #[doc(hidden)]
+    pub fn seed_at(&self, place: u64) -> u64 {
+        self.first_seed.wrapping_add(place)
+    }
+}
+
+/// Refuses fields of a scenario that a search would ignore. `given` is its name on the command line.
+pub fn refuse_ignored_fields(scenario: &Scenario, given: &str) -> Result<(), Refusal> {
+    let refuse = |message: &str, path: &str, help: &str| {
+        let problem = Diagnostic::error(Kind::Scenario, message.to_owned()).about(path);
+        Err(Box::new(problem.help(help.to_owned())))
+    };
+    if !scenario.script.is_empty() {
+        let help = format!(
+            "`sim run {file}` plays it; `sim explore {file} --faults kill=1` adds random faults",
+            file = quoted(given)
+        );
+        let message = "a search chooses all events itself, but this scenario has a script";
+        return refuse(message, "script", &help);
+    }
+    if scenario.start == Start::Cold {
+        let help = "remove `start`";
+        return refuse(
+            "a search starts with a settled cluster, not with a cold one",
+            "start",
+            help,
+        );
+    }
+    if scenario.bounds.leader_epochs.is_some() {
+        let help = "limit the faults instead: without faults there are no elections";
+        return refuse(
+            "a search does not support a bound on leader epochs",
+            "bounds.leader_epochs",
+            help,
+        );
+    }
+    Ok(())
+}
