@@ -1,7 +1,7 @@
 //! Tests that `sim` produces every exit code that `sim help --all` documents, and that this list is complete.
 
 use std::io::{BufRead, BufReader, Read};
-use std::process::Stdio;
+use std::process::{Child, Stdio};
 
 use crate::folder::{Folder, Ran, ran, signal};
 use crate::needs::has_shell;
@@ -218,6 +218,53 @@ fn an_interrupt_is_130_after_what_was_found_is_shown() {
     let ran = ran(child.wait_with_output().expect("it ends"));
     assert_eq!(ran.code, 130, "{rest}");
     assert!(ran.stdout.contains("none found"), "{}", ran.stdout);
+}
+
+/// Starts a search that takes minutes, and returns when stderr has a line that begins with this text. Also returns the rest of it.
+fn search_until(folder: &Folder, line: &str, start: &str) -> (Child, String) {
+    let mut command = folder.command(&line.split(' ').collect::<Vec<_>>());
+    let mut child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
+    let mut lines = BufReader::new(child.stderr.as_mut().unwrap())
+        .lines()
+        .map(Result::unwrap);
+    let rest = lines.find_map(|line| Some(line.strip_prefix(start)?.to_owned()));
+    (child, rest.unwrap())
+}
+
+#[test]
+fn a_loss_is_saved_when_it_is_announced_and_sigterm_acts_as_an_interrupt() {
+    if !has_shell(&[]) {
+        return;
+    }
+    let folder = Folder::new();
+    let explore = "explore tour --release 4.4 --set acks=1 --faults kill=2 --budget 10min --jobs 1";
+    let (child, early) = search_until(&folder, explore, "until the search ends, its trace is ");
+    assert!(folder.sim(&["replay", &early]).stdout.contains("LOST"));
+    // `timeout` sends two.
+    signal("TERM", &child);
+    signal("TERM", &child);
+    let ended = ran(child.wait_with_output().unwrap());
+    assert!(
+        ended.code == 130 && ended.stdout.starts_with("verdict    LOST"),
+        "{ended:?}"
+    );
+    let files = folder.files();
+    assert!(
+        files.contains(&"out/kraft-4.4-0.trace.ron".to_owned()) && !files.contains(&early),
+        "{files:?}"
+    );
+
+    let (child, _) = search_until(
+        &folder,
+        "check tour --release 4.4 --faults kill=2 --reduce none -v",
+        "searching tour",
+    );
+    signal("TERM", &child);
+    let ended = ran(child.wait_with_output().unwrap());
+    assert!(
+        ended.code == 130 && ended.stdout.starts_with("verdict    INCONCLUSIVE"),
+        "{ended:?}"
+    );
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! All tests of scenarios, tools, traces, labs and recordings in one program, which is built and linked only once.
 
+mod ask;
 mod bugs;
 mod bugs_of_releases;
 mod cases;

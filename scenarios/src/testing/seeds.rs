@@ -142,8 +142,8 @@ fn question(scenario: &Scenario, expected: &Expected, seeds: &Range<u64>) -> Que
     question.sampling.passes_known_bugs = expected.threshold.is_some();
     question.sampling.repeats = match expected.threshold.as_ref().map(|threshold| threshold.fail_on) {
         None => Repeats::None,
-        Some(FailOn::New | FailOn::Bug) => Repeats::Some,
         Some(FailOn::Any) => Repeats::All,
+        Some(_) => Repeats::Some,
     };
     question
 }

@@ -1,0 +1,122 @@
+//! Tests the searches of `sim explore` and `sim check` as functions of the library.
+
+use std::ops::ControlFlow;
+use std::sync::Mutex;
+use std::thread::{self, ThreadId};
+
+use scenarios::ask::host::{Progress, Stop};
+use scenarios::ask::{self, Host, Question};
+use scenarios::builtin;
+use sim_diagnosis::answer::{Exit, Harm, Outcome, Verdict};
+use sim_formats::scenario::schema::{Client, FailOn, Faults, Scenario, Start};
+
+/// Returns the tour under Kafka 4.4 with one crash.
+fn tour(acks: &str) -> Scenario {
+    let mut scenario = builtin::find("tour").unwrap().scenario();
+    scenario.preset = "kraft-4.4".to_owned();
+    scenario.faults = Faults {
+        kill: 1,
+        ..Faults::default()
+    };
+    assert!(scenario.set("acks", acks));
+    scenario
+}
+
+fn with_one_record(mut scenario: Scenario) -> Scenario {
+    for client in &mut scenario.clients {
+        if let Client::Producer { records, .. } = client {
+            *records = 1;
+        }
+    }
+    scenario
+}
+
+#[test]
+fn the_library_gives_the_second_answer_of_the_readme() {
+    let mut question = Question::new(tour("1")).unwrap();
+    question.seeds = 12;
+    let findings = ask::explore(&question, &()).unwrap();
+    let (readme, text) = (include_str!("../../README.md"), findings.to_string());
+    let start: Vec<&str> = text.lines().take(9).collect();
+    assert!(
+        start[0].starts_with("verdict    LOST: one crash") && start[8].starts_with("helps"),
+        "{text}"
+    );
+    assert!(readme.contains(&start.join("\n")), "{text}");
+    assert_eq!(findings.exit, Exit::Expected);
+}
+
+#[test]
+fn both_searches_give_the_same_outcome_and_the_same_exit_code() {
+    for (acks, harm, exit) in [("1", Some(Harm::Lost), Exit::Unexpected), ("all", None, Exit::Expected)] {
+        let mut scenario = with_one_record(tour(acks));
+        scenario.fail_on = Some(FailOn::Any);
+        let question = Question::new(scenario).unwrap();
+        let explored = ask::explore(&question, &()).unwrap();
+        let checked = ask::check(&question, &()).unwrap();
+        for (answer, code) in [(&explored.answer, explored.exit), (&checked.answer, checked.exit)] {
+            assert_eq!((answer.head().map(|head| head.harm), code), (harm, exit), "acks={acks}");
+        }
+        assert_eq!(checked.answer.verdict(), harm.map_or(Verdict::Holds, Verdict::Harm));
+    }
+}
+
+#[test]
+fn a_question_refuses_what_a_search_would_drop() {
+    let refusal = |scenario| Question::new(scenario).err().unwrap().to_string();
+    let unknown = Scenario {
+        preset: "kraft-9.9".to_owned(),
+        ..tour("all")
+    };
+    assert!(refusal(unknown).contains("kraft-9.9"));
+    assert!(
+        refusal(Scenario {
+            start: Start::Cold,
+            ..tour("all")
+        })
+        .contains("settled cluster")
+    );
+    let scripted = Question::new(builtin::find("07-one-broker-down-and-back").unwrap().scenario()).unwrap();
+    assert!(
+        ask::check(&scripted, &())
+            .err()
+            .unwrap()
+            .to_string()
+            .contains("has a script")
+    );
+}
+
+/// Interrupts a search at its first progress after a loss.
+#[derive(Default)]
+struct Impatient {
+    losses: Mutex<Vec<Outcome>>,
+    threads: Mutex<Vec<ThreadId>>,
+}
+
+impl Host for Impatient {
+    fn stop(&self) -> Option<Stop> {
+        (!self.threads.lock().unwrap().is_empty()).then_some(Stop::Interrupt)
+    }
+
+    fn progress(&self, _: Progress<'_>) -> ControlFlow<Stop> {
+        self.threads.lock().unwrap().push(thread::current().id());
+        ControlFlow::Break(Stop::Interrupt)
+    }
+
+    fn found_loss(&self, loss: &Outcome) {
+        self.losses.lock().unwrap().push(loss.clone());
+    }
+}
+
+#[test]
+fn one_job_runs_on_the_thread_of_its_host_which_gets_the_first_loss_and_can_end_it() {
+    let host = Impatient::default();
+    let findings = ask::explore(&Question::new(tour("1")).unwrap(), &host).unwrap();
+    assert_eq!(*host.threads.lock().unwrap(), [thread::current().id()]);
+    let losses = host.losses.lock().unwrap();
+    assert!(losses.len() == 1 && losses[0].case.is_some());
+    assert_eq!(
+        (findings.answer.verdict(), findings.exit),
+        (Verdict::Harm(Harm::Lost), Exit::Interrupted)
+    );
+}
