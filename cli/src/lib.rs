@@ -4,6 +4,7 @@
 
 #![doc(hidden)]
 
+mod answers;
 pub mod args;
 mod call;
 mod classes;
@@ -25,10 +26,13 @@ mod pasted;
 mod placement;
 mod process;
 mod report;
+mod search_host;
 mod settings;
 mod steps;
+mod subject;
 mod trace_position;
 mod traces;
+mod trials;
 mod usage;
 
 use std::process::ExitCode;
