@@ -18,7 +18,7 @@ const NOTES: [&str; 2] = ["\n## Text for the tracker\n", "\n## Evidence\n"];
 
 fn heading(row: &Finding) -> Option<&'static str> {
     (row.standing() == Standing::Ours).then_some(match row.rank {
-        Some(_) => "The five that matter",
+        Some(_) => "Among the five that matter",
         None => row.harm.text(),
     })
 }
@@ -200,6 +200,68 @@ fn what_others_have_reported_or_intended_does_not_count_as_ours() {
     for row in findings::all() {
         let says_so = row.account().title.starts_with("Withdrawn: ");
         assert_eq!(says_so, row.standing() == Standing::Withdrawn, "{}", row.name);
+    }
+}
+
+fn ticket_fact(name: &str) -> String {
+    let mut facts = Finding::named(name).unwrap().facts().into_iter();
+    facts.find(|(label, _)| *label == "Ticket").unwrap().1
+}
+
+#[test]
+fn a_finding_that_kafka_knows_names_its_ticket_and_the_state_of_its_fix() {
+    for (name, ticket, pull_request, state) in [
+        ("unfinished-rebuild", "KAFKA-17249", 23569, "open on 8 October 2026"),
+        ("half-commit", "KAFKA-21349", 23943, "trunk on 27 October 2026"),
+        ("outdated-coordinator", "KAFKA-21181", 23831, "trunk on 20 October 2026"),
+        ("repeated-write", "KAFKA-21062", 23639, "in review on 6 November 2026"),
+        ("skipped-marker", "KAFKA-20734", 22680, "trunk on 27 October 2026"),
+        ("first-partition", "KAFKA-21266", 23895, "open on 17 October 2026"),
+    ] {
+        let finding = Finding::named(name).unwrap();
+        assert_eq!(finding.standing(), Standing::ReportedByOthers, "{name}");
+        assert_eq!(finding.reported_in(), Some(ticket), "{name}");
+        let fact = ticket_fact(name);
+        for part in [&format!("apache/kafka#{pull_request}"), state, "second-hand"] {
+            assert!(fact.contains(part), "{name} lacks `{part}`: {fact}");
+        }
+    }
+}
+
+#[test]
+fn a_similar_title_is_named_but_does_not_count_as_a_report() {
+    for (name, remark) in [
+        ("empty-bootstrap", "KAFKA-21190"),
+        ("replaced-target", "KAFKA-21267"),
+        ("late-heartbeat", "apache/kafka#23740"),
+        ("late-offset-commit", "apache/kafka#23740"),
+        ("full-disk", "none found"),
+        ("moved-elr", "none found"),
+        ("min-isr", "none found"),
+        ("forgotten-proposal", "none found"),
+        ("early-marker", "none found"),
+    ] {
+        assert_eq!(Finding::named(name).unwrap().reported_in(), None, "{name}");
+        assert!(ticket_fact(name).contains(remark), "{name}");
+    }
+}
+
+#[test]
+fn a_ranked_finding_gets_a_new_ticket_only_if_it_has_none() {
+    let guide = read("real/patches/README.md");
+    for row in findings::all().iter().filter(|row| row.rank.is_some()) {
+        let is_to_be_filed = guide.contains(&format!("| [`{}`]", row.name));
+        assert_eq!(is_to_be_filed, row.reported_in().is_none(), "{}", row.name);
+        assert!(row.reported_in().is_none_or(|ticket| guide.contains(ticket)));
+    }
+}
+
+#[test]
+fn the_catalogue_names_the_ticket_of_a_finding() {
+    for row in findings::all() {
+        if let (Some(card), Some(ticket)) = (scenarios::bugs::embedded_card(&row.name), row.own_ticket()) {
+            assert!(card.tickets.iter().any(|listed| listed == ticket), "{}", row.name);
+        }
     }
 }
 
