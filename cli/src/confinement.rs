@@ -3,7 +3,10 @@
 use std::path::{Component, Path};
 use std::sync::OnceLock;
 
+use sim_text::encoding;
 use sim_text::input::diagnostic::{Diagnostic, Kind};
+
+use crate::input;
 
 /// The folder of the notes of this call. It is global because a shell reads files through a plain function.
 static NOTES_FOLDER: OnceLock<String> = OnceLock::new();
@@ -33,6 +36,22 @@ pub fn may_read(folder: &Path, path: &Path) -> bool {
         REFUSED.get_or_init(|| path.display().to_string());
     }
     is_near
+}
+
+/// Reads an environment file that an input names. Projects keep it anywhere, and the import takes only Kafka's settings from it.
+pub fn env_file(path: &Path) -> Option<String> {
+    // A device or a pipe might never end.
+    if !path.is_file() {
+        return None;
+    }
+    let name = Path::new(".").join(path);
+    let bytes = input::bytes(name.to_str()?, Kind::Io, input::TABLE_BYTES_MAX).ok()?;
+    match encoding::decode("", Kind::Io, &bytes) {
+        Ok(text) => Some(text),
+        // A password in another encoding must not hide the settings beside it.
+        Err(_) if !bytes.contains(&0) => Some(String::from_utf8_lossy(&bytes).into_owned()),
+        Err(_) => None,
+    }
 }
 
 /// Returns true if a path, which need not exist, is in a folder after all links are followed.

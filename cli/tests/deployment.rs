@@ -37,7 +37,7 @@ services:
     environment: {<<: *settings, KAFKA_CFG_BROKER_ID: 1}
   ui:
     image: provectuslabs/kafka-ui
-    env_file: secret.env
+    env_file: [{path: secret.env, required: false}]
     ports: ['8080:8080']
 ";
 

@@ -7,10 +7,10 @@ use sim_text::input::diagnostic::Diagnostic;
 use sim_text::input::given::{Document, Given};
 
 use super::container::{Container, volume};
-use super::inventory::{Inventory, ReadRelativeFile};
+use super::inventory::{Inventory, Readers};
 use super::nodes::{Node, Numbering};
 use super::yaml::{self, Yaml};
-use super::{environment, racks, release, variables};
+use super::{environment, racks, variables};
 
 /// Maximum services that extend each other.
 const EXTENDS_MAX: usize = 16;
@@ -24,15 +24,13 @@ const MOUNTED: [(&str, &str); 3] = [
 
 /// A compose file.
 struct Compose<'c> {
-    neighbours: ReadRelativeFile<'c>,
+    readers: Readers<'c>,
     /// Variables of the file `.env`.
     values: BTreeMap<String, String>,
     /// Variables without a value.
     missing: Vec<String>,
     /// The name of the project, if the files have it.
     project: Option<String>,
-    /// The files of `env_file` that the current service needs, and that are not there.
-    missing_files: Vec<Given>,
 }
 
 /// Adds the nodes and topics of all services.
@@ -41,10 +39,10 @@ struct Compose<'c> {
 pub(super) fn read(
     file: &Rc<Yaml>,
     name: &str,
-    neighbours: ReadRelativeFile<'_>,
+    readers: Readers<'_>,
     found: &mut Inventory,
 ) -> Result<(), Box<Diagnostic>> {
-    let values = match neighbours(".env") {
+    let values = match (readers.neighbours)(".env") {
         None => BTreeMap::new(),
         Some(text) => {
             let read = environment::lines(&Document::new(".env", &text));
@@ -52,14 +50,13 @@ pub(super) fn read(
         }
     };
     let mut compose = Compose {
-        neighbours,
+        readers,
         project: values
             .get("COMPOSE_PROJECT_NAME")
             .cloned()
             .or(file.text(&["name"]).map(|name| name.text)),
         values,
         missing: Vec::new(),
-        missing_files: Vec::new(),
     };
     let has_variables = file
         .entries()
@@ -203,30 +200,14 @@ impl Compose<'_> {
                 container.command = command.join(" ").replace("$$", "$");
             }
             for volume in part.get("volumes").map_or(&[][..], |volumes| volumes.list()) {
-                self.read_mounted_file(volume, &mut container)?;
+                self.read_mounted_file(volume, &mut container, found)?;
             }
             self.add_placement(part, &mut container);
-            self.env_files(part, &mut container);
+            self.env_files(part, &mut container)?;
             if let Some(environment) = part.get("environment") {
                 for (name, given) in self.environment(environment)? {
                     container.variables.push((name, given));
                 }
-            }
-        }
-        for file in std::mem::take(&mut self.missing_files) {
-            // Without any setting, a node would get a wrong id and a wrong control plane.
-            let may_be_node = container
-                .image
-                .as_deref()
-                .map_or(name.contains("kafka"), release::is_kafka);
-            match (may_be_node, container.variables.is_empty()) {
-                (true, true) => {
-                    return Err(file.refuse(format!("{} is not there, and this service needs it", file.text)));
-                }
-                (true, false) => found
-                    .assumed
-                    .push(format!("{name}: without {}, which is not there", file.text)),
-                (false, _) => {}
             }
         }
         Ok(container)
@@ -246,8 +227,8 @@ impl Compose<'_> {
                 break;
             };
             if let Some(file) = extends.text(&["file"]) {
-                let Some(text) = (self.neighbours)(&file.text) else {
-                    found.assumed.push(format!("without {}, which is not there", file.text));
+                let Some(text) = (self.readers.neighbours)(&file.text) else {
+                    found.assumed.push(format!("without {}, which was not read", file.text));
                     break;
                 };
                 let documents = yaml::parse(&Document::new(&file.text, &text))?;
@@ -268,9 +249,9 @@ impl Compose<'_> {
     }
 
     /// Adds the variables of `env_file`: a name, a list of names, or a list of maps with `path`.
-    fn env_files(&mut self, service: &Yaml, container: &mut Container) {
+    fn env_files(&mut self, service: &Yaml, container: &mut Container) -> Result<(), Box<Diagnostic>> {
         let Some(files) = service.get("env_file") else {
-            return;
+            return Ok(());
         };
         let one = [Rc::clone(files)];
         let files = if files.list().is_empty() {
@@ -285,22 +266,33 @@ impl Compose<'_> {
             let is_optional = file
                 .text(&["required"])
                 .is_some_and(|required| required.text == "false");
-            let name = self.interpolate(&path).text;
-            match (self.neighbours)(&name) {
-                Some(text) => {
-                    for (name, given) in environment::lines(&Document::new(&name, &text)) {
-                        let given = self.interpolate(&given);
-                        container.variables.push((name, given));
-                    }
+            let variables = match environment::of_named_file(&self.interpolate(&path), self.readers.env_files) {
+                Ok(variables) => variables,
+                Err(_) if is_optional => continue,
+                Err(problem) => {
+                    let help = "add the file, or write `env_file: [{path: FILE, required: false}]`";
+                    return Err(Box::new(problem.help(help)));
                 }
-                None if is_optional => {}
-                None => self.missing_files.push(path.with(name)),
+            };
+            for (name, given) in variables {
+                let filled = variables::interpolate(&given.text, &self.values);
+                // What follows a `$` in a password looks like the name of a missing variable.
+                if environment::can_change_answer(&name) {
+                    self.missing.extend(filled.missing);
+                }
+                container.variables.push((name, given.with(filled.text)));
             }
         }
+        Ok(())
     }
 
     /// Reads a mounted file with settings, such as `./server.properties:/opt/kafka/config/server.properties`.
-    fn read_mounted_file(&mut self, volume: &Yaml, container: &mut Container) -> Result<(), Box<Diagnostic>> {
+    fn read_mounted_file(
+        &mut self,
+        volume: &Yaml,
+        container: &mut Container,
+        found: &mut Inventory,
+    ) -> Result<(), Box<Diagnostic>> {
         let short = volume.given().map(|short| self.interpolate(&short).text);
         let pair = match &short {
             Some(short) => short.split_once(':').map(|(from, to)| (from.to_owned(), to.to_owned())),
@@ -316,10 +308,13 @@ impl Compose<'_> {
             None if target.ends_with("server.properties") || target.ends_with("kafka.properties") => source,
             None => return Ok(()),
         };
-        match (self.neighbours)(&file) {
-            Some(text) => container.add_properties(&Document::new(&file, &text)),
-            None => Ok(()),
-        }
+        let Some(text) = (self.readers.neighbours)(&file) else {
+            found
+                .assumed
+                .push(format!("{}: without {file}, which was not read", container.name));
+            return Ok(());
+        };
+        container.add_properties(&Document::new(&file, &text))
     }
 
     /// Returns the variables of a map, or of a list of `NAME=value`.

@@ -161,7 +161,10 @@ impl Container {
 
     /// Returns the topics that the container creates.
     pub(super) fn topics(&self, assumed: &mut Vec<String>) -> Vec<Topic> {
-        let listed = self.variables.iter().filter(|(name, _)| name == "KAFKA_CREATE_TOPICS");
+        let listed = self
+            .variables
+            .iter()
+            .filter(|(name, _)| name == variables::CREATE_TOPICS);
         let mut topics: Vec<Topic> = listed
             .flat_map(|(_, given)| commands::listed_topics(&given.text))
             .collect();

@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use sim_text::input::diagnostic::{Diagnostic, Place};
 use sim_text::input::given::{Document, Given};
+use sim_tools::coverage::{Class, Owner, has_class};
 
 use super::commands::{Command, commands, option, options};
 use super::container::Container;
@@ -18,6 +19,44 @@ pub(super) fn lines(document: &Rc<Document>) -> Vec<(String, Given)> {
     lines
         .filter_map(|(line, number)| variable(document, line, number))
         .collect()
+}
+
+/// Reads the environment file that a container names. It can be any file of this machine, so only Kafka's settings keep their
+/// values. An error can quote only those that [`can_change_answer`], which are no passwords.
+pub(super) fn of_named_file(
+    file: &Given,
+    env_files: ReadRelativeFile<'_>,
+) -> Result<Vec<(String, Given)>, Box<Diagnostic>> {
+    let Some(text) = env_files(&file.text) else {
+        let message = format!(
+            "{} is not there or cannot be read, and this container needs it",
+            file.text
+        );
+        return Err(file.refuse(message));
+    };
+    let mut variables = lines(&Document::new(&file.text, &text));
+    let mut quotable = vec![String::new(); text.lines().count()];
+    for (name, given) in &mut variables {
+        if can_change_answer(name) {
+            quotable[given.place.line as usize - 1] = format!("{name}={}", given.text);
+        } else if variables::property(name).is_none() {
+            // The name stays, because it can show a ZooKeeper server.
+            given.text.clear();
+        }
+    }
+    let document = Document::new(&file.text, &(quotable.join("\n") + "\n"));
+    for (_, given) in &mut variables {
+        given.place.column = 1;
+        given.document = Rc::clone(&document);
+    }
+    Ok(variables)
+}
+
+/// Returns true for a variable with a setting that decides about the scenario, or that is named as a gap of it.
+pub(super) fn can_change_answer(variable: &str) -> bool {
+    let classes = [Class::Modelled, Class::Structure, Class::Warned, Class::Refused];
+    let matters = |name: String| classes.iter().any(|class| has_class(Owner::Broker, &name, *class));
+    variable == variables::CREATE_TOPICS || variables::property(variable).is_some_and(matters)
 }
 
 /// Parses `NAME=value`, `export NAME=value`, `set NAME=value` or `- NAME: value`.
@@ -150,7 +189,7 @@ fn pairs(text: &str) -> Vec<(String, String)> {
 /// Adds the nodes that a script starts with `docker run`, and the topics that it creates.
 pub(super) fn script(
     document: &Rc<Document>,
-    neighbours: ReadRelativeFile<'_>,
+    env_files: ReadRelativeFile<'_>,
     found: &mut Inventory,
 ) -> Result<(), Box<Diagnostic>> {
     for Command { words, line } in commands(&document.text) {
@@ -190,10 +229,7 @@ pub(super) fn script(
         let volumes = options(words, &["-v", "--volume"]).into_iter();
         container.volumes = volumes.map(super::container::volume).collect();
         for file in options(words, &["--env-file"]) {
-            let Some(text) = neighbours(file) else {
-                return Err(given(file).refuse(format!("{file} is not there, and this container needs it")));
-            };
-            container.variables.extend(lines(&Document::new(file, &text)));
+            container.variables.extend(of_named_file(&given(file), env_files)?);
         }
         for pair in options(words, &["-e", "--env"]) {
             if let Some((name, value)) = pair.split_once('=') {

@@ -17,6 +17,15 @@ use super::strimzi::Strimzi;
 /// Returns the text of a file that another one names, relative to it.
 pub type ReadRelativeFile<'n> = &'n dyn Fn(&str) -> Option<String>;
 
+/// Reads the files that another one names.
+#[derive(Clone, Copy)]
+pub(super) struct Readers<'n> {
+    /// For files of which an error can quote any line.
+    pub neighbours: ReadRelativeFile<'n>,
+    /// For `env_file` and `--env-file`, of which only Kafka's settings are used.
+    pub env_files: ReadRelativeFile<'n>,
+}
+
 /// The content of all files.
 #[derive(Default)]
 pub(super) struct Inventory {

@@ -55,7 +55,7 @@ use sim_tools::tools::release::Dialect;
 use sim_tools::tools::view::TopicView;
 use sim_tools::tools::{ControlPlane, pasted};
 
-use inventory::Inventory;
+use inventory::{Inventory, Readers};
 use limits::NAMES_MAX;
 use nodes::Node;
 
@@ -128,11 +128,24 @@ impl Files {
         text: &str,
         neighbours: ReadRelativeFile<'_>,
     ) -> Result<(), Box<Diagnostic>> {
+        self.add_with_env_files(form, name, text, neighbours, neighbours)
+    }
+
+    /// Like [`Files::add`], with another reader for environment files. No result quotes more of them than Kafka's settings.
+    #[doc(hidden)]
+    pub fn add_with_env_files(
+        &mut self,
+        form: Form,
+        name: &str,
+        text: &str,
+        neighbours: ReadRelativeFile<'_>,
+        env_files: ReadRelativeFile<'_>,
+    ) -> Result<(), Box<Diagnostic>> {
         let document = Document::new(name, &read::without_fences(&plain(text)));
         if form == Form::Plan {
             self.moves.extend(plan::parse(&document)?);
         }
-        self.found.add(form, &document, neighbours)
+        self.found.add(form, &document, Readers { neighbours, env_files })
     }
 
     /// Adds the output of `kafka-topics --describe`. Returns the lines that are not part of it.

@@ -20,6 +20,9 @@
 //! image tag, Strimzi's `version` or `inter.broker.protocol.version`, unless you give `--release`. The zone to which a
 //! node pool, a controller or a ZooKeeper server is bound becomes its rack. A value that Kafka would refuse, or a
 //! duplicate id, is an error.
+//!
+//! An `env_file` is read wherever it lies, but only Kafka's settings are taken from it. If it is missing, that is an
+//! error, as in Compose, unless it has `required: false`.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -32,7 +35,7 @@ use sim_text::input::properties;
 use sim_tools::deployment::Instance;
 
 use super::clients::{self, Settings};
-use super::inventory::{Inventory, ReadRelativeFile, sections};
+use super::inventory::{Inventory, Readers, sections};
 use super::nodes::Node;
 use super::yaml;
 use super::{compose, configs, environment, inspect, kubernetes, plan};
@@ -168,7 +171,7 @@ impl Inventory {
         &mut self,
         form: Form,
         document: &Rc<Document>,
-        neighbours: ReadRelativeFile<'_>,
+        readers: Readers<'_>,
     ) -> Result<(), Box<Diagnostic>> {
         let before = self.count();
         match form {
@@ -181,8 +184,8 @@ impl Inventory {
             Form::Plan => return Ok(()),
             Form::Environment => environment::read(document, self)?,
             Form::Dockerfile => environment::dockerfile(document, self)?,
-            Form::Script => environment::script(document, neighbours, self)?,
-            Form::Yaml => self.add_yaml(document, neighbours)?,
+            Form::Script => environment::script(document, readers.env_files, self)?,
+            Form::Yaml => self.add_yaml(document, readers)?,
         }
         if self.count() > before {
             return Ok(());
@@ -234,7 +237,7 @@ impl Inventory {
         }
     }
 
-    fn add_yaml(&mut self, document: &Rc<Document>, neighbours: ReadRelativeFile<'_>) -> Result<(), Box<Diagnostic>> {
+    fn add_yaml(&mut self, document: &Rc<Document>, readers: Readers<'_>) -> Result<(), Box<Diagnostic>> {
         let documents = yaml::parse(document)?;
         if documents.iter().any(|one| one.get("apiVersion").is_some()) {
             return kubernetes::read(&documents, self);
@@ -242,7 +245,7 @@ impl Inventory {
         for one in &documents {
             match inspect::is_inspected(one) {
                 true => inspect::read(one, self)?,
-                false => compose::read(one, &document.name, neighbours, self)?,
+                false => compose::read(one, &document.name, readers, self)?,
             }
         }
         Ok(())

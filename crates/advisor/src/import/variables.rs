@@ -8,6 +8,9 @@ const PREFIX: &str = "KAFKA_";
 /// The prefix of Bitnami's images, which turn each `_` into a dot.
 const BITNAMI: &str = "KAFKA_CFG_";
 
+/// The list of topics that the image of wurstmeister creates.
+pub(super) const CREATE_TOPICS: &str = "KAFKA_CREATE_TOPICS";
+
 /// Variables for the start scripts, which are no settings. Kafka: `KafkaDockerWrapper.ExcludeServerPropsEnv`, and those of
 /// Bitnami's and Strimzi's images.
 const OTHERS: [&str; 18] = [
@@ -27,7 +30,7 @@ const OTHERS: [&str; 18] = [
     "KAFKA_KRAFT_CLUSTER_ID",
     "KAFKA_ENABLE_KRAFT",
     "KAFKA_HOME",
-    "KAFKA_CREATE_TOPICS",
+    CREATE_TOPICS,
     "KAFKA_CREATE_TOPICS_SEPARATOR",
 ];
 
