@@ -83,7 +83,8 @@ pub fn add(files: &mut Files, file: &str) -> Result<(), CallError> {
             };
             let folder = Path::new(file).parent().unwrap_or(Path::new(""));
             let neighbour = |name: &str| text_near(folder, &folder.join(name));
-            files.add(form, file, &text, &neighbour)?;
+            let env_file = |name: &str| crate::confinement::env_file(&folder.join(name));
+            files.add_with_env_files(form, file, &text, &neighbour, &env_file)?;
         }
     }
     Ok(())

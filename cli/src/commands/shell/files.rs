@@ -51,8 +51,10 @@ pub fn shown(call: &mut Call<'_>, file: &str, content: &str, notes: &Notes) -> R
     let import = |block: &String| {
         let mut files = input::empty_files(&call.settings);
         files.scale_as_in(content);
+        let neighbour = |name: &str| text_near(folder, &folder.join(name));
+        let env_file = |name: &str| crate::confinement::env_file(&folder.join(name));
         files
-            .add(Form::Yaml, file, block, &|name| text_near(folder, &folder.join(name)))
+            .add_with_env_files(Form::Yaml, file, block, &neighbour, &env_file)
             .ok()?;
         let imported = files.scenario("shell").ok()?;
         let fit = Fit::of(
