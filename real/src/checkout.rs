@@ -1,6 +1,6 @@
 //! Finds the jars in a checkout of Kafka that Gradle has built, and gathers them as a release has them.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::hash::BuildHasher;
 use std::path::{Path, PathBuf};
@@ -62,7 +62,7 @@ pub(crate) fn broker_version(file: &str) -> Option<String> {
     (is_main && Version::parse(version).is_some()).then(|| version.to_owned())
 }
 
-/// Returns one jar for each library, from the folders that `bin/kafka-run-class.sh` reads. Gradle leaves the jars of other branches there.
+/// Returns the jars of this branch, from the folders that `bin/kafka-run-class.sh` reads. Gradle leaves the jars of other branches there.
 fn jars(checkout: &Path) -> Result<BTreeMap<String, PathBuf>, Error> {
     let ending = format!("-{}.jar", built_version(checkout)?);
     let is_current = |jar: &PathBuf| {
@@ -78,10 +78,19 @@ fn jars(checkout: &Path) -> Result<BTreeMap<String, PathBuf>, Error> {
         let folders = dependencies.into_iter().chain([build.join("libs")]);
         all.extend(folders.flat_map(|folder| entries(&folder)).filter(is_current));
     }
-    // Of two versions of a library, the one that this branch names comes last, or else the one that was copied last.
     let named = fs::read_to_string(checkout.join("gradle/dependencies.gradle")).unwrap_or_default();
-    all.sort_by_cached_key(|jar| (named.contains(&format!("\"{}\"", library(jar).version)), changed(jar)));
-    let mut jars: BTreeMap<String, PathBuf> = all.into_iter().map(|jar| (library(&jar).name, jar)).collect();
+    let is_named = |jar: &Path| named.contains(&format!("\"{}\"", library(jar).version));
+    let with_named_version: BTreeSet<String> = all
+        .iter()
+        .filter(|jar| is_named(jar))
+        .map(|jar| library(jar).name)
+        .collect();
+    all.retain(|jar| is_named(jar) || !with_named_version.contains(&library(jar).name));
+    // Each version that the branch names stays, because two libraries can have one name, as `metrics-core` in Kafka 3.9.
+    // Of any other library, the one that was copied last stays.
+    let key = |jar: &Path| if is_named(jar) { name_of(jar) } else { library(jar).name };
+    all.sort_by_cached_key(|jar| changed(jar));
+    let mut jars: BTreeMap<String, PathBuf> = all.into_iter().map(|jar| (key(&jar), jar)).collect();
     // A module's own jar replaces its copy among the dependencies, which can be older.
     let modules = entries(checkout).flat_map(|module| entries(&module).chain([module]));
     let mut built: Vec<PathBuf> = modules
@@ -90,7 +99,7 @@ fn jars(checkout: &Path) -> Result<BTreeMap<String, PathBuf>, Error> {
         .collect();
     built.sort_by_cached_key(|jar| changed(jar));
     for jar in built {
-        jars.entry(library(&jar).name).and_modify(|copy| *copy = jar);
+        jars.entry(key(&jar)).and_modify(|copy| *copy = jar);
     }
     match ["kafka-clients", "kafka-metadata"]
         .into_iter()
@@ -164,7 +173,7 @@ fn library(jar: &Path) -> Library {
 mod tests {
     use super::*;
 
-    const NEEDED: [&str; 7] = [
+    const NEEDED: [&str; 9] = [
         "core/build/dependant-libs-2.13.18/jackson-core-2.19.0.jar",
         "clients/build/libs/kafka-clients-V.jar",
         "core/build/dependant-libs-2.13.18/kafka-metadata-V.jar",
@@ -172,12 +181,16 @@ mod tests {
         "core/build/libs/kafka_2.13-V.jar",
         "core/build/dependant-libs-2.13.18/log4j-1.2-api-2.25.1.jar",
         "core/build/dependant-libs-2.13.18/log4j-api-2.25.1.jar",
+        // Kafka needs Yammer's library, and ZooKeeper needs Dropwizard's.
+        "core/build/dependant-libs-2.13.18/metrics-core-2.2.0.jar",
+        "core/build/dependant-libs-2.13.18/metrics-core-4.1.12.1.jar",
     ];
-    const OTHERS: [&str; 6] = [
+    const OTHERS: [&str; 7] = [
         "core/build/libs/kafka_2.13-V-test.jar",
         "clients/build/libs/kafka-clients-V-original.jar",
         "core/build/dependant-libs-2.13.18/kafka-storage-api-V.jar",
         "core/build/dependant-libs-2.13.18/jackson-core-2.21.0.jar",
+        "core/build/dependant-libs-2.13.18/metrics-core-3.2.5.jar",
         "core/build/dependant-libs-2.13.19/scala-library-2.13.19.jar",
         "streams/build/libs/kafka-streams-V.jar",
     ];
@@ -194,7 +207,10 @@ mod tests {
             "gradle.properties",
             &format!("\u{feff}version = {version}\r\n#version=1.0.0\r\nscalaVersion=2.13.18"),
         );
-        write("gradle/dependencies.gradle", "jackson: \"2.19.0\",");
+        write(
+            "gradle/dependencies.gradle",
+            r#"jackson: "2.19.0", dropwizardMetrics: "4.1.12.1", metrics: "2.2.0","#,
+        );
         for version in built {
             NEEDED
                 .iter()
