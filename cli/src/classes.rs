@@ -3,6 +3,7 @@
 use models::rules::{NEWEST, preset};
 use real::Kafka;
 use real::classes::{Classes, Duration};
+use real::servers::Servers;
 use serde_json::{Value, json};
 use sim_classes::setup::Setup;
 use sim_classes::steps::{InModel, Played};
@@ -73,9 +74,17 @@ pub fn place_of(failure: &Failure) -> String {
 
 /// Finds or fetches the Kafka of `--kafka`.
 pub fn find(call: &mut Call<'_>, name: &str) -> Result<Kafka, CallError> {
+    find_for(call, name, false)
+}
+
+/// Like [`find`]. If whole servers are certain to run, a missing JDK is reported as the one that they need.
+pub fn find_for(call: &mut Call<'_>, name: &str, needs_servers: bool) -> Result<Kafka, CallError> {
     if call.settings.preset_flag().is_some() {
         let refusal = CallError::usage("--release chooses rules of the model, but --kafka runs Kafka's own classes");
         return Err(refusal.help("name the release with --kafka alone"));
+    }
+    if needs_servers {
+        Servers::check_jdk()?;
     }
     Ok(Kafka::find(name, &mut |line| call.out.hint(line))?)
 }

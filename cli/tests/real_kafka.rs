@@ -1,22 +1,71 @@
 //! Tests `sim confirm` and `sim record` as far as they need no Java.
 
-use crate::folder::{Folder, ran};
+use std::process::Command;
+
+use crate::folder::{Folder, Ran, ran, words};
+
+pub const NEEDS_JDK_25: &str = "whole servers need JDK 25";
+
+/// Returns a command that finds no Java, no Maven and no release of Kafka.
+fn bare_command(folder: &Folder, line: &str) -> Command {
+    let mut command = folder.command(&[]);
+    command.args(words(line)).env("PATH", folder.path().join("no-programs"));
+    command.env_remove("JAVA_HOME").env_remove("JAVA25_HOME");
+    command.env("REAL_KAFKA_HOME", folder.path().join("cache"));
+    command
+}
+
+pub fn without_java(folder: &Folder, line: &str) -> Ran {
+    ran(bare_command(folder, line).output().unwrap())
+}
+
+const ON_SERVERS: [&str; 4] = [
+    "replay moved-elr --kafka 4.4.0 --servers",
+    "replay early-marker --kafka 3.9.1",
+    "run tour --kafka 4.4.0 --servers",
+    "explore --kafka 4.4.0 --servers",
+];
+
+#[test]
+fn whole_servers_without_java_ask_for_jdk_25() {
+    for line in ON_SERVERS {
+        let ran = without_java(&Folder::new(), line);
+        assert!(ran.code == 4 && ran.stderr.contains(NEEDS_JDK_25), "{line}: {ran:?}");
+    }
+}
+
+#[cfg(unix)]
+#[test]
+fn java25_home_is_enough_for_whole_servers_and_for_maven() {
+    use std::os::unix::fs::PermissionsExt;
+
+    let folder = Folder::new();
+    for (program, script) in [
+        ("jdk/bin/java", r#"echo 'openjdk full version "25.0.1+8"' >&2"#),
+        ("jdk/bin/javac", "echo 'error: the compiler of JDK 25 ran'; exit 1"),
+        ("maven/mvn", r#"echo "Maven ran with ${JAVA_HOME##*/}"; exit 1"#),
+    ] {
+        folder.write(program, format!("#!/bin/sh\n{script}\n"));
+        std::fs::set_permissions(folder.path().join(program), PermissionsExt::from_mode(0o755)).unwrap();
+    }
+    folder.write("kafka/libs/kafka_2.13-4.4.0.jar", "");
+    let fetches = ON_SERVERS.map(|line| (line, "Maven ran with jdk"));
+    let compiles = ("replay moved-elr --kafka kafka --servers", "the compiler of JDK 25 ran");
+    for (line, expected) in fetches.into_iter().chain([compiles]) {
+        let mut command = bare_command(&folder, line);
+        command.env("JAVA25_HOME", folder.path().join("jdk"));
+        let ran = ran(command.env("PATH", folder.path().join("maven")).output().unwrap());
+        assert!(ran.stderr.contains(expected), "{line}: {ran:?}");
+    }
+}
 
 #[test]
 fn without_a_jdk_the_message_says_so() {
     let folder = Folder::new();
     folder.write("kafka/libs/kafka_2.13-4.4.0.jar", "");
     folder.write("notes.sh", "kafka-topics --list\n");
-    for args in [
-        ["confirm", "min-isr", "--kafka", "kafka"],
-        ["record", "notes.sh", "--kafka", "4.4.0"],
-    ] {
-        let mut command = folder.command(&args);
-        command
-            .env("PATH", "")
-            .env_remove("JAVA_HOME")
-            .env("REAL_KAFKA_HOME", folder.path());
-        let ran = ran(command.output().unwrap());
+    for line in ["confirm min-isr --kafka kafka", "record notes.sh --kafka 4.4.0"] {
+        let ran = without_java(&folder, line);
         assert_eq!(ran.code, 4);
         assert!(ran.stderr.contains("real Kafka needs a JDK"), "{}", ran.stderr);
     }

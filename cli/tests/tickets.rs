@@ -18,7 +18,8 @@ fn in_ticket(folder: &Folder, line: &str) -> Ran {
     command.current_dir(folder.path().join("ticket"));
     command
         .env("PATH", folder.path().join("no-programs"))
-        .env_remove("JAVA_HOME");
+        .env_remove("JAVA_HOME")
+        .env_remove("JAVA25_HOME");
     command.env("REAL_KAFKA_HOME", folder.path().join("cache"));
     ran(command.output().unwrap())
 }

@@ -21,7 +21,7 @@ pub(crate) fn fetch(
     if is_whole(libs).unwrap_or_else(|| has_jars(libs, artifacts)) {
         return Ok(());
     }
-    jdk("java")?;
+    let java = jdk("java")?;
     let maven = on_path(if cfg!(windows) { "mvn.cmd" } else { "mvn" });
     let maven = maven
         .ok_or_else(|| Error::new(format!("{name} must be fetched, and there is no `mvn`")).help("install Maven"))?;
@@ -33,6 +33,11 @@ pub(crate) fn fetch(
     command.args(["--quiet", "--batch-mode", "dependency:copy-dependencies"]);
     command.args(["-DoutputDirectory=libs", "-DincludeScope=runtime"]);
     command.current_dir(work.path());
+    if on_path(&name_of(&java)).is_none() {
+        // Maven does not know `JAVA25_HOME`.
+        let java = std::path::absolute(&java).map_err(Error::at(&java))?;
+        command.envs(java.ancestors().nth(2).map(|home| ("JAVA_HOME", home)));
+    }
     if let Err(why) = finish(command) {
         drop(work);
         // The folder around it goes only if it is empty.

@@ -7,15 +7,25 @@ use std::process::{Command, Stdio};
 
 use crate::Error;
 
-pub(crate) const NEEDS_JDK: &str = "install a JDK, 17 or newer, and put it on PATH or set JAVA_HOME; \
+pub(crate) const NEEDS_JDK: &str = "install a JDK, 17 or newer (25 for whole servers), and put it on PATH or set JAVA_HOME; \
                          only the commands that run real Kafka need it";
 
 /// Returns the path of a program of the JDK.
 pub(crate) fn jdk(program: &str) -> Result<PathBuf, Error> {
     let file = format!("{program}{}", env::consts::EXE_SUFFIX);
-    let at_home = env::var_os("JAVA_HOME").map(|home| Path::new(&home).join("bin").join(&file));
-    let found = at_home.filter(|path| path.is_file()).or_else(|| on_path(&file));
+    let found = jdk_folders().map(|bin| bin.join(&file)).find(|path| path.is_file());
     found.ok_or_else(|| Error::new(format!("real Kafka needs a JDK, and there is no `{program}`")).help(NEEDS_JDK))
+}
+
+/// Returns the folders in which the environment may have the programs of a JDK, those of the default one first.
+pub(crate) fn jdk_folders() -> impl Iterator<Item = PathBuf> {
+    let path = Vec::from_iter(env::var_os("PATH").iter().flat_map(env::split_paths));
+    bin_of("JAVA_HOME").into_iter().chain(path).chain(bin_of("JAVA25_HOME"))
+}
+
+/// Returns the folder of the programs of the JDK that a variable names.
+pub(crate) fn bin_of(variable: &str) -> Option<PathBuf> {
+    env::var_os(variable).map(|home| Path::new(&home).join("bin"))
 }
 
 /// Returns the path of a program on `PATH`.

@@ -13,7 +13,7 @@ use crate::cluster::agent_sources;
 use crate::cluster::simulation::Simulation;
 use crate::harness::Program;
 use crate::kafka::{QUICK, first_error, write_sources};
-use crate::programs::{class_path, collector, finish, jdk, version_of};
+use crate::programs::{bin_of, class_path, collector, finish, jdk, jdk_folders, version_of};
 use crate::{Error, Kafka};
 
 const SERVERS: Program = Program {
@@ -82,16 +82,17 @@ pub(super) fn start(kafka: &Kafka, progress: &mut dyn FnMut(&str)) -> Result<Sim
 }
 
 /// Returns the folder of the programs of JDK 25, and its full version. It need not be the default JDK.
-fn find_jdk() -> Result<(PathBuf, String), Error> {
-    let homes = env::var_os("JAVA25_HOME").map(PathBuf::from).into_iter();
-    let default = jdk("javac").ok().and_then(|javac| Some(javac.parent()?.to_owned()));
-    let installed = entries(Path::new("/usr/lib/jvm")).map(|home| home.join("bin"));
-    let mut candidates = homes.map(|home| home.join("bin")).chain(default).chain(installed);
-    let found = candidates.find_map(|bin| {
+pub(super) fn find_jdk() -> Result<(PathBuf, String), Error> {
+    let mut candidates: Vec<PathBuf> = bin_of("JAVA25_HOME").into_iter().chain(jdk_folders()).collect();
+    // Fetching a release needs a Java that the environment names, so an installed one is not enough without that.
+    if jdk("java").is_ok() {
+        candidates.extend(entries(Path::new("/usr/lib/jvm")).map(|home| home.join("bin")));
+    }
+    candidates.retain(|bin| bin.join("javac").with_extension(env::consts::EXE_EXTENSION).is_file());
+    let found = candidates.into_iter().find_map(|bin| {
         let version = version_of(&bin.join("java"))?;
         let release = version.split(['"', '.', '+', '-']).nth(1)?;
-        let has_compiler = bin.join("javac").with_extension(env::consts::EXE_EXTENSION).is_file();
-        (release == JDK_RELEASE && has_compiler).then_some((std::path::absolute(bin).ok()?, version))
+        (release == JDK_RELEASE).then_some((std::path::absolute(bin).ok()?, version))
     });
     found.ok_or_else(|| {
         Error::new("whole servers need JDK 25, and none was found")

@@ -61,6 +61,12 @@ pub struct Journal {
 }
 
 impl Servers {
+    /// Checks for JDK 25. Call it before [`Kafka::find`], which asks for any JDK, and may download a release.
+    #[doc(hidden)]
+    pub fn check_jdk() -> Result<(), Error> {
+        jvm::find_jdk().map(drop)
+    }
+
     /// Starts the JVM. Before the slow first start for a release, `progress` gets a line for the user.
     ///
     /// # Errors
