@@ -1,4 +1,4 @@
-//! Lists the Java sources of the harness, so that the program embeds each of them.
+//! Lists the Java sources of the harness and the controls of the findings, so that the program embeds each of them.
 
 use std::fmt::Write;
 use std::path::Path;
@@ -10,23 +10,30 @@ fn main() {
     println!("cargo::rerun-if-changed={FOLDER}");
     let root = env::var("CARGO_MANIFEST_DIR").expect("Cargo says where the package is");
     let mut code = String::from("&[\n");
-    for file in sources(&Path::new(&root).join(FOLDER), "") {
+    for file in sources(&Path::new(&root).join(FOLDER), "", ".java") {
         let text = format!("include_str!(concat!(env!(\"CARGO_MANIFEST_DIR\"), \"/{FOLDER}/{file}\"))");
         writeln!(code, "({file:?}, {text}),").expect("a text takes every line");
     }
     let out = env::var("OUT_DIR").expect("Cargo says where to write");
     fs::write(Path::new(&out).join("harness.rs"), code + "]\n").expect("Cargo made the folder");
+    println!("cargo::rerun-if-changed=findings");
+    let mut code = String::from("findings![\n");
+    for name in sources(&Path::new(&root).join("findings"), "", "-control.plan.ron") {
+        let name = name.trim_end_matches(".plan.ron");
+        writeln!(code, "{name:?} \".plan.ron\",").expect("a text takes every line");
+    }
+    fs::write(Path::new(&out).join("controls.rs"), code + "]\n").expect("Cargo made the folder");
 }
 
-/// Returns the paths of the Java files in a folder and below it, sorted, each with a prefix.
-fn sources(folder: &Path, prefix: &str) -> Vec<String> {
+/// Returns the paths of the files with an ending in a folder and below it, sorted, each with a prefix.
+fn sources(folder: &Path, prefix: &str, ending: &str) -> Vec<String> {
     let mut paths = Vec::new();
     for entry in fs::read_dir(folder).expect("the package has this folder") {
         let entry = entry.expect("it stays while it is read");
         let path = format!("{prefix}{}", entry.file_name().to_string_lossy());
         if entry.path().is_dir() {
-            paths.extend(sources(&entry.path(), &format!("{path}/")));
-        } else if entry.path().extension().is_some_and(|ending| ending == "java") {
+            paths.extend(sources(&entry.path(), &format!("{path}/"), ending));
+        } else if path.ends_with(ending) {
             paths.push(path);
         }
     }

@@ -256,29 +256,33 @@ impl Finding {
         ]
     }
 
+    /// Returns the command that plays it on whole servers, if they can.
+    #[doc(hidden)]
+    pub fn servers_command(&self) -> Option<String> {
+        match &self.servers {
+            OnServers::Reproduced { kafka, seed, .. } | OnServers::Withdrawn { kafka, seed } => {
+                Some(replay_command(&self.name, kafka, *seed))
+            }
+            OnServers::OutOfReach(_) | OnServers::NotTried(_) => None,
+        }
+    }
+
     fn servers_text(&self) -> String {
         let name = &self.name;
-        let replay =
-            |what: &str, kafka: &str, seed: u64| format!("`sim replay {what} --kafka {kafka} --servers --seed {seed}`");
         match &self.servers {
             OnServers::Reproduced { kafka, seed, control } => {
                 let control = match control {
                     Control::OwnPlan => {
-                        let file = format!("real/findings/{name}-control.plan.ron");
-                        format!(
-                            "Its control is clean, and runs in a clone: {}",
-                            replay(&file, kafka, *seed)
-                        )
+                        let command = replay_command(&format!("{name}-control"), kafka, *seed);
+                        format!("Its control is clean: `{command}`")
                     }
                     Control::Step => "Its control is a step of that run, and is clean".to_owned(),
                 };
-                format!("reproduced by {}. {control}", replay(name, kafka, *seed))
+                format!("reproduced by `{}`. {control}", replay_command(name, kafka, *seed))
             }
             OnServers::Withdrawn { kafka, seed } => {
-                format!(
-                    "withdrawn, because Kafka behaves correctly in {}",
-                    replay(name, kafka, *seed)
-                )
+                let command = replay_command(name, kafka, *seed);
+                format!("withdrawn, because Kafka behaves correctly in `{command}`")
             }
             OnServers::OutOfReach(why) => format!("out of reach, because {why}"),
             OnServers::NotTried(why) => format!("not tried, because {why}"),
@@ -395,6 +399,10 @@ impl Needs {
             Self::Race => "race",
         }
     }
+}
+
+fn replay_command(name: &str, kafka: &str, seed: u64) -> String {
+    format!("sim replay {name} --kafka {kafka} --servers --seed {seed}")
 }
 
 /// Returns `4.4` for `kraft-4.4`.

@@ -48,7 +48,7 @@ pub use self::LiveCluster as Live;
 pub use self::TestCluster as Stage;
 
 macro_rules! findings {
-    ($($name:literal $kind:literal,)*) => { [$(($name, include_str!(concat!("../../findings/", $name, $kind)))),*] };
+    ($($name:literal $kind:literal,)*) => { [$(($name, include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/findings/", $name, $kind)))),*] };
 }
 
 /// Returns the findings of `docs/findings.md`, each with the text of its trace or plan.
@@ -140,6 +140,12 @@ pub fn findings_for_servers() -> impl Iterator<Item = (&'static str, &'static st
         "unsent-change" ".plan.ron",
     ]
     .into_iter()
+}
+
+/// Returns the plans without the trigger of their finding, each with a name such as `moved-elr-control` and its text.
+#[doc(hidden)]
+pub fn controls() -> impl Iterator<Item = (&'static str, &'static str)> {
+    include!(concat!(env!("OUT_DIR"), "/controls.rs")).into_iter()
 }
 
 /// Returns the plans that show a limit of Kafka after silent damage of a disk, each with its text.
