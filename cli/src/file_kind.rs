@@ -21,6 +21,8 @@ pub enum File {
     Trace,
     /// The steps of a bug report.
     Steps,
+    /// A procedure for real Kafka, `NAME.plan.ron`.
+    Procedure,
     /// The card of a bug, `bug.ron`.
     Card,
     /// Budgets of a catalogue of bugs, `budgets.ron`.
@@ -82,6 +84,9 @@ impl File {
         }
         if sim_steps::Steps::is_one("", text) {
             return Some(File::Steps);
+        }
+        if real::confirm::Plan::is_one(text) {
+            return Some(File::Procedure);
         }
         let lines = || text.lines().take(LINES);
         let code = |line: &&str| !line.trim().is_empty() && !line.trim_start().starts_with("//");
@@ -148,6 +153,7 @@ impl File {
             File::Scenario => "a scenario",
             File::Trace => "a trace",
             File::Steps => "a file of steps",
+            File::Procedure => "a procedure for real Kafka",
             File::Card => "the card of a bug",
             File::Budgets => "the list of budgets of a catalogue of bugs",
             File::Lab => "a lab",
@@ -174,7 +180,7 @@ impl File {
             File::Table | File::Quorum | File::Reassignment | File::Properties => true,
             File::Client | File::Containers | File::Configs => true,
             File::Scenario | File::Trace | File::Card | File::Budgets | File::Lab | File::Settings => false,
-            File::Answer | File::Recording | File::Steps => false,
+            File::Answer | File::Recording | File::Steps | File::Procedure => false,
             File::Group | File::Members | File::Transactions | File::Names => false,
         }
     }
@@ -184,7 +190,7 @@ impl File {
         match self {
             File::Answer | File::Members | File::Transactions | File::Names => true,
             File::Scenario | File::Trace | File::Card | File::Budgets | File::Lab | File::Settings => false,
-            File::Recording | File::Group | File::Steps => false,
+            File::Recording | File::Group | File::Steps | File::Procedure => false,
             File::Table | File::Quorum | File::Reassignment | File::Properties => false,
             File::Client | File::Containers | File::Configs => false,
         }
@@ -196,6 +202,9 @@ impl File {
         match self {
             File::Scenario | File::Steps => format!("`sim run {file}` plays it"),
             File::Trace => format!("`sim replay {file}` runs it again"),
+            File::Procedure => {
+                format!("`sim replay {file} --kafka 4.4.0 --servers` plays it, or --kafka 3.9.1 if it has ZooKeeper")
+            }
             File::Card => format!(
                 "`sim mutants --folder {}` tries the bugs of its catalogue",
                 quoted(&above(path, 2))

@@ -13,18 +13,21 @@ use sim_cluster::compare::Plane;
 use sim_formats::build::{meets_need, names};
 use sim_formats::fixes::LaterRules;
 use sim_formats::preset::for_control;
-use sim_formats::scenario::load;
-use sim_formats::scenario::schema::{Expectation, Scenario};
+use sim_formats::scenario::schema::{Control, Expectation, Scenario};
 use sim_formats::scenario::validate::needed_plane;
+use sim_formats::scenario::{load, ron_options};
 use sim_text::encoding;
 use sim_text::input::diagnostic::{Diagnostic, Kind, Severity};
+use sim_text::input::messages::{CLIENT_WITH_TIME, HELP_CLIENT_WITH_TIME};
 use sim_text::input::quote::quoted;
 use sim_text::input::spelling::did_you_mean;
+use sim_text::input::text::Text;
 
 use crate::evidence;
 use crate::exit::CallError;
 pub use crate::exit::{known, reason};
 use crate::file_kind::{self, File};
+use crate::named_runs;
 use crate::overrides;
 use crate::placement;
 use crate::process::output::Output;
@@ -35,6 +38,9 @@ pub const TOUR: &str = "tour";
 
 /// Maximum size of a file with tables of Kafka's tools in bytes.
 pub const TABLE_BYTES_MAX: u64 = 16 << 20;
+
+/// The number of bytes that show the kind of a file.
+const START_BYTES: u64 = 64;
 
 /// Maximum length of the name that a scenario gets from its file.
 const NAME_LEN_MAX: usize = 60;
@@ -265,8 +271,8 @@ fn read(given: &str) -> Result<load::Loaded, CallError> {
             Kind::Io,
             format!("there is no file and no scenario `{given}`"),
         ));
-        if let Some(known) = sim_diagnosis::known::all().iter().find(|known| known.name == given) {
-            return Err(refusal.help(format!("this finding has no built-in scenario: see {}", known.page)));
+        if let Some(help) = named_runs::help(given) {
+            return Err(refusal.help(help));
         }
         let names = builtin::ALL.iter().chain(builtin::EXAMPLES).map(Builtin::name);
         return Err(match did_you_mean(given, names) {
@@ -275,6 +281,7 @@ fn read(given: &str) -> Result<load::Loaded, CallError> {
         });
     }
     if let Ok(text) = text(given, Kind::Scenario, load::FILE_BYTES_MAX as u64) {
+        refuse_script_for_servers(given, &text, Kind::Scenario)?;
         // `load_file` has its own error for traces.
         file_kind::expect(
             given,
@@ -285,6 +292,38 @@ fn read(given: &str) -> Result<load::Loaded, CallError> {
         )?;
     }
     Ok(load::load_file(path, &names())?)
+}
+
+/// Reads a scenario whose only error is a script beside `Member` or `Transactional` clients. The model cannot play that, but a
+/// search on whole servers saves it.
+pub fn script_for_servers(given: &str, text: &str) -> Option<Scenario> {
+    let is_harmless = |problem: &Diagnostic| {
+        problem.severity == Severity::Warning
+            || matches!(problem.message, Text::Keyed { message, .. } if message.id == CLIENT_WITH_TIME.id)
+    };
+    // This is the cheapest test, and ends at the first field of a trace.
+    let scenario: Scenario = ron_options().from_str(text).ok()?;
+    let mut problems = load::load(given, text.as_bytes(), &names()).err()?;
+    problems.extend(load::check(&scenario, &names()));
+    (!scenario.script.is_empty() && problems.iter().all(is_harmless)).then_some(scenario)
+}
+
+/// Refuses a [`script_for_servers`] in a command of the model.
+pub fn refuse_script_for_servers(given: &str, text: &str, kind: Kind) -> Result<(), CallError> {
+    let Some(scenario) = script_for_servers(given, text) else {
+        return Ok(());
+    };
+    let kafka = match scenario.control {
+        Control::ZooKeeper { .. } => "3.9.1",
+        _ => "4.4.0",
+    };
+    let message = "only whole servers play a script beside `Member` or `Transactional` clients";
+    let help = format!(
+        "`sim replay {} --kafka {kafka} --servers` plays it; to repeat the run of a search, give its --kafka and --seed",
+        quoted(given)
+    );
+    let problem = Diagnostic::error(kind, message).in_file(given).help(help);
+    Err(problem.note(&HELP_CLIENT_WITH_TIME).into())
 }
 
 /// Adds the position in the file to a problem that was found after parsing.
@@ -317,6 +356,18 @@ pub fn bytes(given: &str, kind: Kind, bytes_max: u64) -> Result<Vec<u8>, CallErr
     }
     check_size(given, kind, &bytes, bytes_max)?;
     Ok(bytes)
+}
+
+/// Returns the first bytes of a file as text. A pipe has none, because it cannot be read a second time.
+pub fn start(given: &str) -> String {
+    let mut start = Vec::new();
+    if Path::new(given).is_file() {
+        // Whoever reads a bad file next reports it.
+        let _ = std::fs::File::open(given).and_then(|file| file.take(START_BYTES).read_to_end(&mut start));
+    }
+    String::from_utf8_lossy(&start)
+        .trim_start_matches('\u{feff}')
+        .to_owned()
 }
 
 /// Refuses the content of a file that is larger than allowed.

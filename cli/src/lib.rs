@@ -18,6 +18,7 @@ mod ignored_flags;
 mod input;
 mod late_directory;
 mod live;
+mod named_runs;
 mod overrides;
 mod overview;
 mod parts;

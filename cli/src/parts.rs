@@ -49,6 +49,11 @@ pub struct Parts {
     of: u64,
 }
 
+/// Returns true if a text begins like the file of a part.
+pub fn is_one(start: &str) -> bool {
+    start.starts_with(&format!(r#"{{"schema":"{SCHEMA}"#))
+}
+
 /// Returns the words of the command line without those that only concern one part.
 fn shared_arguments(words: impl Iterator<Item = String>) -> Vec<String> {
     const OWN: [&str; 4] = ["--shard", "--save", "--jobs", "--out"];

@@ -1,6 +1,5 @@
 //! Reads and writes trace files. Never overwrites a file that has another content.
 
-use std::io::Read;
 use std::path::Path;
 
 use checker::explore::Found;
@@ -20,6 +19,8 @@ use wire::Session;
 use crate::call::Call;
 use crate::exit::{CallError, Exit};
 use crate::file_kind::{self, File};
+pub use crate::named_runs::embedded;
+use crate::named_runs::{self, embedded_traces};
 use crate::process::output::Output;
 use crate::settings::{Settings, Source};
 use crate::{input, overrides, steps};
@@ -28,8 +29,6 @@ use crate::{input, overrides, steps};
 pub const BYTES_MAX: u64 = 64 << 20;
 /// Maximum size of a session in bytes.
 const SESSION_BYTES_MAX: u64 = 1 << 30;
-/// The number of bytes that show the kind of a file.
-const START_BYTES: u64 = 64;
 /// Extension of trace files.
 const ENDING: &str = ".trace.ron";
 /// Maximum number of traces with the same name in a folder.
@@ -41,12 +40,7 @@ pub fn read(call: &mut Call<'_>, given: &str) -> Result<TraceFile, CallError> {
         return TraceFile::parse(given, text).map_err(CallError::from);
     }
     refuse_unknown_name(given)?;
-    let limit = if is_session(given) {
-        SESSION_BYTES_MAX
-    } else {
-        BYTES_MAX
-    };
-    let text = input::text(given, Kind::Trace, limit)?;
+    let text = input::text(given, Kind::Trace, bytes_max(given))?;
     if Session::is_one(&text) {
         let trace = Session::parse(&text).and_then(|session| session.trace());
         return trace.map_err(|why| of_session(given, &why));
@@ -54,26 +48,10 @@ pub fn read(call: &mut Call<'_>, given: &str) -> Result<TraceFile, CallError> {
     if Steps::is_one(given, &text) {
         return steps::trace((&steps::parse(given, &text)?, given), &call.settings, call.out);
     }
+    input::refuse_script_for_servers(given, &text, Kind::Trace)?;
     // `TraceFile::parse` has its own error for scenarios.
     file_kind::expect(given, &text, &[File::Trace, File::Scenario], Kind::Trace, "a trace")?;
     TraceFile::parse(given, &text).map_err(CallError::from)
-}
-
-/// Returns the trace of the bug or the finding with this name, unless a file has the name.
-pub fn embedded(given: &str) -> Option<&'static str> {
-    let name = builtin::current_name(given).to_lowercase();
-    let named = |name: &str| embedded_traces().find(|(own, _)| *own == name);
-    // A known bug may have its story in a folder of another name, as `kip-966` has in `kip-966-elr`.
-    let found = named(&name).or_else(|| {
-        let known = sim_diagnosis::known::all().iter().find(|known| known.name == name)?;
-        named(known.page.strip_suffix("/story.md")?.rsplit('/').next()?)
-    });
-    found.filter(|_| !Path::new(given).is_file()).map(|(_, text)| text)
-}
-
-fn embedded_traces() -> impl Iterator<Item = (&'static str, &'static str)> {
-    let confirmed = real::confirm::findings().filter(|(_, text)| !real::confirm::Plan::is_one(text));
-    builtin::traces().chain(confirmed)
 }
 
 /// Refuses a word that is no file, and that is or resembles the name of a bug or a finding.
@@ -82,11 +60,11 @@ fn refuse_unknown_name(given: &str) -> Result<(), CallError> {
         return Ok(());
     }
     let refusal = CallError::io(format!("there is no file and no trace `{given}`"));
-    let known = sim_diagnosis::known::all().iter().find(|known| known.name == given);
-    let help = match (known, did_you_mean(given, embedded_traces().map(|(name, _)| name))) {
-        (Some(known), _) if !known.page.is_empty() => {
-            format!("this finding has no trace of its own: see {}", known.page)
-        }
+    let help = match (
+        named_runs::help(given),
+        did_you_mean(given, embedded_traces().map(|(name, _)| name)),
+    ) {
+        (Some(help), _) => help,
         _ if builtin::find(given).is_some() => {
             format!("it is a scenario: `sim run {given} --save FILE` writes a trace")
         }
@@ -98,10 +76,16 @@ fn refuse_unknown_name(given: &str) -> Result<(), CallError> {
 
 /// Returns true if a file begins like a session.
 pub fn is_session(given: &str) -> bool {
-    let mut start = Vec::new();
-    let read = || std::fs::File::open(given)?.take(START_BYTES).read_to_end(&mut start);
-    let is_read = Path::new(given).is_file().then(read).is_some_and(|read| read.is_ok());
-    is_read && Session::is_one(String::from_utf8_lossy(&start).trim_start_matches('\u{feff}'))
+    Session::is_one(&input::start(given))
+}
+
+/// Returns the maximum size of a stored run, which depends on its kind.
+pub fn bytes_max(given: &str) -> u64 {
+    if is_session(given) {
+        SESSION_BYTES_MAX
+    } else {
+        BYTES_MAX
+    }
 }
 
 /// Reads a session.

@@ -162,8 +162,8 @@ pub enum LabVerb {
 /// `sim validate`
 #[derive(Args, Debug)]
 #[command(after_long_help = "\
-`validate` accepts scenarios, traces, recordings, the files of the bug catalogue, settings, and tables of Kafka's \
-tools. The exit code is 5 if the only problem is a trace that this build does not reproduce.
+`validate` accepts the files that `sim` writes, such as scenarios, traces, steps, procedures and labs, the files of an \
+incident, and tables of Kafka's tools. The exit code is 5 if the only problem is a trace that this build does not reproduce.
 
 Examples:
   $ sim validate out/hw-truncation-7.trace.ron")]

@@ -3,7 +3,10 @@
 use std::borrow::Cow;
 use std::path::Path;
 
+use autopsy::{History, Options};
+use real::confirm::Plan;
 use scenarios::bugs::{budget_problems, card_problems};
+use scenarios::lab::LabFiles;
 use serde_json::{Value, json};
 use sim_formats::build::{build, names};
 use sim_formats::recording::Recording;
@@ -13,11 +16,13 @@ use sim_text::encoding;
 use sim_text::input::diagnostic::{Diagnostic, Kind, Severity};
 use sim_text::input::quote::quoted;
 use sim_tools::groups;
+use sim_tools::tools::pasted::has_table;
 
 use super::{Call, conform, replay};
 use crate::args::Validate;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::file_kind::File;
+use crate::parts::{self, Parts};
 use crate::pasted::unread;
 use crate::process::output::Output;
 use crate::process::output::counted;
@@ -108,10 +113,56 @@ fn stored_run(file: &str, text: &str) -> Option<(&'static str, Vec<Diagnostic>)>
     {
         return Some(("plan", Vec::new()));
     }
-    let is_notes = [".sh", ".md"].iter().any(|ending| file.ends_with(ending)) && File::of(text).is_none()
-        || file.ends_with(".txt") && File::of(text).is_none() && super::shell::is_notes(file);
-    let unchecked = || Diagnostic::warning(Kind::Io, format!("{file}: only `sim run` checks the commands of notes"));
-    is_notes.then(|| ("notes", vec![unchecked()]))
+    let is_script = [".sh", ".bat", ".cmd"].iter().any(|ending| file.ends_with(ending));
+    let is_notes = is_script || File::of(text).is_none() && super::shell::is_notes(file);
+    is_notes.then(|| ("notes", unchecked(file, "only `sim run` checks the commands of notes")))
+}
+
+/// Returns the kind and the problems of an input that can be binary, or larger than a trace. Returns `None` for any other.
+fn large_input(file: &str) -> Option<(&'static str, Vec<Diagnostic>)> {
+    let start = input::start(file);
+    if parts::is_one(&start) {
+        return Some(("part", problems_of(Parts::read(&[file.to_owned()]))));
+    }
+    if start.starts_with("sim.checkpoint/") {
+        return Some((
+            "checkpoint",
+            unchecked(file, "only its search checks it, with --resume"),
+        ));
+    }
+    // A recording or a table can have lines of Kafka's log.
+    let is_text_of_sim = || input::text(file, Kind::Io, traces::BYTES_MAX).is_ok_and(|text| File::of(&text).is_some());
+    if autopsy::is_history(Path::new(file)) && !is_text_of_sim() {
+        return Some((
+            "incident",
+            problems_of(History::read(&[file.into()], &Options::default())),
+        ));
+    }
+    None
+}
+
+/// Returns the kind of a file with results that sim has written, and that has no rules to check.
+fn output_kind(path: &Path, text: &str) -> Option<&'static str> {
+    if page::document::is_page(text) {
+        Some("web page")
+    } else if text.starts_with("<?xml") && text.contains(r#"<testsuite name="sim test""#) {
+        Some("JUnit report")
+    } else if text.starts_with("digraph ") {
+        Some("graph")
+    } else if path.ends_with("tables.txt") && path.with_file_name("lab.ron").is_file() {
+        Some("tables of a lab")
+    } else {
+        None
+    }
+}
+
+fn problems_of<T>(read: Result<T, impl Into<CallError>>) -> Vec<Diagnostic> {
+    read.err().map_or_else(Vec::new, |error| error.into().0)
+}
+
+/// Warns that only the kind of a file is known.
+fn unchecked(file: &str, why: &str) -> Vec<Diagnostic> {
+    vec![Diagnostic::warning(Kind::Io, format!("{file}: {why}"))]
 }
 
 /// A header that names no release is only a warning, because the steps still run with `--kafka`.
@@ -127,8 +178,11 @@ fn header_warnings(steps: &sim_steps::Steps, file: &str) -> Vec<Diagnostic> {
 
 /// Returns the kind of a file and its problems.
 fn validate_file(file: &str) -> (&'static str, Vec<Diagnostic>) {
-    // Traces have the largest limit. The other kinds check their own limits.
-    let bytes = match input::bytes(file, Kind::Io, traces::BYTES_MAX) {
+    if let Some(judged) = large_input(file) {
+        return judged;
+    }
+    // Traces and sessions have the largest limits. The other kinds check their own limits.
+    let bytes = match input::bytes(file, Kind::Io, traces::bytes_max(file)) {
         Ok(bytes) => bytes,
         Err(refusal) => return ("file", refusal.0),
     };
@@ -145,21 +199,31 @@ fn validate_file(file: &str) -> (&'static str, Vec<Diagnostic>) {
             parsed.map_or_else(|refusal| refusal.0, |steps| header_warnings(&steps, file)),
         );
     }
+    if let Some(kind) = output_kind(path, &text) {
+        return (
+            kind,
+            unchecked(file, "this is a result, and its content is not checked"),
+        );
+    }
     if let Some(judged) = stored_run(file, &text) {
         return judged;
     }
     match File::of(&text).or_else(|| File::of_output(&text)) {
         Some(File::Recording) => return ("recording", recording(file, &bytes)),
+        Some(File::Procedure) => return ("procedure", procedure(file, &text)),
+        Some(File::Lab) => return ("lab", lab(path)),
+        Some(File::Answer) => return ("JSON output of sim", Vec::new()),
         Some(File::Card) => return ("card of a bug", card_problems(path)),
         Some(File::Budgets) => return ("budgets", budget_problems(path)),
         Some(File::Settings) => return ("settings", settings::problems(file)),
         Some(File::Table) => return ("table", table(file, &text)),
         Some(File::Quorum) => return ("table of a quorum", Vec::new()),
         Some(File::Group) => return ("table of a group", unread(file, &groups::pasted::read(&text).unread)),
-        Some(other) if other.is_of_cluster() || other.is_output() || other == File::Lab => {
+        Some(other) if other.is_of_cluster() || other.is_output() => {
             let name = other.name().trim_start_matches("a ").trim_start_matches("an ");
             return (name, other.refusal(file, Kind::Io, "a file of sim").0);
         }
+        None if has_table(&text) => return ("table of logs", Vec::new()),
         Some(_) | None => {}
     }
     if start.starts_with(['#', '[']) {
@@ -169,7 +233,13 @@ fn validate_file(file: &str) -> (&'static str, Vec<Diagnostic>) {
     if file.ends_with(".trace.ron") || start.strip_prefix('(').is_some_and(names_its_format) {
         return ("trace", trace(file, &bytes));
     }
-    let bytes = &bytes[..bytes.len().min(FILE_BYTES_MAX + 1)];
+    if input::script_for_servers(file, &text).is_some() {
+        return ("scenario for whole servers", Vec::new());
+    }
+    scenario(file, &bytes[..bytes.len().min(FILE_BYTES_MAX + 1)])
+}
+
+fn scenario(file: &str, bytes: &[u8]) -> (&'static str, Vec<Diagnostic>) {
     match load::load(file, bytes, &names()) {
         Ok(loaded) => match scenarios::expected_bug(&loaded.scenario).and_then(|_| build(&loaded.scenario, None)) {
             Ok(_) => {
@@ -190,9 +260,24 @@ fn table(file: &str, text: &str) -> Vec<Diagnostic> {
     if let Err(refusal) = input::check_size(file, Kind::Layout, text.as_bytes(), input::TABLE_BYTES_MAX) {
         return refusal.0;
     }
-    pasted::topics(file, text)
-        .err()
-        .map_or_else(Vec::new, |refusal| refusal.0)
+    problems_of(pasted::topics(file, text))
+}
+
+fn procedure(file: &str, text: &str) -> Vec<Diagnostic> {
+    problems_of(Plan::parse(text).map_err(|why| Diagnostic::error(Kind::Trace, why.to_string()).in_file(file)))
+}
+
+/// Checks `lab.ron` together with the scenarios beside it.
+fn lab(file: &Path) -> Vec<Diagnostic> {
+    if !file.ends_with("lab.ron") {
+        return CallError::io(format!(
+            "{}: the file of a lab must have the name lab.ron",
+            file.display()
+        ))
+        .0;
+    }
+    let folder = file.parent().and_then(Path::to_str).filter(|folder| !folder.is_empty());
+    problems_of(LabFiles::read(folder.unwrap_or(".")))
 }
 
 /// Reports a trace that cannot be parsed or does not replay on this build.
