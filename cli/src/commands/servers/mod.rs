@@ -8,16 +8,12 @@ use std::path::Path;
 use models::config::TimeModel;
 use real::Kafka;
 use real::classes::{Classes, OLDEST};
-use real::confirm::{Plan, findings, findings_for_servers, limits};
+use real::confirm::{Plan, controls, findings, findings_for_servers, limits};
 use real::servers::{Servers, Setup, scenario_of};
-use sim_formats::build::names;
 use sim_formats::scenario::schema::{Expectation, Scenario};
-use sim_formats::scenario::{load, ron_options};
 use sim_formats::trace::TraceFile;
-use sim_text::input::diagnostic::{Diagnostic, Kind, Severity};
-use sim_text::input::messages::CLIENT_WITH_TIME;
+use sim_text::input::diagnostic::Kind;
 use sim_text::input::quote::quoted;
-use sim_text::input::text::Text;
 
 use self::report::{Criteria, ServersReport};
 use super::confirm::source;
@@ -48,7 +44,10 @@ impl Request<'_> {
     /// Plays an input that only whole servers take: a plan, a finding without a trace, or a script beside the clients of a search.
     /// Returns `None` for any other.
     pub fn try_plan(&self, call: &mut Call<'_>) -> Option<CommandResult> {
-        if let Some(scenario) = self.script_with_clients() {
+        if let Some(scenario) = self
+            .file()
+            .and_then(|text| input::script_for_servers(self.given, &text))
+        {
             return Some(self.saved_search(call, scenario));
         }
         let is_plan = match self.file() {
@@ -113,25 +112,7 @@ impl Request<'_> {
         )
     }
 
-    /// Reads a scenario whose only error is a script beside `Member` or `Transactional` clients. The model cannot play that, but a
-    /// search on whole servers saves it.
-    fn script_with_clients(&self) -> Option<Scenario> {
-        let text = self.file()?;
-        let is_harmless = |problem: &Diagnostic| {
-            problem.severity == Severity::Warning
-                || matches!(problem.message, Text::Keyed { message, .. } if message.id == CLIENT_WITH_TIME.id)
-        };
-        let first_problems = load::load(self.given, text.as_bytes(), &names()).err()?;
-        let scenario: Scenario = ron_options().from_str(&text).ok()?;
-        let all_problems = load::check(&scenario, &names());
-        first_problems
-            .iter()
-            .chain(&all_problems)
-            .all(is_harmless)
-            .then_some(scenario)
-    }
-
-    /// Plays such a scenario with the changes of the command line, which are validated without its script.
+    /// Plays a script beside the clients of a search with the changes of the command line, which are validated without its script.
     fn saved_search(&self, call: &mut Call<'_>, mut scenario: Scenario) -> CommandResult {
         let script = std::mem::take(&mut scenario.script);
         let changed = input::apply_overrides(scenario, self.given, &call.settings, |_| Ok(()), call.out)?;
@@ -139,7 +120,8 @@ impl Request<'_> {
     }
 
     fn stored_plan(&self, call: &mut Call<'_>) -> CommandResult {
-        if let Some((_, text)) = findings_for_servers().find(|(name, _)| *name == self.given && self.is_finding()) {
+        let mut stored = findings_for_servers().chain(controls());
+        if let Some((_, text)) = stored.find(|(name, _)| *name == self.given && self.is_finding()) {
             return self.plan(call, &Plan::parse(text)?);
         }
         let plan = source::plan(call, self.given, Some(self.kafka))?.map_err(|obstacle| {
@@ -174,7 +156,7 @@ impl Request<'_> {
 
     fn find(&self, call: &mut Call<'_>) -> Result<Kafka, CallError> {
         refuse(self.other_flag)?;
-        classes::find(call, self.kafka)
+        classes::find_for(call, self.kafka, true)
     }
 
     fn is_finding(&self) -> bool {
@@ -195,7 +177,10 @@ pub fn command_of_finding(given: &str, kafka: &str) -> Option<String> {
 }
 
 fn is_finding(given: &str) -> bool {
-    let mut stored = findings().chain(findings_for_servers()).chain(limits());
+    let mut stored = findings()
+        .chain(findings_for_servers())
+        .chain(limits())
+        .chain(controls());
     !Path::new(given).is_file() && stored.any(|(name, _)| name == given)
 }
 

@@ -32,7 +32,7 @@ pub fn run(call: &mut Call<'_>, args: &Run, kafka: &str) -> CommandResult {
     }
     let change = |scenario: &mut Scenario| overrides::properties(scenario, &args.property);
     let scenario = input::scenario(given, &call.settings, change, call.out)?;
-    let kafka = classes::find(call, kafka)?;
+    let kafka = classes::find_for(call, kafka, args.servers)?;
     if args.servers || servers::is_needed(call, &scenario, &kafka) {
         return request.script(call, &scenario, false);
     }

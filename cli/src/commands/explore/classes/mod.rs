@@ -52,7 +52,7 @@ pub fn run(call: &mut Call<'_>, args: &Explore, name: &str) -> CommandResult {
             FOR_KAFKA_CLASSES
         },
     )?;
-    let kafka = classes::find(call, name)?;
+    let kafka = classes::find_for(call, name, args.servers)?;
     if args.scenario.is_none() && kafka.release() < OLDEST {
         let scenario = self::scenario(call, args, DEFAULT_SCENARIO)?;
         servers::explore::run(call, args, &scenario, &kafka)
