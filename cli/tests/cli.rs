@@ -58,6 +58,7 @@ mod old_traces;
 mod operators;
 mod outage;
 mod outcomes;
+mod plain_build;
 mod plan;
 mod questions;
 mod quorum;

@@ -106,8 +106,10 @@ impl Folder {
         let words = words(line);
         let mut command = self.path_command(&words.iter().map(String::as_str).collect::<Vec<_>>());
         let mut ran = ran(command.env("CARGO", "cargo").output().expect("the program was built"));
-        // A debug build suggests its own command.
-        ran.stdout = ran.stdout.replace("cargo run -- ", "cargo run --release -- ");
+        // Each profile suggests its own command.
+        for other in ["cargo run -- ", "cargo run --profile edit -- "] {
+            ran.stdout = ran.stdout.replace(other, "cargo run --release -- ");
+        }
         ran
     }
 }

@@ -1,6 +1,7 @@
 //! The command with which this process was called, so that suggested commands work as printed, also before `sim` is installed.
 
 use std::borrow::Cow;
+use std::path::Path;
 use std::sync::OnceLock;
 
 use clap::CommandFactory;
@@ -14,19 +15,33 @@ const NAME: &str = "sim";
 /// Returns the command: `sim` if the system found the program by its name, the command of cargo, or the path.
 pub fn program() -> &'static str {
     static PROGRAM: OnceLock<String> = OnceLock::new();
-    PROGRAM.get_or_init(|| {
-        let path = std::env::args().next().unwrap_or_default();
-        of(&path, std::env::var_os("CARGO").is_some())
-    })
+    PROGRAM.get_or_init(|| of(&called_path(), std::env::var_os("CARGO").is_some()))
+}
+
+/// Returns true for the build of a plain `cargo run`. That of a plain `cargo test` has the same folder, but also assertions.
+pub fn is_unoptimised() -> bool {
+    profile_folder(&called_path()) == Some("debug") && !cfg!(debug_assertions)
+}
+
+fn called_path() -> String {
+    std::env::args().next().unwrap_or_default()
+}
+
+/// Cargo does not tell a program its profile, but it builds each profile in a folder of that name, and `dev` in `debug`.
+fn profile_folder(path: &str) -> Option<&str> {
+    Path::new(path).parent()?.file_name()?.to_str()
 }
 
 /// Returns the name for a path. `is_from_cargo`: cargo has set its variable, as for each program that it runs.
 fn of(path: &str, is_from_cargo: bool) -> String {
-    match path.contains(['/', '\\']) {
-        false => NAME.to_owned(),
-        true if is_from_cargo && cfg!(debug_assertions) => "cargo run --".to_owned(),
-        true if is_from_cargo => "cargo run --release --".to_owned(),
-        true => quoted(path).to_string(),
+    if !path.contains(['/', '\\']) {
+        return NAME.to_owned();
+    }
+    match profile_folder(path) {
+        Some("debug") if is_from_cargo => "cargo run --".to_owned(),
+        Some("release") if is_from_cargo => "cargo run --release --".to_owned(),
+        Some(profile @ ("dist" | "edit")) if is_from_cargo => format!("cargo run --profile {profile} --"),
+        _ => quoted(path).to_string(),
     }
 }
 
@@ -76,15 +91,13 @@ mod tests {
 
     #[test]
     fn the_program_is_named_as_it_was_called() {
-        let cargo = if cfg!(debug_assertions) {
-            "cargo run --"
-        } else {
-            "cargo run --release --"
-        };
         for (path, is_from_cargo, expected) in [
             ("sim", false, "sim"),
             ("sim", true, "sim"),
-            ("target/release/sim", true, cargo),
+            ("target/debug/sim", true, "cargo run --"),
+            ("target/release/sim", true, "cargo run --release --"),
+            ("/builds/dist/sim", true, "cargo run --profile dist --"),
+            ("/usr/local/bin/sim", true, "/usr/local/bin/sim"),
             ("target/release/sim", false, "target/release/sim"),
             ("/my tools/sim", false, "'/my tools/sim'"),
         ] {
