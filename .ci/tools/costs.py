@@ -1,6 +1,6 @@
 """Prints what a run of .ci/run has cost, beside the budgets of .ci/budgets.tsv.
 
-    costs.py FOLDER SIM      the folder has the files `times` and `tests.log` of the run; SIM is empty if no step has needed it
+    costs.py FOLDER      the folder has the files `times` and `tests.log` of the run
 
 A cost above its budget is marked, and repeated in the last line. It does not fail the run, because times vary with the machine.
 """
@@ -30,6 +30,9 @@ def print_steps(times: Path, exceeded: list[str]) -> None:
         share = beside_budget(name, int(processor) / build, exceeded) if build else f"{'-':>8} {'-':>7}"
         print(f"{name:14} {elapsed:>9} {processor:>12} {share}".rstrip())
     print("`builds` is the processor time as a share of the release build" + ("." if build else ", which did not start from nothing here."))
+    if build:
+        print(f"\n{'seconds':>8} {'budget':>7}")
+        print(beside_budget("build seconds", build, exceeded), "the release build; its budget is for a Xeon at 2.0 GHz")
 
 
 def print_tests(log: Path, exceeded: list[str]) -> None:
@@ -40,14 +43,11 @@ def print_tests(log: Path, exceeded: list[str]) -> None:
 
 
 def main() -> None:
-    folder, sim = Path(sys.argv[1]), sys.argv[2]
+    folder = Path(sys.argv[1])
     exceeded: list[str] = []
     print_steps(folder / "times", exceeded)
     if (folder / "tests.log").exists():
         print_tests(folder / "tests.log", exceeded)
-    if sim:
-        print(f"\n{'MB':>8} {'budget':>7}")
-        print(beside_budget("program", Path(sim).stat().st_size / 1e6, exceeded), "the program")
     if exceeded:
         print(f"\nOVER BUDGET: {', '.join(dict.fromkeys(exceeded))}")
 
