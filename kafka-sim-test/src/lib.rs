@@ -17,7 +17,7 @@
 //! | `model`, `live` | the two drivers: [`Model`] under virtual time, and `Live` with a real client (feature `live`, on by default) |
 //! | `setup` | the cluster, as the user has described it |
 //! | `consumer` | reads the partition of a live cluster |
-//! | `outcome` | the input of a property, and the report of a failure |
+//! | `outcome` | the input of a property, the cause of a loss, and the report of a failure |
 //! | `player` | turns a script into commands for a driver, and repairs the cluster |
 //! | `strategy`, `script` | generates scripts; their types |
 
@@ -35,7 +35,7 @@ mod strategy;
 #[cfg(feature = "live")]
 pub use live::Live;
 pub use model::Model;
-pub use outcome::Outcome;
+pub use outcome::{Cause, Outcome};
 pub use script::{Action, Change, Moment, Operation, Role, Script, TOPIC};
 pub use strategy::{actions, lossy_actions, lossy_scripts, scripts, scripts_of};
 
@@ -47,6 +47,6 @@ pub mod prelude {
 
     #[cfg(feature = "live")]
     pub use crate::Live;
-    pub use crate::{Action, Change, Model, Moment, Operation, Outcome, Role, Script, TOPIC};
+    pub use crate::{Action, Cause, Change, Model, Moment, Operation, Outcome, Role, Script, TOPIC};
     pub use crate::{actions, lossy_actions, lossy_scripts, scripts, scripts_of};
 }

@@ -10,7 +10,7 @@ use proptest::test_runner::{TestCaseError, TestCaseResult};
 use sim_cluster::external::with_relay;
 use sim_cluster::{Cluster, state};
 use sim_core::{Instant, Span};
-use sim_diagnosis::answer::timed;
+use sim_diagnosis::answer::{self, Harm, timed};
 use sim_formats::build::FRESH;
 use sim_formats::scenario::producer::configured;
 use sim_formats::scenario::schema::{Scenario, Topic};
@@ -18,7 +18,7 @@ use sim_formats::trace::{Run, TraceFile};
 use sim_formats::workload::{ACKS, IDEMPOTENCE, IN_FLIGHT, RETRIES};
 use sim_tools::command::ProduceResult;
 
-use crate::outcome::{Outcome, not_played, out_path};
+use crate::outcome::{Cause, Outcome, not_played, out_path};
 use crate::player::{Driver, Played, Snapshot, play};
 use crate::script::Script;
 use crate::setup::Setup;
@@ -43,7 +43,12 @@ impl Model {
         Self::of(Setup::new(), "Model::newest()".to_owned())
     }
 
-    /// Returns a model with the rules of a release or of a preset, such as `3.9` or `zk-2.8`. `sim list presets` has the names.
+    /// Returns a model with the rules of a release, such as `3.9` or `zk-2.8`, as `--release` does. `sim list releases` has the names.
+    pub fn release(name: &str) -> Self {
+        Self::of(Self::preset(name).setup, format!("Model::release({name:?})"))
+    }
+
+    /// Returns a model with the rules of a preset, such as `hw-truncation`, or of a release. `sim list presets` has the names.
     pub fn preset(name: &str) -> Self {
         let mut setup = Setup::new();
         setup.set_release(name);
@@ -91,12 +96,7 @@ impl Model {
     /// If the property is false: the error has the story, and the path of a trace. Also if the cluster cannot be simulated.
     pub fn check(&self, script: &Script, property: impl FnOnce(&Outcome) -> bool) -> TestCaseResult {
         let scenario = self.setup.scenario().map_err(not_played)?;
-        let topic = &scenario.topics[0].name;
-        let (cluster, played) = self.play(&with_writes(scenario), script)?;
-        let stored = cluster.consume(topic).into_iter().map(|(_, _, value)| value);
-        let violations = cluster.violations().iter();
-        let violations = violations.map(|(_, one)| format!("{}: {}", one.property, one.failure.reason));
-        let outcome = Outcome::new(played, stored.collect(), &cluster.losses(), violations.collect());
+        let (cluster, outcome) = self.outcome(scenario, script)?;
         if property(&outcome) {
             return Ok(());
         }
@@ -106,6 +106,48 @@ impl Model {
         } else {
             "explain"
         };
+        let outcomes = self.diagnose(scenario, script, &cluster);
+        Err(outcome.failure((&self.expression, script), &outcomes, verb, self.save_trace(&cluster)))
+    }
+
+    /// Plays a script, and returns the causes of [`Outcome::lost`]. The list is empty only if no record is lost.
+    ///
+    /// To name a bug, it plays the script again with Kafka's fixes, so a loss takes longer than a check that passes.
+    ///
+    /// # Errors
+    /// If the cluster cannot be simulated.
+    pub fn loss_causes(&self, script: &Script) -> Result<Vec<Cause>, TestCaseError> {
+        let scenario = self.setup.scenario().map_err(not_played)?;
+        let (cluster, outcome) = self.outcome(scenario, script)?;
+        if outcome.lost.is_empty() {
+            return Ok(Vec::new());
+        }
+        // No broker acknowledges such a write, so the cluster knows of no loss.
+        let producer = configured(&scenario.preset, &self.producer).map_err(not_played)?;
+        if producer.settings.acks == Acks::None {
+            return Ok(vec![Cause::Allowed("allowed: acks=0".to_owned())]);
+        }
+        let mut harms = self.diagnose(scenario, script, &cluster);
+        // A partition that stays without a leader serves no record, so all of them count as lost.
+        harms.retain(|found| found.harm == Harm::Lost || (found.harm == Harm::Stuck && outcome.stored.is_empty()));
+        if harms.is_empty() {
+            return Ok(vec![Cause::New]);
+        }
+        Ok(harms.iter().map(|found| Cause::of(&found.cause)).collect())
+    }
+
+    fn outcome(&self, scenario: &Scenario, script: &Script) -> Result<(Cluster<'static>, Outcome), TestCaseError> {
+        let topic = &scenario.topics[0].name;
+        let (cluster, played) = self.play(&with_writes(scenario), script)?;
+        let stored = cluster.consume(topic).into_iter().map(|(_, _, value)| value);
+        let violations = cluster.violations().iter();
+        let violations = violations.map(|(_, one)| format!("{}: {}", one.property, one.failure.reason));
+        let outcome = Outcome::new(played, stored.collect(), &cluster.losses(), violations.collect());
+        Ok((cluster, outcome))
+    }
+
+    /// Returns the harms that a script has done to this cluster, each with its cause.
+    fn diagnose(&self, scenario: &Scenario, script: &Script, cluster: &Cluster<'_>) -> Vec<answer::Outcome> {
         // The scenario of the cluster has grown by the clients of the script.
         let with_rules_of = |other: &Scenario| Scenario {
             preset: other.preset.clone(),
@@ -117,8 +159,7 @@ impl Model {
                 &self.play(&with_rules_of(other), script).ok()?.0,
             ))
         };
-        let outcomes = timed::Run::of_cluster(&cluster).outcomes(Some(&repeat), scenarios::catalogued);
-        Err(outcome.failure((&self.expression, script), &outcomes, verb, self.save_trace(&cluster)))
+        timed::Run::of_cluster(cluster).outcomes(Some(&repeat), scenarios::catalogued)
     }
 
     fn play(&self, scenario: &Scenario, script: &Script) -> Result<(Cluster<'static>, Played), TestCaseError> {

@@ -1,4 +1,4 @@
-//! The outcome of a script, and the report of a property that fails.
+//! The outcome of a script, the cause of a loss, and the report of a property that fails.
 
 use std::path::PathBuf;
 
@@ -25,6 +25,27 @@ pub struct Outcome {
     pub violations: Vec<String>,
     /// One line for each operation, and the reasons for losses.
     pub story: Vec<String>,
+}
+
+/// Why a script has lost a record: see [`Model::loss_causes`](crate::Model::loss_causes).
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Cause {
+    /// Kafka does not promise to keep the record with these settings and faults. The text says why, as in `allowed: acks=1`.
+    Allowed(String),
+    /// A bug of this release, by the name that `sim list bugs` or `sim list findings` has for it, such as `kip-101`.
+    Bug(&'static str),
+    /// Neither the settings nor a bug of the catalogue explain the loss.
+    New,
+}
+
+impl Cause {
+    pub(crate) fn of(cause: &answer::Cause) -> Self {
+        if cause.is_allowed() {
+            return Self::Allowed(cause.label());
+        }
+        cause.name().map_or(Self::New, Self::Bug)
+    }
 }
 
 impl Outcome {

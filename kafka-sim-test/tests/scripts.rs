@@ -1,5 +1,9 @@
 //! Checks that short proptests find known losses, shrink them, and pass where Kafka keeps its promise.
 
+#[path = "scripts/causes.rs"]
+mod causes;
+#[path = "scripts/dependencies.rs"]
+mod dependencies;
 #[path = "scripts/manual.rs"]
 mod manual;
 #[path = "scripts/producer.rs"]

@@ -19,6 +19,21 @@ fn each_example_that_rustdoc_ignores_stands_in_this_file() {
     }
 }
 
+#[test]
+fn the_page_lists_each_action_and_each_field_of_an_outcome() {
+    let members = |source: &'static str, declaration: &str| {
+        let (_, body) = source.split_once(declaration).unwrap();
+        let lines = body.lines().skip(1).take_while(|line| *line != "}").map(str::trim);
+        let code = lines.filter(|line| !line.starts_with("///"));
+        code.map(|line| line.trim_start_matches("pub ").split([':', ',']).next().unwrap())
+    };
+    let actions = members(include_str!("../../src/script.rs"), "pub enum Action");
+    let fields = members(include_str!("../../src/outcome.rs"), "pub struct Outcome");
+    for member in actions.chain(fields) {
+        assert!(MANUAL.contains(&format!("`{member}`")), "{member}");
+    }
+}
+
 mod with_the_model {
     use kafka_sim_test::prelude::*;
 
@@ -45,8 +60,18 @@ mod with_the_model {
         #![proptest_config(ProptestConfig::with_cases(32))]
         #[test]
         fn each_stored_record_was_written(script in lossy_scripts()) {
-            let cluster = Model::preset("3.9").replicas(5).set("min.insync.replicas", "3");
+            let cluster = Model::release("3.9").replicas(5).set("min.insync.replicas", "3");
             cluster.check(&script, |outcome| outcome.stored.iter().all(|value| outcome.written.contains(value)))?;
+        }
+    }
+
+    proptest! {
+        #![proptest_config(ProptestConfig::with_cases(16))]
+        #[test]
+        fn the_settings_allow_each_loss(script in scripts()) {
+            for cause in Model::release("3.9").set("acks", "1").loss_causes(&script)? {
+                prop_assert!(matches!(cause, Cause::Allowed(_)), "{cause:?}");
+            }
         }
     }
 }
