@@ -21,6 +21,28 @@ def api_user(run: Run) -> None:
 # ---- Dependencies and documentation
 
 
+def library_page(run: Run) -> None:
+    """Follows docs/library.md up to its first real client, in a new crate beside the repository."""
+    run.need("need_toolchain")
+    page, _, _ = (ROOT / "docs" / "library.md").read_text().partition("### Scripts against your own client")
+    blocks = re.findall(r"^```(\S+)\n(.*?)^```$", page, re.MULTILINE | re.DOTALL)
+    manifest, tests, command = ("".join(text for kind, text in blocks if kind == wanted) for wanted in ("toml", "rust,ignore", "sh"))
+    run.require("#[test]" in tests and command.startswith("cargo doc "), "the page has no test, or no command for the documentation")
+
+    (run.work / "sim").symlink_to(ROOT)
+    crate = run.work / "user"
+    (crate / "tests").mkdir(parents=True)
+    (crate / "Cargo.toml").write_text(f'[package]\nname = "user"\nedition = "2024"\n\n[workspace]\n\n{manifest}')
+    (crate / "tests" / "page.rs").write_text(tests)
+    # The versions that the project is tested with.
+    shutil.copy(ROOT / "Cargo.lock", crate)
+    target = run.work / "target"
+    variables = {"CARGO_TARGET_DIR": target}
+    run.check("cargo", "test", variables=variables, folder=crate)
+    run.check(*(word for word in command.split() if word != "--open"), variables=variables, folder=crate)
+    run.expect((target / "doc" / "kafka_sim_test" / "enum.Action.html").exists(), "the documentation lacks the actions")
+
+
 def deny(run: Run) -> None:
     run.need("need_toolchain")
     run.need("need_program", "cargo-deny", "0.19.0")

@@ -71,6 +71,13 @@ def slow_lines(run: Run) -> None:
     check(run, run.portion([line for line in all_lines() if line.is_slow()], "slow lines"), run.sim())
 
 
+def stored_script(run: Run) -> None:
+    run.need("need_jdk25")
+    answer = run.ask("replay", COMPAT / "0b83e2bf" / "stored" / "scripts" / "shop-0.ron", "--kafka", "3.9.1", "--servers")
+    is_allowed = any("acks=1" in (outcome["allowed"] or "") for outcome in answer.json.get("outcomes", []))
+    answer.expect(is_allowed and answer.exit == 0, "the script no longer shows a loss that acks=1 allows")
+
+
 def renamed_flag(run: Run) -> None:
     lines = [line for line in all_lines() if line.is_slow() and "--keep-going" in line.row["line"]]
     check(run, lines, run.changed_sim('set -- "${@/#--keep-going/--go-on}"'))

@@ -35,6 +35,7 @@ REAL_TIME = "real processes with timeouts decide its result, so a slow machine c
 # Only the scheduled workflow runs these parts.
 IN_NONE = {
     "full-tests": "it compiles the workspace once more, and takes longer than a whole .ci/run may",
+    "library-page": "it compiles the model once more, with optimisation",
     "page-times": "it has limits of wall time",
     "client-suites": REAL_TIME,
     "client-programs": REAL_TIME,
@@ -45,6 +46,7 @@ IN_NONE = {
     "other-clusters": REAL_TIME,
     "gate": "it needs five minutes, which no share has left",
     "findings": "the step `servers` uses the time that .ci/run has for whole servers",
+    "stored-scripts": "it fetches and prepares a second release of Kafka as whole servers",
     "fixed-bugs": "it fetches and prepares five releases of Kafka",
     "supervisor": REAL_TIME,
     "responses": REAL_TIME,

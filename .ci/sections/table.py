@@ -53,6 +53,7 @@ SECTIONS = [
         [
             Part("slow-lines", "the slow lines of the tables of all releases hold", compat.slow_lines),
             Part("stored-steps", "the stored steps for Kafka's classes run on them", real.stored_steps),
+            Part("stored-scripts", "the stored script of whole servers shows its loss on them", compat.stored_script),
             Part("api-user", "a program outside the workspace compiles against the crates, and passes its tests", builds.api_user),
         ],
         Fault("the program has renamed `--keep-going`", compat.renamed_flag, "exit code 2, expected 0"),
@@ -62,6 +63,7 @@ SECTIONS = [
         [
             Part("deny", "licences, bans and sources of the dependencies, with cargo-deny", builds.deny),
             Part("rustdoc", "the documentation of all crates builds without a warning", builds.rustdoc),
+            Part("library-page", "a crate outside the workspace follows docs/library.md, and passes its tests", builds.library_page),
             Part("packages", "the oldest Rust builds `sim` from the packages of its crates, and it prints the same", builds.packages),
             Part("installed", "the wheel and the JUnit extension work outside the checkout", builds.installed, size_min=10),
         ],
