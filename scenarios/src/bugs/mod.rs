@@ -38,7 +38,9 @@ use crate::builtin::{Builtin, FOLDERS};
 
 pub use bug::Bug;
 use card::Budgets;
-pub(crate) use read::{FileText, parse, scenario};
+#[cfg(feature = "full")]
+pub(crate) use read::parse;
+pub(crate) use read::{FileText, scenario};
 use read::{budgets, card, regression};
 pub use validate::control;
 use validate::validate_entry;
