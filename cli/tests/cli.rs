@@ -60,6 +60,7 @@ mod operators;
 mod outage;
 mod outcomes;
 mod outside_clone;
+mod plain_build;
 mod plan;
 mod questions;
 mod quorum;
