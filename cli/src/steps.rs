@@ -2,14 +2,18 @@
 
 use std::path::Path;
 
+use models::rules::RELEASES;
 use scenarios::builtin;
+use sim_cluster::compare::under_preset;
 use sim_formats::fixes::LaterRules;
 use sim_formats::scenario::schema::Scenario;
+use sim_formats::scenario::validate::needed_plane;
 use sim_formats::trace::TraceFile;
 use sim_steps::{Played, STEPS_MAX, Steps, Verdict};
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 use sim_text::input::quote::quoted;
 
+use crate::args::Run;
 use crate::exit::CallError;
 use crate::input;
 use crate::process::crash;
@@ -122,4 +126,37 @@ fn whole_run((steps, given): (&Steps, &str), scenario: &Scenario) -> Result<Play
 fn with_help(problem: Diagnostic, given: &str) -> CallError {
     let help = format!("`sim run {}` shows the run up to that line", quoted(given));
     problem.help(help).into()
+}
+
+/// Returns the cluster under each release that has its control plane, the oldest first.
+pub fn under_each_release(scenario: &Scenario) -> Vec<(String, Scenario)> {
+    let presets = RELEASES.iter().map(|release| release.preset.name);
+    let mut presets: Vec<&str> = presets
+        .filter(|preset| needed_plane(&scenario.control, preset).is_none())
+        .collect();
+    // Releases can share their rules.
+    presets.dedup();
+    presets
+        .into_iter()
+        .map(|preset| (preset.to_owned(), under_preset(scenario, preset)))
+        .collect()
+}
+
+/// Returns the flags that are about a clock, commands or tables, and so have no meaning for steps.
+pub fn flags_of_scenario(args: &Run) -> impl Iterator<Item = &'static str> {
+    let flags = [
+        ("--brokers", args.brokers.is_some()),
+        ("--from", !args.from.is_empty()),
+        ("--seed", args.seed != 0),
+        ("--until", args.until.is_some()),
+        ("--then", !args.then.is_empty()),
+        ("--no-wait", args.no_wait),
+        ("--watch", args.watch),
+        ("--stop-at-violation", args.stop_at_violation),
+        ("--history", args.history),
+        ("--show", !args.show.is_empty()),
+        ("--expect-file", args.expect_file.is_some()),
+        ("--write-expected", args.write_expected.is_some()),
+    ];
+    flags.into_iter().filter_map(|(flag, is_set)| is_set.then_some(flag))
 }

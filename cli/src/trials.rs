@@ -1,8 +1,14 @@
-//! The limits within which a command tries a bug of the catalogue.
+//! Selects bugs of the catalogue, and the limits within which a command tries them.
+
+use std::path::Path;
 
 use checker::explore::SamplerKind;
+use scenarios::bugs::card::Layer;
 use scenarios::bugs::trial::{Reduction, TrialLimits};
+use scenarios::bugs::{Bug, Catalogue};
 
+use crate::exit::CallError;
+use crate::input;
 use crate::settings::{Settings, Source};
 
 /// The default memory of a search of a trial. It is fixed, so that larger machines give the same tables.
@@ -29,4 +35,45 @@ pub fn limits(settings: &Settings) -> TrialLimits {
         control_events: 1_000_000,
         jobs: settings.jobs(),
     }
+}
+
+/// Reads the catalogue in a folder, or the built-in one.
+pub fn catalogue(folder: Option<&str>) -> Result<Catalogue, CallError> {
+    Ok(match folder {
+        Some(folder) => Catalogue::read(Path::new(folder))?,
+        None => Catalogue::embedded()?,
+    })
+}
+
+/// Selects bugs by name and by layer. Without either, returns all bugs.
+pub fn select_bugs<'c>(
+    catalogue: &'c Catalogue,
+    names: &[String],
+    word: Option<&str>,
+) -> Result<Vec<&'c Bug>, CallError> {
+    let known: Vec<&str> = catalogue.bugs.iter().map(|bug| bug.name.as_str()).collect();
+    let names: Vec<&str> = names
+        .iter()
+        .map(|name| catalogue.find(name).map_or(name, |bug| &bug.name).as_str())
+        .collect();
+    for name in &names {
+        input::known("bug", "bugs", name, &known)?;
+    }
+    let layer = word.map(layer).transpose()?;
+    let named = |bug: &&Bug| names.is_empty() || names.contains(&bug.name.as_str());
+    let of_layer = |bug: &&Bug| layer.is_none_or(|layer| bug.card.layer == layer);
+    let bugs: Vec<&Bug> = catalogue.bugs.iter().filter(named).filter(of_layer).collect();
+    if bugs.is_empty() {
+        return Err(CallError::usage("no bug of the catalogue matches").help("`sim list bugs` lists all of them"));
+    }
+    Ok(bugs)
+}
+
+/// Returns the layer with this name.
+pub fn layer(word: &str) -> Result<Layer, CallError> {
+    let found = Layer::all().find(|layer| layer.name().eq_ignore_ascii_case(word));
+    found.ok_or_else(|| {
+        let names: Vec<&str> = Layer::all().map(|layer| layer.name()).collect();
+        CallError::usage(format!("there is no layer `{word}`")).help(format!("layers: {}", names.join(", ")))
+    })
 }

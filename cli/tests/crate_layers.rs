@@ -1,5 +1,7 @@
-//! Checks that each crate imports only from the layers below its own, and that it has a reason to be a crate.
+//! Checks that each crate imports only from the layers below its own, that it has a reason to be a crate, and that no
+//! command imports another one.
 
+use crate::import_circles::{Graph, files_of, graph_of_texts};
 use crate::repository::{files, read};
 
 /// The folders of the crates, from the lowest layer to the highest. ARCHITECTURE.md shows the same layers.
@@ -87,6 +89,67 @@ fn the_architecture_has_a_line_for_each_crate_and_each_folder_at_the_top() {
             "ARCHITECTURE.md has no line for {folder}"
         );
     }
+}
+
+#[test]
+fn no_command_imports_another_one() {
+    let files = files_of("cli");
+    assert!(files["commands"].contains("commands::explore"), "{files:?}");
+    assert_eq!(imports_of_commands(files), [""; 0]);
+}
+
+#[test]
+fn an_import_of_a_command_is_noticed() {
+    #[track_caller]
+    fn check(importer: &str, text: &str, expected: &[&str]) {
+        let files = [
+            ("call", "pub struct Call;"),
+            (
+                "commands",
+                "use crate::call::Call; fn dispatch() { run::run(); replay::run() }",
+            ),
+            ("commands::run", "pub fn run() {}"),
+            ("commands::replay", "pub fn run() {}"),
+            ("commands::replay::report", "pub fn head() {}"),
+            (importer, text),
+        ];
+        assert_eq!(imports_of_commands(&graph_of_texts(&files)), expected, "{text}");
+    }
+    check("commands::run", "use super::Call; fn run(call: Call) {}", &[]);
+    check("commands::replay", "fn run() { report::head() }", &[]);
+    check(
+        "commands::run",
+        "use super::replay; fn run() { replay::run() }",
+        &["commands::run imports commands::replay"],
+    );
+    check(
+        "commands::run::steps",
+        "fn run() { crate::commands::replay::report::head() }",
+        &["commands::run::steps imports commands::replay::report"],
+    );
+    check(
+        "traces",
+        "fn read() { crate::commands::run::run() }",
+        &["traces imports commands::run"],
+    );
+}
+
+/// Returns each import of a command's file from outside of that command. Only `commands` itself may have one, to dispatch.
+fn imports_of_commands(files: &Graph) -> Vec<String> {
+    fn command_of(file: &str) -> Option<&str> {
+        file.strip_prefix("commands::")?.split("::").next()
+    }
+    let mut found = Vec::new();
+    for (importer, needs) in files.iter().filter(|(file, _)| *file != "commands") {
+        let is_foreign = |needed: &&String| command_of(needed).is_some() && command_of(needed) != command_of(importer);
+        found.extend(
+            needs
+                .iter()
+                .filter(is_foreign)
+                .map(|needed| format!("{importer} imports {needed}")),
+        );
+    }
+    found
 }
 
 /// Returns true if the crate in the folder `importer` depends on that in the folder `imported`. Its tests do not count.

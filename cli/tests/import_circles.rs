@@ -24,7 +24,7 @@ struct Source {
 struct Sources(BTreeMap<Module, Source>);
 
 /// The modules that each module needs.
-type Graph = BTreeMap<String, BTreeSet<String>>;
+pub type Graph = BTreeMap<String, BTreeSet<String>>;
 
 /// The folder of each crate, and the imports between its files.
 static GRAPHS: LazyLock<Vec<(String, Graph)>> =
@@ -84,6 +84,23 @@ fn grouped(files: &Graph, unit: fn(&str) -> &str) -> Graph {
     units
 }
 
+/// Returns the imports between the files of the crate in this folder.
+pub fn files_of(folder: &str) -> &'static Graph {
+    let (_, graph) = GRAPHS.iter().find(|(name, _)| name == folder).expect("it is a crate");
+    graph
+}
+
+/// Returns the imports between modules with these paths and texts.
+pub fn graph_of_texts(files: &[(&str, &str)]) -> Graph {
+    let mut sources = Sources::default();
+    sources.0.insert(Module::new(), Source::default());
+    for (module, text) in files {
+        let module = module.split("::").map(String::from).collect();
+        sources.0.insert(module, Source::new(text));
+    }
+    sources.graph()
+}
+
 fn graph_of(name: &str) -> Graph {
     let mut sources = Sources::default();
     sources.read(&root().join(name).join("src"), &Module::new());
@@ -114,13 +131,7 @@ fn assert_no_circles(what: &str, unit: fn(&str) -> &str) {
 fn an_import_counts_for_the_file_that_defines_the_name() {
     #[track_caller]
     fn check(files: &[(&str, &str)], expected: &[&str]) {
-        let mut sources = Sources::default();
-        sources.0.insert(Module::new(), Source::default());
-        for (module, text) in files {
-            let module = module.split("::").map(String::from).collect();
-            sources.0.insert(module, Source::new(text));
-        }
-        let circles = circles(&sources.graph());
+        let circles = circles(&graph_of_texts(files));
         let found: Vec<Vec<&str>> = circles
             .iter()
             .map(|files| files.iter().map(String::as_str).collect())

@@ -1,6 +1,9 @@
 //! The parts of an answer that several commands print or save.
 
+pub mod clients;
 pub mod harmed;
+pub mod history;
 pub mod known;
 pub mod outcomes;
 pub mod search_report;
+pub mod steps;

@@ -1,36 +1,22 @@
 //! `sim conform`: repeats recordings of real clusters on the model, and compares the output cell by cell.
 
-use std::path::Path;
 use std::sync::Mutex;
 
-use scenarios::builtin;
 use serde_json::Value;
 use sim_conform::{Blueprint, FileReport, Kinds, NotModelled, Report, SimulatedCluster, conform, not_modelled};
-use sim_formats::recording::{Recording, RecordingError};
-use sim_text::input::diagnostic::{Diagnostic, Kind, Mark, MarkStyle, Place, SourceLine};
-use sim_text::input::spelling::did_you_mean;
 
 use super::Call;
 use crate::args::Conform;
 use crate::exit::{CallError, CommandResult, Exit};
-use crate::file_kind::File;
-use crate::input;
 use crate::process::jobs::in_parallel;
 use crate::process::output::Output;
 use crate::process::progress::Progress;
 use crate::process::{crash, interrupt};
+use crate::recordings::{ParsedRecording, read_all};
 use crate::report;
 
-/// Maximum size of a recording in bytes.
-pub const BYTES_MAX: u64 = 16 << 20;
 /// Number of lines to show before and after the first difference of a recording.
 const LINES_AROUND: usize = 6;
-
-pub(super) struct ParsedRecording<'f> {
-    file: &'f str,
-    pub text: String,
-    pub recording: Recording,
-}
 
 /// Repeats each recording on the model.
 pub fn run(call: &mut Call<'_>, args: &Conform) -> CommandResult {
@@ -85,48 +71,6 @@ impl report::Report for ConformReport<'_> {
     fn json(&self) -> Value {
         serde_json::from_str(&self.report.json()).expect("the library writes JSON")
     }
-}
-
-/// Reads all files. Returns an error if one of them is not a recording, so that the command runs none of them.
-pub(super) fn read_all(files: &[String]) -> Result<Vec<ParsedRecording<'_>>, CallError> {
-    let (mut read, mut problems) = (Vec::new(), Vec::new());
-    for file in files {
-        match text(file) {
-            Err(refusal) => problems.extend(refusal.0),
-            Ok(text) => match (Recording::parse(&text), File::of(&text)) {
-                (Ok(recording), _) => read.push(ParsedRecording { file, text, recording }),
-                (Err(error), None | Some(File::Recording)) => problems.push(diagnostic(file, &error)),
-                (Err(_), Some(other)) => {
-                    problems.extend(other.refusal(file, Kind::Recording, "a recording").0);
-                }
-            },
-        }
-    }
-    if problems.is_empty() {
-        Ok(read)
-    } else {
-        Err(CallError(problems))
-    }
-}
-
-/// Returns the text of a file, or of the built-in recording with this name.
-fn text(given: &str) -> Result<String, CallError> {
-    let path = Path::new(given);
-    if let Some(recorded) = builtin::recording(given).filter(|_| !path.is_file()) {
-        return Ok(recorded.text.to_owned());
-    }
-    let looks_like_path = given == "-" || given.contains(['/', '\\']) || given.ends_with(".txt");
-    if path.exists() || looks_like_path {
-        return input::text(given, Kind::Recording, BYTES_MAX);
-    }
-    let refusal = CallError::io(format!("there is no file and no recording `{given}`"));
-    let names = builtin::recordings().iter().map(|recorded| recorded.name);
-    Err(match did_you_mean(given, names) {
-        Some(name) => refusal.help(format!(
-            "did you mean `{name}`? `sim list recordings` lists all of them"
-        )),
-        None => refusal.help("`sim list recordings` lists the built-in recordings"),
-    })
 }
 
 /// Returns the reports in the order of the files. Several threads share the work.
@@ -188,33 +132,5 @@ fn explain(out: &mut Output, read: &[ParsedRecording<'_>], report: &Report) {
             }
         }
         out.line("");
-    }
-}
-
-/// Converts an error of a recording to the form of all other errors.
-pub fn diagnostic(file: &str, error: &RecordingError) -> Diagnostic {
-    let number = |at: usize| u32::try_from(at).unwrap_or(u32::MAX);
-    let (line, column) = (number(error.line), number(error.column));
-    let label = (!error.label.is_empty()).then(|| error.label.clone().into());
-    let mark = Mark {
-        column,
-        len: number(error.width),
-        style: MarkStyle::Caret,
-        label,
-    };
-    let shown = SourceLine {
-        number: Some(line),
-        text: error.text.clone(),
-        mark: Some(mark),
-    };
-    let problem = Diagnostic::error(Kind::Recording, error.message.clone());
-    let problem = problem
-        .in_file(file)
-        .at(Place { line, column })
-        .show(shown)
-        .note("nothing was run");
-    match &error.help {
-        Some(help) => problem.help(help.clone()),
-        None => problem,
     }
 }

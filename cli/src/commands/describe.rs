@@ -20,10 +20,10 @@ use sim_tools::tools::pasted::{Table, differences};
 use sim_tools::tools::release::Dialect;
 
 use super::Call;
-use super::replay;
 use crate::args::Describe;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::file_kind::File;
+use crate::loaded::{self, is_trace};
 use crate::process::output::Output;
 use crate::report::{Report, sparse};
 use crate::{input, pasted, trace_position, traces};
@@ -184,7 +184,7 @@ fn no_table(file: &str) -> CallError {
 /// Returns the state at a place of a trace or of a scenario.
 fn state(call: &mut Call<'_>, args: &Describe, at: Option<&str>) -> Result<State, CallError> {
     if is_trace(&args.input) {
-        let opened = replay::open(call, &args.input)?;
+        let opened = loaded::open(call, &args.input)?;
         traces::has_no_seed(call, &opened.trace, "describe", args.seed);
         let asked = at.map_or(Ok(opened.trace.steps.len()), |at| {
             trace_position::of(&opened.trace, "--at", at)
@@ -213,18 +213,6 @@ fn state(call: &mut Call<'_>, args: &Describe, at: Option<&str>) -> Result<State
     play_until(call, &scenario, args, at)
 }
 
-/// Returns true if the input is a trace, by its name or by a field that only traces have.
-pub fn is_trace(given: &str) -> bool {
-    if given == "-" || given.ends_with(".trace.ron") || given.ends_with(sim_steps::ENDING) {
-        return true;
-    }
-    let embedded = input::built_in(given).is_some();
-    let has_field = |text: String| text.contains("\n    rules_revision:") || sim_steps::Steps::is_one(given, &text);
-    !embedded
-        && (traces::embedded(given).is_some()
-            || input::text(given, Kind::Trace, traces::BYTES_MAX).is_ok_and(has_field))
-}
-
 /// Plays a scenario up to a place, and returns the state.
 fn play_until(call: &mut Call<'_>, scenario: &Scenario, args: &Describe, at: Option<&str>) -> Result<State, CallError> {
     let label = at.and_then(|at| at.strip_prefix("label:"));
@@ -245,7 +233,7 @@ fn play_until(call: &mut Call<'_>, scenario: &Scenario, args: &Describe, at: Opt
         until,
     };
     let played = play(scenario, &options, None).map_err(|problem| input::with_position(*problem, &args.input))?;
-    if let Some(sentence) = super::run::cut_short(&played) {
+    if let Some(sentence) = sim_diagnosis::answer::timed::text::cut_short(&played) {
         call.out.problems(&[Diagnostic::warning(Kind::Scenario, sentence)]);
     }
     let Some(label) = label else {

@@ -4,28 +4,25 @@ use std::collections::BTreeSet;
 
 use checker::causality::{AlternativeRules, Causality, Explanation, Judge, counterfactuals, paragraph, table, why};
 use checker::narrate::{Layout, ReplayedTrace, Step, entry, short};
-use models::config::{Config, TimeModel, UncleanElection};
-use models::rules::PRESETS;
+use models::config::Config;
 use models::terms::ids::{Node, RecordId};
 use serde_json::{Value, json};
-use sim_cluster::compare::under_preset;
 use sim_core::Action;
 use sim_diagnosis::cause::{Diagnosis, diagnose};
 use sim_diagnosis::search::Effort;
-use sim_formats::build::build;
 use sim_text::input::quote::quoted;
 use wire::Purpose;
 
 use super::Call;
-use super::replay::{self, LoadedTrace};
 use crate::args::Explain;
 use crate::exit::{CallError, CommandResult};
+use crate::loaded::{self, LoadedTrace, StepFilter, alternative_rules};
 use crate::process::output::{Format, Output};
 use crate::report::{Report, each};
 
 /// Explains a trace.
 pub fn run(call: &mut Call<'_>, args: &Explain) -> CommandResult {
-    let opened = replay::open_window(call, &args.trace, &args.window, Purpose::Explanation)?;
+    let opened = loaded::open_window(call, &args.trace, &args.window, Purpose::Explanation)?;
     let replayed_trace = opened.replayed()?;
     let causality = Causality::of(&replayed_trace);
     let mut sections = requested_sections(args, &opened, &replayed_trace, &causality)?;
@@ -141,7 +138,7 @@ fn requested_sections(
         sections.push(("why", text));
     }
     if let Some(record) = &args.message {
-        let only = replay::only(&[format!("message:{record}")])?;
+        let only = StepFilter::parse(&[format!("message:{record}")])?;
         let text = steps_about(opened, replayed_trace, &only);
         if text.is_empty() {
             return Err(CallError::usage(format!("no step of this trace is about `{record}`")));
@@ -189,7 +186,7 @@ impl Report for ExplainReport<'_> {
             let window = opened
                 .extent
                 .as_ref()
-                .map(replay::window::selection)
+                .map(loaded::window::selection)
                 .unwrap_or_default();
             let subject = opened
                 .violation_of_clients()
@@ -250,7 +247,7 @@ fn of_record(
     let story = match opened.explanation(replayed_trace, causality) {
         Some(explanation) => explanation.text(replayed_trace),
         None => {
-            let steps = steps_about(opened, replayed_trace, &replay::StepFilter::following(followed));
+            let steps = steps_about(opened, replayed_trace, &StepFilter::following(followed));
             format!("{} was neither acknowledged nor committed.\n\n{steps}", followed.0)
         }
     };
@@ -275,7 +272,11 @@ fn as_recorded(opened: &LoadedTrace, replayed_trace: &ReplayedTrace<'_>) -> Resu
         .map(|known| opened.built.config.partition_name(known))
         .collect();
     let kind = if names.contains(about) { "partition" } else { "message" };
-    let steps = steps_about(opened, replayed_trace, &replay::only(&[format!("{kind}:{about}")])?);
+    let steps = steps_about(
+        opened,
+        replayed_trace,
+        &StepFilter::parse(&[format!("{kind}:{about}")])?,
+    );
     let mut text = format!(
         "step {} violates {}: {}\n\nThis is the recorded verdict. Its causes are unknown, because this build does not reproduce it.\n",
         violated.step, violated.property, violated.reason
@@ -287,7 +288,7 @@ fn as_recorded(opened: &LoadedTrace, replayed_trace: &ReplayedTrace<'_>) -> Resu
 }
 
 /// Prints the steps about a subject: in full as far as this build repeats the trace, then as recorded.
-fn steps_about(opened: &LoadedTrace, replayed_trace: &ReplayedTrace<'_>, only: &replay::StepFilter) -> String {
+fn steps_about(opened: &LoadedTrace, replayed_trace: &ReplayedTrace<'_>, only: &StepFilter) -> String {
     let width = opened.trace.steps.len().to_string().len().max(2);
     let steps = replayed_trace
         .steps()
@@ -353,30 +354,4 @@ fn with_initial_states(configs: &[(String, Config)]) -> Vec<AlternativeRules<'_>
         .iter()
         .map(|(name, config)| AlternativeRules::settled(name, config));
     alternatives.collect()
-}
-
-/// Returns the cluster under every other preset, and with the opposite `unclean.leader.election.enable`. With a clock,
-/// other rules already lead to another initial state, so that there are none.
-pub fn alternative_rules(opened: &LoadedTrace) -> Vec<(String, Config)> {
-    if opened.trace.pace() == TimeModel::Clock {
-        return Vec::new();
-    }
-    let own = &opened.trace.scenario;
-    let mut all = Vec::new();
-    let is_other = |name: &str| name != own.preset || !own.switches.is_empty();
-    for preset in PRESETS.iter().filter(|preset| is_other(preset.name)) {
-        if let Ok(built) = build(&under_preset(own, preset.name), Some(opened.trace.pace())) {
-            all.push((preset.name.to_owned(), built.config));
-        }
-    }
-    let mut flipped = opened.built.config.clone();
-    let mut word = "";
-    for topic in &mut flipped.topics {
-        (topic.settings.unclean, word) = match topic.settings.unclean {
-            UncleanElection::Allowed => (UncleanElection::Refused, "false"),
-            UncleanElection::Refused => (UncleanElection::Allowed, "true"),
-        };
-    }
-    all.push((format!("unclean.leader.election.enable={word}"), flipped));
-    all
 }

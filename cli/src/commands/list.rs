@@ -17,12 +17,13 @@ use sim_formats::build::CONSUMER_FAULTS;
 use sim_formats::scenario::event_list::EVENTS;
 use sim_formats::scenario::settings::{SETTINGS, Setting, Support};
 
-use super::{Call, mutants, spec};
+use super::Call;
 use crate::args::{Lang, List, ListKind};
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::process::output::Output;
 use crate::report::Report;
 use crate::{input, settings};
+use crate::{specs, trials};
 
 /// One item of a list.
 #[derive(Serialize)]
@@ -216,7 +217,7 @@ fn items(call: &Call<'_>, what: ListKind) -> Result<(&'static str, Vec<Item>), C
         ListKind::Defects => ("defects", known::all().iter().map(defect).collect()),
         ListKind::Specs => (
             "specs",
-            spec::all()
+            specs::all()
                 .into_iter()
                 .map(|(name, about)| Item::new(name, about))
                 .collect(),
@@ -226,7 +227,7 @@ fn items(call: &Call<'_>, what: ListKind) -> Result<(&'static str, Vec<Item>), C
 
 /// Lists the bugs of the catalogue.
 fn bugs() -> Result<Vec<Item>, CallError> {
-    let catalogue = mutants::catalogue(None)?;
+    let catalogue = trials::catalogue(None)?;
     let current = catalogue
         .bugs
         .iter()

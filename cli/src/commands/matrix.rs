@@ -7,7 +7,7 @@ use scenarios::bugs::trial::{TrialError, TrialLimits};
 use scenarios::bugs::{Bug, Catalogue};
 use serde_json::{Value, json};
 
-use super::{Call, mutants};
+use super::Call;
 use crate::args::Matrix;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::parts::{Part, Parts, share};
@@ -16,6 +16,7 @@ use crate::process::output::grouped;
 use crate::process::progress::Progress;
 use crate::process::{crash, interrupt};
 use crate::report::{Report, each};
+use crate::trials;
 
 /// One bug with its result under each preset.
 struct Row<'c> {
@@ -27,8 +28,8 @@ struct Row<'c> {
 /// Tries the named bugs under every preset.
 pub fn run(call: &mut Call<'_>, args: &Matrix) -> CommandResult {
     call.settings.flag("jobs", args.jobs.map(|jobs| jobs.to_string()));
-    let catalogue = mutants::catalogue(args.folder.as_deref())?;
-    let bugs = mutants::select_bugs(&catalogue, &args.names, args.layer.as_deref())?;
+    let catalogue = trials::catalogue(args.folder.as_deref())?;
+    let bugs = trials::select_bugs(&catalogue, &args.names, args.layer.as_deref())?;
     let bugs = share(bugs, args.shard);
     let limits = limits(call, args);
     let releases = releases(call)?;
@@ -62,10 +63,10 @@ pub fn run(call: &mut Call<'_>, args: &Matrix) -> CommandResult {
 
 /// Prints the answer for the rows of all parts.
 pub fn merge(call: &mut Call<'_>, args: &Matrix, parts: &Parts) -> CommandResult {
-    let catalogue = mutants::catalogue(args.folder.as_deref())?;
+    let catalogue = trials::catalogue(args.folder.as_deref())?;
     let releases = releases(call)?;
     let mut rows = parts.rows(|line| Row::restored(line, &catalogue, &releases))?;
-    let wanted = mutants::select_bugs(&catalogue, &args.names, args.layer.as_deref())?;
+    let wanted = trials::select_bugs(&catalogue, &args.names, args.layer.as_deref())?;
     rows.sort_by_key(|row| wanted.iter().position(|bug| bug.name == row.bug.name));
     let limits = limits(call, args);
     call.answer(&ReleaseTable { releases, rows, limits }, Exit::Expected)
@@ -76,7 +77,7 @@ fn limits(call: &Call<'_>, args: &Matrix) -> TrialLimits {
         seeds: args.seeds,
         events: args.events,
         check_states: args.check_max_states,
-        ..crate::trials::limits(&call.settings)
+        ..trials::limits(&call.settings)
     }
 }
 

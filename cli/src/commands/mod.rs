@@ -1,10 +1,8 @@
-//! The commands, one file each, and the code that several of them share.
+//! The commands, one module each. None imports another one: what two of them share is outside of this folder.
 
 mod audit;
 mod autopsy;
 mod branch;
-mod branch_script;
-mod branch_session;
 mod check;
 mod compare;
 mod completions;
@@ -16,13 +14,11 @@ mod explain;
 mod explore;
 mod export;
 mod graph;
-mod history;
 mod lab;
 mod lag;
 mod list;
 mod man;
 mod matrix;
-mod merge;
 mod mutants;
 mod new;
 mod page;
@@ -33,21 +29,19 @@ mod report;
 mod run;
 mod selfcheck;
 mod serve;
-mod servers;
-pub mod shell;
+mod shell;
 mod shrink;
 mod spec;
-mod steps;
 mod sweep;
 mod test;
-pub mod validate;
+mod validate;
 mod whence;
 
-use crate::args::Verb;
 use crate::args::help::Extent;
-
-pub use crate::call::Call;
-use crate::exit::{CommandResult, Exit};
+use crate::args::{Merge, Verb};
+use crate::call::Call;
+use crate::exit::{CallError, CommandResult, Exit};
+use crate::parts::Parts;
 use crate::process::output::Output;
 use crate::settings::Settings;
 use crate::{evidence, ignored_flags, overview, traces};
@@ -97,7 +91,7 @@ fn dispatch(mut call: Call<'_>, verb: Option<Verb>) -> CommandResult {
         Some(Verb::Check(args)) => check::run(&mut call, &args),
         Some(Verb::Explore(args)) => explore::run(&mut call, &args),
         Some(Verb::Sweep(args)) => sweep::run(&mut call, &args),
-        Some(Verb::Merge(args)) => merge::run(&mut call, &args),
+        Some(Verb::Merge(args)) => merge(&mut call, &args),
         Some(Verb::Run(args)) => run::run(&mut call, &args),
         Some(Verb::Shell(args)) => shell::run(&mut call, &args),
         Some(Verb::Page(args)) => page::run(&mut call, &args),
@@ -127,4 +121,21 @@ fn dispatch(mut call: Call<'_>, verb: Option<Verb>) -> CommandResult {
         Some(Verb::Completions(args)) => completions::run(&mut call, &args),
         Some(Verb::Man(args)) => man::run(&mut call, &args),
     }
+}
+
+/// `sim merge`: prints the answer of a command whose parts ran on several machines.
+fn merge(call: &mut Call<'_>, args: &Merge) -> CommandResult {
+    let parts = Parts::read(&args.parts)?;
+    let missing = parts.missing();
+    let exit = match parts.typed(call)? {
+        Verb::Explore(args) => explore::merge(call, &args, parts)?,
+        Verb::Mutants(args) => mutants::merge(call, &args, &parts)?,
+        Verb::Matrix(args) => matrix::merge(call, &args, &parts)?,
+        _ => return Err(CallError::usage("this command has no parts")),
+    };
+    if missing.is_empty() {
+        return Ok(exit);
+    }
+    call.out.hint(format_args!("the answer is incomplete: {missing}"));
+    Ok(Exit::worst([exit, Exit::Inconclusive]))
 }

@@ -1,14 +1,11 @@
 //! `sim report`: writes traces as one HTML page that opens from disk, with the pictures of each.
 
-use std::fs::{self, File, OpenOptions};
-use std::io::Read;
 use std::path::Path;
 
 use checker::causality::Causality;
-use checker::narrate::ReplayedTrace;
 use models::config::{Config, TimeModel};
 use page::report::{
-    Analysis, CounterfactualInput, ObservedInput, TraceInput, data, explained_trace, observed_trace, traces_html_in,
+    Analysis, CounterfactualInput, ObservedInput, data, explained_trace, observed_trace, traces_html_in,
 };
 use serde_json::{Value, json};
 use sim_core::words::joined;
@@ -21,17 +18,14 @@ use sim_formats::scenario::changes::changed;
 use sim_steps::Steps;
 use sim_text::whole_file;
 
-use super::explain::alternative_rules;
-use super::replay::{LoadedTrace, StepFilter};
-use super::{Call, lab, replay};
+use super::Call;
 use crate::exit::{CallError, CommandResult, Exit};
+use crate::loaded::{self, LoadedTrace, alternative_rules};
+use crate::pages::{can_write, refused, trace_input};
 use crate::process::output::Output;
 use crate::process::output::counted;
 use crate::report::Report;
-use crate::{classes, steps, traces};
-
-/// Number of bytes to read from an existing file. A page of this command has its name there.
-const HEAD_BYTES: u64 = 1024;
+use crate::{classes, labs, on_kafka, steps, traces};
 
 /// The path and the size of a page.
 struct PageFile<'a> {
@@ -64,11 +58,11 @@ impl Report for PageFile<'_> {
 /// Writes the page.
 pub fn run(call: &mut Call<'_>, args: &crate::args::Report) -> CommandResult {
     if let Some(given) = &args.lab {
-        let shelf = lab::find_lab(given)?;
+        let shelf = labs::find_lab(given)?;
         let number = shelf.lab().number;
         let path = args.out.clone().unwrap_or_else(|| format!("lab-{number}.html"));
         can_write(&path)?;
-        let (text, steps) = lab::html(shelf, call.settings.lang())?;
+        let (text, steps) = labs::html(shelf, call.settings.lang())?;
         let page = PageFile {
             file: &path,
             traces: 0,
@@ -86,9 +80,9 @@ pub fn run(call: &mut Call<'_>, args: &crate::args::Report) -> CommandResult {
             continue;
         }
         if args.kafka.is_some() {
-            return Err(super::steps::classes::has_gaps(given));
+            return Err(on_kafka::has_gaps(given));
         }
-        let opened = replay::open_window(call, given, &args.window, wire::Purpose::Explanation)?;
+        let opened = loaded::open_window(call, given, &args.window, wire::Purpose::Explanation)?;
         all.push(trace_data(&opened)?);
         if opened.end(call) != Exit::Expected {
             exit = opened.exit();
@@ -118,7 +112,7 @@ fn classes_data(
         ("--to", &args.window.to),
         ("--record", &args.window.record),
     ];
-    super::steps::classes::refuse(
+    on_kafka::refuse(
         window
             .into_iter()
             .find_map(|(flag, value)| value.as_ref().map(|_| flag)),
@@ -191,41 +185,6 @@ fn fix(opened: &LoadedTrace) -> Option<(String, Config)> {
     Some((format!("the fix ({})", joined(words, ", ")), fixed.config))
 }
 
-/// Returns a trace as an animated picture.
-pub fn animated_svg(opened: &LoadedTrace, language: &'static str) -> Result<String, CallError> {
-    let replayed = match opened.trace.header.violated.is_some() {
-        true => opened.replayed()?,
-        false => opened.outline()?,
-    };
-    let causality = Causality::of(&replayed);
-    let explanation = opened.explanation(&replayed, &causality);
-    let input = trace_input(opened, &replayed, &causality);
-    Ok(page::report::animated_svg(&input, explanation.as_ref(), language))
-}
-
-/// Returns the steps and messages of a trace, without states and explanation.
-pub fn diagram(opened: &LoadedTrace) -> Result<data::Trace, CallError> {
-    let replayed = opened.outline()?;
-    let causality = Causality::of(&replayed);
-    Ok(page::report::diagram(&trace_input(opened, &replayed, &causality)))
-}
-
-fn trace_input<'t, 'c>(
-    opened: &'t LoadedTrace,
-    replayed: &'t ReplayedTrace<'c>,
-    causality: &'t Causality,
-) -> TraceInput<'t, 'c> {
-    TraceInput {
-        name: &opened.name,
-        file: &opened.trace,
-        setup: &opened.built,
-        replayed,
-        causality,
-        difference: opened.problem().map(|problem| problem.message.to_string()),
-        filters: StepFilter::showing,
-    }
-}
-
 /// Writes a page, and prints its path and its size.
 fn write(call: &mut Call<'_>, page: &PageFile<'_>, text: String, exit: Exit) -> CommandResult {
     whole_file::write(Path::new(page.file), text).map_err(|why| refused(page.file, &why))?;
@@ -251,33 +210,6 @@ fn default_path(given: &str) -> String {
         "-" => "trace.html".to_owned(),
         name => format!("{folder}{name}.html"),
     }
-}
-
-/// Refuses a path that cannot be written, and a file that is not a page of this command.
-pub fn can_write(path: &str) -> Result<(), CallError> {
-    traces::has_folder(path)?;
-    let is_new = !Path::new(path).exists();
-    if Path::new(path).is_file() {
-        let mut head = Vec::new();
-        let read = File::open(path).and_then(|file| file.take(HEAD_BYTES).read_to_end(&mut head));
-        if read.is_ok() && !head.is_empty() && !page::document::is_page(&String::from_utf8_lossy(&head)) {
-            let refusal = CallError::io(format!("{path} already exists with different content"));
-            return Err(refusal.help("choose another name with --out"));
-        }
-    }
-    // Opens the file, because permissions do not show a read-only disk.
-    let opened = OpenOptions::new().write(true).create(true).truncate(false).open(path);
-    opened.map_err(|why| refused(path, &why))?;
-    if is_new {
-        fs::remove_file(path).map_err(|why| refused(path, &why))?;
-    }
-    Ok(())
-}
-
-/// Describes a page that cannot be written.
-pub fn refused(path: &str, why: &std::io::Error) -> CallError {
-    let refusal = CallError::unwritten(path, why);
-    refusal.help("choose another place with --out")
 }
 
 #[cfg(test)]

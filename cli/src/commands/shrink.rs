@@ -11,9 +11,9 @@ use sim_formats::trace::{Replay, Run, TraceFile};
 use sim_text::input::quote::quoted;
 
 use super::Call;
-use super::replay::{self, LoadedTrace};
 use crate::args::Shrink;
 use crate::exit::{CallError, CommandResult, Exit};
+use crate::loaded::{self, LoadedTrace};
 use crate::process::output::Output;
 use crate::process::output::{counted, grouped};
 use crate::report::{Report, each};
@@ -24,7 +24,7 @@ pub fn run(call: &mut Call<'_>, args: &Shrink) -> CommandResult {
     call.settings
         .flag("max-tries", args.max_tries.map(|tries| tries.to_string()));
     args.out.as_deref().map_or(Ok(()), traces::can_save_as)?;
-    let opened = replay::load(call, &args.trace)?;
+    let opened = loaded::load(call, &args.trace)?;
     let shrunk = shrink(&opened, call.settings.number("max-tries"))?;
     let exit = if shrunk.minimal == Minimal::Proved {
         Exit::Expected

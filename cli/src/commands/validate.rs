@@ -14,7 +14,7 @@ use sim_text::input::diagnostic::{Diagnostic, Kind, Severity};
 use sim_text::input::quote::quoted;
 use sim_tools::groups;
 
-use super::{Call, conform, replay};
+use super::Call;
 use crate::args::Validate;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::file_kind::File;
@@ -23,6 +23,7 @@ use crate::process::output::Output;
 use crate::process::output::counted;
 use crate::report::{Report, each};
 use crate::{classes, input, pasted, settings, traces};
+use crate::{loaded, recordings};
 
 /// The kind and the problems of each file.
 struct ValidateReport<'f>(Vec<(&'f str, &'static str, Vec<Diagnostic>)>);
@@ -109,7 +110,7 @@ fn stored_run(file: &str, text: &str) -> Option<(&'static str, Vec<Diagnostic>)>
         return Some(("plan", Vec::new()));
     }
     let is_notes = [".sh", ".md"].iter().any(|ending| file.ends_with(ending)) && File::of(text).is_none()
-        || file.ends_with(".txt") && File::of(text).is_none() && super::shell::is_notes(file);
+        || file.ends_with(".txt") && File::of(text).is_none() && crate::shell::is_notes(file);
     let unchecked = || Diagnostic::warning(Kind::Io, format!("{file}: only `sim run` checks the commands of notes"));
     is_notes.then(|| ("notes", vec![unchecked()]))
 }
@@ -200,7 +201,7 @@ fn trace(file: &str, bytes: &[u8]) -> Vec<Diagnostic> {
     let text = encoding::decode(file, Kind::Trace, bytes);
     let opened = text.and_then(|text| TraceFile::parse(file, &text));
     let opened = opened.map_err(|problem| vec![*problem]);
-    let opened = opened.and_then(|trace| replay::repeat(trace, file).map_err(|refusal| refusal.0));
+    let opened = opened.and_then(|trace| loaded::repeat(trace, file).map_err(|refusal| refusal.0));
     match opened {
         Err(problems) => problems,
         Ok(opened) => {
@@ -212,13 +213,13 @@ fn trace(file: &str, bytes: &[u8]) -> Vec<Diagnostic> {
 }
 
 fn recording(file: &str, bytes: &[u8]) -> Vec<Diagnostic> {
-    if let Err(refusal) = input::check_size(file, Kind::Recording, bytes, conform::BYTES_MAX) {
+    if let Err(refusal) = input::check_size(file, Kind::Recording, bytes, recordings::BYTES_MAX) {
         return refusal.0;
     }
     let text = encoding::decode(file, Kind::Recording, bytes);
     match text.map(|text| Recording::parse(&text)) {
         Ok(Ok(_)) => Vec::new(),
-        Ok(Err(error)) => vec![conform::diagnostic(file, &error)],
+        Ok(Err(error)) => vec![recordings::diagnostic(file, &error)],
         Err(problem) => vec![*problem],
     }
 }

@@ -11,11 +11,11 @@ use sim_text::input::diagnostic::Kind;
 
 use super::results::Layout;
 use crate::args::Audit;
-use crate::commands::new::scenario::{add, check};
-use crate::commands::{Call, shell};
+use crate::call::Call;
+use crate::cluster_files::{add, check};
 use crate::exit::CallError;
 use crate::file_kind::File;
-use crate::{input, live, overrides, pasted};
+use crate::{input, live, overrides, pasted, shell};
 
 /// Returns the cluster with its topics, and with those that its settings imply.
 pub(super) fn read(call: &mut Call<'_>, args: &Audit) -> Result<Layout, CallError> {

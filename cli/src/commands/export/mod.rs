@@ -2,24 +2,26 @@
 
 mod rust_test;
 
-use page::report::export;
+use checker::causality::Causality;
+use page::report::{data, export};
 
-use super::replay::LoadedTrace;
-use super::{Call, replay, report};
+use super::Call;
 use crate::args::{Export, Target};
 use crate::exit::{CallError, CommandResult};
+use crate::loaded::{self, LoadedTrace};
+use crate::pages::{language, trace_input};
 
 /// Prints the trace to standard output.
 pub fn run(call: &mut Call<'_>, args: &Export) -> CommandResult {
     call.text_only("sim export")?;
-    let opened = replay::open(call, &args.trace)?;
+    let opened = loaded::open(call, &args.trace)?;
     let text = match args.to {
         Target::KafkaCli => shell_script(&opened)?,
         Target::Steps => sim_steps::export::steps_of(&opened.trace, &scenarios::builtin::scenario)?,
         Target::RustTest => rust_test::text(&opened),
-        Target::Svg => report::animated_svg(&opened, super::page::language(call).unwrap_or("en"))?,
+        Target::Svg => animated_svg(&opened, language(call).unwrap_or("en"))?,
         Target::Csv | Target::Mermaid | Target::Shiviz | Target::Perfetto => {
-            let trace = report::diagram(&opened)?;
+            let trace = diagram(&opened)?;
             match args.to {
                 Target::Csv => export::csv(&trace),
                 Target::Mermaid => export::mermaid(&trace),
@@ -38,4 +40,24 @@ fn shell_script(opened: &LoadedTrace) -> Result<String, CallError> {
         CallError::usage("no Kafka tool repeats the requests of the members and producers of this trace")
             .help("`--to rust-test` and the diagrams work for it")
     })
+}
+
+/// Returns a trace as an animated picture.
+fn animated_svg(opened: &LoadedTrace, language: &'static str) -> Result<String, CallError> {
+    let replayed = if opened.trace.header.violated.is_some() {
+        opened.replayed()?
+    } else {
+        opened.outline()?
+    };
+    let causality = Causality::of(&replayed);
+    let explanation = opened.explanation(&replayed, &causality);
+    let input = trace_input(opened, &replayed, &causality);
+    Ok(page::report::animated_svg(&input, explanation.as_ref(), language))
+}
+
+/// Returns the steps and messages of a trace, without states and explanation.
+fn diagram(opened: &LoadedTrace) -> Result<data::Trace, CallError> {
+    let replayed = opened.outline()?;
+    let causality = Causality::of(&replayed);
+    Ok(page::report::diagram(&trace_input(opened, &replayed, &causality)))
 }

@@ -1,6 +1,6 @@
 //! A Rust test that repeats a trace.
 
-use crate::commands::replay::LoadedTrace;
+use crate::loaded::LoadedTrace;
 
 /// Returns the test with the whole trace in it.
 pub fn text(opened: &LoadedTrace) -> String {

@@ -1,23 +1,22 @@
 //! `sim lab`: lists the labs, plays one with the learner, prints one with its answers, and checks every cell of the tables.
 
-mod html;
-mod language;
 mod page;
 mod play;
 mod progress;
 
 use std::path::Path;
 
-use ::page::lesson::{self, Course};
+use ::page::lesson;
 use scenarios::lab::{ALL, Lab as Lesson, LabFiles, LabReport, Plays, begin, check, find};
 use serde_json::{Value, json};
-use sim_text::input::diagnostic::{Diagnostic, Kind};
+use sim_text::input::diagnostic::Kind;
 use sim_text::input::quote::quoted;
 
 use super::Call;
 use crate::args::{Lab, LabVerb, Lang};
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::input;
+use crate::labs::{find_lab, lab_error, language, level, localized};
 use crate::process::output::Output;
 use crate::process::output::counted;
 use crate::process::{crash, interrupt};
@@ -26,9 +25,6 @@ use play::Answers;
 
 /// Maximum size of a file with answers in bytes.
 const SHEET_BYTES_MAX: u64 = 1 << 16;
-
-pub use html::html;
-use language::{lab_error, level, localized};
 
 pub fn run(call: &mut Call<'_>, args: &Lab) -> CommandResult {
     match &args.verb {
@@ -129,27 +125,6 @@ impl Report for LabList {
         });
         json!({ "labs": labs })
     }
-}
-
-/// Returns the lab with this number or in this folder.
-pub fn find_lab(given: &str) -> Result<&'static LabFiles, CallError> {
-    if let Some(known) = given.parse().ok().and_then(find) {
-        return Ok(known);
-    }
-    if Path::new(given).is_dir() {
-        return LabFiles::read(given).map_err(CallError);
-    }
-    let numbers: Vec<String> = ALL.iter().map(|lab| lab.lab().number.to_string()).collect();
-    let refusal = CallError::from(Diagnostic::error(Kind::Usage, format!("there is no lab {given}")));
-    Err(refusal.help(format!(
-        "there are {}; `sim lab new` begins your own",
-        numbers.join(", ")
-    )))
-}
-
-/// Returns the lab with this number or in this folder, with the clusters of its plays.
-pub fn course(given: &str) -> Result<Course, CallError> {
-    Course::of(find_lab(given)?).map_err(lab_error)
 }
 
 /// Begins a lab, and plays it for the first time.
@@ -254,7 +229,7 @@ fn grade(call: &mut Call<'_>, given: &str, sheets: &[String], numbers: Numbers) 
         let mut wrong = Vec::new();
         for (at, question) in (1..).zip(&questions) {
             let given = answers.next().unwrap_or_default();
-            if !scenarios::lab::grade(question, &given, language::language(lang)).is_right {
+            if !scenarios::lab::grade(question, &given, language(lang)).is_right {
                 wrong.push(at.to_string());
             }
         }

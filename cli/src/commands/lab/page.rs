@@ -5,8 +5,8 @@ use std::fmt::Write;
 use scenarios::lab::{Lab, LabError, Plays, Question, See, Step};
 use unicode_width::UnicodeWidthStr;
 
-use super::{level, localized};
 use crate::args::Lang;
+use crate::labs::{level, localized};
 
 /// Maximum width of a line of prose in columns.
 const WIDTH: usize = 80;

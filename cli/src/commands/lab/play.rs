@@ -5,12 +5,12 @@ use std::vec;
 
 use scenarios::lab::{Grade, Lab, LabError, Plays, Question, grade, items_as_shown};
 
-use super::language::language;
 use super::page::{head, prose, put_results, put_task};
-use super::{localized, progress};
+use super::progress;
 use crate::args::Lang;
 use crate::commands::Call;
 use crate::exit::Exit;
+use crate::labs::{language, localized};
 use crate::process::output::Tone;
 
 /// Texts of the dialogue in one language.

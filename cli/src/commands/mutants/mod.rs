@@ -7,7 +7,6 @@ mod rule_tables;
 mod samplers;
 
 use std::ops::ControlFlow;
-use std::path::Path;
 
 use checker::explore::SAMPLERS;
 use scenarios::bugs::card::Layer;
@@ -19,11 +18,12 @@ use scenarios::bugs::{Bug, Catalogue};
 use super::Call;
 use crate::args::{Mutants, Reduce};
 use crate::exit::{CallError, CommandResult, Exit};
+use crate::input;
 use crate::parts::{Part, Parts, share};
 use crate::process::output::grouped;
 use crate::process::progress::Progress;
 use crate::process::{crash, interrupt};
-use crate::{input, trials};
+use crate::trials::{self, catalogue, select_bugs};
 use report::Trials;
 use row::Row;
 use samplers::KnownSampler;
@@ -183,47 +183,6 @@ fn trials<'r>(call: &Call<'_>, args: &'r Mutants, rows: &'r [Row<'r>]) -> Trials
         limits: limits_of_call(call, args),
         timing: call.settings.timing,
     }
-}
-
-/// Reads the catalogue in a folder, or the built-in one.
-pub fn catalogue(folder: Option<&str>) -> Result<Catalogue, CallError> {
-    Ok(match folder {
-        Some(folder) => Catalogue::read(Path::new(folder))?,
-        None => Catalogue::embedded()?,
-    })
-}
-
-/// Selects bugs by name and by layer. Without either, returns all bugs.
-pub fn select_bugs<'c>(
-    catalogue: &'c Catalogue,
-    names: &[String],
-    word: Option<&str>,
-) -> Result<Vec<&'c Bug>, CallError> {
-    let known: Vec<&str> = catalogue.bugs.iter().map(|bug| bug.name.as_str()).collect();
-    let names: Vec<&str> = names
-        .iter()
-        .map(|name| catalogue.find(name).map_or(name, |bug| &bug.name).as_str())
-        .collect();
-    for name in &names {
-        input::known("bug", "bugs", name, &known)?;
-    }
-    let layer = word.map(layer).transpose()?;
-    let named = |bug: &&Bug| names.is_empty() || names.contains(&bug.name.as_str());
-    let of_layer = |bug: &&Bug| layer.is_none_or(|layer| bug.card.layer == layer);
-    let bugs: Vec<&Bug> = catalogue.bugs.iter().filter(named).filter(of_layer).collect();
-    if bugs.is_empty() {
-        return Err(CallError::usage("no bug of the catalogue matches").help("`sim list bugs` lists all of them"));
-    }
-    Ok(bugs)
-}
-
-/// Returns the layer with this name.
-pub fn layer(word: &str) -> Result<Layer, CallError> {
-    let found = Layer::all().find(|layer| layer.name().eq_ignore_ascii_case(word));
-    found.ok_or_else(|| {
-        let names: Vec<&str> = Layer::all().map(|layer| layer.name()).collect();
-        CallError::usage(format!("there is no layer `{word}`")).help(format!("layers: {}", names.join(", ")))
-    })
 }
 
 /// Returns the samplers to compare; `all` selects every sampler.

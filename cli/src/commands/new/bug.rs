@@ -10,12 +10,13 @@ use sim_text::input::quote::quoted;
 
 use super::files::{check_name, refused, write_file};
 use crate::args::New;
-use crate::commands::{Call, mutants, replay};
+use crate::call::Call;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::process::output::Output;
 use crate::process::output::counted;
 use crate::report::Report;
 use crate::traces;
+use crate::{loaded, trials};
 
 /// The folder of the catalogue in a copy of this project.
 const CATALOGUE: &str = "scenarios/bugs";
@@ -34,11 +35,11 @@ pub fn run(call: &mut Call<'_>, args: &New) -> CommandResult {
         return Err(CallError::io(format!("{folder} is there already")).help("choose another name"));
     }
     let given = draft_input(args)?;
-    let opened = replay::load(call, from)?;
+    let opened = loaded::load(call, from)?;
     // A folder without its own budgets gets the built-in ones.
     let budgets = format!("{catalogue}/{BUDGETS_FILE}");
     let has_budgets = Path::new(&budgets).exists();
-    let known = mutants::catalogue(has_budgets.then_some(catalogue))?;
+    let known = trials::catalogue(has_budgets.then_some(catalogue))?;
     let tries = call.settings.number("max-tries");
     let made = draft_with(&args.name, &opened.trace, &known.budgets, &given, tries)?;
     write(&folder, &made)?;
@@ -99,7 +100,7 @@ fn draft_input(args: &New) -> Result<DraftInput, CallError> {
         Ok((key.to_owned(), ConfigValue::of_text(value)))
     });
     Ok(DraftInput {
-        layer: args.layer.as_deref().map(mutants::layer).transpose()?,
+        layer: args.layer.as_deref().map(trials::layer).transpose()?,
         safeguard: safeguard.collect::<Result<_, CallError>>()?,
     })
 }

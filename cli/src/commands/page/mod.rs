@@ -1,7 +1,6 @@
 //! `sim page`: writes one HTML file with a cluster that visitors can break, and with the simulator inside.
 
 mod module;
-pub mod session;
 
 use std::io::Write;
 use std::path::Path;
@@ -10,24 +9,21 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use flate2::Compression;
 use flate2::write::GzEncoder;
+use page::Simulator;
 use page::document::Page;
-use page::{PathLesson, Session, Simulator, Size, orders_topic};
-use sim_formats::scenario::schema::Scenario;
 use sim_text::whole_file;
 
-use super::report::{can_write, refused};
-use super::{Call, lab, shell};
-use crate::args::Lang;
+use super::Call;
 use crate::exit::{CallError, CommandResult, Exit};
-use crate::input;
+use crate::pages::{can_write, first_lesson, first_session, has_own_cluster, language, refused};
 use crate::process::output::grouped;
-use crate::settings::Source;
+use crate::{labs, shell};
 
 /// Writes the page.
 pub fn run(call: &mut Call<'_>, args: &crate::args::Page) -> CommandResult {
     call.text_only("sim page")?;
     can_write(&args.out)?;
-    let course = args.lab.as_deref().map(lab::course).transpose()?;
+    let course = args.lab.as_deref().map(labs::course).transpose()?;
     let scenario = shell::scenario(call, args.scenario.as_deref(), args.brokers.as_ref())?;
     call.out.gaps.extend(sim_cluster::switch_gaps(&scenario));
     call.out.warn_of_gaps();
@@ -55,42 +51,4 @@ pub fn run(call: &mut Call<'_>, args: &crate::args::Page) -> CommandResult {
     writeln!(call.out, "{}   {kilobytes} kB", args.out);
     call.out.hint("open the file in a browser, or put it on any web server");
     Ok(Exit::Expected)
-}
-
-/// Returns the session that a page begins with. The default cluster gets the topic `orders`.
-pub fn first_session(
-    call: &mut Call<'_>,
-    mut scenario: Scenario,
-    is_default: bool,
-    seed: u64,
-) -> Result<Session, CallError> {
-    if is_default {
-        scenario.topics.push(orders_topic(&scenario));
-        scenario = input::apply_overrides(
-            scenario,
-            "the cluster",
-            &call.settings,
-            |scenario| crate::overrides::topic_defaults(scenario, &call.settings),
-            call.out,
-        )?;
-    }
-    Ok(Session::new(&scenario, seed))
-}
-
-/// Returns true if the command line describes a cluster: by its arguments, its preset or its settings.
-pub fn has_own_cluster(call: &Call<'_>, has_arguments: bool) -> bool {
-    has_arguments || call.settings.preset_flag().is_some() || !call.settings.overrides.is_empty()
-}
-
-/// Returns the lesson on whose picture a page opens, unless the user has given it a cluster.
-pub fn first_lesson() -> [PathLesson; 2] {
-    [Size::Wide, Size::Narrow].map(|size| PathLesson::of(1, size).expect("a test plays each lesson"))
-}
-
-/// Returns the language that the user has chosen. Without one, the browser decides.
-pub fn language(call: &Call<'_>) -> Option<&'static str> {
-    match call.settings.lang() {
-        Lang::Ko => Some("ko"),
-        Lang::En | Lang::Auto => (*call.settings.source("lang") == Source::Flag).then_some("en"),
-    }
 }

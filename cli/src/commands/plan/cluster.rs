@@ -9,10 +9,10 @@ use sim_text::input::diagnostic::Kind;
 use sim_tools::tools::pasted::PastedTopic;
 use sim_tools::tools::view::{ConfigEntry, MIN_INSYNC_REPLICAS, TopicView};
 
-use crate::commands::{Call, shell};
+use crate::call::Call;
 use crate::exit::CallError;
 use crate::file_kind::File;
-use crate::{input, live, pasted};
+use crate::{input, live, pasted, shell};
 
 /// The cluster of a plan.
 pub(super) struct PlanInput {

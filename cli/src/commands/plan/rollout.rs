@@ -9,8 +9,8 @@ use sim_text::input::diagnostic::Kind;
 use sim_tools::tools::pasted::has_topics;
 
 use crate::args::{ClusterFiles, Upgrade};
+use crate::cluster_files::text;
 use crate::commands::Call;
-use crate::commands::new::scenario::text;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::file_kind::File;
 use crate::process::output::Output;

@@ -10,12 +10,12 @@ use sim_shell::terminal::Pause;
 use sim_shell::{Shell, commands};
 use sim_text::input::diagnostic::Kind;
 
-use super::confirm::{runtime, save_transcript, wait_limit};
-use super::{Call, shell};
+use super::Call;
 use crate::args::Record;
 use crate::exit::{CallError, CommandResult, Exit};
-use crate::input;
 use crate::process::interrupt;
+use crate::real_cluster::{runtime, save_transcript, wait_limit};
+use crate::{input, shell};
 
 /// Maximum size of a file with commands in bytes.
 const NOTES_BYTES_MAX: u64 = 1 << 20;

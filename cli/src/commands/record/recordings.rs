@@ -11,11 +11,11 @@ use serde_json::Value;
 use serde_json::json;
 use sim_formats::recording::Recording;
 
-use crate::commands::confirm::{runtime, save_transcript};
-use crate::commands::{Call, conform};
+use crate::call::Call;
 use crate::exit::{CallError, CommandResult, Exit, reason};
 use crate::process::interrupt;
 use crate::process::output::Output;
+use crate::real_cluster::{runtime, save_transcript};
 use crate::report::{Report, each};
 
 /// A recording with its text.
@@ -179,6 +179,6 @@ fn read(given: &[String]) -> Result<Vec<ParsedRecording>, CallError> {
         inside.sort();
         files.extend(inside);
     }
-    let all = conform::read_all(&files)?.into_iter();
+    let all = crate::recordings::read_all(&files)?.into_iter();
     Ok(all.map(|read| (read.recording, read.text)).collect())
 }

@@ -3,25 +3,21 @@
 use checker::explore::{Found, Plan, SamplerKind, explore_from};
 use checker::narrate::ReplayedTrace;
 use checker::watch::Violation;
+use models::Kafka;
 use models::config::TimeModel;
-use models::settle::next_harmless;
 use models::state::slots::Value;
-use models::{Kafka, World};
 use scenarios::builtin;
+use sim_core::Scratch;
 use sim_core::trace::Decision;
-use sim_core::{Offer, Scratch};
 use sim_text::input::quote::quoted;
 
-use super::LoadedTrace;
 use super::report::{self, StepSelection};
 use crate::commands::Call;
 use crate::exit::{CallError, CommandResult, Exit};
+use crate::loaded::{LoadedTrace, QUIET_STEPS_MAX, harmless_step};
 use crate::process::interrupt;
 use crate::process::output::counted;
 use crate::traces;
-
-/// Maximum steps until the cluster must be quiescent.
-pub const QUIET_STEPS_MAX: usize = 10_000;
 
 /// Continues after the last shown step until the cluster is quiescent, without further faults.
 pub fn until_quiescent(
@@ -73,22 +69,6 @@ fn settle(
         broken = broken.or_else(|| watch.after(&world, &scratch));
     }
     (decisions, broken.or_else(|| watch.for_good(&world)))
-}
-
-/// Performs the next step that needs no fault. Returns `None` if the cluster is quiescent. `offers` is a reusable buffer.
-pub fn harmless_step(
-    world: &mut World<'_>,
-    scratch: &mut Scratch<Kafka>,
-    offers: &mut Vec<Offer<Kafka>>,
-) -> Option<Decision<Kafka>> {
-    world.enabled(offers);
-    let next = next_harmless(offers)?;
-    let action = next.action.clone();
-    world.apply_default(next, scratch);
-    Some(Decision {
-        action,
-        choices: Vec::new(),
-    })
 }
 
 /// Searches for a violation after the last shown step.

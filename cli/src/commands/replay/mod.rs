@@ -1,11 +1,8 @@
 //! `sim replay`: replays a trace step by step with the changes of each step, and can continue from any step.
 
 mod continuation;
-mod filter;
-pub mod loaded;
 mod renew;
 mod report;
-pub mod window;
 
 use checker::narrate::ReplayedTrace;
 use checker::narrate::{Diff, Glyphs, Layout, Messages};
@@ -15,27 +12,18 @@ use wire::Purpose;
 use super::Call;
 use crate::args::{Continuation, OnOff, Replay, WindowFlags};
 use crate::exit::{CallError, CommandResult};
+use crate::loaded::{self, LoadedTrace, StepFilter, open_window, window};
 use crate::process::output::Format;
 use crate::settings::Source;
-use crate::{trace_position, traces};
-
-pub use continuation::{QUIET_STEPS_MAX, harmless_step};
-pub use filter::StepFilter;
-pub use loaded::{LoadedTrace, load, open, repeat};
-pub use window::open_window;
-
-/// Parses the `--only` filters.
-pub fn only(words: &[String]) -> Result<StepFilter, CallError> {
-    StepFilter::parse(words)
-}
+use crate::{on_kafka, trace_position, traces};
 
 /// Replays a trace.
 pub fn run(call: &mut Call<'_>, args: &Replay) -> CommandResult {
     if let Some(steps) = crate::steps::without_gaps(&args.trace)?.filter(|_| !args.servers) {
-        return super::steps::classes::replay(call, args, &steps);
+        return on_kafka::replay(call, args, &steps);
     }
     if let Some(kafka) = &args.kafka {
-        return super::steps::classes::follow_trace(call, args, kafka);
+        return on_kafka::follow_trace(call, args, kafka);
     }
     if args.log.is_some() {
         return Err(

@@ -8,9 +8,9 @@ use sim_formats::build::{ClusterSetup, build, names};
 use sim_formats::scenario::schema::{Expectation, Scenario};
 use sim_text::input::quote::quoted;
 
-use super::LoadedTrace;
 use crate::commands::Call;
 use crate::exit::{CallError, CommandResult, Exit};
+use crate::loaded::LoadedTrace;
 use crate::process::interrupt;
 use crate::process::output::counted;
 use crate::{input, traces};

@@ -10,10 +10,9 @@ use serde_json::{Value, json};
 use sim_diagnosis::answer::{Outcome, timed};
 use sim_formats::trace::{Parting, TraceStep};
 
-use super::LoadedTrace;
-use super::filter::StepFilter;
+use crate::answers::history::History;
 use crate::answers::{harmed, outcomes};
-use crate::commands::history::History;
+use crate::loaded::{LoadedTrace, StepFilter};
 use crate::process::output::Output;
 use crate::process::output::{Tone, counted};
 use crate::report::{Report, sparse};

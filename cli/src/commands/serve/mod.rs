@@ -11,11 +11,12 @@ use std::sync::mpsc::RecvTimeoutError;
 
 use page::{Session, Simulator};
 
-use super::page::{first_lesson, first_session, has_own_cluster, language};
-use super::{Call, shell};
+use super::Call;
 use crate::args::Serve;
 use crate::exit::{CallError, CommandResult, Exit};
+use crate::pages::{first_lesson, first_session, has_own_cluster, language};
 use crate::process::interrupt;
+use crate::shell;
 use http::{foreign, refused};
 use simulated::PATIENCE;
 use simulated::SimulatedPage;

@@ -22,35 +22,14 @@ use crate::process::output::Output;
 use crate::process::output::grouped;
 use crate::process::progress::Progress;
 use crate::report::Report;
-
-/// Name of the specification that is not a variant of replication.
-const NEGOTIATION: &str = "isr-negotiation";
-
-/// Returns the names of all specifications with their descriptions.
-pub fn all() -> Vec<(&'static str, &'static str)> {
-    let about = |variant: Variant| match variant {
-        Variant::TruncHw => "followers truncate to their own high watermark (before KIP-101)",
-        Variant::Kip101 => "followers truncate to the end of their last epoch in the leader's log",
-        Variant::Kip279 => "followers truncate after the last record that both logs have",
-        Variant::Kip320First => "the first version of KIP-320: truncation is a separate step",
-        Variant::Kip320 => "leaders and followers must agree on the leader epoch",
-    };
-    let mut all: Vec<_> = Variant::ALL
-        .into_iter()
-        .map(|variant| (variant.name(), about(variant)))
-        .collect();
-    all.push((NEGOTIATION, "a fixed leader asks the controller to change the ISR"));
-    all.extend(quorum::ALL);
-    all.extend(small_models::ALL.iter().map(|model| (model.name, model.about)));
-    all
-}
+use crate::specs::{NEGOTIATION, QUORUMS, all};
 
 /// Counts the states of a specification.
 pub fn run(call: &mut Call<'_>, args: &Spec) -> CommandResult {
     let names: Vec<&str> = all().into_iter().map(|(name, _)| name).collect();
     input::known("specification", "specs", &args.variant, &names)?;
     call.settings.flag("jobs", args.jobs.map(|jobs| jobs.to_string()));
-    if quorum::ALL.iter().any(|(name, _)| *name == args.variant) {
+    if QUORUMS.iter().any(|(name, _)| *name == args.variant) {
         return quorum::run(call, args);
     }
     if let Some(model) = small_models::find(&args.variant) {

@@ -18,18 +18,6 @@ use crate::exit::{CallError, CommandResult, Exit};
 use crate::process::interrupt;
 use crate::process::progress::Progress;
 
-/// The models of a quorum with their descriptions.
-pub const ALL: [(&str, &str); 2] = [
-    (
-        "raft",
-        "the KRaft metadata quorum: elections, replication, controllers, changes of the voters",
-    ),
-    (
-        "zab",
-        "the ZooKeeper ensemble: election, discovery, synchronisation, broadcast",
-    ),
-];
-
 /// Maximum number of members. Leaves room for three observers next to five voters.
 const MEMBERS_MAX: usize = 8;
 

@@ -1,9 +1,9 @@
 //! Turns the flags of `sim test` into a trial.
 
 use sim_text::input::diagnostic::Kind;
-use wire::judge::evidence::Flow;
 use wire::trial::{Input, ListSource, Trial, Values, finding_kind};
 
+use crate::answers::clients::flows;
 use crate::args::Test;
 use crate::exit::CallError;
 use crate::input;
@@ -12,15 +12,6 @@ use crate::input;
 const INPUT_BYTES_MAX: u64 = 16 << 20;
 /// Begins a command in the place of a file.
 const COMMAND_PREFIX: &str = "cmd:";
-
-/// Parses the values of `--flow`.
-pub fn flows(given: &[String]) -> Result<Vec<Flow>, CallError> {
-    let parse = |text: &String| {
-        text.parse()
-            .map_err(|why| CallError::usage(format!("--flow {text}: {why}")))
-    };
-    given.iter().map(parse).collect()
-}
 
 /// Returns the trial without its folder.
 pub(super) fn trial(args: &Test) -> Result<Trial, CallError> {

@@ -9,14 +9,13 @@ use sim_formats::scenario::config_value::ConfigValue;
 use wire::trial::{Trial, create_topic, listeners};
 use wire::{Cluster, Options};
 
-use super::{Call, shell};
+use super::Call;
+use crate::answers::clients::exit;
 use crate::args::Test;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::process::interrupt;
+use crate::shell;
 use report::TestReport;
-
-pub use flags::flows;
-pub use report::{exit, verdict_text};
 
 /// Runs the trial. Ends with 1 after a finding, and with 3 if the evidence does not suffice.
 pub fn run(call: &mut Call<'_>, args: &Test) -> CommandResult {

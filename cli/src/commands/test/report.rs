@@ -4,11 +4,12 @@ use std::fmt::Write;
 use std::path::PathBuf;
 
 use serde_json::{Value, json};
-use sim_core::words::{counted, grouped, prose_list};
+use sim_core::words::{counted, prose_list};
 use sim_text::input::quote::quoted;
-use wire::judge::verdict::{Finding, Kind, Verdict};
+use wire::judge::verdict::{Finding, Kind};
 use wire::trial::{Fault, Outcome, Played};
 
+use crate::answers::clients::{exit, verdict_text};
 use crate::exit::Exit;
 use crate::process::output::Output;
 use crate::report::{Report, each};
@@ -18,41 +19,6 @@ pub(super) struct TestReport {
     pub(super) outcome: Outcome,
     pub(super) folder: PathBuf,
     pub(super) session: PathBuf,
-}
-
-/// Returns the exit code of a verdict.
-pub fn exit(verdict: &Verdict) -> Exit {
-    match (verdict.findings.is_empty(), verdict.doubts.is_empty()) {
-        (false, _) => Exit::Unexpected,
-        (true, false) => Exit::Inconclusive,
-        (true, true) => Exit::Expected,
-    }
-}
-
-/// Returns the first line of a verdict, then its findings, doubts and notes.
-pub fn verdict_text(verdict: &Verdict, describe: impl Fn(&Finding) -> String) -> String {
-    let traffic = format!(
-        "clients have sent {} and fetched {}",
-        counted(verdict.written, "record"),
-        grouped(verdict.read)
-    );
-    let mut text = match (&verdict.findings[..], verdict.doubts.first()) {
-        ([], Some(doubt)) => format!("INCONCLUSIVE: {doubt}\n"),
-        ([], None) if verdict.written + verdict.read == 0 => {
-            "NOT JUDGED: no client has written or read a record\n".to_owned()
-        }
-        ([], None) => format!("PASSED: no mistake was found; {traffic}\n"),
-        (findings, _) => format!("FAILED: {}; {traffic}\n", counted(findings.len(), "finding")),
-    };
-    for finding in &verdict.findings {
-        let _ = write!(text, "\n{}\n", describe(finding));
-    }
-    let remarks = verdict
-        .doubts
-        .iter()
-        .skip(usize::from(verdict.findings.is_empty()))
-        .chain(&verdict.notes);
-    remarks.fold(text, |text, remark| format!("{text}note: {remark}\n"))
 }
 
 impl TestReport {

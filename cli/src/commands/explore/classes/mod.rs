@@ -2,6 +2,7 @@
 
 mod gaps;
 mod report;
+mod servers;
 mod session;
 
 use real::Kafka;
@@ -23,10 +24,10 @@ use super::limits::apply_flags;
 use super::rules::changes;
 use crate::args::Explore;
 use crate::call::Call;
-use crate::commands::servers;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::expected::{ExpectedVerdict, threshold};
 use crate::process::interrupt;
+use crate::servers::is_needed;
 use crate::settings::{Source, Timing};
 use crate::{classes, input, overrides, traces};
 use gaps::READ_LOSS;
@@ -55,9 +56,9 @@ pub fn run(call: &mut Call<'_>, args: &Explore, name: &str) -> CommandResult {
     let kafka = classes::find(call, name)?;
     if args.scenario.is_none() && kafka.release() < OLDEST {
         let scenario = self::scenario(call, args, DEFAULT_SCENARIO)?;
-        servers::explore::run(call, args, &scenario, &kafka)
-    } else if args.servers || args.scenario.is_some() && servers::is_needed(call, &scenario, &kafka) {
-        servers::explore::run(call, args, &scenario, &kafka)
+        servers::run(call, args, &scenario, &kafka)
+    } else if args.servers || args.scenario.is_some() && is_needed(call, &scenario, &kafka) {
+        servers::run(call, args, &scenario, &kafka)
     } else {
         search_classes(call, args, scenario, kafka)
     }

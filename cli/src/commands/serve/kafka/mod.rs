@@ -18,11 +18,12 @@ use wire::{Cluster, Listener, Options};
 use super::http::{self, JSON, PendingRequest, Request, Response};
 use super::simulated::{API, answer_api};
 use super::{PATIENCE, foreign};
+use crate::answers::clients;
 use crate::args::Serve;
-use crate::commands::page::language;
-use crate::commands::{Call, test};
+use crate::call::Call;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::input;
+use crate::pages::language;
 use crate::process::interrupt;
 use live::LivePage;
 
@@ -78,7 +79,7 @@ pub fn run(call: &mut Call<'_>, args: &Serve, listeners: &str, scenario: Scenari
     let (printer, printed) = sync_channel(LINES_MAX);
     let ending = Arc::new(Ending {
         is_checked: args.kafka.check,
-        flows: test::flows(&args.kafka.flow)?,
+        flows: clients::flows(&args.kafka.flow)?,
         confirmed: args.kafka.confirmed.clone(),
         verdict: OnceLock::new(),
     });
@@ -129,8 +130,8 @@ pub fn run(call: &mut Call<'_>, args: &Serve, listeners: &str, scenario: Scenari
     let Some(verdict) = ending.finish(&cluster) else {
         return Ok(if args.kafka.check { Exit::Defect } else { Exit::Expected });
     };
-    call.out.verbatim(test::verdict_text(verdict, ToString::to_string));
-    Ok(test::exit(verdict))
+    call.out.verbatim(clients::verdict_text(verdict, ToString::to_string));
+    Ok(clients::exit(verdict))
 }
 
 /// Starts the thread that takes the requests to the port of the page.

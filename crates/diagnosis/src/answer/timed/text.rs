@@ -1,6 +1,9 @@
 //! Words the answer of a single run.
 
+use sim_cluster::play::{Ended, Played};
+use sim_core::words::counted;
 use sim_formats::scenario::schema::Scenario;
+use sim_text::input::numbers::seconds;
 
 use crate::answer::text::Line;
 use crate::answer::{Outcome, Verdict, phrases};
@@ -25,4 +28,18 @@ pub fn heading(outcomes: &[Outcome], scenario: &Scenario, catalogue: Catalogue) 
     }
     lines.insert(1, Line::Prose("cluster", phrases::cluster(scenario, catalogue)));
     lines
+}
+
+/// Describes a play that ended before its script, or that reached the maximum number of steps.
+pub fn cut_short(played: &Played) -> Option<String> {
+    let is_whole = played.not_played == 0 && played.ended != Ended::TooLong;
+    if is_whole {
+        return None;
+    }
+    let steps = counted(played.decisions.len(), "step");
+    let sentence = format!("stopped after {steps} at {}", seconds(played.time));
+    Some(match played.not_played {
+        0 => sentence,
+        left => format!("{sentence}, {} of the script not played", counted(left, "event")),
+    })
 }

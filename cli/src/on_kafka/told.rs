@@ -4,7 +4,7 @@ use checker::narrate::{Layout, Messages, ReplayedTrace};
 use sim_classes::narrate::{entry, has_error, is_quiet, log};
 use sim_classes::observed::ObservedRun;
 
-use super::report::ToldStep;
+use crate::answers::steps::report::ToldStep;
 
 const REPEATED: &str = "      this happens again before anything changes\n";
 

@@ -7,13 +7,13 @@ use real::Kafka;
 use real::servers::{Outcome, Played, Servers, Setup};
 use sim_formats::scenario::schema::Scenario;
 
-use super::report::{Criteria, ServersReport};
-use super::{refuse, replay_command, start};
 use crate::args::Explore;
 use crate::call::Call;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::process::interrupt;
 use crate::process::output::counted;
+use crate::servers::report::{Criteria, ServersReport, kind};
+use crate::servers::{refuse, replay_command, start};
 use crate::settings::Source;
 use crate::traces;
 
@@ -138,9 +138,7 @@ fn report(
         .filter(|(_, run)| run.journal.seed != found[0].1.journal.seed)
     {
         let (_, command) = save(call, args, setup, run)?;
-        report
-            .rows
-            .push(("also", format!("{}: {command}", super::report::kind(outcome))));
+        report.rows.push(("also", format!("{}: {command}", kind(outcome))));
     }
     let harmed = runs.iter().filter(|run| !run.outcomes.is_empty()).count();
     report.rows.push((

@@ -7,8 +7,8 @@ use sim_advisor::import::{Fit, Form, ImportResult, beside_notes};
 use sim_formats::scenario::schema::Scenario;
 use sim_shell::notes::Notes;
 
-use crate::commands::Call;
-use crate::commands::new::scenario::{add, check, text, text_near};
+use crate::call::Call;
+use crate::cluster_files::{add, check, text, text_near};
 use crate::exit::CallError;
 use crate::{input, overrides};
 

@@ -1,5 +1,8 @@
 //! `sim branch`: repeats a trace up to a step, does something else there, and goes on.
 
+mod script;
+mod session;
+
 use checker::narrate::ReplayedTrace;
 use models::Kafka;
 use models::config::TimeModel;
@@ -9,9 +12,9 @@ use sim_formats::trace::{Run, TraceFile};
 use sim_text::input::quote::quoted;
 
 use super::Call;
-use super::replay::{self, LoadedTrace, QUIET_STEPS_MAX, harmless_step};
 use crate::args::Branch;
 use crate::exit::{CallError, CommandResult, Exit};
+use crate::loaded::{self, LoadedTrace, QUIET_STEPS_MAX, harmless_step};
 use crate::process::output::counted;
 use crate::{trace_position, traces};
 
@@ -22,13 +25,13 @@ const NOTHING: &str = "nothing";
 pub fn run(call: &mut Call<'_>, args: &Branch) -> CommandResult {
     call.text_only("sim branch")?;
     if traces::is_session(&args.trace) {
-        return super::branch_session::run(call, args);
+        return session::run(call, args);
     }
-    let opened = replay::load(call, &args.trace)?;
+    let opened = loaded::load(call, &args.trace)?;
     if opened.trace.pace() == TimeModel::Clock {
         if let Some(label) = args.at.strip_prefix("label:") {
             trace_position::of(&opened.trace, "--at", &args.at)?;
-            return super::branch_script::run(call, &opened, label, &args.action.join(" "));
+            return script::run(call, &opened, label, &args.action.join(" "));
         }
         let refusal = CallError::usage("sim branch needs a trace without a clock: this one comes from `sim run`");
         return Err(refusal.help("branch at a label of its script with --at label:NAME, or change the script"));

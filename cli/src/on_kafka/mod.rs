@@ -1,5 +1,8 @@
 //! `sim run` and `sim replay` on Kafka's own classes: a file of steps, a trace of the model, or a scenario without faults.
 
+mod follow;
+mod told;
+
 use checker::narrate::{Diff, Layout, Messages};
 use real::classes::Duration;
 use sim_classes::observed::ObservedRun;
@@ -8,14 +11,14 @@ use sim_formats::scenario::schema::Scenario;
 use sim_steps::Steps;
 use sim_text::input::quote::quoted;
 
-use super::Outcome;
-use super::report::StepsReport;
-use super::told::tell;
+use self::told::tell;
+use crate::answers::steps::Outcome;
+use crate::answers::steps::report::StepsReport;
 use crate::args::{OnOff, Replay, Run};
+use crate::call::Call;
 use crate::classes::{self, PlayedSteps};
-use crate::commands::Call;
-use crate::commands::servers::{self, Request};
 use crate::exit::{CallError, CommandResult};
+use crate::servers::{self, Request};
 use crate::{input, overrides, steps, traces};
 
 /// `sim run` with `--kafka`.
@@ -77,7 +80,7 @@ fn follow_steps(call: &mut Call<'_>, args: &Run, steps: &Steps, kafka: &str) -> 
         return Ok(exit);
     }
     refuse_flags_of_run(args)?;
-    super::follow::run(call, (played.trace, given), kafka, Layout::default(), None)
+    follow::run(call, (played.trace, given), kafka, Layout::default(), None)
 }
 
 /// `sim replay` with `--kafka`, for a trace of the model or for steps with gaps.
@@ -103,7 +106,7 @@ pub fn follow_trace(call: &mut Call<'_>, args: &Replay, kafka: &str) -> CommandR
     if let Some(exit) = request.try_trace(call, &trace)? {
         return Ok(exit);
     }
-    super::follow::run(call, (trace, &args.trace), kafka, layout_of(args), args.log.as_deref())
+    follow::run(call, (trace, &args.trace), kafka, layout_of(args), args.log.as_deref())
 }
 
 /// `sim replay` with a file of steps without gaps.
@@ -171,7 +174,7 @@ fn refuse_flags_of_run(args: &Run) -> Result<(), CallError> {
 
 fn flags_of_model(args: &Run) -> impl Iterator<Item = &'static str> {
     let saves = args.save.is_some().then_some("--save");
-    super::run::flags_of_scenario(args)
+    steps::flags_of_scenario(args)
         .chain(saves)
         .chain(args.verify.then_some("--verify"))
 }

@@ -2,10 +2,10 @@
 
 use sim_text::input::quote::quoted;
 
-use super::Call;
-use super::replay::window::{seconds, time};
 use crate::args::Branch;
+use crate::call::Call;
 use crate::exit::{CallError, CommandResult, Exit};
+use crate::loaded::window::{seconds, time};
 use crate::traces;
 
 /// Runs a command at a place of a session. Without one, lists the later commands.

@@ -8,9 +8,9 @@ use sim_formats::scenario::event::{Disk, ElectionKind, Event, StopKind};
 use sim_formats::scenario::schema::Scenario;
 use sim_text::input::quote::quoted;
 
-use super::Call;
-use super::replay::LoadedTrace;
+use crate::call::Call;
 use crate::exit::{CallError, CommandResult, Exit};
+use crate::loaded::LoadedTrace;
 use crate::process::output::counted;
 use crate::traces;
 

@@ -4,9 +4,9 @@ use sim_core::Span;
 use sim_text::input::time_span::TimeSpan;
 use wire::{Extent, Purpose, Session, Window};
 
-use super::loaded::{self, LoadedTrace};
+use super::trace::{self, LoadedTrace};
 use crate::args::WindowFlags;
-use crate::commands::Call;
+use crate::call::Call;
 use crate::exit::CallError;
 use crate::process::output::grouped;
 use crate::traces;
@@ -23,7 +23,7 @@ pub fn open_window(
             let refusal = CallError::usage(format!("{given} is no session file, so it has no window"));
             return Err(refusal.help("--from, --to and --record select a part of a file of `sim serve --session`"));
         }
-        return loaded::open(call, given);
+        return trace::open(call, given);
     }
     let session = traces::session(given)?;
     let place = |flag, word: &Option<String>| word.as_ref().map(|word| time(&session, flag, word)).transpose();
@@ -48,7 +48,7 @@ pub fn open_window(
     }
     call.out
         .hint("a session repeats the cluster's side of a run; its clients do not run again");
-    loaded::of_excerpt(excerpt, given)
+    trace::of_excerpt(excerpt, given)
 }
 
 /// Returns true if a place is a virtual time, such as `12.5s`.

@@ -7,12 +7,12 @@ use sim_formats::trace::TraceFile;
 use sim_steps::{Obstacle, RunNotes, Steps, Verdict};
 use sim_text::input::quote::quoted;
 
-use super::Outcome;
-use super::report::{StepsReport, ToldStep};
+use crate::answers::steps::Outcome;
+use crate::answers::steps::report::{StepsReport, ToldStep};
 use crate::args::Run;
 use crate::commands::Call;
-use crate::commands::replay::loaded::repeat;
 use crate::exit::{CallError, CommandResult};
+use crate::loaded::repeat;
 use crate::{overrides, steps, traces};
 
 pub fn run(call: &mut Call<'_>, args: &Run, steps: &Steps) -> CommandResult {
@@ -60,7 +60,7 @@ pub fn run(call: &mut Call<'_>, args: &Run, steps: &Steps) -> CommandResult {
 
 /// Returns the newest or the oldest release of the same control plane, if the line of an obstacle happens there.
 fn other_release(steps: &Steps, scenario: &Scenario, obstacle: &Obstacle) -> Option<String> {
-    let releases = super::compare::under_each_release(scenario);
+    let releases = steps::under_each_release(scenario);
     let mut ends = releases.last().into_iter().chain(releases.first());
     let happens = |other: &Scenario| steps.check(other).is_ok() && steps.overcomes(obstacle, other);
     let (preset, _) = ends.find(|(preset, other)| *preset != scenario.preset && happens(other))?;
@@ -85,27 +85,8 @@ fn tell(trace: &TraceFile, notes: &RunNotes, given: &str) -> Result<Vec<ToldStep
     Ok(told.collect())
 }
 
-/// Returns the flags that are about a clock, commands or tables.
-pub fn flags_of_scenario(args: &Run) -> impl Iterator<Item = &'static str> {
-    let flags = [
-        ("--brokers", args.brokers.is_some()),
-        ("--from", !args.from.is_empty()),
-        ("--seed", args.seed != 0),
-        ("--until", args.until.is_some()),
-        ("--then", !args.then.is_empty()),
-        ("--no-wait", args.no_wait),
-        ("--watch", args.watch),
-        ("--stop-at-violation", args.stop_at_violation),
-        ("--history", args.history),
-        ("--show", !args.show.is_empty()),
-        ("--expect-file", args.expect_file.is_some()),
-        ("--write-expected", args.write_expected.is_some()),
-    ];
-    flags.into_iter().filter_map(|(flag, is_set)| is_set.then_some(flag))
-}
-
 fn refuse_flags(args: &Run) -> Result<(), CallError> {
-    match flags_of_scenario(args).next() {
+    match steps::flags_of_scenario(args).next() {
         Some(flag) => Err(
             CallError::usage(format!("{flag} needs a scenario or commands, not a file of steps"))
                 .help("`sim replay` and `sim describe` take the file like a trace"),

@@ -14,13 +14,13 @@ use sim_classes::run::Run;
 use sim_classes::setup::Setup;
 use sim_formats::trace::{TraceFile, Violated};
 
-use super::report::{MARGIN, ToldStep, print_violation};
-use crate::commands::replay::loaded::repeat;
-use crate::commands::{Call, servers};
+use crate::answers::steps::report::{MARGIN, ToldStep, print_violation};
+use crate::call::Call;
 use crate::exit::{CommandResult, Exit};
+use crate::loaded::repeat;
 use crate::process::output::{Output, Tone, counted};
 use crate::report::{Report, each};
-use crate::{classes, traces};
+use crate::{classes, servers, traces};
 
 struct FollowReport<'r> {
     given: &'r str,

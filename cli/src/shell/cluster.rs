@@ -5,11 +5,12 @@ use sim_advisor::import::DescribedFeatures;
 use sim_advisor::import::beside_notes::need_zookeeper;
 use sim_formats::scenario::schema::{Control, Scenario};
 use sim_shell::notes::Notes;
+use sim_shell::verify::shown_brokers;
 
-use super::{files, verify};
+use super::files;
 use crate::args::Run;
 use crate::args::parse::Brokers;
-use crate::commands::Call;
+use crate::call::Call;
 use crate::exit::CallError;
 use crate::{input, overrides};
 
@@ -25,7 +26,7 @@ pub fn of_notes(call: &mut Call<'_>, args: &Run, text: &str, notes: &Notes) -> R
     if let Some(declared) = declared {
         return Ok(declared);
     }
-    let brokers = args.brokers.clone().or_else(|| verify::brokers(call, args, notes));
+    let brokers = args.brokers.clone().or_else(|| brokers_to_verify(call, args, notes));
     let scripts = notes.commands.iter().map(|command| command.script());
     let is_inferred = call.settings.preset().is_none() && need_zookeeper(scripts);
     if is_inferred {
@@ -94,4 +95,15 @@ fn default_cluster(call: &Call<'_>, brokers: Option<&Brokers>, needs_zookeeper: 
         LAST_WITH_ZOOKEEPER.clone_into(&mut scenario.preset);
     }
     scenario
+}
+
+/// Returns the brokers that the tables of the notes show, if they are not those of the default cluster.
+fn brokers_to_verify(call: &mut Call<'_>, args: &Run, notes: &Notes) -> Option<Brokers> {
+    let ids = args.verify.then(|| shown_brokers(notes))??;
+    // The author's cluster had groups, so its topic of offsets had no more replicas than there are brokers.
+    if ids.len() < 3 {
+        let setting = format!("offsets.topic.replication.factor={}", ids.len());
+        call.settings.overrides.insert(0, setting);
+    }
+    Some(Brokers(ids))
 }

@@ -5,25 +5,31 @@ use std::collections::BTreeMap;
 use checker::causality::{Causality, Explanation, Finding, Paragraph, explain};
 use checker::losses::{Acknowledged, Fate};
 use checker::narrate::{ReplayedTrace, Stuck};
-use models::config::TimeModel;
+use models::config::{Config, TimeModel, UncleanElection};
+use models::rules::PRESETS;
+use models::settle::next_harmless;
 use models::state::slots::Value;
 use models::terms::ids::RecordId;
 use models::{Kafka, World};
+use sim_cluster::compare::under_preset;
 use sim_cluster::losses::{Loss, State, of_harmed_files};
 use sim_cluster::play::ClientLog;
-use sim_core::Scratch;
 use sim_core::trace::{Decision, perform};
+use sim_core::{Offer, Scratch};
 use sim_diagnosis::answer::{Outcome, timed};
-use sim_formats::build::ClusterSetup;
+use sim_formats::build::{ClusterSetup, build};
 use sim_formats::trace::{Parting, Reach, TraceFile, TraceStep, Violated};
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 use sim_text::input::quote::quoted;
 use wire::{Excerpt, Extent};
 
-use crate::commands::Call;
+use crate::call::Call;
 use crate::exit::{CallError, Exit};
 use crate::process::crash;
-use crate::traces;
+use crate::{input, traces};
+
+/// Maximum steps until the cluster must be quiescent.
+pub const QUIET_STEPS_MAX: usize = 10_000;
 
 /// A trace with its cluster.
 pub struct LoadedTrace {
@@ -44,6 +50,18 @@ pub struct LoadedTrace {
     is_about_clients: bool,
     /// The path as the user gave it.
     given: String,
+}
+
+/// Returns true if the input is a trace, by its name or by a field that only traces have.
+pub fn is_trace(given: &str) -> bool {
+    if given == "-" || given.ends_with(".trace.ron") || given.ends_with(sim_steps::ENDING) {
+        return true;
+    }
+    let embedded = input::built_in(given).is_some();
+    let has_field = |text: String| text.contains("\n    rules_revision:") || sim_steps::Steps::is_one(given, &text);
+    !embedded
+        && (traces::embedded(given).is_some()
+            || input::text(given, Kind::Trace, traces::BYTES_MAX).is_ok_and(has_field))
 }
 
 /// Reads a trace and replays it as far as this build repeats it.
@@ -288,4 +306,46 @@ fn history_of(record: RecordId, replayed_trace: &ReplayedTrace<'_>, causality: &
 
 fn replay_error(stuck: Stuck) -> CallError {
     Diagnostic::error(Kind::Replay, stuck.to_string()).into()
+}
+
+/// Performs the next step that needs no fault. Returns `None` if the cluster is quiescent. `offers` is a reusable buffer.
+pub fn harmless_step(
+    world: &mut World<'_>,
+    scratch: &mut Scratch<Kafka>,
+    offers: &mut Vec<Offer<Kafka>>,
+) -> Option<Decision<Kafka>> {
+    world.enabled(offers);
+    let next = next_harmless(offers)?;
+    let action = next.action.clone();
+    world.apply_default(next, scratch);
+    Some(Decision {
+        action,
+        choices: Vec::new(),
+    })
+}
+
+/// Returns the cluster under every other preset, and with the opposite `unclean.leader.election.enable`. With a clock,
+/// other rules already lead to another initial state, so that there are none.
+pub fn alternative_rules(opened: &LoadedTrace) -> Vec<(String, Config)> {
+    if opened.trace.pace() == TimeModel::Clock {
+        return Vec::new();
+    }
+    let scenario = &opened.trace.scenario;
+    let mut all = Vec::new();
+    let is_other = |name: &str| name != scenario.preset || !scenario.switches.is_empty();
+    for preset in PRESETS.iter().filter(|preset| is_other(preset.name)) {
+        if let Ok(built) = build(&under_preset(scenario, preset.name), Some(opened.trace.pace())) {
+            all.push((preset.name.to_owned(), built.config));
+        }
+    }
+    let mut flipped = opened.built.config.clone();
+    let mut word = "";
+    for topic in &mut flipped.topics {
+        (topic.settings.unclean, word) = match topic.settings.unclean {
+            UncleanElection::Allowed => (UncleanElection::Refused, "false"),
+            UncleanElection::Refused => (UncleanElection::Allowed, "true"),
+        };
+    }
+    all.push((format!("unclean.leader.election.enable={word}"), flipped));
+    all
 }

@@ -1,4 +1,4 @@
-//! Finds the plan for the argument of `sim confirm`: a finding, a plan, a trace, steps or a scenario.
+//! Finds the plan for `sim confirm` or for whole servers in a finding, a plan, a trace, steps or a scenario.
 
 use std::path::Path;
 
@@ -13,11 +13,11 @@ use sim_steps::Steps;
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 use sim_text::input::quote::quoted;
 
-use crate::commands::{Call, replay};
+use crate::call::Call;
 use crate::exit::CallError;
 use crate::file_kind::File;
 use crate::process::interrupt;
-use crate::{classes, input, steps, traces};
+use crate::{classes, input, loaded, steps, traces};
 
 /// Returns the plan, or the step that no plan can force.
 pub fn plan(call: &mut Call<'_>, given: &str, kafka: Option<&str>) -> Result<Result<Plan, Obstacle>, CallError> {
@@ -51,7 +51,7 @@ pub fn plan(call: &mut Call<'_>, given: &str, kafka: Option<&str>) -> Result<Res
     if File::of(&text) == Some(File::Trace) {
         traces::warn_about_rule_flags(call, &trace, given);
     }
-    let opened = replay::repeat(trace, given)?.whole()?;
+    let opened = loaded::repeat(trace, given)?.whole()?;
     Ok(Plan::of(&opened.trace, &opened.outline()?))
 }
 

@@ -1,7 +1,6 @@
 //! `sim run`, `sim replay` and `sim explore` on whole Kafka servers, and the choice between them and Kafka's single classes.
 
-pub mod explore;
-mod report;
+pub mod report;
 
 use std::path::Path;
 
@@ -20,12 +19,11 @@ use sim_text::input::quote::quoted;
 use sim_text::input::text::Text;
 
 use self::report::{Criteria, ServersReport};
-use super::confirm::source;
-use super::{Call, replay};
+use crate::call::Call;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::file_kind::File;
 use crate::process::interrupt;
-use crate::{classes, input, steps, traces};
+use crate::{classes, input, loaded, plans, steps, traces};
 
 /// The arguments that `sim run` and `sim replay` have in common.
 pub struct Request<'a> {
@@ -80,7 +78,7 @@ impl Request<'_> {
         if self.is_finding() {
             return self.stored_plan(call).map(Some);
         }
-        let opened = replay::repeat(trace.clone(), self.given)?.whole()?;
+        let opened = loaded::repeat(trace.clone(), self.given)?.whole()?;
         let outline = opened.outline()?;
         if let Ok(plan) = Plan::of(trace, &outline) {
             return self.plan(call, &plan).map(Some);
@@ -142,7 +140,7 @@ impl Request<'_> {
         if let Some((_, text)) = findings_for_servers().find(|(name, _)| *name == self.given && self.is_finding()) {
             return self.plan(call, &Plan::parse(text)?);
         }
-        let plan = source::plan(call, self.given, Some(self.kafka))?.map_err(|obstacle| {
+        let plan = plans::plan(call, self.given, Some(self.kafka))?.map_err(|obstacle| {
             CallError::io(format!(
                 "whole servers cannot force step {} ({}): {}",
                 obstacle.step, obstacle.title, obstacle.why
@@ -199,7 +197,7 @@ fn is_finding(given: &str) -> bool {
     !Path::new(given).is_file() && stored.any(|(name, _)| name == given)
 }
 
-fn start(call: &mut Call<'_>, kafka: &Kafka, log: Option<&str>) -> Result<Servers, CallError> {
+pub fn start(call: &mut Call<'_>, kafka: &Kafka, log: Option<&str>) -> Result<Servers, CallError> {
     // Kafka gets each setting, whether or not the model has it.
     call.out.gaps.clear();
     call.out.later_rules = None;
@@ -209,13 +207,13 @@ fn start(call: &mut Call<'_>, kafka: &Kafka, log: Option<&str>) -> Result<Server
     Ok(servers)
 }
 
-fn refuse(flag: Option<&str>) -> Result<(), CallError> {
+pub fn refuse(flag: Option<&str>) -> Result<(), CallError> {
     flag.map_or(Ok(()), |flag| {
         Err(CallError::usage(format!("{flag} does not work on whole servers")).help(format!("remove {flag}")))
     })
 }
 
-fn replay_command(given: &str, kafka: &str, seed: u64) -> String {
+pub fn replay_command(given: &str, kafka: &str, seed: u64) -> String {
     let seed = if seed == 0 {
         String::new()
     } else {

@@ -1,14 +1,12 @@
 //! `sim compare` with a file of steps: plays them under each release, or under the named sets of rules, and prints one table.
 
-use models::rules::RELEASES;
 use serde_json::{Value, json};
-use sim_cluster::compare::under_preset;
 use sim_diagnosis::answer::timed;
 use sim_formats::preset::releases_of;
 use sim_formats::scenario::schema::Scenario;
-use sim_formats::scenario::validate::needed_plane;
 use sim_steps::{Played, Steps, Verdict};
 
+use crate::answers::steps::{Outcome, outcome_json};
 use crate::args::Compare;
 use crate::commands::Call;
 use crate::exit::{CallError, CommandResult, Exit};
@@ -21,20 +19,6 @@ use crate::{steps, traces};
 struct Side {
     name: String,
     played: Result<Played, CallError>,
-}
-
-/// Returns the cluster under each release that has its control plane, the oldest first.
-pub fn under_each_release(scenario: &Scenario) -> Vec<(String, Scenario)> {
-    let presets = RELEASES.iter().map(|release| release.preset.name);
-    let mut presets: Vec<&str> = presets
-        .filter(|preset| needed_plane(&scenario.control, preset).is_none())
-        .collect();
-    // Releases can share their rules.
-    presets.dedup();
-    presets
-        .into_iter()
-        .map(|preset| (preset.to_owned(), under_preset(scenario, preset)))
-        .collect()
 }
 
 pub fn run(call: &mut Call<'_>, args: &Compare, steps: &Steps, variants: Vec<(String, Scenario)>) -> CommandResult {
@@ -135,7 +119,7 @@ impl Report for ComparedSteps<'_> {
     fn json(&self) -> Value {
         let side = |side: &Side| {
             let mut json = match &side.played {
-                Ok(played) => super::outcome_json(self.steps, &super::Outcome::of_model(self.steps, played)),
+                Ok(played) => outcome_json(self.steps, &Outcome::of_model(self.steps, played)),
                 Err(_) => json!({ "summary": self.summary(side) }),
             };
             json["rules"] = json!(side.name);

@@ -4,28 +4,16 @@ use serde_json::Value;
 use sim_formats::scenario::schema::Scenario;
 use sim_shell::notes::Notes;
 use sim_shell::terminal::Pause;
-use sim_shell::verify::{Setup, Verdict, Verification, shown_brokers, verify};
+use sim_shell::verify::{Setup, Verdict, Verification, verify};
 
-use super::session::file;
 use crate::args::Run;
-use crate::args::parse::Brokers;
 use crate::commands::Call;
 use crate::exit::{CommandResult, Exit};
 use crate::process::interrupt;
 use crate::process::jobs::in_parallel;
 use crate::process::output::{Format, Output};
 use crate::report::Report;
-
-/// Returns the brokers that the tables of the notes show, if they are not those of the default cluster.
-pub fn brokers(call: &mut Call<'_>, args: &Run, notes: &Notes) -> Option<Brokers> {
-    let ids = args.verify.then(|| shown_brokers(notes))??;
-    // The author's cluster had groups, so its topic of offsets had no more replicas than there are brokers.
-    if ids.len() < 3 {
-        let setting = format!("offsets.topic.replication.factor={}", ids.len());
-        call.settings.overrides.insert(0, setting);
-    }
-    Some(Brokers(ids))
-}
+use crate::shell::named_file;
 
 pub fn run(
     call: &mut Call<'_>,
@@ -39,7 +27,7 @@ pub fn run(
         seed: args.seed,
         folder,
         pause,
-        read_file: file,
+        read_file: named_file,
         is_interrupted: interrupt::is_requested,
     };
     let mut verification = verify(notes, scenario, setup)?;

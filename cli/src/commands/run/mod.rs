@@ -1,5 +1,10 @@
 //! `sim run`: plays a scenario once with a clock, and prints the events and the final tables.
 
+mod notes;
+mod page_session;
+mod steps;
+mod verify;
+
 use std::path::Path;
 
 use checker::narrate::ReplayedTrace;
@@ -10,6 +15,7 @@ use sim_cluster::play::{
 };
 use sim_core::Span;
 use sim_diagnosis::answer::text::Line;
+use sim_diagnosis::answer::timed::text::cut_short;
 use sim_diagnosis::answer::{Answer, Extent, Threshold, timed};
 use sim_formats::expect::Verdict;
 use sim_formats::scenario::schema::{Expectation, Scenario};
@@ -21,8 +27,7 @@ use sim_text::whole_file;
 use sim_tools::tools::pasted::{Table as Stored, differences, has_table};
 
 use super::Call;
-use super::history::History;
-use super::{page, shell};
+use crate::answers::history::History;
 use crate::answers::outcomes;
 use crate::args::Run;
 use crate::args::parse::Table;
@@ -31,32 +36,32 @@ use crate::expected::ExpectedVerdict;
 use crate::file_kind::{self, File};
 use crate::late_directory::{self, ProlongedOutage, TimedRun};
 use crate::process::crash;
+use crate::process::output::Format;
 use crate::process::output::Output;
-use crate::process::output::{Format, counted};
 use crate::report::{Report, each, sparse};
-use crate::{input, overrides, pasted, traces};
+use crate::{input, on_kafka, overrides, pasted, shell, traces};
 
 /// Plays a scenario.
 pub fn run(call: &mut Call<'_>, args: &Run) -> CommandResult {
     if let Some(kafka) = &args.kafka {
-        return super::steps::classes::run(call, args, kafka);
+        return on_kafka::run(call, args, kafka);
     }
-    if let Some(session) = page::session::read(&args.scenario)? {
-        shell::refuse_for_session(call, args)?;
-        return page::session::play(call, session);
+    if let Some(session) = page_session::read(&args.scenario)? {
+        notes::refuse_for_session(call, args)?;
+        return page_session::play(call, session);
     }
     if args.verify || shell::is_notes(&args.scenario) {
-        return shell::play(call, args);
+        return notes::play(call, args);
     }
     if let Some(steps) = crate::steps::read(&args.scenario)? {
         return match &steps.classes {
-            Some(_) => super::steps::classes::run_steps(call, args, &steps),
-            None => super::steps::run::run(call, args, &steps),
+            Some(_) => on_kafka::run_steps(call, args, &steps),
+            None => steps::run(call, args, &steps),
         };
     }
     without_brokers(args)?;
     if !args.then.is_empty() {
-        return shell::run_after_script(call, args);
+        return notes::run_after_script(call, args);
     }
     let change = |scenario: &mut Scenario| overrides::properties(scenario, &args.property);
     let scenario = input::scenario(&args.scenario, &call.settings, change, call.out)?;
@@ -222,20 +227,6 @@ fn exit_code(played: &Played, answer: &Answer, until: Until) -> Exit {
         Exit::Inconclusive if until != Until::Quiet => Exit::Expected,
         exit => exit,
     }
-}
-
-/// Describes a play that ended before its script, or that reached the maximum number of steps.
-pub fn cut_short(played: &Played) -> Option<String> {
-    let is_whole = played.not_played == 0 && played.ended != PlayEnded::TooLong;
-    if is_whole {
-        return None;
-    }
-    let steps = counted(played.decisions.len(), "step");
-    let sentence = format!("stopped after {steps} at {}", seconds(played.time));
-    Some(match played.not_played {
-        0 => sentence,
-        left => format!("{sentence}, {} of the script not played", counted(left, "event")),
-    })
 }
 
 fn history(played: &Played) -> Result<History, CallError> {

@@ -1,11 +1,6 @@
-//! `sim run` and `sim compare` with a file of steps, and `sim replay` with one for Kafka's classes.
+//! The answer for a file of steps, which `sim run`, `sim compare` and `sim replay` share.
 
-pub mod classes;
-pub mod compare;
-mod follow;
-mod report;
-pub mod run;
-mod told;
+pub mod report;
 
 use serde_json::{Value, json};
 use sim_diagnosis::answer::{self, timed};
@@ -15,21 +10,21 @@ use sim_steps::{Certainty, Obstacle, Orders, Played, Steps, Verdict};
 use crate::report::each;
 
 /// What became of the lines, on the model or on Kafka's classes.
-struct Outcome<'o> {
-    preset: &'o str,
-    verdict: Verdict,
-    summary: String,
-    violated: Option<&'o Violated>,
-    obstacle: Option<&'o Obstacle>,
-    steps_tried: u64,
+pub struct Outcome<'o> {
+    pub preset: &'o str,
+    pub verdict: Verdict,
+    pub summary: String,
+    pub violated: Option<&'o Violated>,
+    pub obstacle: Option<&'o Obstacle>,
+    pub steps_tried: u64,
     /// What happens to the records. Only a run of the model has that.
-    outcomes: Option<Vec<answer::Outcome>>,
+    pub outcomes: Option<Vec<answer::Outcome>>,
     /// What the model knows about other orders.
-    played: Option<&'o Played>,
+    pub played: Option<&'o Played>,
 }
 
 impl<'o> Outcome<'o> {
-    fn of_model(steps: &Steps, played: &'o Played) -> Self {
+    pub fn of_model(steps: &Steps, played: &'o Played) -> Self {
         Self {
             preset: &played.trace.header.preset,
             verdict: played.verdict,
@@ -61,7 +56,7 @@ impl<'o> Outcome<'o> {
 ///   A denial that does not cover the whole run has its `from_line`.
 /// - `stayed_down`: The processes that are down at the end of the run.
 /// - `unnamed`: The restarts and faults that a harm needs, although no numbered line names them.
-fn outcome_json(steps: &Steps, outcome: &Outcome<'_>) -> Value {
+pub fn outcome_json(steps: &Steps, outcome: &Outcome<'_>) -> Value {
     let obstacle = outcome.obstacle;
     json!({
         "preset": outcome.preset,

@@ -1,5 +1,7 @@
 //! `sim compare`: runs one experiment under several sets of rules, and shows where they diverge and how each one ends.
 
+mod of_steps;
+
 use std::collections::BTreeSet;
 
 use models::config::TimeModel;
@@ -16,9 +18,10 @@ use sim_formats::trace::TraceFile;
 use sim_steps::Steps;
 use sim_text::input::numbers::seconds;
 
-use super::{Call, describe, replay};
+use super::Call;
 use crate::args::{Compare, ControlPlane};
 use crate::exit::{CallError, CommandResult, Exit};
+use crate::loaded;
 use crate::process::crash;
 use crate::process::output::Output;
 use crate::process::output::counted;
@@ -80,7 +83,7 @@ pub fn run(call: &mut Call<'_>, args: &Compare) -> CommandResult {
     // The scenario of a bug has no script, so only its trace can be compared.
     let is_bug = traces::embedded(&args.input).is_some() && args.control.is_empty() && args.seed.is_none();
     let is_bug = is_bug && input::built_in(&args.input).is_none_or(|builtin| builtin.scenario().script.is_empty());
-    let experiment = if is_bug || describe::is_trace(&args.input) {
+    let experiment = if is_bug || loaded::is_trace(&args.input) {
         Experiment::Trace(Box::new(trace(call, args)?))
     } else {
         let scenario = input::scenario(&args.input, &call.settings, |_| Ok(()), call.out)?;
@@ -152,16 +155,16 @@ fn of_steps(call: &mut Call<'_>, args: &Compare, steps: &Steps) -> CommandResult
     let scenario = steps::cluster((steps, &args.input), &call.settings, |_| Ok(()), call.out)?;
     let variants = match names_rules(args) {
         true => variants(call, args, &Experiment::Script(Box::new(scenario)), steps.is_plain)?,
-        false => super::steps::compare::under_each_release(&scenario),
+        false => steps::under_each_release(&scenario),
     };
-    super::steps::compare::run(call, args, steps, variants)
+    of_steps::run(call, args, steps, variants)
 }
 
 /// Reads the trace. This build need not repeat all of it, because each side runs only the steps that its rules allow.
 fn trace(call: &mut Call<'_>, args: &Compare) -> Result<TraceFile, CallError> {
     let trace = traces::read(call, &args.input)?;
     traces::has_no_seed(call, &trace, "compare", args.seed);
-    let opened = replay::repeat(trace, &args.input)?;
+    let opened = loaded::repeat(trace, &args.input)?;
     let Some(problem) = opened.problem() else {
         return Ok(opened.trace);
     };

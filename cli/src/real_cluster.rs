@@ -1,0 +1,52 @@
+//! What `sim confirm` and `sim record` need for a cluster of real processes, and for its transcript.
+
+use std::fs;
+use std::path::Path;
+use std::time::Duration;
+
+use real::cluster::{Cluster, Runtime};
+use real::{Kafka, WaitLimit};
+
+use crate::call::Call;
+use crate::exit::{CallError, reason};
+use crate::process::interrupt;
+use crate::traces;
+
+impl From<real::Error> for CallError {
+    fn from(error: real::Error) -> Self {
+        let refusal = CallError::io(error.message);
+        error.help.into_iter().fold(refusal, CallError::help)
+    }
+}
+
+/// Returns the limit of waits, which Ctrl-C ends.
+pub fn wait_limit(limit: Duration) -> WaitLimit {
+    WaitLimit {
+        limit,
+        is_interrupted: interrupt::is_requested,
+    }
+}
+
+/// Finds the Kafka of `--kafka`, and prepares it for clusters whose transcripts go to the folder of `--out`.
+pub fn runtime(call: &mut Call<'_>, kafka: &str, patience: WaitLimit) -> Result<Runtime, CallError> {
+    traces::check_folder(&call.settings)?;
+    let mut hint = |line: &str| call.out.hint(line);
+    Ok(Runtime::prepare(&Kafka::find(kafka, &mut hint)?, patience, &mut hint)?)
+}
+
+/// Writes the transcript of a cluster under a free name, and returns its path.
+pub fn save_transcript(call: &Call<'_>, cluster: &Cluster) -> Result<String, CallError> {
+    let name = cluster.head().name.replace(['/', '\\'], "-");
+    let further = (2_u64..).map(|number| format!("{name}-{number}"));
+    let names = [name.clone()].into_iter().chain(further);
+    let mut paths = names.map(|name| Path::new(call.settings.out()).join(format!("{name}.txt")));
+    let path = paths.find(|path| !path.exists()).expect("the numbers do not end");
+    write(&path, &cluster.recording())?;
+    Ok(path.display().to_string())
+}
+
+pub fn write(path: &Path, text: &str) -> Result<(), CallError> {
+    let made = path.parent().map_or(Ok(()), fs::create_dir_all);
+    let written = made.and_then(|()| fs::write(path, text));
+    written.map_err(|why| CallError::io(format!("cannot write {}: {}", path.display(), reason(&why))))
+}
