@@ -6,12 +6,14 @@ use std::sync::{Arc, Mutex, PoisonError};
 use autopsy::world::{Moment, table};
 use autopsy::{Answer, Error, History, Options, Verdict};
 use serde_json::{Value, json};
+use sim_live::Gap;
 use sim_text::input::quote::quoted;
 
 use crate::args::{PlanVerb, Verb};
-use crate::exit::{CallError, Exit};
+use crate::call::Call;
+use crate::exit::{CallError, CommandResult, Exit};
 use crate::process::output::Output;
-use crate::report::Report;
+use crate::report::{Report, each};
 use crate::settings::Settings;
 
 /// Lines of each part of an answer in the place of a plan or an audit.
@@ -89,11 +91,55 @@ pub fn adopt_release(verb: &Verb, settings: &mut Settings) {
     }
 }
 
-/// Returns the answer of `sim autopsy`, if the input of an adviser are such files.
-pub fn answer(verb: &Verb) -> Option<Answer> {
-    let is_adviser = matches!(verb, Verb::Audit(_) | Verb::Plan(_) | Verb::Whence(_));
-    let given = inputs(verb).pop().filter(|_| is_adviser)?;
-    history(given).ok()?.map(|history| Answer::of(&history))
+/// What the advisers know about a user's cluster beyond its tables.
+#[derive(Default)]
+pub struct ClusterEvidence {
+    /// The parts that a running cluster has not sent. `None` if the input is no such cluster.
+    pub unreported: Option<Vec<Gap>>,
+    /// The answer of `sim autopsy` for the same input.
+    pub autopsy: Option<Answer>,
+}
+
+impl ClusterEvidence {
+    /// Returns what an input shows, if it is such files.
+    pub fn of(given: &str) -> Self {
+        Self {
+            unreported: None,
+            autopsy: history(given).ok().flatten().map(|history| Answer::of(&history)),
+        }
+    }
+
+    /// Like [`Call::answer`], with the parts that a running cluster has not sent.
+    pub fn answer(&self, call: &mut Call<'_>, report: &impl Report, exit: Exit) -> CommandResult {
+        let Some(gaps) = &self.unreported else {
+            return call.answer(report, exit);
+        };
+        let is_in_doubt = exit == Exit::Expected && !gaps.is_empty();
+        call.answer(
+            &WithGaps(gaps, report),
+            if is_in_doubt { Exit::Inconclusive } else { exit },
+        )
+    }
+
+    /// Like [`Self::answer`], unless `obstacle` finds a reason in the answer of `sim autopsy` why the report would mislead.
+    pub fn advise(
+        &self,
+        call: &mut Call<'_>,
+        report: &impl Report,
+        exit: Exit,
+        obstacle: fn(&Answer) -> Option<&'static str>,
+    ) -> CommandResult {
+        let autopsy = match &self.autopsy {
+            Some(autopsy) if exit != Exit::Interrupted => autopsy,
+            _ => return self.answer(call, report, exit),
+        };
+        call.out.gaps.extend(autopsy.not_modelled.iter().cloned());
+        match (obstacle(autopsy), autopsy.caveat()) {
+            (Some(reason), _) => self.answer(call, &Overruled(report, reason, autopsy), self::exit(autopsy)),
+            (None, Some(caveat)) => self.answer(call, &WithCaveat(report, caveat), exit),
+            (None, None) => self.answer(call, report, exit),
+        }
+    }
 }
 
 /// Returns the exit code of an answer. A table alone is a question about the present, so its lack of a past is no failure.
@@ -107,8 +153,37 @@ pub fn exit(answer: &Answer) -> Exit {
     }
 }
 
+/// An answer about a running cluster.
+struct WithGaps<'a, R>(&'a [Gap], &'a R);
+
+impl<R: Report> Report for WithGaps<'_, R> {
+    const SCHEMA: &'static str = R::SCHEMA;
+
+    fn text(&self, out: &mut Output) {
+        self.0.iter().for_each(|gap| out.line(gap));
+        if !self.0.is_empty() {
+            out.line("The answer below rests on the other parts alone, and these gaps can change it.");
+            out.line("");
+        }
+        self.1.text(out);
+    }
+
+    /// # JSON: Limits of a result
+    ///
+    /// - `gaps`: A running cluster did not report a `part`: `quorum`, `topics`, `topic-settings`, `reassignments` or
+    ///   `broker-settings`. Each has a `subject`, a `reason`, and the `command` of Kafka that asks for it.
+    fn json(&self) -> Value {
+        let mut json = self.1.json();
+        json["gaps"] = each(
+            self.0,
+            |Gap { part, subject, reason }| json!({ "part": part.name(), "subject": subject, "reason": reason, "command": part.command() }),
+        );
+        json
+    }
+}
+
 /// A report of an adviser, with the reason why the answer of `sim autopsy` overrules it. The JSON keeps its keys.
-pub struct Overruled<'a, R>(pub &'a R, pub &'static str, pub &'a Answer);
+struct Overruled<'a, R>(&'a R, &'static str, &'a Answer);
 
 impl<R: Report> Report for Overruled<'_, R> {
     const SCHEMA: &'static str = R::SCHEMA;
@@ -133,7 +208,7 @@ impl<R: Report> Report for Overruled<'_, R> {
 }
 
 /// A report of an adviser that begins with a question which the files leave open.
-pub struct WithCaveat<'a, R>(pub &'a R, pub String);
+struct WithCaveat<'a, R>(&'a R, String);
 
 impl<R: Report> Report for WithCaveat<'_, R> {
     const SCHEMA: &'static str = R::SCHEMA;

@@ -13,6 +13,7 @@ use sim_tools::tools::pasted::PastedTopic;
 
 use crate::args::Live;
 use crate::call::Call;
+use crate::evidence::ClusterEvidence;
 use crate::exit::CallError;
 use crate::{input, overrides};
 
@@ -20,25 +21,29 @@ use crate::{input, overrides};
 const CONFIG_BYTES_MAX: u64 = 4 << 20;
 
 /// Returns the state of the cluster, if the flags name one. The answer of the call then begins with its gaps.
-pub fn read(call: &mut Call<'_>, args: &Live) -> Result<Option<Snapshot>, CallError> {
+pub fn read(evidence: &mut ClusterEvidence, args: &Live) -> Result<Option<Snapshot>, CallError> {
     let Some(servers) = &args.bootstrap_server else {
         return Ok(None);
     };
     let config = args.command_config.as_deref().map(config).transpose()?;
     let snapshot = sim_live::read(servers, &config.unwrap_or_default())?;
-    call.gaps = Some(snapshot.gaps.clone());
+    evidence.unreported = Some(snapshot.gaps.clone());
     Ok(Some(snapshot))
 }
 
 /// Returns the topics, and the cluster as a scenario with its racks, voters and settings.
-pub fn import(call: &mut Call<'_>, snapshot: &Snapshot) -> Result<(Vec<PastedTopic>, ImportResult), CallError> {
+pub fn import(
+    call: &mut Call<'_>,
+    evidence: &mut ClusterEvidence,
+    snapshot: &Snapshot,
+) -> Result<(Vec<PastedTopic>, ImportResult), CallError> {
     let topics = snapshot.topics()?;
     let mut history = history(snapshot, &[], Options::default())?;
     let views: Vec<_> = topics.iter().map(|topic| topic.view.clone()).collect();
     let mut imported = snapshot.import(&views, call.settings.preset())?;
     imported.scenario = apply_overrides_to_import(imported.scenario, "the cluster", call)?;
     history.set_rules(imported.scenario.rules_in_force()?);
-    call.autopsy = Some(Answer::of(&history));
+    evidence.autopsy = Some(Answer::of(&history));
     Ok((topics, imported))
 }
 

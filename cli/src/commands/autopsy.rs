@@ -16,6 +16,7 @@ use sim_text::input::quote::quoted;
 
 use super::Call;
 use crate::args::Autopsy;
+use crate::evidence::ClusterEvidence;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::process::interrupt;
 use crate::process::output::Output;
@@ -53,7 +54,8 @@ pub fn run(call: &mut Call<'_>, args: &Autopsy) -> CommandResult {
     if args.watch {
         return watch(call, args, &options);
     }
-    let history = match live::read(call, &args.live)? {
+    let mut cluster = ClusterEvidence::default();
+    let history = match live::read(&mut cluster, &args.live)? {
         Some(snapshot) => live::history(&snapshot, &args.paths, options)?,
         None => History::read(&example_outage::paths(call, &args.paths)?, &options)?,
     };
@@ -68,7 +70,7 @@ pub fn run(call: &mut Call<'_>, args: &Autopsy) -> CommandResult {
         saved: saved.as_ref().ok().and_then(Option::as_ref),
     };
     // A write error does not lose the answer.
-    let exit = call.answer(&examined, saved.as_ref().err().map_or(exit, CallError::exit))?;
+    let exit = cluster.answer(call, &examined, saved.as_ref().err().map_or(exit, CallError::exit))?;
     saved.map(|_| exit)
 }
 

@@ -48,12 +48,7 @@ use crate::{evidence, ignored_flags, overview, traces};
 
 /// Runs the command that the user typed.
 pub fn call(verb: Option<Verb>, settings: Settings, out: &mut Output) -> CommandResult {
-    let mut call = Call {
-        out,
-        settings,
-        gaps: None,
-        autopsy: verb.as_ref().and_then(evidence::answer),
-    };
+    let mut call = Call { out, settings };
     let mut is_in_doubt = false;
     let mut last_hint = None;
     if let Some(verb) = &verb {

@@ -12,6 +12,7 @@ use sim_tools::tools::view::TopicView;
 
 use super::Call;
 use crate::args::Whence;
+use crate::evidence::ClusterEvidence;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::process::output::Output;
 use crate::process::output::counted;
@@ -39,7 +40,10 @@ pub fn run(call: &mut Call<'_>, args: &Whence) -> CommandResult {
         (true, false) => Exit::Unexpected,
     };
     // Files of a cluster have the events themselves, also those after which the tables are the same again.
-    let answer = call.autopsy.take().filter(|_| args.after.is_none());
+    let answer = match args.after {
+        None => ClusterEvidence::of(&args.before).autopsy,
+        Some(_) => None,
+    };
     call.answer(
         &Sequences {
             args,

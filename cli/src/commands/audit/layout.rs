@@ -13,13 +13,14 @@ use super::results::Layout;
 use crate::args::Audit;
 use crate::call::Call;
 use crate::cluster_files::{add, check};
+use crate::evidence::ClusterEvidence;
 use crate::exit::CallError;
 use crate::file_kind::File;
 use crate::{input, live, overrides, pasted, shell};
 
 /// Returns the cluster with its topics, and with those that its settings imply.
-pub(super) fn read(call: &mut Call<'_>, args: &Audit) -> Result<Layout, CallError> {
-    let mut layout = given(call, args)?;
+pub(super) fn read(call: &mut Call<'_>, evidence: &mut ClusterEvidence, args: &Audit) -> Result<Layout, CallError> {
+    let mut layout = given(call, evidence, args)?;
     // A table does not show the settings. Programs expect only the existing topics of a running cluster (compat/fddcc47c).
     if !layout.is_pasted || layout.topics.is_empty() {
         layout.implied = implied(&layout.base, &layout.topics)?;
@@ -29,11 +30,11 @@ pub(super) fn read(call: &mut Call<'_>, args: &Audit) -> Result<Layout, CallErro
 }
 
 /// Reads a table, or builds the topics of a scenario or of the containers of a cluster.
-fn given(call: &mut Call<'_>, args: &Audit) -> Result<Layout, CallError> {
-    if let Some(snapshot) = live::read(call, &args.live)? {
+fn given(call: &mut Call<'_>, evidence: &mut ClusterEvidence, args: &Audit) -> Result<Layout, CallError> {
+    if let Some(snapshot) = live::read(evidence, &args.live)? {
         let (topics, base) = match snapshot.has_no_topic() {
             true => (Vec::new(), live::import_empty(call, &snapshot)?),
-            false => live::import(call, &snapshot).map(|(topics, imported)| (topics, imported.scenario))?,
+            false => live::import(call, evidence, &snapshot).map(|(topics, imported)| (topics, imported.scenario))?,
         };
         return Ok(Layout {
             topics: topics.into_iter().map(|topic| topic.view).collect(),

@@ -15,6 +15,7 @@ use sim_text::input::diagnostic::Kind;
 
 use super::Call;
 use crate::args::Audit;
+use crate::evidence::ClusterEvidence;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::process::interrupt;
 use crate::process::jobs::in_parallel;
@@ -26,7 +27,8 @@ use results::{AuditReport, ChangeResult, GroupResult, Layout};
 pub fn run(call: &mut Call<'_>, args: &Audit) -> CommandResult {
     call.settings.flag("out", args.out.clone());
     traces::check_folder(&call.settings)?;
-    let mut layout = layout::read(call, args)?;
+    let mut evidence = ClusterEvidence::of(&args.layout);
+    let mut layout = layout::read(call, &mut evidence, args)?;
     if let Some(file) = &args.features {
         let text = input::text(file, Kind::Layout, input::TABLE_BYTES_MAX)?;
         layout.base = input::with_features(layout.base, file, &text, &call.settings, call.out)?;
@@ -35,7 +37,7 @@ pub fn run(call: &mut Call<'_>, args: &Audit) -> CommandResult {
     call.out
         .gaps
         .extend(sim_advisor::rules::untried(&layout.base, &layout.topics));
-    let voters = voters(args, &layout, call.autopsy.as_ref())?;
+    let voters = voters(args, &layout, evidence.autopsy.as_ref())?;
     let single = single_failures_with(
         &layout.base,
         &layout.topics,
@@ -56,7 +58,8 @@ pub fn run(call: &mut Call<'_>, args: &Audit) -> CommandResult {
         single,
         answered,
     };
-    call.advise(
+    evidence.advise(
+        call,
         &audited,
         if interrupt::is_requested() {
             Exit::Interrupted

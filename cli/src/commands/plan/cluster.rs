@@ -10,6 +10,7 @@ use sim_tools::tools::pasted::PastedTopic;
 use sim_tools::tools::view::{ConfigEntry, MIN_INSYNC_REPLICAS, TopicView};
 
 use crate::call::Call;
+use crate::evidence::ClusterEvidence;
 use crate::exit::CallError;
 use crate::file_kind::File;
 use crate::{input, live, pasted, shell};
@@ -65,8 +66,12 @@ pub(super) fn read(call: &mut Call<'_>, given: &str) -> Result<PlanInput, CallEr
 }
 
 /// Returns a running cluster, with its racks and voters.
-pub(super) fn of_snapshot(call: &mut Call<'_>, snapshot: &Snapshot) -> Result<PlanInput, CallError> {
-    let (topics, imported) = live::import(call, snapshot)?;
+pub(super) fn of_snapshot(
+    call: &mut Call<'_>,
+    evidence: &mut ClusterEvidence,
+    snapshot: &Snapshot,
+) -> Result<PlanInput, CallError> {
+    let (topics, imported) = live::import(call, evidence, snapshot)?;
     let without_settings = topics.iter().filter(|topic| topic.head.is_none());
     Ok(PlanInput {
         without_min_isr: without_settings.map(|topic| topic.view.name.clone()).collect(),

@@ -14,6 +14,7 @@ use sim_tools::tools::view::TopicView;
 use super::cluster::read;
 use crate::args::Recover;
 use crate::commands::Call;
+use crate::evidence::ClusterEvidence;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::file_kind::File;
 use crate::process::output::Output;
@@ -27,16 +28,17 @@ const NAMES_MAX: usize = 3;
 const ROWS_MAX: usize = 20;
 
 pub fn run(call: &mut Call<'_>, args: &Recover) -> CommandResult {
-    let (mut topics, imported): (Vec<_>, _) = match live::read(call, &args.live)? {
+    let mut evidence = ClusterEvidence::of(&args.layout);
+    let (mut topics, imported): (Vec<_>, _) = match live::read(&mut evidence, &args.live)? {
         Some(snapshot) => {
-            let (topics, imported) = live::import(call, &snapshot)?;
+            let (topics, imported) = live::import(call, &mut evidence, &snapshot)?;
             (topics.into_iter().map(|topic| topic.view).collect(), imported)
         }
-        None => outage(call, &args.layout)?,
+        None => outage(call, &mut evidence, &args.layout)?,
     };
     sim_advisor::import::add_unclean_default(&imported.scenario, &mut topics);
     call.out.gaps.extend(untried(&imported.scenario, &topics));
-    let overruling = call
+    let overruling = evidence
         .autopsy
         .as_ref()
         .filter(|answer| answer.obstacle_to_starts().is_some());
@@ -54,7 +56,8 @@ pub fn run(call: &mut Call<'_>, args: &Recover) -> CommandResult {
     } else {
         Exit::Unexpected
     };
-    call.advise(
+    evidence.advise(
+        call,
         &RecoveryPlan {
             plan,
             imported,
@@ -108,7 +111,11 @@ impl Report for RecoveryPlan {
 }
 
 /// Returns the topics of a table or of a scenario, and the cluster in this state.
-fn outage(call: &mut Call<'_>, given: &str) -> Result<(Vec<TopicView>, ImportResult), CallError> {
+fn outage(
+    call: &mut Call<'_>,
+    evidence: &mut ClusterEvidence,
+    given: &str,
+) -> Result<(Vec<TopicView>, ImportResult), CallError> {
     let text = input::tables(given)?;
     let Some(text) = text.filter(|text| File::of(text) != Some(File::Scenario)) else {
         let given = read(call, given)?;
@@ -127,14 +134,14 @@ fn outage(call: &mut Call<'_>, given: &str) -> Result<(Vec<TopicView>, ImportRes
     let topics = pasted::topics(given, &text)?.topics.into_iter().map(|topic| topic.view);
     let mut imported = input::imported(given, &text, &call.settings)?;
     imported.scenario = live::apply_overrides_to_import(imported.scenario, given, call)?;
-    if call.autopsy.is_none() {
+    if evidence.autopsy.is_none() {
         let options = Options {
             preset: models::rules::preset(&imported.scenario.preset),
             ..Options::default()
         };
         let mut history = History::of_table(given, &text, &options)?;
         history.set_rules(imported.scenario.rules_in_force()?);
-        call.autopsy = Some(Answer::of(&history));
+        evidence.autopsy = Some(Answer::of(&history));
     }
     call.out.gaps.extend(imported.scenario.gaps());
     Ok((topics.collect(), imported))

@@ -13,6 +13,7 @@ use sim_text::input::spelling::listed;
 use super::cluster::{PlanInput, of_snapshot, read};
 use crate::args::Restart;
 use crate::commands::Call;
+use crate::evidence::ClusterEvidence;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::live;
 use crate::process::output::Output;
@@ -64,8 +65,9 @@ struct RestartReport {
 }
 
 pub fn run(call: &mut Call<'_>, args: &Restart) -> CommandResult {
-    let given = match live::read(call, &args.live)? {
-        Some(snapshot) => of_snapshot(call, &snapshot)?,
+    let mut evidence = ClusterEvidence::of(&args.layout);
+    let given = match live::read(&mut evidence, &args.live)? {
+        Some(snapshot) => of_snapshot(call, &mut evidence, &snapshot)?,
         None => read(call, &args.layout)?,
     };
     call.out
@@ -79,7 +81,7 @@ pub fn run(call: &mut Call<'_>, args: &Restart) -> CommandResult {
     check_broker_id(&layout, "--brokers", &args.brokers)?;
     check_broker_id(&layout, "--controllers", &args.controllers)?;
     layout.voters.extend(&args.controllers);
-    let nodes = call.autopsy.iter().flat_map(|answer| &answer.nodes);
+    let nodes = evidence.autopsy.iter().flat_map(|answer| &answer.nodes);
     let voters = nodes.filter(|node| node.is_voter && layout.brokers.contains(&node.id.0));
     layout.voters.extend(voters.map(|node| node.id.0));
     let request = Request {
@@ -106,7 +108,7 @@ pub fn run(call: &mut Call<'_>, args: &Restart) -> CommandResult {
         plan,
         proof,
     };
-    call.advise(&planned, exit, autopsy::Answer::obstacle)
+    evidence.advise(call, &planned, exit, autopsy::Answer::obstacle)
 }
 
 /// Refuses the id of a broker that the cluster does not have.
