@@ -19,7 +19,6 @@ mod file_kind;
 mod ignored_flags;
 mod input;
 mod labs;
-mod late_directory;
 mod live;
 mod loaded;
 mod on_kafka;

@@ -1,6 +1,7 @@
 //! The answer of a command: one type that has its text and its JSON.
 
 use serde_json::{Map, Value, json};
+use sim_diagnosis::answer::Verdict;
 
 use crate::exit::Exit;
 use crate::process::output::{Format, Output};
@@ -9,6 +10,11 @@ use crate::process::output::{Format, Output};
 pub trait Report {
     /// The value of `schema` in the JSON. `docs/json.md` says when its number rises.
     const SCHEMA: &'static str;
+
+    /// Returns the word with which the verdict of the text begins, if it has one.
+    fn verdict(&self) -> Option<Verdict> {
+        None
+    }
 
     fn text(&self, out: &mut Output);
 
@@ -65,12 +71,25 @@ pub fn print<R: Report>(out: &mut Output, report: &R, exit: Option<Exit>) {
 /// `schema` names the format, and `exit` is the exit code. A few answers have no `exit`, and those of `sim export` have
 /// neither key.
 ///
+/// A script should read `answer`, which is the word of the verdict as the text prints it, such as `LOST`, `DUPLICATED`, `VIOLATED`,
+/// `HOLDS`, `none found`, `INCONCLUSIVE` or `AS EXPECTED`. `explore`, `check`, `run`, `replay`, `sweep`, `test`, `spec raft` and
+/// `spec zab` have it. A timed run or a sweep without such a word has `none found` or `INCONCLUSIVE`. Notes, the replay of a part of a
+/// trace, and `--control-plane` have no `answer`.
+///
+/// The older key `verdict` is only about the checked properties, and these exempt what the settings allow. With `acks=1`, it can
+/// therefore be `holds` beside the answer `LOST`. `exit` also depends on what you expect, so an expected loss has the exit code 0.
+///
 /// An error or a warning has the fields of [`JsonDiagnostic`](sim_text::input::diagnostic::JsonDiagnostic).
 pub fn object<R: Report>(report: &R, exit: Option<Exit>) -> Value {
     let Value::Object(keys) = report.json() else {
         unreachable!("the JSON of {} is an object", R::SCHEMA);
     };
     let mut object = Map::from_iter([("schema".to_owned(), R::SCHEMA.into())]);
+    object.extend(
+        report
+            .verdict()
+            .map(|verdict| ("answer".to_owned(), verdict.to_string().into())),
+    );
     object.extend(keys);
     object.extend(exit.map(|exit| ("exit".to_owned(), exit.code().into())));
     object.into()

@@ -22,6 +22,7 @@ mod earned_green;
 mod errors;
 mod everyday;
 mod exit_codes;
+mod exit_rules;
 mod explore;
 mod explorer;
 mod export;

@@ -3,10 +3,11 @@
 use std::fmt::Write;
 
 use sim_core::words::{counted, grouped};
+use sim_diagnosis::answer;
 use wire::judge::evidence::Flow;
 use wire::judge::verdict::{Finding, Verdict};
 
-use crate::exit::{CallError, Exit};
+use crate::exit::CallError;
 
 /// Parses the values of `--flow`.
 pub fn flows(given: &[String]) -> Result<Vec<Flow>, CallError> {
@@ -17,12 +18,16 @@ pub fn flows(given: &[String]) -> Result<Vec<Flow>, CallError> {
     given.iter().map(parse).collect()
 }
 
-/// Returns the exit code of a verdict.
-pub fn exit(verdict: &Verdict) -> Exit {
-    match (verdict.findings.is_empty(), verdict.doubts.is_empty()) {
-        (false, _) => Exit::Unexpected,
-        (true, false) => Exit::Inconclusive,
-        (true, true) => Exit::Expected,
+/// Returns the first word for what the judge of `wire` has found.
+pub fn word(verdict: &Verdict) -> answer::Verdict {
+    if !verdict.findings.is_empty() {
+        answer::Verdict::Failed
+    } else if !verdict.doubts.is_empty() {
+        answer::Verdict::Inconclusive
+    } else if verdict.written + verdict.read == 0 {
+        answer::Verdict::NotJudged
+    } else {
+        answer::Verdict::Passed
     }
 }
 
@@ -33,14 +38,13 @@ pub fn verdict_text(verdict: &Verdict, describe: impl Fn(&Finding) -> String) ->
         counted(verdict.written, "record"),
         grouped(verdict.read)
     );
-    let mut text = match (&verdict.findings[..], verdict.doubts.first()) {
-        ([], Some(doubt)) => format!("INCONCLUSIVE: {doubt}\n"),
-        ([], None) if verdict.written + verdict.read == 0 => {
-            "NOT JUDGED: no client has written or read a record\n".to_owned()
-        }
-        ([], None) => format!("PASSED: no mistake was found; {traffic}\n"),
-        (findings, _) => format!("FAILED: {}; {traffic}\n", counted(findings.len(), "finding")),
+    let sentence = match word(verdict) {
+        answer::Verdict::Failed => format!("{}; {traffic}", counted(verdict.findings.len(), "finding")),
+        answer::Verdict::Inconclusive => verdict.doubts[0].clone(),
+        answer::Verdict::NotJudged => "no client has written or read a record".to_owned(),
+        _ => format!("no mistake was found; {traffic}"),
     };
+    let mut text = format!("{}: {sentence}\n", word(verdict));
     for finding in &verdict.findings {
         let _ = write!(text, "\n{}\n", describe(finding));
     }

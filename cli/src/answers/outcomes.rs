@@ -10,7 +10,7 @@ use sim_diagnosis::case::Case;
 use sim_text::input::quote::quoted;
 
 use crate::call::Call;
-use crate::exit::CallError;
+use crate::exit::{CallError, Exit};
 use crate::process::output::{Output, Tone};
 use crate::report::each;
 use crate::settings::{Settings, Source};
@@ -69,6 +69,32 @@ pub fn print(out: &mut Output, lines: &[Line]) {
             }
             _ => out.line(text),
         }
+    }
+}
+
+/// Prints a verdict without a label, as the answers about steps begin. Only the expected one is green.
+pub fn print_headline(out: &mut Output, verdict: Verdict, sentence: &str) {
+    let tone = if verdict.exit() == Exit::Expected {
+        Tone::Good
+    } else {
+        Tone::Bad
+    };
+    let word = out.paint(tone, &verdict.to_string());
+    writeln!(out, "{word}: {sentence}");
+}
+
+/// Prints lines of an answer in the wider columns below the events of a timed run.
+pub fn print_in_summary(out: &mut Output, lines: impl IntoIterator<Item = Line>) {
+    for (label, text) in lines.into_iter().map(label_and_text) {
+        writeln!(out, "{label:<12}{text}");
+    }
+}
+
+pub fn label_and_text(line: Line) -> (&'static str, String) {
+    match line {
+        Line::Verdict(verdict, sentence) => ("verdict", format!("{verdict}: {sentence}")),
+        Line::Prose(label, text) | Line::Whole(label, text) => (label, text),
+        Line::Bare(text) => ("", text),
     }
 }
 

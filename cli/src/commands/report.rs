@@ -9,7 +9,6 @@ use page::report::{
 };
 use serde_json::{Value, json};
 use sim_core::words::joined;
-use sim_diagnosis::answer::text::Line;
 use sim_diagnosis::answer::timed;
 use sim_diagnosis::case::Case;
 use sim_diagnosis::known::identify;
@@ -19,6 +18,7 @@ use sim_steps::Steps;
 use sim_text::whole_file;
 
 use super::Call;
+use crate::answers::outcomes::label_and_text;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::loaded::{self, LoadedTrace, alternative_rules};
 use crate::pages::{can_write, refused, trace_input};
@@ -154,11 +154,7 @@ fn trace_data(opened: &LoadedTrace) -> Result<data::Trace, CallError> {
     let heading = opened
         .outcomes()
         .map(|all| timed::text::heading(&all, &opened.trace.scenario, scenarios::catalogued));
-    let answer = heading.into_iter().flatten().map(|line| match line {
-        Line::Verdict(verdict, sentence) => ("verdict", format!("{verdict}: {sentence}")),
-        Line::Prose(label, text) | Line::Whole(label, text) => (label, text),
-        Line::Bare(text) => ("", text),
-    });
+    let answer = heading.into_iter().flatten().map(label_and_text);
     Ok(data::Trace {
         answer: answer.collect(),
         ..explained_trace(&trace_input(opened, &replayed, &causality), analysis)

@@ -1,7 +1,8 @@
 //! `sim sweep`: searches all small combinations of commands and faults, and says what a changed switch cures and what it breaks.
 
 use serde_json::{Value, json};
-use sim_diagnosis::sweep::{self, Changes, Effect, Sweep, Swept};
+use sim_diagnosis::answer::Verdict;
+use sim_diagnosis::sweep::{self, Changes, Conclusion, Effect, Sweep, Swept};
 use sim_formats::scenario::changes::{changed, is_switch, switch_of};
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::schema::Scenario;
@@ -10,7 +11,7 @@ use super::Call;
 use crate::answers::known::SavedViolation;
 use crate::answers::search_report::{gap_json, print_gaps};
 use crate::args::Sweep as Args;
-use crate::exit::{CallError, CommandResult, Exit};
+use crate::exit::{CallError, CommandResult};
 use crate::process::output::{Output, Tone, counted, grouped};
 use crate::process::progress::Progress;
 use crate::process::{crash, interrupt};
@@ -52,11 +53,12 @@ pub fn run(call: &mut Call<'_>, args: &Args) -> CommandResult {
     let report = SweepReport {
         args,
         rules: clusters[0].preset.clone() + &overrides::in_heading(&call.settings, &[], |_| false),
+        conclusion: swept.conclusion(&changes),
         swept,
         violations,
     };
     let mut saved = report.violations.iter().map(|violation| &violation.trace);
-    let exit = traces::exit_with(saved.find(|trace| trace.is_err()), report.verdict().exit());
+    let exit = traces::exit_with(saved.find(|trace| trace.is_err()), report.conclusion.exit());
     call.answer(&report, exit)
 }
 
@@ -106,54 +108,12 @@ fn word(effect: Effect) -> &'static str {
     }
 }
 
-/// The answer of a sweep, in the order of precedence.
-#[derive(Clone, Copy)]
-enum Verdict {
-    Breaks,
-    UnknownViolation,
-    Interrupted,
-    NotExercised,
-    Reduced,
-    NoneFound,
-}
-
-impl Verdict {
-    fn exit(self) -> Exit {
-        match self {
-            Self::Breaks | Self::UnknownViolation => Exit::Unexpected,
-            Self::Interrupted => Exit::Interrupted,
-            Self::NotExercised | Self::Reduced => Exit::Inconclusive,
-            Self::NoneFound => Exit::Expected,
-        }
-    }
-
-    /// Returns its name in JSON, its colour, and its headline.
-    fn words(self, has_change: bool) -> (&'static str, Tone, &'static str) {
-        match self {
-            Self::Breaks => ("breaks", Tone::Bad, "NOT SAFE: the change breaks a property"),
-            Self::UnknownViolation => ("violated", Tone::Bad, "VIOLATED: a violation is no known defect"),
-            Self::Interrupted => ("inconclusive", Tone::Open, "INCONCLUSIVE: interrupted"),
-            Self::NotExercised => (
-                "inconclusive",
-                Tone::Open,
-                "INCONCLUSIVE: no run has read a changed switch",
-            ),
-            Self::Reduced => (
-                "inconclusive",
-                Tone::Open,
-                "INCONCLUSIVE: in each search, runs have ended at a known bug without a fix",
-            ),
-            Self::NoneFound if has_change => ("none-found", Tone::Good, "nothing found that the change breaks"),
-            Self::NoneFound => ("none-found", Tone::Good, "no unknown violation found"),
-        }
-    }
-}
-
 struct SweepReport<'a> {
     args: &'a Args,
     /// The preset, with the changes of `--set`.
     rules: String,
     swept: Swept,
+    conclusion: Conclusion,
     /// One for each row of the sweep.
     violations: Vec<SavedViolation>,
 }
@@ -163,20 +123,19 @@ impl SweepReport<'_> {
         !self.args.change.is_empty()
     }
 
-    fn verdict(&self) -> Verdict {
-        let mut rows = self.swept.rows.iter();
-        if rows.clone().any(|row| row.effect == Effect::Breaks) {
-            Verdict::Breaks
-        } else if rows.any(|row| row.effect == Effect::Stays && row.first.known.is_none()) {
-            Verdict::UnknownViolation
-        } else if self.swept.searched < self.swept.cells {
-            Verdict::Interrupted
-        } else if self.has_change() && self.swept.affected == 0 {
-            Verdict::NotExercised
-        } else if self.swept.reduced == self.swept.cells {
-            Verdict::Reduced
-        } else {
-            Verdict::NoneFound
+    /// Returns the `verdict` of the JSON, and the colour and the text of the headline.
+    fn words(&self) -> (&'static str, Tone, String) {
+        let headline = |sentence: &str| format!("{}: {sentence}", self.conclusion.verdict());
+        let open = |why: &str| ("inconclusive", Tone::Open, headline(why));
+        let green = |text: &str| ("none-found", Tone::Good, text.to_owned());
+        match self.conclusion {
+            Conclusion::Breaks => ("breaks", Tone::Bad, headline("the change breaks a property")),
+            Conclusion::UnknownViolation => ("violated", Tone::Bad, headline("a violation is no known defect")),
+            Conclusion::Interrupted => open("interrupted"),
+            Conclusion::NotExercised => open("no run has read a changed switch"),
+            Conclusion::Reduced => open("in each search, runs have ended at a known bug without a fix"),
+            Conclusion::NoneFound if self.has_change() => green("nothing found that the change breaks"),
+            Conclusion::NoneFound => green("no unknown violation found"),
         }
     }
 }
@@ -184,11 +143,15 @@ impl SweepReport<'_> {
 impl Report for SweepReport<'_> {
     const SCHEMA: &'static str = "sim.sweep/1";
 
+    fn verdict(&self) -> Option<Verdict> {
+        Some(self.conclusion.verdict())
+    }
+
     fn text(&self, out: &mut Output) {
-        let (swept, verdict) = (&self.swept, self.verdict());
-        let (_, tone, headline) = verdict.words(self.has_change());
-        let headline = out.paint(tone, headline);
-        let caveat = if verdict.exit() == Exit::Expected {
+        let swept = &self.swept;
+        let (_, tone, headline) = self.words();
+        let headline = out.paint(tone, &headline);
+        let caveat = if self.conclusion == Conclusion::NoneFound {
             ". This is not a proof"
         } else {
             ""
@@ -238,7 +201,7 @@ impl Report for SweepReport<'_> {
     fn json(&self) -> Value {
         let swept = &self.swept;
         json!({
-            "verdict": self.verdict().words(self.has_change()).0,
+            "verdict": self.words().0,
             "rules": self.rules,
             "change": self.args.change,
             "cells": swept.cells,

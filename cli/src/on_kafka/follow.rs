@@ -12,11 +12,13 @@ use sim_classes::harness::Harness;
 use sim_classes::observed::ObservedRun;
 use sim_classes::run::Run;
 use sim_classes::setup::Setup;
+use sim_diagnosis::answer::Verdict;
 use sim_formats::trace::{TraceFile, Violated};
 
+use crate::answers::outcomes;
 use crate::answers::steps::report::{MARGIN, ToldStep, print_violation};
 use crate::call::Call;
-use crate::exit::{CommandResult, Exit};
+use crate::exit::CommandResult;
 use crate::loaded::repeat;
 use crate::process::output::{Output, Tone, counted};
 use crate::report::{Report, each};
@@ -28,6 +30,7 @@ struct FollowReport<'r> {
     /// The violation of the model.
     expected: Option<&'r Violated>,
     followed: &'r Followed,
+    verdict: Verdict,
     run: &'r ObservedRun,
     told: Vec<ToldStep>,
     /// The command that plays this finding on whole servers.
@@ -59,11 +62,12 @@ pub fn run(
         version: kafka.version(),
         expected,
         followed: &followed,
+        verdict: followed.verdict(property(expected), property(run.violated.as_ref())),
         told: super::told::tell(&run, layout, |_| false),
         run: &run,
         on_servers,
     };
-    call.answer(&report, report.exit())
+    call.answer(&report, report.verdict.exit())
 }
 
 /// Returns the setup without the other properties of safety, because only the first violation of a run is reported.
@@ -104,28 +108,17 @@ fn observe(
     Ok(observed)
 }
 
+fn property(violated: Option<&Violated>) -> Option<&str> {
+    violated.map(|violated| violated.property.as_str())
+}
+
 impl FollowReport<'_> {
-    /// Returns the properties that the model and Kafka's classes violate.
-    fn properties(&self) -> (Option<&str>, Option<&str>) {
-        let of_kafka = self.run.violated.as_ref().map(|own| own.property.as_str());
-        (self.expected.map(|own| own.property.as_str()), of_kafka)
-    }
-
-    /// A run without a violation has nothing else to show, so it must also be equal in each step.
-    fn exit(&self) -> Exit {
-        match self.properties() {
-            (Some(of_model), Some(of_kafka)) if of_model == of_kafka => Exit::Expected,
-            (None, None) if self.followed.difference.is_none() => Exit::Expected,
-            _ => Exit::Unexpected,
-        }
-    }
-
     fn summary(&self) -> String {
         let way = match &self.followed.difference {
             None => "Kafka's classes follow the model to its end".to_owned(),
             Some(difference) => format!("Kafka's classes leave the model's way at its step {}", difference.step),
         };
-        match self.properties() {
+        match (property(self.expected), property(self.run.violated.as_ref())) {
             (None, None) => format!("{way}, and neither violates a property"),
             (None, Some(of_kafka)) => format!("{way}, and only they violate {of_kafka}"),
             (Some(of_model), None) => format!("{way}, and do not violate {of_model}"),
@@ -174,19 +167,19 @@ impl FollowReport<'_> {
 impl Report for FollowReport<'_> {
     const SCHEMA: &'static str = "sim.follow/1";
 
+    fn verdict(&self) -> Option<Verdict> {
+        Some(self.verdict)
+    }
+
     fn text(&self, out: &mut Output) {
-        let verdict = match self.exit() {
-            Exit::Expected => out.paint(Tone::Good, "AS IN THE MODEL"),
-            _ => out.paint(Tone::Bad, "NOT AS IN THE MODEL"),
-        };
-        writeln!(out, "{verdict}: {}", self.summary());
+        outcomes::print_headline(out, self.verdict, &self.summary());
         let (own, of_model) = (counted(self.told.len(), "step"), self.followed.decisions.len());
         let (name, version) = (traces::stem(self.given), self.version);
         writeln!(
             out,
             "{name}   the classes of Kafka {version}   {own} for {of_model} of the model"
         );
-        if let Some(command) = self.on_servers.as_ref().filter(|_| self.exit() != Exit::Expected) {
+        if let (Some(command), Verdict::NotAsInModel) = (&self.on_servers, self.verdict) {
             writeln!(
                 out,
                 "This does not refute the finding. Whole servers decide it: {command}"

@@ -7,6 +7,7 @@ use checker::narrate::{Diff, Layout, Messages};
 use real::classes::Duration;
 use sim_classes::observed::ObservedRun;
 use sim_classes::steps::{ask_model, without_faults};
+use sim_diagnosis::answer::timed;
 use sim_formats::scenario::schema::Scenario;
 use sim_steps::Steps;
 use sim_text::input::quote::quoted;
@@ -242,12 +243,11 @@ fn report<'r>(
         steps,
         outcome: Outcome {
             preset: &run.setup.scenario().preset,
-            verdict: played.verdict,
+            answer: timed::answer_of_steps(run.setup.scenario(), played.verdict, Vec::new()),
             summary: played.summary.clone(),
             violated: run.violated.as_ref(),
             obstacle: played.obstacle.as_ref(),
             steps_tried: run.last() as u64,
-            outcomes: None,
             played: None,
         },
         marks: &played.marks,

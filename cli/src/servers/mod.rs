@@ -8,7 +8,9 @@ use models::config::TimeModel;
 use real::Kafka;
 use real::classes::{Classes, OLDEST};
 use real::confirm::{Plan, findings, findings_for_servers, limits};
+use real::servers::answer::Criteria;
 use real::servers::{Servers, Setup, scenario_of};
+use sim_diagnosis::answer::Expected;
 use sim_formats::build::names;
 use sim_formats::scenario::schema::{Expectation, Scenario};
 use sim_formats::scenario::{load, ron_options};
@@ -18,7 +20,7 @@ use sim_text::input::messages::CLIENT_WITH_TIME;
 use sim_text::input::quote::quoted;
 use sim_text::input::text::Text;
 
-use self::report::{Criteria, ServersReport};
+use self::report::ServersReport;
 use crate::call::Call;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::file_kind::File;
@@ -105,10 +107,9 @@ impl Request<'_> {
                 .unchecked
                 .push("the order of the trace's messages, which was not forced".to_owned());
         }
-        self.answer(
-            call,
-            ServersReport::of_script(played, &Criteria::of(scenario, None, None)),
-        )
+        let criteria = Criteria::new(scenario, &Expected::of(scenario, None, None));
+        let answer = criteria.answer(&played);
+        self.answer(call, ServersReport::of_script(played, &answer, &criteria))
     }
 
     /// Reads a scenario whose only error is a script beside `Member` or `Transactional` clients. The model cannot play that, but a

@@ -1,92 +1,25 @@
-//! Prints a run or a search on whole servers, and finds its exit code.
+//! Prints a run or a search on whole servers.
 
 use std::time::Duration;
 
 use real::confirm::plan::Symptom;
 use real::confirm::{Confirmation, Plan};
+use real::servers::answer::{Criteria, summary, verdict_of_plan};
 use real::servers::{Journal, Outcome, PartitionState, Played};
 use serde_json::{Value, json};
-use sim_diagnosis::answer::Harm;
-use sim_formats::scenario::schema::{self, Expectation, Scenario};
+use sim_diagnosis::answer::text::Line;
+use sim_diagnosis::answer::{Answer, Verdict};
 
-use crate::args::{Expect, FailOn};
+use crate::answers::outcomes;
 use crate::exit::Exit;
-use crate::expected::{ExpectedVerdict, threshold};
-use crate::process::output::{Output, counted};
+use crate::process::output::Output;
 use crate::report::{Report, each};
-
-/// The properties that ask for more than Kafka promises, so that an allowed outcome violates them.
-const STRICT: [&str; 5] = [
-    "no-acked-loss",
-    "no-sent-loss",
-    "no-read-loss",
-    "no-duplicate",
-    "order-per-key",
-];
-const NO_HARM: &str = "no record is lost, duplicated or reordered, and the cluster recovers";
-
-/// Decides the exit code by the outcomes.
-pub struct Criteria {
-    expected: ExpectedVerdict,
-    fails_on_any: bool,
-    /// The harms that count even if they are allowed.
-    named: Vec<Harm>,
-}
-
-impl Criteria {
-    pub fn of(scenario: &Scenario, fail_on: Option<FailOn>, expect: Option<Expect>) -> Self {
-        let threshold =
-            threshold(scenario, fail_on, expect).filter(|_| fail_on.is_some() || scenario.fail_on.is_some());
-        if let Some(threshold) = threshold {
-            let fails_on_any = threshold.fail_on == schema::FailOn::Any;
-            return Self {
-                expected: ExpectedVerdict::Claim(Expectation::Holds),
-                fails_on_any,
-                named: Vec::new(),
-            };
-        }
-        let mut named: Vec<&String> = scenario
-            .properties
-            .iter()
-            .filter(|name| STRICT.contains(&name.as_str()))
-            .collect();
-        if let Expectation::Violates(property) = &scenario.expect {
-            named.push(property);
-        }
-        Self {
-            expected: ExpectedVerdict::of(scenario, expect),
-            fails_on_any: false,
-            named: named.into_iter().map(|name| Harm::of(name)).collect(),
-        }
-    }
-
-    pub fn counts(&self, outcome: &Outcome) -> bool {
-        outcome.allowed.is_none() || self.fails_on_any || self.named.contains(&outcome.harm)
-    }
-
-    pub fn violation<'p>(&self, played: &'p Played) -> Option<&'p Outcome> {
-        played.outcomes.iter().find(|outcome| self.counts(outcome))
-    }
-
-    fn exit(&self, violation: Option<&Outcome>, unchecked: &[String]) -> Exit {
-        match (&self.expected, violation) {
-            (ExpectedVerdict::Claim(Expectation::Any), _) | (ExpectedVerdict::SomeViolation, Some(_)) => Exit::Expected,
-            (ExpectedVerdict::Claim(Expectation::Holds), None) if unchecked.is_empty() => Exit::Expected,
-            // A broken invariant of the model shows on whole servers only by the harm that it does.
-            (ExpectedVerdict::Claim(Expectation::Violates(property)), Some(outcome))
-                if [outcome.harm, Harm::BrokenInvariant].contains(&Harm::of(property)) =>
-            {
-                Exit::Expected
-            }
-            (_, Some(_)) => Exit::Unexpected,
-            (_, None) => Exit::Inconclusive,
-        }
-    }
-}
 
 pub struct ServersReport {
     pub exit: Exit,
-    verdict: &'static str,
+    verdict: Verdict,
+    /// The value of `verdict` in the JSON.
+    json_verdict: &'static str,
     summary: String,
     /// The first line of the text, if the summary alone would mislead.
     headline: Option<String>,
@@ -105,10 +38,11 @@ pub struct ServersReport {
 }
 
 impl ServersReport {
-    fn new(verdict: &'static str, summary: String, exit: Exit, cluster: String) -> Self {
+    fn new(verdict: Verdict, json_verdict: &'static str, summary: String, cluster: String) -> Self {
         Self {
-            exit,
+            exit: verdict.exit(),
             verdict,
+            json_verdict,
             summary,
             headline: None,
             cluster,
@@ -123,43 +57,41 @@ impl ServersReport {
         }
     }
 
-    fn of_run(verdict: &'static str, summary: String, exit: Exit, journal: Journal) -> Self {
-        let cluster = format!("{}, seed {}", journal.cluster, journal.seed);
-        Self {
-            journal: Some(journal),
-            ..Self::new(verdict, summary, exit, cluster)
-        }
-    }
-
     pub fn of_plan(plan: &Plan, confirmation: &Confirmation, journal: Journal) -> Self {
-        let (verdict, text, exit) = match confirmation {
-            Confirmation::Seen(text) => ("seen", text.clone(), Exit::Expected),
-            Confirmation::NotSeen(text) => ("not-seen", text.clone(), Exit::Unexpected),
+        let (json_verdict, summary) = match confirmation {
+            Confirmation::Seen(text) => ("seen", format!("{}: {text}", Verdict::Seen)),
+            Confirmation::NotSeen(text) => ("not-seen", format!("{}: {text}", Verdict::NotSeen)),
             Confirmation::NotForced(at) | Confirmation::Disturbed(at) => (
                 "not-forced",
-                format!("in step {}, {}", at.step, at.why),
-                Exit::Inconclusive,
+                format!("{}: in step {}, {}", Verdict::NotForced, at.step, at.why),
             ),
         };
-        let summary = format!("{}: {text}", verdict.replace('-', " ").to_uppercase());
-        let (headline, rows) = explain(plan, confirmation);
+        let verdict = verdict_of_plan(plan, confirmation);
+        let cluster = cluster_of(&journal);
         Self {
             is_brief: journal.log.is_empty(),
-            headline,
-            rows,
-            ..Self::of_run(verdict, summary, exit, journal)
+            headline: (verdict == Verdict::AsPlanClaims).then(|| format!("{verdict}: {}", plan.claim)),
+            rows: explain(plan, confirmation),
+            journal: Some(journal),
+            ..Self::new(verdict, json_verdict, summary, cluster)
         }
     }
 
-    pub fn of_script(played: Played, criteria: &Criteria) -> Self {
-        let violation = criteria.violation(&played);
-        let exit = criteria.exit(violation, &played.unchecked);
-        let worst = violation.or(played.outcomes.first());
-        let summary = match worst {
-            Some(outcome) if outcome.harm == Harm::BrokenInvariant => format!("VIOLATED: {}", outcome.text),
-            Some(outcome) => format!("{}: {}", outcome.harm.word().to_uppercase(), outcome.text),
-            None => without_harm("in this run", &played.unchecked, exit),
+    fn of_answer(answer: &Answer, criteria: &Criteria<'_>, cluster: String) -> Self {
+        let exit = criteria.expected.exit(answer);
+        let json_verdict = match exit {
+            _ if answer.violated.is_some() => "violated",
+            Exit::Inconclusive => "inconclusive",
+            _ => "none-found",
         };
+        Self {
+            exit,
+            ..Self::new(answer.verdict(), json_verdict, summary(answer), cluster)
+        }
+    }
+
+    pub fn of_script(played: Played, answer: &Answer, criteria: &Criteria<'_>) -> Self {
+        let worst = criteria.worst(&played);
         let cause = worst.map(|outcome| match &outcome.allowed {
             Some(reason) => format!("allowed: {reason}"),
             None => "no setting allows this. It may be a known bug, which whole servers do not recognise".to_owned(),
@@ -175,38 +107,22 @@ impl ServersReport {
         );
         rows.extend(played.failures.iter().map(|text| ("exception", text.clone())));
         rows.push(("records", records(std::slice::from_ref(&played))));
-        let verdict = verdict_word(violation.is_some(), exit);
+        let cluster = cluster_of(&played.journal);
         Self {
             outcomes: played.outcomes,
             unchecked: played.unchecked,
             partitions: played.partitions,
+            journal: Some(played.journal),
             rows,
-            ..Self::of_run(verdict, summary, exit, played.journal)
+            ..Self::of_answer(answer, criteria, cluster)
         }
     }
 
-    pub fn of_clean_search(runs: &[Played], unchecked: Vec<String>, criteria: &Criteria) -> Self {
-        let exit = criteria.exit(None, &unchecked);
-        let rows = vec![("records", records(runs))];
-        let summary = without_harm(&format!("in {}", counted(runs.len(), "seed")), &unchecked, exit);
-        let cluster = runs[0].journal.cluster.clone();
+    pub fn of_clean_search(runs: &[Played], unchecked: Vec<String>, answer: &Answer, criteria: &Criteria<'_>) -> Self {
         Self {
             unchecked,
-            rows,
-            ..Self::new(verdict_word(false, exit), summary, exit, cluster)
-        }
-    }
-
-    /// Says that a search has not run all its seeds.
-    pub fn end_early(&mut self, why: &str) {
-        self.rows.push(("stopped", why.to_owned()));
-        if self.verdict == "none-found" {
-            self.summary = format!(
-                "INCONCLUSIVE: the search has stopped early. Until then, {}",
-                self.summary
-            );
-            self.verdict = "inconclusive";
-            self.exit = Exit::Inconclusive;
+            rows: vec![("records", records(runs))],
+            ..Self::of_answer(answer, criteria, runs[0].journal.cluster.clone())
         }
     }
 
@@ -224,22 +140,22 @@ impl ServersReport {
     }
 }
 
-/// Returns the headline and the rows for the result of a plan. The state in its last step can be a bug, or the healthy
-/// result of a control, and only its claim says which.
-fn explain(plan: &Plan, confirmation: &Confirmation) -> (Option<String>, Vec<(&'static str, String)>) {
+fn cluster_of(journal: &Journal) -> String {
+    format!("{}, seed {}", journal.cluster, journal.seed)
+}
+
+/// Returns the rows for the result of a plan.
+fn explain(plan: &Plan, confirmation: &Confirmation) -> Vec<(&'static str, String)> {
     let claim = ("claim", plan.claim.clone());
     let last_step = plan.steps.last().map(|step| step.number);
     match (plan.symptom, confirmation) {
-        (Symptom::State, Confirmation::Seen(state)) => (
-            Some(format!("AS THE PLAN CLAIMS: {}", plan.claim)),
-            vec![("observed", state.clone())],
-        ),
+        (Symptom::State, Confirmation::Seen(state)) => vec![("observed", state.clone())],
         (Symptom::State, Confirmation::NotForced(at)) if Some(at.step) == last_step => {
             let note =
                 "only the last step, which states the claim, has failed. If that is a bug, this release may have a fix";
-            (None, vec![claim, ("note", note.to_owned())])
+            vec![claim, ("note", note.to_owned())]
         }
-        _ => (None, vec![claim]),
+        _ => vec![claim],
     }
 }
 
@@ -262,25 +178,6 @@ fn records(runs: &[Played]) -> String {
         format!("{sent} sent, {acknowledged} acknowledged"),
         |text, (count, word)| format!("{text}, {count} {word}"),
     )
-}
-
-fn without_harm(place: &str, unchecked: &[String], exit: Exit) -> String {
-    match (unchecked, exit) {
-        ([], Exit::Inconclusive) => format!("INCONCLUSIVE: the expected violation does no harm {place}"),
-        ([], _) => format!("none found: {place}, {NO_HARM}"),
-        _ => format!(
-            "INCONCLUSIVE: no harm {place}, but that does not cover {}",
-            unchecked.join(", or ")
-        ),
-    }
-}
-
-fn verdict_word(is_violated: bool, exit: Exit) -> &'static str {
-    match (is_violated, exit) {
-        (true, _) => "violated",
-        (false, Exit::Inconclusive) => "inconclusive",
-        (false, _) => "none-found",
-    }
 }
 
 /// Words a block of a transcript for a reader, unless it only repeats another.
@@ -309,25 +206,27 @@ fn sentence(block: &str) -> Option<String> {
 impl Report for ServersReport {
     const SCHEMA: &'static str = "sim.servers/1";
 
+    fn verdict(&self) -> Option<Verdict> {
+        Some(self.verdict)
+    }
+
     fn text(&self, out: &mut Output) {
-        writeln!(out, "verdict    {}", self.headline.as_ref().unwrap_or(&self.summary));
-        writeln!(out, "cluster    {}", self.cluster);
-        let lines = self.lines();
-        if !lines.is_empty() {
-            out.line("");
-            for (at, text) in &lines {
-                writeln!(
-                    out,
-                    "{:>7.3} s  {}",
-                    at.as_secs_f64(),
-                    text.replace('\n', "\n           ")
-                );
-            }
-            out.line("");
+        let headline = self.headline.as_ref().unwrap_or(&self.summary);
+        let mut lines = vec![
+            Line::Whole("verdict", headline.clone()),
+            Line::Whole("cluster", self.cluster.clone()),
+        ];
+        let events = self.lines();
+        if !events.is_empty() {
+            let event = |(at, text): &(Duration, String)| {
+                format!("{:>7.3} s  {}", at.as_secs_f64(), text.replace('\n', "\n           "))
+            };
+            lines.push(Line::Bare(String::new()));
+            lines.extend(events.iter().map(event).map(Line::Bare));
+            lines.push(Line::Bare(String::new()));
         }
-        self.rows
-            .iter()
-            .for_each(|(label, text)| writeln!(out, "{label:<10} {text}"));
+        lines.extend(self.rows.iter().map(|(label, text)| Line::Whole(label, text.clone())));
+        outcomes::print(out, &lines);
     }
 
     /// # JSON: sim.servers/1
@@ -352,7 +251,7 @@ impl Report for ServersReport {
         };
         let journal = self.journal.as_ref();
         json!({
-            "verdict": self.verdict,
+            "verdict": self.json_verdict,
             "summary": self.summary,
             "cluster": self.cluster,
             "seed": journal.map(|journal| journal.seed),

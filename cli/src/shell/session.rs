@@ -5,6 +5,7 @@ use std::path::Path;
 
 use sim_cluster::irregularities::Irregularity;
 use sim_core::words::labelled_list;
+use sim_diagnosis::answer::timed::late_directory::{self, ProlongedOutage, TimedRun};
 use sim_formats::scenario::schema::Scenario;
 use sim_shell::EnteredCommand;
 use sim_shell::notes::Notes;
@@ -15,7 +16,6 @@ use super::history::{History, Undo};
 use super::lines::Source;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::input::{self};
-use crate::late_directory::{self, ProlongedOutage, TimedRun};
 use crate::process::interrupt;
 use crate::process::output::{Output, counted};
 

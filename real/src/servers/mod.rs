@@ -7,9 +7,11 @@
 //! | `jvm` | prepares and starts the JVM, whose sources are in `real/harness/src/servers` |
 //! | `setup`, `clients` | turn a scenario into commands and Java clients, or name what cannot run |
 //! | `script`, `outcome` | play a script, and say what has happened to the records |
+//! | `answer` | decides which outcomes are violations |
 //! | `search` | draws faults, and shrinks a script |
 //! | `of_trace` | makes a script from a trace that no plan can force |
 
+pub mod answer;
 mod clients;
 mod jvm;
 mod of_trace;

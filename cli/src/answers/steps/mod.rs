@@ -3,7 +3,7 @@
 pub mod report;
 
 use serde_json::{Value, json};
-use sim_diagnosis::answer::{self, timed};
+use sim_diagnosis::answer::{self, Answer, timed};
 use sim_formats::trace::Violated;
 use sim_steps::{Certainty, Obstacle, Orders, Played, Steps, Verdict};
 
@@ -12,27 +12,26 @@ use crate::report::each;
 /// What became of the lines, on the model or on Kafka's classes.
 pub struct Outcome<'o> {
     pub preset: &'o str,
-    pub verdict: Verdict,
+    /// Only a run of the model has outcomes.
+    pub answer: Answer,
     pub summary: String,
     pub violated: Option<&'o Violated>,
     pub obstacle: Option<&'o Obstacle>,
     pub steps_tried: u64,
-    /// What happens to the records. Only a run of the model has that.
-    pub outcomes: Option<Vec<answer::Outcome>>,
     /// What the model knows about other orders.
     pub played: Option<&'o Played>,
 }
 
 impl<'o> Outcome<'o> {
     pub fn of_model(steps: &Steps, played: &'o Played) -> Self {
+        let outcomes = timed::of_trace(&played.trace, scenarios::catalogued);
         Self {
             preset: &played.trace.header.preset,
-            verdict: played.verdict,
+            answer: timed::answer_of_steps(&played.trace.scenario, played.verdict, outcomes),
             summary: steps.summary(played),
             violated: played.trace.header.violated.as_ref(),
             obstacle: played.obstacle.as_ref(),
             steps_tried: played.steps_tried,
-            outcomes: Some(timed::of_trace(&played.trace, scenarios::catalogued)),
             played: Some(played),
         }
     }
@@ -58,6 +57,7 @@ impl<'o> Outcome<'o> {
 /// - `unnamed`: The restarts and faults that a harm needs, although no numbered line names them.
 pub fn outcome_json(steps: &Steps, outcome: &Outcome<'_>) -> Value {
     let obstacle = outcome.obstacle;
+    let verdict = outcome.answer.verdict();
     json!({
         "preset": outcome.preset,
         "outcome": match obstacle.map(|obstacle| obstacle.certainty) {
@@ -65,7 +65,7 @@ pub fn outcome_json(steps: &Steps, outcome: &Outcome<'_>) -> Value {
             Some(Certainty::Impossible) => "impossible",
             Some(_) => "not-found",
         },
-        "as_expected": is_expected(outcome.verdict),
+        "as_expected": (verdict != answer::Verdict::Inconclusive).then_some(verdict == answer::Verdict::AsExpected),
         "summary": outcome.summary,
         "violated": outcome.violated,
         "obstacle": obstacle.map(|obstacle| json!({
@@ -76,7 +76,7 @@ pub fn outcome_json(steps: &Steps, outcome: &Outcome<'_>) -> Value {
             "possible": obstacle.possible,
         })),
         "steps_tried": outcome.steps_tried,
-        "outcomes": outcome.outcomes.as_deref().map(crate::answers::outcomes::json),
+        "outcomes": outcome.played.map(|_| super::outcomes::json(&outcome.answer.outcomes)),
         "expectations": each(outcome.played.iter().flat_map(|played| &played.expected), |expected| json!({
             "text": expected.text,
             "needs_all_orders": expected.needs_all_orders,

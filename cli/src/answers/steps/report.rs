@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use sim_classes::steps::InModel;
 use sim_cluster::losses::Loss;
 use sim_diagnosis::answer::text::Line as Paragraph;
-use sim_diagnosis::answer::timed;
+use sim_diagnosis::answer::{self, Expected, timed};
 use sim_diagnosis::gaps;
 use sim_formats::scenario::schema::Control;
 use sim_formats::trace::Violated;
@@ -64,18 +64,14 @@ struct ToldRun<'r> {
 impl Report for StepsReport<'_> {
     const SCHEMA: &'static str = "sim.steps/1";
 
+    fn verdict(&self) -> Option<answer::Verdict> {
+        Some(self.outcome.answer.verdict())
+    }
+
     fn text(&self, out: &mut Output) {
         let (steps, outcome) = (self.steps, &self.outcome);
-        let verdict = match outcome.verdict {
-            Verdict::AsExpected => out.paint(Tone::Good, "AS EXPECTED"),
-            Verdict::Unexpected => out.paint(Tone::Bad, "NOT AS EXPECTED"),
-            _ => out.paint(Tone::Bad, "INCONCLUSIVE"),
-        };
-        writeln!(out, "{verdict}: {}", outcome.summary);
-        outcomes::print(
-            out,
-            &timed::text::events(outcome.outcomes.as_deref().unwrap_or_default()),
-        );
+        outcomes::print_headline(out, outcome.answer.verdict(), &outcome.summary);
+        outcomes::print(out, &timed::text::events(&outcome.answer.outcomes));
         match outcome.played {
             Some(played) => outcomes::print(out, &self.heading(played)),
             None => writeln!(
@@ -170,11 +166,8 @@ impl Report for StepsReport<'_> {
 
 impl StepsReport<'_> {
     pub fn exit(&self) -> Exit {
-        match self.outcome.verdict {
-            Verdict::AsExpected => Exit::Expected,
-            Verdict::Unexpected => Exit::Unexpected,
-            _ => Exit::Inconclusive,
-        }
+        let answer = &self.outcome.answer;
+        Expected::of(&answer.scenario, None, None).exit(answer)
     }
 
     /// Returns the cluster, and what the first line does not say about the orders.

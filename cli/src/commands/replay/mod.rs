@@ -104,12 +104,15 @@ fn print(
     replayed_trace: &ReplayedTrace<'_>,
     shown: &report::StepSelection<'_>,
 ) {
+    // The lines of `jsonl` have no outcomes, and finding their causes takes time.
+    let is_judged = shown.to >= opened.trace.steps.len() && call.out.format != Format::Jsonl;
     crate::report::print(
         call.out,
         &report::Steps {
             opened,
             replayed_trace,
             shown,
+            outcomes: if is_judged { opened.outcomes() } else { None },
         },
         Some(opened.exit()),
     );

@@ -7,7 +7,7 @@ use std::ops::RangeInclusive;
 use checker::narrate::{Layout, Messages, ReplayedTrace, entry};
 use serde::Serialize;
 use serde_json::{Value, json};
-use sim_diagnosis::answer::{Outcome, timed};
+use sim_diagnosis::answer::{Outcome, Verdict, timed};
 use sim_formats::trace::{Parting, TraceStep};
 
 use crate::answers::history::History;
@@ -40,26 +40,27 @@ pub struct Steps<'a> {
     pub opened: &'a LoadedTrace,
     pub replayed_trace: &'a ReplayedTrace<'a>,
     pub shown: &'a StepSelection<'a>,
-}
-
-impl Steps<'_> {
-    /// Returns the outcomes if the shown steps reach the end of the trace.
-    fn outcomes(&self) -> Option<Vec<Outcome>> {
-        (self.shown.to >= self.opened.trace.steps.len()).then(|| self.opened.outcomes())?
-    }
+    /// `None` unless the shown steps reach the end of a trace that this build repeats.
+    pub outcomes: Option<Vec<Outcome>>,
 }
 
 impl Report for Steps<'_> {
     const SCHEMA: &'static str = "sim.replay/1";
+
+    fn verdict(&self) -> Option<Verdict> {
+        let first = self.outcomes.as_ref()?.first();
+        Some(first.map_or(Verdict::NoneFound, Outcome::verdict))
+    }
 
     fn text(&self, out: &mut Output) {
         let Steps {
             opened,
             replayed_trace,
             shown,
+            ..
         } = *self;
-        let found = self.outcomes();
-        if let Some(all) = &found {
+        let found = &self.outcomes;
+        if let Some(all) = found {
             outcomes::print(
                 out,
                 &timed::text::heading(all, &opened.trace.scenario, scenarios::catalogued),
@@ -117,6 +118,7 @@ impl Report for Steps<'_> {
             opened,
             replayed_trace,
             shown,
+            ..
         } = *self;
         let header = &opened.trace.header;
         let differs = opened.reach.parting.as_ref().map(Parting::difference);
@@ -132,7 +134,7 @@ impl Report for Steps<'_> {
             "harmed": Some(opened.harmed_records(shown.to)).filter(|losses| !losses.is_empty()),
             "history": shown.history(replayed_trace).map(|history| history.json()),
             "differs": differs.map(|(step, recorded, now)| json!({ "step": step, "recorded": recorded, "now": now })),
-            "outcomes": self.outcomes().as_deref().map(outcomes::json),
+            "outcomes": self.outcomes.as_deref().map(outcomes::json),
         });
         sparse(&["harmed", "history", "differs"], json)
     }

@@ -10,14 +10,11 @@ use std::path::Path;
 use checker::narrate::ReplayedTrace;
 use models::config::TimeModel;
 use serde_json::{Value, json};
-use sim_cluster::play::{
-    AfterViolation, Ended as PlayEnded, Entry, Options, Played, Show, Table as ShellOutput, Until, play_and,
-};
+use sim_cluster::play::{AfterViolation, Entry, Options, Played, Show, Table as ShellOutput, Until, play_and};
 use sim_core::Span;
-use sim_diagnosis::answer::text::Line;
+use sim_diagnosis::answer::timed::late_directory::{self, ProlongedOutage, TimedRun};
 use sim_diagnosis::answer::timed::text::cut_short;
-use sim_diagnosis::answer::{Answer, Extent, Threshold, timed};
-use sim_formats::expect::Verdict;
+use sim_diagnosis::answer::{Answer, Expected, Threshold, Verdict, timed};
 use sim_formats::scenario::schema::{Expectation, Scenario};
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 use sim_text::input::numbers::seconds;
@@ -32,9 +29,7 @@ use crate::answers::outcomes;
 use crate::args::Run;
 use crate::args::parse::Table;
 use crate::exit::{CallError, CommandResult, Exit};
-use crate::expected::ExpectedVerdict;
 use crate::file_kind::{self, File};
-use crate::late_directory::{self, ProlongedOutage, TimedRun};
 use crate::process::crash;
 use crate::process::output::Format;
 use crate::process::output::Output;
@@ -88,12 +83,12 @@ pub fn run(call: &mut Call<'_>, args: &Run) -> CommandResult {
         history: args.history.then(|| history(&played)).transpose()?,
         differences: differences.unwrap_or_default(),
         played: &played,
-        answer: answer(&played),
+        answer: timed::answer(&played, until, timed::outcomes(&played, scenarios::catalogued)),
         show: &show,
         prolonged: prolonged_outage(args, &scenario, &played, until),
     };
     let exit = if ran.differences.is_empty() {
-        exit_code(&played, &ran.answer, until)
+        Expected::of(&played.scenario, None, None).exit(&ran.answer)
     } else {
         Exit::Unexpected
     };
@@ -198,37 +193,6 @@ fn shown(table: Table) -> ShellOutput {
     }
 }
 
-fn answer(played: &Played) -> Answer {
-    let outcomes = timed::outcomes(played, scenarios::catalogued);
-    let mut answer = Answer::new(&played.scenario, outcomes, Extent::Sample("1 run".to_owned()));
-    answer.violated = played.violation.as_ref().map(|violation| violation.property.to_owned());
-    answer
-}
-
-/// Returns the exit code of a play. With `--until`, an inconclusive verdict is as expected.
-fn exit_code(played: &Played, answer: &Answer, until: Until) -> Exit {
-    let by_causes = Threshold::of(&played.scenario, None).map(|threshold| threshold.exit(answer));
-    // A threshold that passes has accepted the violations, but the run can still be inconclusive.
-    let (expected, violation) = match by_causes {
-        None => (ExpectedVerdict::of(&played.scenario, None), played.violation.as_ref()),
-        Some(Exit::Unexpected) => return Exit::Unexpected,
-        Some(Exit::Inconclusive) => (ExpectedVerdict::SomeViolation, None),
-        Some(_) => (ExpectedVerdict::Claim(Expectation::Holds), None),
-    };
-    let verdict = match (violation, played.ended) {
-        (Some(violation), _) => Verdict::Violated(violation.property),
-        (None, PlayEnded::Restless) => Verdict::Inconclusive,
-        (None, PlayEnded::TooLong) => return Exit::Inconclusive,
-        (None, _) if played.not_played > 0 => return Exit::Inconclusive,
-        (None, _) if played.built.checks_nothing() => Verdict::Inconclusive,
-        (None, _) => Verdict::NoneFound,
-    };
-    match expected.judge(verdict) {
-        Exit::Inconclusive if until != Until::Quiet => Exit::Expected,
-        exit => exit,
-    }
-}
-
 fn history(played: &Played) -> Result<History, CallError> {
     let initial = played.built.initial().into_values();
     let replayed_trace = ReplayedTrace::outline(&played.built.config, &initial, &played.decisions);
@@ -269,19 +233,12 @@ struct PlayReport<'p> {
     prolonged: Option<ProlongedOutage>,
 }
 
-/// Prints lines of an answer in the columns of the summary.
-fn print_in_summary(out: &mut Output, lines: impl IntoIterator<Item = Line>) {
-    for line in lines {
-        match line {
-            Line::Verdict(verdict, sentence) => writeln!(out, "{:<12}{verdict}: {sentence}", "verdict"),
-            Line::Prose(label, text) | Line::Whole(label, text) => writeln!(out, "{label:<12}{text}"),
-            Line::Bare(text) => out.line(text),
-        }
-    }
-}
-
 impl Report for PlayReport<'_> {
     const SCHEMA: &'static str = "sim.run/1";
+
+    fn verdict(&self) -> Option<Verdict> {
+        Some(self.answer.verdict())
+    }
 
     fn text(&self, out: &mut Output) {
         let played = self.played;
@@ -295,7 +252,7 @@ impl Report for PlayReport<'_> {
             }
             out.text(played.body(self.show));
         }
-        print_in_summary(out, timed::text::events(&self.answer.outcomes));
+        outcomes::print_in_summary(out, timed::text::events(&self.answer.outcomes));
         out.text(played.outages());
         for (at, line) in self.prolonged.iter().flat_map(ProlongedOutage::lines).enumerate() {
             writeln!(out, "{:<12}{line}", if at == 0 { "known" } else { "" });
@@ -307,7 +264,7 @@ impl Report for PlayReport<'_> {
         }
         cut_short(played).iter().for_each(|sentence| out.line(sentence));
         if let Some(threshold) = Threshold::of(&played.scenario, None) {
-            print_in_summary(out, threshold.line(&self.answer));
+            outcomes::print_in_summary(out, threshold.line(&self.answer));
         } else if let (Expectation::Violates(property), true) = (&played.scenario.expect, played.violations.is_empty())
         {
             writeln!(out, "expected    a violation of {property}, but this seed shows none");

@@ -7,6 +7,7 @@ use models::consensus::net::{Faults, Layer};
 use models::consensus::raft::Flushing;
 use serde_json::{Value, json};
 use sim_core::Budget;
+use sim_diagnosis::answer::Verdict;
 use sim_search::engine::{SearchReport, SearchVerdict, Stopped};
 
 use crate::answers::search_report::{
@@ -88,6 +89,14 @@ pub(super) struct QuorumReport<'a> {
 
 impl Report for QuorumReport<'_> {
     const SCHEMA: &'static str = "sim.spec/1";
+
+    fn verdict(&self) -> Option<Verdict> {
+        Some(match self.searched.report.verdict {
+            SearchVerdict::Holds => Verdict::Holds,
+            SearchVerdict::Violated { .. } => Verdict::Violated,
+            SearchVerdict::Inconclusive(_) => Verdict::Inconclusive,
+        })
+    }
 
     fn text(&self, out: &mut Output) {
         let QuorumReport {

@@ -10,7 +10,7 @@ use wire::trial::{Trial, create_topic, listeners};
 use wire::{Cluster, Options};
 
 use super::Call;
-use crate::answers::clients::exit;
+use crate::answers::clients::word;
 use crate::args::Test;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::process::interrupt;
@@ -57,7 +57,7 @@ pub fn run(call: &mut Call<'_>, args: &Test) -> CommandResult {
     let written = args.junit.as_ref().map_or(Ok(()), |path| {
         std::fs::write(path, report.junit()).map_err(|why| unwritable(path, &why))
     });
-    let exit = match exit(&report.outcome.verdict) {
+    let exit = match word(&report.outcome.verdict).exit() {
         _ if interrupt::is_requested() => Exit::Interrupted,
         exit => exit,
     };

@@ -5,11 +5,12 @@ use std::path::PathBuf;
 
 use serde_json::{Value, json};
 use sim_core::words::{counted, prose_list};
+use sim_diagnosis::answer::Verdict;
 use sim_text::input::quote::quoted;
 use wire::judge::verdict::{Finding, Kind};
 use wire::trial::{Fault, Outcome, Played};
 
-use crate::answers::clients::{exit, verdict_text};
+use crate::answers::clients::{verdict_text, word};
 use crate::exit::Exit;
 use crate::process::output::Output;
 use crate::report::{Report, each};
@@ -83,10 +84,14 @@ impl TestReport {
 impl Report for TestReport {
     const SCHEMA: &'static str = "sim.test/1";
 
+    fn verdict(&self) -> Option<Verdict> {
+        Some(word(&self.outcome.verdict))
+    }
+
     fn text(&self, out: &mut Output) {
         let outcome = &self.outcome;
         let mut text = verdict_text(&outcome.verdict, |finding| self.describe(finding));
-        if exit(&outcome.verdict) == Exit::Expected {
+        if word(&outcome.verdict).exit() == Exit::Expected {
             let (first_line, rest) = text.split_once('\n').unwrap_or_default();
             let limit = if outcome.unchecked.is_empty() {
                 ""
@@ -148,7 +153,7 @@ impl Report for TestReport {
             value
         };
         json!({
-            "verdict": match exit(verdict) {
+            "verdict": match word(verdict).exit() {
                 Exit::Expected => "passed",
                 Exit::Inconclusive => "inconclusive",
                 _ => "failed",

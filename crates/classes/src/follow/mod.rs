@@ -35,6 +35,7 @@ use models::config::{ClientKind, Config};
 use models::{Kafka, World};
 use sim_core::trace::Decision;
 use sim_core::{Offer, Recorded, Scratch};
+use sim_diagnosis::answer::Verdict;
 use sim_tools::tools::java_hash::string_hash;
 
 use crate::Error;
@@ -275,4 +276,15 @@ fn fetch_bytes(config: &Config) -> Option<i64> {
     let records = sizes.first().filter(|_| sizes.len() == 1)?;
     let batch_bytes = HEADER_BYTES + FIRST_RECORD_BYTES + RECORD_BYTES * (records - 1);
     Some(batch_bytes * i64::from(config.fetch_batches) + batch_bytes / 2)
+}
+
+impl Followed {
+    /// Compares the properties that the model and Kafka's classes violate. A run without a violation has nothing else to show, so it
+    /// must also be equal in each step.
+    pub fn verdict(&self, of_model: Option<&str>, of_kafka: Option<&str>) -> Verdict {
+        if of_model == of_kafka && (of_model.is_some() || self.difference.is_none()) {
+            return Verdict::AsInModel;
+        }
+        Verdict::NotAsInModel
+    }
 }

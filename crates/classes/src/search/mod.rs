@@ -3,6 +3,7 @@
 //! Runs come in rounds. Those of a round see the archive as it was before, and are merged in their order, so the result does not
 //! depend on the number of JVMs.
 
+mod answer;
 mod archive;
 pub(crate) mod clusters;
 mod corpus;
@@ -23,6 +24,7 @@ use sim_core::{Purpose, Stream};
 use crate::Error;
 use crate::harness::Harness;
 use crate::setup::Setup;
+pub use answer::Searched;
 use clusters::Walks;
 pub use corpus::Corpus;
 use findings::Findings;

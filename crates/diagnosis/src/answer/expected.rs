@@ -2,7 +2,7 @@
 
 use sim_formats::scenario::schema::{Expectation, FailOn, Scenario};
 
-use super::{Answer, Doubt, Exit, Extent, Origin, Outcome, Violation};
+use super::{Answer, Cause, Doubt, Exit, Extent, Harm, Origin, Outcome, Violation};
 
 /// What a user expects of an answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -30,6 +30,8 @@ pub struct Threshold {
     pub fail_on: FailOn,
     /// The bug or the property that must appear. That bug fails no threshold.
     pub expected: Option<String>,
+    /// Whether the user has only named a bug, and no threshold.
+    pub is_implied: bool,
 }
 
 impl Expected {
@@ -71,9 +73,21 @@ impl Expected {
 
     /// Returns the exit code of an answer.
     pub fn exit(&self, answer: &Answer) -> Exit {
-        let exit = match &self.threshold {
-            Some(threshold) => threshold.exit(answer),
-            None => self.exit_by_claim(answer),
+        let exit = match answer.origin {
+            Origin::Explore | Origin::Check | Origin::Run => self.usual_exit(answer),
+            // The user has ended the run early, so it need not decide anything.
+            Origin::PartOfRun => forgive_doubt(self.usual_exit(answer), answer),
+            Origin::Steps(_) => answer.verdict().exit(),
+            Origin::Classes {
+                has_unexplained,
+                has_failed,
+            } => match self.exit_on_classes(answer, has_unexplained) {
+                // A changed Kafka can hang its JVM, and the finding then matters more than the failure.
+                Exit::Unexpected if has_unexplained => Exit::Unexpected,
+                _ if has_failed => Exit::UnusableInput,
+                exit => exit,
+            },
+            Origin::Servers => self.on_servers().exit_on_servers(answer),
         };
         // A proof or a counterexample stands, whenever the interruption came.
         let is_decided = answer.origin == Origin::Check && self.threshold.is_none() && exit != Exit::Inconclusive;
@@ -81,6 +95,58 @@ impl Expected {
             return Exit::Interrupted;
         }
         exit
+    }
+
+    /// Returns what is left of it on whole servers, which do not recognise a known bug. Each is new there, so `--fail-on new` acts
+    /// as `bug`, and any violation can be the bug that a scenario names.
+    pub fn on_servers(&self) -> Self {
+        let mut expected = self.clone();
+        if expected.threshold.take_if(|threshold| threshold.is_implied).is_some() {
+            expected.claim = Claim::SomeViolation;
+        }
+        if let Some(threshold) = &mut expected.threshold {
+            threshold.expected = None;
+        }
+        expected
+    }
+
+    fn usual_exit(&self, answer: &Answer) -> Exit {
+        match &self.threshold {
+            Some(threshold) => threshold.exit(answer),
+            None => self.exit_by_claim(answer),
+        }
+    }
+
+    fn exit_on_classes(&self, answer: &Answer, has_unexplained: bool) -> Exit {
+        match &self.threshold {
+            // `--fail-on new` asks about a change, and so passes what the release has, too.
+            Some(threshold) if threshold.fail_on == FailOn::New && !has_unexplained => {
+                let mut of_change = answer.clone();
+                of_change.outcomes.retain(|outcome| outcome.cause != Cause::New);
+                threshold.exit(&of_change)
+            }
+            // The search meets other known bugs on its way to the expected violation.
+            None if answer
+                .violations
+                .iter()
+                .any(|violation| self.accepts(&violation.property)) =>
+            {
+                Exit::Expected
+            }
+            _ => self.usual_exit(answer),
+        }
+    }
+
+    fn exit_on_servers(&self, answer: &Answer) -> Exit {
+        match (&self.claim, answer.head()) {
+            // Whole servers see only harms, and a broken invariant of the model can do any of them.
+            (Claim::Violates(property), Some(head)) if !answer.violations.is_empty() => {
+                let is_met = [head.harm, Harm::BrokenInvariant].contains(&Harm::of(property));
+                if is_met { Exit::Expected } else { Exit::Unexpected }
+            }
+            (Claim::Any, _) => forgive_doubt(self.usual_exit(answer), answer),
+            _ => self.usual_exit(answer),
+        }
     }
 
     fn exit_by_claim(&self, answer: &Answer) -> Exit {
@@ -97,12 +163,21 @@ impl Expected {
                 Exit::Unexpected
             }
             _ if self.expects_violation() => Exit::Inconclusive,
-            Extent::Inconclusive(Doubt::Incomplete | Doubt::VacuousProof, _) => Exit::Inconclusive,
+            Extent::Inconclusive(Doubt::Incomplete | Doubt::VacuousProof | Doubt::Unfinished, _) => Exit::Inconclusive,
             // No checked property is violated, and the claim is only about those.
             Extent::Inconclusive(Doubt::UnconfirmedLoss, _) => Exit::Expected,
             Extent::AllStates(_) | Extent::Sample(_) | Extent::FirstViolation => Exit::Expected,
         }
     }
+}
+
+/// Lets an answer without a verdict pass, unless it has broken off.
+fn forgive_doubt(exit: Exit, answer: &Answer) -> Exit {
+    let is_unfinished = matches!(answer.extent, Extent::Inconclusive(Doubt::Unfinished, _));
+    if exit == Exit::Inconclusive && !is_unfinished {
+        return Exit::Expected;
+    }
+    exit
 }
 
 impl std::fmt::Display for Claim {
@@ -125,8 +200,10 @@ impl Threshold {
             Expectation::Holds | Expectation::Any => None,
         };
         let is_bug = expected.iter().any(|name| checker::properties::find(name).is_none());
+        let stated = flag.or(scenario.fail_on);
         Some(Self {
-            fail_on: flag.or(scenario.fail_on).or(is_bug.then_some(FailOn::Bug))?,
+            is_implied: stated.is_none(),
+            fail_on: stated.or(is_bug.then_some(FailOn::Bug))?,
             expected: expected.filter(|_| is_bug || flag.is_none()),
         })
     }

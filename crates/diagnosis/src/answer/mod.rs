@@ -56,6 +56,21 @@ pub enum Origin {
     Explore,
     /// A search of all states.
     Check,
+    /// One run with a clock.
+    Run,
+    /// Such a run up to a step or a time that the user has chosen.
+    PartOfRun,
+    /// A file of steps. It states its expectations itself, and the verdict says whether they are met.
+    Steps(sim_steps::Verdict),
+    /// A search of Kafka's own classes.
+    Classes {
+        /// Whether neither the settings, nor a known bug, nor the nearest release explain an outcome.
+        has_unexplained: bool,
+        /// Whether the failure of a JVM has ended the search.
+        has_failed: bool,
+    },
+    /// Runs of whole Kafka servers.
+    Servers,
 }
 
 /// A violation of a property that the scenario checks.
@@ -87,6 +102,8 @@ pub enum Doubt {
     VacuousProof,
     /// A run has ended without any copy of a record, but no leader was elected without it.
     UnconfirmedLoss,
+    /// It has broken off before the end of its script or of its seeds.
+    Unfinished,
 }
 
 /// A change with which a search no longer finds the first outcome.

@@ -1,6 +1,8 @@
 //! The outcomes of a single run: the play of a script, or a trace with or without a clock. Nothing here searches.
 
+mod answers;
 mod causes;
+pub mod late_directory;
 mod run;
 pub mod text;
 
@@ -19,6 +21,7 @@ use super::{Cause, Harm, Outcome};
 use crate::case::{Case, checking};
 use crate::catalogue::Catalogue;
 use crate::judge::Judge;
+pub use answers::{answer, answer_of_steps};
 use causes::{Causes, Repetitions};
 use run::{ALLOWED_LOSS, Symptom, of_loss};
 pub use run::{Repeat, Run};

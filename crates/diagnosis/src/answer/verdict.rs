@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use super::{Answer, Extent, Harm, Origin, Outcome};
+use super::{Answer, Doubt, Exit, Extent, Harm, Origin, Outcome};
 
 /// The first word of an answer, in its text and in the key `answer` of its JSON.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -17,6 +17,39 @@ pub enum Verdict {
     /// Some runs have shown no harm.
     NoneFound,
     Inconclusive,
+    /// A file of steps meets its expectations.
+    AsExpected,
+    NotAsExpected,
+    /// Kafka's classes have followed a run of the model, with the same result.
+    AsInModel,
+    NotAsInModel,
+    /// Whole servers show the harm that a plan claims.
+    Seen,
+    /// They reach the state that a plan claims, which can also be a healthy one.
+    AsPlanClaims,
+    NotSeen,
+    /// A step of the plan has not happened.
+    NotForced,
+    /// A changed rule breaks a property.
+    NotSafe,
+    /// Real clients have made no mistake.
+    Passed,
+    Failed,
+    /// No real client has written or read a record.
+    NotJudged,
+}
+
+impl Verdict {
+    /// Returns its exit code where a user cannot expect anything else, as for steps, plans and sweeps.
+    pub fn exit(self) -> Exit {
+        match self {
+            Self::Holds | Self::NoneFound | Self::AsExpected | Self::AsInModel => Exit::Expected,
+            Self::Seen | Self::AsPlanClaims | Self::Passed | Self::NotJudged => Exit::Expected,
+            Self::Harm(_) | Self::Violated | Self::NotAsExpected | Self::NotAsInModel => Exit::Unexpected,
+            Self::NotSeen | Self::NotSafe | Self::Failed => Exit::Unexpected,
+            Self::Inconclusive | Self::NotForced => Exit::Inconclusive,
+        }
+    }
 }
 
 impl fmt::Display for Verdict {
@@ -27,6 +60,18 @@ impl fmt::Display for Verdict {
             Self::Holds => f.pad("HOLDS"),
             Self::NoneFound => f.pad("none found"),
             Self::Inconclusive => f.pad("INCONCLUSIVE"),
+            Self::AsExpected => f.pad("AS EXPECTED"),
+            Self::NotAsExpected => f.pad("NOT AS EXPECTED"),
+            Self::AsInModel => f.pad("AS IN THE MODEL"),
+            Self::NotAsInModel => f.pad("NOT AS IN THE MODEL"),
+            Self::Seen => f.pad("SEEN"),
+            Self::AsPlanClaims => f.pad("AS THE PLAN CLAIMS"),
+            Self::NotSeen => f.pad("NOT SEEN"),
+            Self::NotForced => f.pad("NOT FORCED"),
+            Self::NotSafe => f.pad("NOT SAFE"),
+            Self::Passed => f.pad("PASSED"),
+            Self::Failed => f.pad("FAILED"),
+            Self::NotJudged => f.pad("NOT JUDGED"),
         }
     }
 }
@@ -47,6 +92,9 @@ impl Answer {
         let first = self.counted().next();
         match (&self.extent, self.origin) {
             _ if self.violated.is_some() => first,
+            (Extent::Inconclusive(Doubt::Unfinished, _), Origin::Servers) => None,
+            // What has happened in a run stands, however that run has ended.
+            (_, Origin::Run | Origin::PartOfRun | Origin::Servers) => first,
             (Extent::Inconclusive(..), Origin::Check) => None,
             (Extent::Inconclusive(..), _) => first.filter(|outcome| outcome.is_loss()),
             (_, Origin::Check) => first.filter(|outcome| !outcome.is_minor()),
@@ -56,6 +104,9 @@ impl Answer {
 
     pub fn verdict(&self) -> Verdict {
         match (self.head(), &self.extent, self.origin) {
+            (_, _, Origin::Steps(sim_steps::Verdict::AsExpected)) => Verdict::AsExpected,
+            (_, _, Origin::Steps(sim_steps::Verdict::Unexpected)) => Verdict::NotAsExpected,
+            (_, _, Origin::Steps(_)) => Verdict::Inconclusive,
             (_, _, Origin::Check) if self.violated.is_some() => Verdict::Violated,
             (Some(head), ..) => head.verdict(),
             (None, Extent::Inconclusive(..), _) => Verdict::Inconclusive,

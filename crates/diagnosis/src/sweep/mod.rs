@@ -19,6 +19,7 @@ use sim_formats::scenario::schema::Scenario;
 pub use cells::clusters;
 pub use compare::{Changes, Effect};
 
+use crate::answer::{Exit, Verdict};
 use crate::gaps::Gap;
 use crate::judge::Judged;
 use crate::search::Effort;
@@ -57,6 +58,38 @@ pub struct Swept {
     pub affected: usize,
     /// In the order of their effects, and unknown violations first.
     pub rows: Vec<Row>,
+}
+
+/// What a sweep concludes, in the order of precedence.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Conclusion {
+    Breaks,
+    UnknownViolation,
+    Interrupted,
+    /// No run has read a changed switch.
+    NotExercised,
+    /// Each cell has lost a fault or a property.
+    Reduced,
+    NoneFound,
+}
+
+impl Conclusion {
+    pub fn verdict(self) -> Verdict {
+        match self {
+            Self::Breaks => Verdict::NotSafe,
+            Self::UnknownViolation => Verdict::Violated,
+            Self::Interrupted | Self::NotExercised | Self::Reduced => Verdict::Inconclusive,
+            Self::NoneFound => Verdict::NoneFound,
+        }
+    }
+
+    pub fn exit(self) -> Exit {
+        if self == Self::Interrupted {
+            Exit::Interrupted
+        } else {
+            self.verdict().exit()
+        }
+    }
 }
 
 /// The cells with the same violation, on which the change has the same effect.
@@ -118,6 +151,23 @@ impl Sweep<'_> {
 }
 
 impl Swept {
+    pub fn conclusion(&self, changes: &Changes) -> Conclusion {
+        let is_unknown = |row: &Row| row.effect == Effect::Stays && row.first.known.is_none();
+        if self.rows.iter().any(|row| row.effect == Effect::Breaks) {
+            Conclusion::Breaks
+        } else if self.rows.iter().any(is_unknown) {
+            Conclusion::UnknownViolation
+        } else if self.searched < self.cells {
+            Conclusion::Interrupted
+        } else if !changes.is_empty() && self.affected == 0 {
+            Conclusion::NotExercised
+        } else if self.reduced == self.cells {
+            Conclusion::Reduced
+        } else {
+            Conclusion::NoneFound
+        }
+    }
+
     fn of(cells: usize, results: Vec<Compared>) -> Self {
         let mut swept = Self {
             cells,

@@ -9,23 +9,24 @@ use real::Kafka;
 use real::classes::{Duration, OLDEST};
 use real::servers::DEFAULT_SCENARIO;
 use scenarios::builtin::FOR_KAFKA_CLASSES;
-use sim_classes::search::{Corpus, Plan, search};
+use sim_classes::search::{Corpus, Plan, Searched, search};
 use sim_classes::setup::Setup;
 use sim_classes::{Error, FailureKind};
+use sim_diagnosis::answer::{Claim, Expected};
 use sim_diagnosis::case::{checking, property_names};
 use sim_diagnosis::judge::Judge;
 use sim_diagnosis::known;
 use sim_diagnosis::survey::Survey;
 use sim_formats::build::names;
 use sim_formats::scenario::load::load;
-use sim_formats::scenario::schema::{Expectation, FailOn, Scenario};
+use sim_formats::scenario::schema::{FailOn, Scenario};
 
 use super::limits::apply_flags;
 use super::rules::changes;
 use crate::args::Explore;
 use crate::call::Call;
 use crate::exit::{CallError, CommandResult, Exit};
-use crate::expected::{ExpectedVerdict, threshold};
+use crate::expected::of_flags;
 use crate::process::interrupt;
 use crate::servers::is_needed;
 use crate::settings::{Source, Timing};
@@ -66,14 +67,16 @@ pub fn run(call: &mut Call<'_>, args: &Explore, name: &str) -> CommandResult {
 
 fn search_classes(call: &mut Call<'_>, args: &Explore, scenario: Scenario, kafka: Kafka) -> CommandResult {
     let mut setup = classes::setup(call, &scenario, &kafka)?;
-    let threshold = threshold(&scenario, args.fail_on, args.expect);
-    let watches_all = threshold.iter().any(|threshold| threshold.fail_on == FailOn::Any);
+    let expected = of_flags(&scenario, args.fail_on, args.expect);
+    let watches_all = expected
+        .threshold
+        .iter()
+        .any(|threshold| threshold.fail_on == FailOn::Any);
     if watches_all {
         setup = classes::setup(call, &checking(&scenario, &all_harms(&setup)?), &kafka)?;
     }
     let compiled = classes::prepare(call, &kafka)?;
-    let expected = ExpectedVerdict::of(&scenario, args.expect);
-    let mut plan = plan(call, args, &setup, threshold.is_none().then_some(&expected));
+    let mut plan = plan(call, args, &setup, &expected);
     // A question about certain settings, faults or properties is not answered by other clusters.
     plan.draws_clusters = args.scenario.is_none()
         && call.settings.overrides.is_empty()
@@ -106,6 +109,17 @@ fn search_classes(call: &mut Call<'_>, args: &Explore, scenario: Scenario, kafka
         None => compiled.start(Duration::Seconds)?,
     };
     let results = session.finish(&mut outcome, &mut harness)?;
+    let searched = Searched {
+        scenario: &scenario,
+        setup: &setup,
+        outcome: &outcome,
+        findings: Vec::from_iter(
+            results
+                .saved
+                .iter()
+                .map(|saved| (&saved.finding, saved.file.clone().ok())),
+        ),
+    };
     let report = ClassesReport {
         args,
         setup: &setup,
@@ -114,7 +128,7 @@ fn search_classes(call: &mut Call<'_>, args: &Explore, scenario: Scenario, kafka
         results: &results,
         expected: &expected,
         scenario: &scenario,
-        threshold,
+        answer: searched.answer(&expected, scenarios::catalogued),
         is_timed: call.settings.timing == Timing::Shown,
     };
     Ok(print(call, &report))
@@ -165,8 +179,7 @@ fn all_harms(setup: &Setup) -> Result<Vec<&'static str>, CallError> {
     Ok(names)
 }
 
-/// Without an expected verdict, the causes of the findings decide.
-fn plan(call: &Call<'_>, args: &Explore, setup: &Setup, expected: Option<&ExpectedVerdict>) -> Plan {
+fn plan(call: &Call<'_>, args: &Explore, setup: &Setup, expected: &Expected) -> Plan {
     let mut plan = Plan::default();
     plan.seed = args.seed;
     plan.runs = match (args.budget, call.settings.source("runs")) {
@@ -187,9 +200,9 @@ fn plan(call: &Call<'_>, args: &Explore, setup: &Setup, expected: Option<&Expect
     plan.stored = Corpus::stored().ways_for(setup);
     plan.keeps_going = args.keep_going;
     plan.skips_shrinking = args.no_shrink;
-    plan.is_gate = expected.is_none();
-    plan.ends_at_any = expected == Some(&ExpectedVerdict::SomeViolation);
-    if let Some(ExpectedVerdict::Claim(Expectation::Violates(property))) = expected {
+    plan.is_gate = expected.threshold.is_some();
+    plan.ends_at_any = expected.claim == Claim::SomeViolation;
+    if let Claim::Violates(property) = &expected.claim {
         plan.expected = Some(property.clone());
     }
     plan

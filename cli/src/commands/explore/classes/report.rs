@@ -1,16 +1,14 @@
 //! The answer of `sim explore --kafka`. Its JSON has the keys of a search of the model.
 
 use serde_json::{Value, json};
-use sim_classes::Error;
 use sim_classes::finding::{Control, Finding};
 use sim_classes::search::Outcome;
 use sim_classes::setup::Setup;
 use sim_classes::steps::ask_model;
 use sim_diagnosis::answer::text::Line;
-use sim_diagnosis::answer::{self, Answer, Cause, Doubt, Extent, Harm, Threshold, phrases};
+use sim_diagnosis::answer::{self, Answer, Expected, Extent, Verdict, phrases};
 use sim_diagnosis::case::property_names;
 use sim_formats::build::uncounted_losses;
-use sim_formats::expect::Verdict;
 use sim_formats::scenario::schema::{FailOn, Scenario};
 use sim_text::input::quote::quoted;
 
@@ -21,10 +19,8 @@ use crate::answers::outcomes;
 use crate::args::Explore;
 use crate::classes::in_model_json;
 use crate::exit::Exit;
-use crate::expected::ExpectedVerdict;
 use crate::process::output::{Output, counted, grouped};
 use crate::report::{Report, each, sparse};
-use sim_diagnosis::witnesses::required_witnesses;
 
 pub struct ClassesReport<'r> {
     pub args: &'r Explore,
@@ -32,47 +28,21 @@ pub struct ClassesReport<'r> {
     pub version: &'r str,
     pub outcome: &'r Outcome,
     pub results: &'r Results,
-    pub expected: &'r ExpectedVerdict,
+    pub expected: &'r Expected,
     /// The scenario without the properties that the threshold has added.
     pub scenario: &'r Scenario,
-    pub threshold: Option<Threshold>,
+    pub answer: Answer,
     pub is_timed: bool,
 }
 
 impl ClassesReport<'_> {
     pub fn exit(&self) -> Exit {
-        let exit = self
-            .threshold
-            .as_ref()
-            .map_or_else(|| self.exit_by_verdict(), |threshold| self.exit_by_causes(threshold));
-        match &self.outcome.failure {
-            Some(Error::Stopped) => Exit::Interrupted,
-            // A search that has broken off does not pass.
-            Some(_) if exit != Exit::Unexpected || !self.findings().any(Finding::is_unexplained) => Exit::UnusableInput,
-            Some(_) | None => exit,
-        }
+        self.expected.exit(&self.answer)
     }
 
     pub fn has_endless_step(&self) -> bool {
         self.findings()
             .any(|finding| finding.violation.property == answer::STEP_ENDS)
-    }
-
-    fn exit_by_causes(&self, threshold: &Threshold) -> Exit {
-        let mut answer = self.answer();
-        if threshold.fail_on == FailOn::New && !self.findings().any(Finding::is_unexplained) {
-            answer.outcomes.retain(|outcome| outcome.cause != Cause::New);
-        }
-        threshold.exit(&answer)
-    }
-
-    fn exit_by_verdict(&self) -> Exit {
-        let judge = |saved: &Saved| self.expected.judge(Verdict::Violated(saved.finding.violation.property));
-        match self.violations().map(judge).min_by_key(|exit| *exit != Exit::Expected) {
-            Some(exit) => exit,
-            None if self.hollow().is_some() => self.expected.judge(Verdict::Inconclusive),
-            None => self.expected.judge(Verdict::NoneFound),
-        }
     }
 
     fn findings(&self) -> impl Iterator<Item = &Finding> {
@@ -87,72 +57,17 @@ impl ClassesReport<'_> {
             .filter(|saved| saved.finding.exception().is_none())
     }
 
-    /// Returns why the absence of a violation says nothing.
-    fn hollow(&self) -> Option<String> {
-        let built = self.setup.built();
-        let mut missing = required_witnesses(self.setup.scenario(), built);
-        missing.retain(|name| !self.outcome.reached.has(name));
-        let has_budget = self.scenario.faults != Default::default();
-        match self.findings().find_map(Finding::exception) {
-            _ if self.violations().next().is_some() => None,
-            _ if self.threshold.is_some() && self.outcome.has_ended_early => None,
-            _ if self.outcome.failure.is_some() => self.breakdown(),
-            _ if built.checks_nothing() => Some("no property applies to this scenario".to_owned()),
-            _ if !missing.is_empty() => Some(format!("no run reaches {}", missing.join(", "))),
-            _ if has_budget && self.outcome.spent.is_empty() => Some("no fault of the budget ever happens".to_owned()),
-            Some(kind) if self.threshold.is_none() => Some(format!("Kafka's classes have thrown {kind}")),
-            Some(_) | None => None,
-        }
-    }
-
-    fn breakdown(&self) -> Option<String> {
-        let error = self.outcome.failure.as_ref()?;
-        Some(format!(
-            "the search has ended after {}: {error}",
-            counted(self.outcome.runs, "run")
-        ))
-    }
-
     fn gaps(&self) -> Vec<Gap> {
         let mut gaps = gaps::of_search(self.scenario, self.setup, self.outcome);
         gaps.extend(self.findings().filter_map(gaps::of_finding));
         let watches_reads = property_names(self.setup.built()).contains(&"reads-stable");
-        let watches_all = self.threshold.iter().any(|threshold| threshold.fail_on == FailOn::Any);
+        let watches_all = self
+            .expected
+            .threshold
+            .iter()
+            .any(|threshold| threshold.fail_on == FailOn::Any);
         gaps.extend((watches_reads && watches_all).then(gaps::of_reads));
         gaps
-    }
-
-    fn answer(&self) -> Answer {
-        let with_file = |saved: &Saved| answer::Outcome {
-            trace: saved.file.clone().ok(),
-            ..saved.finding.outcome(scenarios::catalogued)
-        };
-        let runs = counted(self.outcome.runs, "run");
-        let extent = match (self.hollow(), self.outcome.drawn_clusters) {
-            (Some(why), _) => Extent::Inconclusive(Doubt::Incomplete, why),
-            _ if self.outcome.has_ended_early => Extent::FirstViolation,
-            (None, 0) => Extent::Sample(runs),
-            (None, drawn) => Extent::Sample(format!("{runs} of {} clusters", drawn + 1)),
-        };
-        let mut answer = Answer::new(
-            self.scenario,
-            self.results.saved.iter().map(with_file).collect(),
-            extent,
-        );
-        answer
-            .outcomes
-            .sort_by_key(|outcome| !self.saved_as(outcome).finding.is_unexplained());
-        answer.violated = self
-            .violations()
-            .next()
-            .map(|saved| saved.finding.violation.property.to_owned());
-        // The other properties exempt the losses that Kafka allows, so they do not rule a loss out.
-        answer.watched.extend(
-            property_names(self.setup.built())
-                .contains(&"no-acked-loss")
-                .then_some(Harm::Lost),
-        );
-        answer
     }
 
     fn saved_as(&self, outcome: &answer::Outcome) -> &Saved {
@@ -184,7 +99,7 @@ impl ClassesReport<'_> {
 
     /// Returns the lines of a search of the model, with what differs for Kafka's classes.
     fn answer_lines(&self) -> Vec<Line> {
-        let mut answer = self.answer();
+        let mut answer = self.answer.clone();
         let head = answer.head().map(|head| self.saved_as(head));
         if let Some(head) = head.filter(|_| self.outcome.drawn_clusters > 0) {
             answer.scenario = head.finding.setup.scenario().clone();
@@ -225,7 +140,12 @@ impl ClassesReport<'_> {
             let text = "losses and duplicates that the settings allow: --fail-on any watches them";
             lines.push(Line::Prose("unchecked", text.to_owned()));
         }
-        lines.extend(self.threshold.as_ref().and_then(|threshold| threshold.line(&answer)));
+        lines.extend(
+            self.expected
+                .threshold
+                .as_ref()
+                .and_then(|threshold| threshold.line(&answer)),
+        );
         lines.extend(head.into_iter().flat_map(|head| self.closing_lines(head)));
         lines
     }
@@ -243,7 +163,8 @@ impl ClassesReport<'_> {
             }
         }
         lines.extend(
-            self.breakdown()
+            self.outcome
+                .breakdown()
                 .filter(|_| head.is_some() && !(self.has_endless_step() && self.exit() == Exit::Unexpected))
                 .map(|text| Line::Prose("stopped", text)),
         );
@@ -253,7 +174,11 @@ impl ClassesReport<'_> {
                 .iter()
                 .map(|file| Line::Whole("last run", format!("{file}, which another JVM has taken to its end"))),
         );
-        let asks_for_new = self.threshold.iter().any(|threshold| threshold.fail_on == FailOn::New);
+        let asks_for_new = self
+            .expected
+            .threshold
+            .iter()
+            .any(|threshold| threshold.fail_on == FailOn::New);
         if asks_for_new && head.is_some() && self.exit() == Exit::Expected {
             lines.push(Line::Prose(
                 "gate",
@@ -326,6 +251,10 @@ impl ClassesReport<'_> {
 impl Report for ClassesReport<'_> {
     const SCHEMA: &'static str = "sim.explore/1";
 
+    fn verdict(&self) -> Option<Verdict> {
+        Some(self.answer.verdict())
+    }
+
     fn text(&self, out: &mut Output) {
         let outcome = self.outcome;
         outcomes::print(out, &self.answer_lines());
@@ -360,7 +289,7 @@ impl Report for ClassesReport<'_> {
     /// - `digest`: A hash of all events of all runs. It does not depend on `--jobs`.
     ///
     /// As for the model, the answer has `scenario`, `results`, `runs`, `events` and `timing` with its `milliseconds`. The result has
-    /// `rule_set`, `verdict`, `expected`, `seed`, `property`, `steps`, `steps_before`, `trace`, `token`, `known`, `violations`,
+    /// `rule_set`, `answer`, `verdict`, `expected`, `seed`, `property`, `steps`, `steps_before`, `trace`, `token`, `known`, `violations`,
     /// `hollow`, `not_applicable`, `not_counted`, `outcomes`, and `gaps` with `kind`, `name` and `text`.
     fn json(&self) -> Value {
         let first = self.violations().next();
@@ -369,9 +298,14 @@ impl Report for ClassesReport<'_> {
             .saved
             .iter()
             .filter(|saved| saved.finding.exception().is_some());
+        let hollow = match &self.answer.extent {
+            Extent::Inconclusive(_, why) => Some(why),
+            _ => None,
+        };
         let result = json!({
             "rule_set": self.setup.scenario().preset,
-            "verdict": match (first, self.hollow()) {
+            "answer": self.answer.verdict().to_string(),
+            "verdict": match (first, hollow) {
                 (Some(_), _) => "violated",
                 (None, _) if self.setup.built().checks_nothing() => "not-applicable",
                 (None, Some(_)) => "inconclusive",
@@ -388,11 +322,11 @@ impl Report for ClassesReport<'_> {
             "known": first.and_then(|saved| saved.finding.known),
             "violations": each(self.violations(), |saved| self.violation(saved)),
             "exceptions": each(exceptions, |saved| self.violation(saved)),
-            "hollow": self.hollow(),
+            "hollow": hollow,
             "gaps": each(self.gaps(), |gap| json!({ "kind": gap.kind, "name": gap.name, "text": gap.text })),
             "not_applicable": self.setup.built().not_applicable,
             "not_counted": uncounted_losses(self.setup.scenario()).filter(|_| first.is_none()),
-            "outcomes": outcomes::json(&self.answer().outcomes),
+            "outcomes": outcomes::json(&self.answer.outcomes),
         });
         let optional = [
             "known",
@@ -409,7 +343,7 @@ impl Report for ClassesReport<'_> {
             "results": [sparse(&optional, result)],
             "runs": self.outcome.runs,
             "clusters": self.outcome.drawn_clusters + 1,
-            "stopped": self.breakdown(),
+            "stopped": self.outcome.breakdown(),
             "events": self.outcome.steps,
             "digest": format!("{:016x}", self.outcome.digest),
             "timing": self.milliseconds().map(|milliseconds| json!({ "milliseconds": milliseconds })),

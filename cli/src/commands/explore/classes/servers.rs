@@ -1,18 +1,19 @@
 //! `sim explore` on whole servers: one run for each seed, until an outcome decides the exit code.
 
-use std::collections::BTreeSet;
 use std::time::Instant;
 
 use real::Kafka;
+use real::servers::answer::Criteria;
 use real::servers::{Outcome, Played, Servers, Setup};
 use sim_formats::scenario::schema::Scenario;
 
 use crate::args::Explore;
 use crate::call::Call;
 use crate::exit::{CallError, CommandResult, Exit};
+use crate::expected::of_flags;
 use crate::process::interrupt;
 use crate::process::output::counted;
-use crate::servers::report::{Criteria, ServersReport, kind};
+use crate::servers::report::{ServersReport, kind};
 use crate::servers::{refuse, replay_command, start};
 use crate::settings::Source;
 use crate::traces;
@@ -36,7 +37,7 @@ pub fn run(call: &mut Call<'_>, args: &Explore, scenario: &Scenario, kafka: &Kaf
     let jvms = (0..jobs)
         .map(|_| start(call, kafka, None))
         .collect::<Result<Vec<_>, _>>()?;
-    let criteria = Criteria::of(scenario, args.fail_on, args.expect);
+    let criteria = Criteria::new(scenario, &of_flags(scenario, args.fail_on, args.expect));
     let began = Instant::now();
     let mut runs: Vec<Played> = Vec::new();
     let mut seeds = (0..runs_max).map(|index| args.seed.wrapping_add(index)).peekable();
@@ -50,7 +51,7 @@ pub fn run(call: &mut Call<'_>, args: &Explore, scenario: &Scenario, kafka: &Kaf
             };
             let result = played.outcomes.first().map_or("no harm", |outcome| &outcome.text);
             call.out.hint(format_args!("seed {}: {result}", played.journal.seed));
-            let decides = criteria.violation(&played).is_some();
+            let decides = played.outcomes.iter().any(|outcome| criteria.counts(outcome));
             runs.push(played);
             if decides && !args.keep_going {
                 break 'search;
@@ -64,10 +65,15 @@ pub fn run(call: &mut Call<'_>, args: &Explore, scenario: &Scenario, kafka: &Kaf
             .map_or(Ok(Exit::Interrupted), |error| Err(error.into()));
     }
     let shrinker = (failure.is_none() && !args.no_shrink).then_some(&jvms[0]);
-    let mut report = report(call, args, &setup, &runs, shrinker)?;
+    let mut report = report(call, args, &setup, &runs, shrinker, failure.is_some())?;
     report.runs = runs;
     if let Some(error) = failure {
-        report.end_early(if is_interrupted { "interrupted" } else { &error.message });
+        let why = if is_interrupted {
+            "interrupted".to_owned()
+        } else {
+            error.message
+        };
+        report.rows.push(("stopped", why));
     }
     call.answer(
         &report,
@@ -101,8 +107,16 @@ fn report(
     setup: &Setup,
     runs: &[Played],
     shrinker: Option<&Servers>,
+    has_failed: bool,
 ) -> Result<ServersReport, CallError> {
-    let criteria = Criteria::of(setup.scenario(), args.fail_on, args.expect);
+    let criteria = Criteria::new(setup.scenario(), &of_flags(setup.scenario(), args.fail_on, args.expect));
+    let ended = |answer| {
+        if has_failed {
+            criteria.ended_early(answer)
+        } else {
+            answer
+        }
+    };
     let mut found: Vec<(&Outcome, &Played)> = runs
         .iter()
         .flat_map(|run| run.outcomes.iter().map(move |outcome| (outcome, run)))
@@ -117,13 +131,15 @@ fn report(
             });
             let shortest = shrinker.map_or_else(|| run.clone(), |jvm| jvm.shrink(setup, run.clone(), outcome));
             let (file, command) = save(call, args, setup, &shortest)?;
-            let mut report = ServersReport::of_script(shortest, &criteria);
+            let answer = ended(criteria.answer(&shortest));
+            let mut report = ServersReport::of_script(shortest, &answer, &criteria);
             report.saved = Some(file);
             report.rows.push(("see it", format!("{command} --log")));
             report
         }
         None => {
-            let mut report = ServersReport::of_clean_search(runs, unchecked(setup, runs), &criteria);
+            let (answer, unchecked) = criteria.answer_of_clean_search(setup, runs);
+            let mut report = ServersReport::of_clean_search(runs, unchecked, &ended(answer), &criteria);
             if let Some(run) = runs.iter().find(|run| !run.failures.is_empty()) {
                 let (_, command) = save(call, args, setup, run)?;
                 let first = format!("in seed {}, {}", run.journal.seed, run.failures[0]);
@@ -140,6 +156,12 @@ fn report(
         let (_, command) = save(call, args, setup, run)?;
         report.rows.push(("also", format!("{}: {command}", kind(outcome))));
     }
+    add_extent(&mut report, runs);
+    Ok(report)
+}
+
+/// Says how far the search has looked.
+fn add_extent(report: &mut ServersReport, runs: &[Played]) {
     let harmed = runs.iter().filter(|run| !run.outcomes.is_empty()).count();
     report.rows.push((
         "searched",
@@ -154,20 +176,6 @@ fn report(
             "so few runs miss most races. Without --kafka, the model tries far more orders".to_owned(),
         ));
     }
-    Ok(report)
-}
-
-/// Returns what a search without a harm says nothing about.
-fn unchecked(setup: &Setup, runs: &[Played]) -> Vec<String> {
-    let mut unchecked: BTreeSet<String> = runs.iter().flat_map(|run| run.unchecked.clone()).collect();
-    unchecked.extend(setup.risk().map(|setting| format!("the losses that {setting} allows")));
-    if runs.iter().all(|run| run.acknowledged == 0) {
-        unchecked.insert("records, as none was acknowledged".to_owned());
-    }
-    if runs.iter().all(|run| !run.has_faults) {
-        unchecked.insert("faults, as none has happened".to_owned());
-    }
-    Vec::from_iter(unchecked)
 }
 
 /// Saves a run as a scenario. Returns the file, and the command that repeats the run.

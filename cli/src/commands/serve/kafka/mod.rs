@@ -131,7 +131,7 @@ pub fn run(call: &mut Call<'_>, args: &Serve, listeners: &str, scenario: Scenari
         return Ok(if args.kafka.check { Exit::Defect } else { Exit::Expected });
     };
     call.out.verbatim(clients::verdict_text(verdict, ToString::to_string));
-    Ok(clients::exit(verdict))
+    Ok(clients::word(verdict).exit())
 }
 
 /// Starts the thread that takes the requests to the port of the page.

@@ -10,12 +10,12 @@ use models::terms::disks::{DiskEvent, LogCommand};
 use sim_cluster::Outage;
 use sim_core::trace::Decision;
 use sim_core::{Action, Span};
-use sim_diagnosis::known::{self, Known};
 use sim_formats::build::ClusterSetup;
+use sim_formats::recording::TopicPartition;
+use sim_formats::scenario::changes::changed;
 use sim_formats::scenario::schema::Scenario;
-use sim_tools::ids::TopicPartition;
 
-use crate::overrides;
+use crate::known::{self, Known};
 
 const NAME: &str = "late-directory";
 
@@ -46,11 +46,11 @@ pub fn find(run: &TimedRun<'_>, repeat: impl FnOnce(Scenario) -> Option<Vec<Outa
         return None;
     }
     let bug = known::all().iter().find(|known| known.name == NAME)?;
-    let (fix, mut fixed) = (bug.missing_fixes(run.scenario), run.scenario.clone());
-    if fix.is_empty() || fix.iter().any(|word| overrides::set(&mut fixed, word).is_err()) {
+    let fix = bug.missing_fixes(run.scenario);
+    if fix.is_empty() {
         return None;
     }
-    let with_fix = repeat(fixed)?;
+    let with_fix = repeat(changed(run.scenario, &bug.fix()))?;
     let is_prolonged = |outage: &&Outage| with_fix.iter().any(|other| ends_earlier(other, outage));
     let outage = run.outages.iter().find(is_prolonged)?;
     let name = sim_cluster::view::name(run.built, outage.partition);

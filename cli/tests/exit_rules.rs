@@ -1,0 +1,267 @@
+//! The rules for the exit code of each kind of answer, as one table. Scripts rely on each cell.
+
+use checker::losses::Premise;
+use real::servers::answer::{Criteria, summary};
+use real::servers::{Journal, Played};
+use sim_diagnosis::answer::{Answer, Cause, Claim, Doubt, Expected, Extent, Harm, Origin, Outcome, Violation};
+use sim_diagnosis::known::{self, Known};
+use sim_formats::scenario::schema::{Expectation, FailOn, Scenario};
+use sim_steps::Verdict;
+
+/// Each row has what is expected, what is found, and the exit codes of `explore`, `check`, `run`, `run --until`, `explore --kafka` and
+/// `--servers`. A `-` stands for what that command cannot expect or find.
+///
+/// | found | meaning |
+/// |---|---|
+/// | `nothing`, `proof` | no harm in some runs, or in all states |
+/// | `limit`, `vacuous`, `unconfirmed`, `unfinished` | the kinds of [`Doubt`] |
+/// | `allowed` | a loss that `acks=1` allows, and that violates no checked property |
+/// | `bug`, `loss`, `duplicate`, `invariant` | a violation: the loss of a known bug, and three new ones |
+/// | `in-release` | the nearest release has the new violation of a build, too |
+/// | `failure`, `ctrl-c` | the JVM of Kafka's classes has failed, or the user has ended the search |
+const TABLE: &str = "
+    # expected        found                    explore check run until classes servers
+    holds             nothing                        0     -   0     0       0       0
+    holds             proof                          0     0   -     -       -       -
+    holds             allowed                        0     0   0     0       -       0
+    holds             bug                            1     1   1     1       1       1
+    holds             loss                           1     1   1     1       1       1
+    holds             vacuous                        -     3   -     -       -       -
+    holds             unconfirmed                    0     0   -     -       -       -
+    holds             unfinished                     -     -   3     3       -       3
+    violates          loss                           0     0   0     0       0       0
+    violates          duplicate                      0     0   0     0       0       0
+    violates          proof                          -     1   -     -       -       -
+    violates          vacuous                        -     1   -     -       -       -
+    violates=loss     loss                           0     0   0     0       0       0
+    violates=loss     duplicate                      1     1   1     1       1       1
+    violates=loss     unfinished                     -     -   3     3       -       3
+    any               nothing                        0     -   0     0       0       0
+    any               loss                           0     0   0     0       0       0
+    any               unfinished                     -     -   3     3       -       3
+    fail-on=any       nothing                        0     -   0     0       0       0
+    fail-on=any       allowed                        1     1   1     1       1       1
+    fail-on=bug       allowed                        0     0   0     0       0       0
+    fail-on=bug       bug                            1     1   1     1       1       1
+    fail-on=new       loss                           1     1   1     1       1       1
+    fail-on=new       loss+limit                     1     1   1     1       1       1
+    violates=bug      bug                            0     0   0     0       0       0
+    violates=bug      proof                          1     1   -     -       -       -
+    fail-on=new       nothing+ctrl-c               130   130   -     -     130     130
+    holds             limit+ctrl-c                 130   130   -     -     130     130
+
+    # A run that the user ends with --until need not decide anything.
+    holds             limit                          3     3   3     0       3       3
+    violates=loss     nothing                        3     -   3     0       3       3
+    violates=bug      nothing                        3     -   3     0       3       3
+    fail-on=new       limit                          3     3   3     0       3       3
+
+    # A proof or a counterexample of `check` stands after Ctrl-C.
+    holds             proof+ctrl-c                 130     0   -     -       -       -
+    holds             loss+ctrl-c                  130     1   -     -     130     130
+
+    # Kafka's classes pass if one of several violations is the expected one.
+    violates=loss     loss+duplicate                 1     1   -     -       0       -
+
+    # With --fail-on new, they pass what the release has, too.
+    fail-on=new       loss+in-release                -     -   -     -       0       -
+    fail-on=bug       loss+in-release                -     -   -     -       1       -
+
+    # The failure of their JVM decides, unless an unexplained violation fails the search.
+    holds             limit+failure                  -     -   -     -       4       -
+    holds             bug+failure                    -     -   -     -       4       -
+    violates          loss+failure                   -     -   -     -       4       -
+    holds             loss+failure                   -     -   -     -       1       -
+
+    # Whole servers do not recognise a known bug, so --fail-on new acts as bug, and any violation can be the expected bug.
+    fail-on=new       bug                            0     0   0     0       0       1
+    violates=bug      duplicate                      1     1   1     1       1       0
+    violates=bug,fail-on=bug  bug                    0     0   0     0       0       1
+    violates=bug,fail-on=bug  nothing                3     -   3     0       3       0
+
+    # They see only harms, so any harm can stand for a broken invariant.
+    violates=invariant  loss                         1     1   1     1       1       0
+    violates=invariant  invariant                    0     0   0     0       0       0
+
+    # With --expect any, they pass what they could not check.
+    any               limit                          3     3   3     0       3       0
+";
+
+#[test]
+fn each_answer_has_the_exit_code_of_the_table() {
+    let tour = scenarios::builtin::find("tour").unwrap().scenario();
+    let rows = TABLE.lines().map(str::trim);
+    for row in rows.filter(|row| !row.is_empty() && !row.starts_with('#')) {
+        let cells: Vec<&str> = row.split_whitespace().collect();
+        let found: Vec<&str> = cells[1].split('+').collect();
+        let is_new = ["loss", "duplicate", "invariant"]
+            .iter()
+            .any(|word| found.contains(word));
+        let classes = Origin::Classes {
+            has_unexplained: is_new && !found.contains(&"in-release"),
+            has_failed: found.contains(&"failure"),
+        };
+        let origins = [
+            Origin::Explore,
+            Origin::Check,
+            Origin::Run,
+            Origin::PartOfRun,
+            classes,
+            Origin::Servers,
+        ];
+        assert_eq!(cells.len(), 2 + origins.len(), "{row}");
+        for (origin, code) in origins.into_iter().zip(&cells[2..]).filter(|(_, code)| **code != "-") {
+            let exit = expected(&tour, cells[0]).exit(&answer(&tour, origin, &found));
+            assert_eq!(exit.code().to_string(), *code, "{origin:?}: {row}");
+        }
+    }
+}
+
+#[test]
+fn a_file_of_steps_has_the_exit_code_of_its_own_expectations() {
+    let tour = scenarios::builtin::find("tour").unwrap().scenario();
+    for (verdict, code) in [
+        (Verdict::AsExpected, 0),
+        (Verdict::Unexpected, 1),
+        (Verdict::Inconclusive, 3),
+    ] {
+        for words in ["holds", "violates=loss", "fail-on=any"] {
+            let answer = answer(&tour, Origin::Steps(verdict), &["loss"]);
+            assert_eq!(expected(&tour, words).exit(&answer).code(), code, "{words}");
+        }
+    }
+}
+
+#[test]
+fn whole_servers_word_their_verdict_by_what_they_have_checked() {
+    let tour = scenarios::builtin::find("tour").unwrap().scenario();
+    let journal = Journal {
+        cluster: String::new(),
+        seed: 0,
+        digest: String::new(),
+        events: Vec::new(),
+        log: Vec::new(),
+    };
+    let clean = Played {
+        journal,
+        script: Vec::new(),
+        partitions: Vec::new(),
+        outcomes: Vec::new(),
+        unchecked: Vec::new(),
+        failures: Vec::new(),
+        has_faults: true,
+        sent: 1,
+        acknowledged: 1,
+        read: 0,
+    };
+    let unchecked = Played {
+        unchecked: vec!["a group".to_owned()],
+        ..clean.clone()
+    };
+    let loss = real::servers::Outcome {
+        harm: Harm::Lost,
+        text: "m1 is gone".to_owned(),
+        allowed: None,
+    };
+    let lossy = Played {
+        outcomes: vec![loss],
+        ..unchecked.clone()
+    };
+    let stopped = "INCONCLUSIVE: the search has stopped early. Until then, none found: in this run";
+    for (words, played, has_failed, start, code) in [
+        ("holds", &clean, false, "none found: in this run, no record is lost", 0),
+        ("holds", &clean, true, stopped, 3),
+        ("any", &clean, true, stopped, 3),
+        (
+            "holds",
+            &unchecked,
+            false,
+            "INCONCLUSIVE: no harm in this run, but that does not cover a group",
+            3,
+        ),
+        (
+            "violates",
+            &clean,
+            false,
+            "INCONCLUSIVE: the expected violation does no harm",
+            3,
+        ),
+        ("holds", &lossy, true, "LOST: m1 is gone", 1),
+        ("violates=loss", &lossy, false, "LOST: m1 is gone", 0),
+    ] {
+        let criteria = Criteria::new(&tour, &expected(&tour, words));
+        let mut answer = criteria.answer(played);
+        if has_failed {
+            answer = criteria.ended_early(answer);
+        }
+        assert!(summary(&answer).starts_with(start), "{}", summary(&answer));
+        assert!(start.starts_with(&answer.verdict().to_string()), "{start}");
+        assert_eq!(criteria.expected.exit(&answer).code(), code, "{start}");
+    }
+}
+
+const LOSS: &str = "no-committed-loss";
+const INVARIANT: &str = "leader-in-isr";
+
+fn bug() -> &'static Known {
+    known::all().iter().find(|known| known.name == "moved-elr").unwrap()
+}
+
+fn expected(scenario: &Scenario, words: &str) -> Expected {
+    let mut scenario = scenario.clone();
+    scenario.expect = Expectation::Holds;
+    let mut claim = None;
+    for word in words.split(',') {
+        match word {
+            "holds" => {}
+            "any" => scenario.expect = Expectation::Any,
+            "violates" => claim = Some(Claim::SomeViolation),
+            "violates=loss" => scenario.expect = Expectation::Violates(LOSS.to_owned()),
+            "violates=invariant" => scenario.expect = Expectation::Violates(INVARIANT.to_owned()),
+            "violates=bug" => scenario.expect = Expectation::Violates(bug().name.clone()),
+            "fail-on=any" => scenario.fail_on = Some(FailOn::Any),
+            "fail-on=bug" => scenario.fail_on = Some(FailOn::Bug),
+            "fail-on=new" => scenario.fail_on = Some(FailOn::New),
+            _ => panic!("the table expects {word}"),
+        }
+    }
+    Expected::of(&scenario, None, claim)
+}
+
+fn answer(scenario: &Scenario, origin: Origin, found: &[&str]) -> Answer {
+    let mut answer = Answer::new(scenario, Vec::new(), Extent::Sample("1 run".to_owned()));
+    answer.origin = origin;
+    let doubt = |doubt| Extent::Inconclusive(doubt, String::new());
+    for word in found {
+        match *word {
+            "nothing" | "in-release" | "failure" => {}
+            "ctrl-c" => answer.is_interrupted = true,
+            "proof" => answer.extent = Extent::AllStates(100),
+            "limit" => answer.extent = doubt(Doubt::Incomplete),
+            "vacuous" => answer.extent = doubt(Doubt::VacuousProof),
+            "unconfirmed" => answer.extent = doubt(Doubt::UnconfirmedLoss),
+            "unfinished" => answer.extent = doubt(Doubt::Unfinished),
+            "allowed" => {
+                let cause = Cause::of_premise(Premise::NotCommitted);
+                answer.outcomes.push(Outcome::new("no-acked-loss", "m1", "", cause));
+            }
+            "bug" if origin != Origin::Servers => {
+                violate(&mut answer, LOSS, Cause::of_known(Some(bug()), scenarios::catalogued));
+            }
+            "bug" | "loss" => violate(&mut answer, LOSS, Cause::New),
+            "duplicate" => violate(&mut answer, "no-duplicate-idempotent", Cause::New),
+            "invariant" => violate(&mut answer, INVARIANT, Cause::New),
+            _ => panic!("the table finds {word}"),
+        }
+    }
+    answer
+}
+
+fn violate(answer: &mut Answer, property: &str, cause: Cause) {
+    answer.violated.get_or_insert(property.to_owned());
+    answer.violations.push(Violation {
+        property: property.to_owned(),
+        bug: cause.name(),
+    });
+    answer.outcomes.push(Outcome::new(property, "m1", "", cause));
+}

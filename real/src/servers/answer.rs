@@ -1,0 +1,149 @@
+//! Makes an answer of what runs on whole servers have shown.
+
+use std::collections::BTreeSet;
+
+use sim_core::words::counted;
+use sim_diagnosis::answer::{self, Answer, Cause, Doubt, Exit, Expected, Extent, Harm, Origin, Verdict, Violation};
+use sim_formats::scenario::schema::{Expectation, FailOn, Scenario};
+
+use super::outcome::Outcome;
+use super::script::Played;
+use super::setup::Setup;
+use crate::confirm::plan::Symptom;
+use crate::confirm::{Confirmation, Plan};
+
+/// The properties that ask for more than Kafka promises, so that an allowed outcome violates them.
+const STRICT: [&str; 5] = [
+    "no-acked-loss",
+    "no-sent-loss",
+    "no-read-loss",
+    "no-duplicate",
+    "order-per-key",
+];
+const NO_HARM: &str = "no record is lost, duplicated or reordered, and the cluster recovers";
+
+/// Decides which outcomes are violations.
+pub struct Criteria<'s> {
+    scenario: &'s Scenario,
+    pub expected: Expected,
+}
+
+impl<'s> Criteria<'s> {
+    pub fn new(scenario: &'s Scenario, expected: &Expected) -> Self {
+        Self {
+            scenario,
+            expected: expected.on_servers(),
+        }
+    }
+
+    pub fn counts(&self, outcome: &Outcome) -> bool {
+        if outcome.allowed.is_none() {
+            return true;
+        }
+        if let Some(threshold) = &self.expected.threshold {
+            return threshold.fail_on == FailOn::Any;
+        }
+        let is_about_it = |property: &String| Harm::of(property) == outcome.harm;
+        let mut strict = self
+            .scenario
+            .properties
+            .iter()
+            .filter(|name| STRICT.contains(&name.as_str()));
+        strict.any(is_about_it) || matches!(&self.scenario.expect, Expectation::Violates(name) if is_about_it(name))
+    }
+
+    /// Returns the outcome that the answer for a run is about: its first violation, or else its first outcome.
+    pub fn worst<'p>(&self, played: &'p Played) -> Option<&'p Outcome> {
+        played.outcomes.iter().min_by_key(|outcome| !self.counts(outcome))
+    }
+
+    pub fn answer(&self, played: &Played) -> Answer {
+        let mut answer = self.without_harm("in this run", &played.unchecked);
+        let Some(worst) = self.worst(played) else {
+            return answer;
+        };
+        // Whole servers check no property of the model, so the harm stands for one.
+        let property = worst.harm.word();
+        let cause = worst.allowed.as_ref().map_or(Cause::New, |by| Cause::allowed(by, ""));
+        answer.outcomes.push(answer::Outcome {
+            harm: worst.harm,
+            ..answer::Outcome::new(property, "", &worst.text, cause)
+        });
+        if self.counts(worst) {
+            answer.violated = Some(property.to_owned());
+            answer.violations.push(Violation {
+                property: property.to_owned(),
+                bug: None,
+            });
+        }
+        answer
+    }
+
+    /// Returns the answer of a search without a harm, and what it says nothing about.
+    pub fn answer_of_clean_search(&self, setup: &Setup, runs: &[Played]) -> (Answer, Vec<String>) {
+        let unchecked = unchecked(setup, runs);
+        let place = format!("in {}", counted(runs.len(), "seed"));
+        (self.without_harm(&place, &unchecked), unchecked)
+    }
+
+    /// Changes the answer of a search that has not run all its seeds, so that it cannot pass without a violation.
+    pub fn ended_early(&self, mut answer: Answer) -> Answer {
+        if answer.violations.is_empty() && self.expected.exit(&answer) == Exit::Expected {
+            let why = format!("the search has stopped early. Until then, {}", summary(&answer));
+            answer.extent = Extent::Inconclusive(Doubt::Unfinished, why);
+        }
+        answer
+    }
+
+    fn without_harm(&self, place: &str, unchecked: &[String]) -> Answer {
+        let extent = if !unchecked.is_empty() {
+            let why = format!("no harm {place}, but that does not cover {}", unchecked.join(", or "));
+            Extent::Inconclusive(Doubt::Incomplete, why)
+        } else if self.expected.expects_violation() {
+            Extent::Inconclusive(
+                Doubt::Incomplete,
+                format!("the expected violation does no harm {place}"),
+            )
+        } else {
+            Extent::Sample(place.to_owned())
+        };
+        Answer {
+            origin: Origin::Servers,
+            ..Answer::new(self.scenario, Vec::new(), extent)
+        }
+    }
+}
+
+/// Returns the first line of an answer of [`Criteria`].
+pub fn summary(answer: &Answer) -> String {
+    let sentence = match (answer.head(), &answer.extent) {
+        (Some(head), _) => head.reason.clone(),
+        (None, Extent::Inconclusive(_, why)) => why.clone(),
+        (None, Extent::Sample(place)) => format!("{place}, {NO_HARM}"),
+        (None, Extent::AllStates(_) | Extent::FirstViolation) => unreachable!("runs of whole servers are a sample"),
+    };
+    format!("{}: {sentence}", answer.verdict())
+}
+
+pub fn verdict_of_plan(plan: &Plan, confirmation: &Confirmation) -> Verdict {
+    match confirmation {
+        // A state can be a bug, or the healthy result of a control, and only the claim says which.
+        Confirmation::Seen(_) if matches!(plan.symptom, Symptom::State) => Verdict::AsPlanClaims,
+        Confirmation::Seen(_) => Verdict::Seen,
+        Confirmation::NotSeen(_) => Verdict::NotSeen,
+        Confirmation::NotForced(_) | Confirmation::Disturbed(_) => Verdict::NotForced,
+    }
+}
+
+/// Returns what a search without a harm says nothing about.
+fn unchecked(setup: &Setup, runs: &[Played]) -> Vec<String> {
+    let mut unchecked: BTreeSet<String> = runs.iter().flat_map(|run| run.unchecked.clone()).collect();
+    unchecked.extend(setup.risk().map(|setting| format!("the losses that {setting} allows")));
+    if runs.iter().all(|run| run.acknowledged == 0) {
+        unchecked.insert("records, as none was acknowledged".to_owned());
+    }
+    if runs.iter().all(|run| !run.has_faults) {
+        unchecked.insert("faults, as none has happened".to_owned());
+    }
+    Vec::from_iter(unchecked)
+}
