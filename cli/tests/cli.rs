@@ -1,5 +1,6 @@
 //! The tests of the `sim` command in one program. They run `sim` as users do.
 
+mod answer_key;
 mod answers;
 mod autopsy;
 mod browser;

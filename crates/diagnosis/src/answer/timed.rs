@@ -1,5 +1,6 @@
 //! The outcomes of a single run: the play of a script, or a trace with or without a clock. Nothing here searches.
 
+mod allowed;
 mod answers;
 mod causes;
 pub mod late_directory;

@@ -217,6 +217,13 @@ impl Run {
         if self.is_complete && symptoms.iter().all(|symptom| !symptom.is_outage()) {
             at_end.extend(outage(&world));
         }
+        if self.built.config.pace == TimeModel::Free {
+            let mut allowed = super::allowed::harms(&self.scenario, &self.decisions, &world);
+            // One line is enough for a record that is gone.
+            let all = || at_end.iter().chain(symptoms.iter().map(|symptom| &symptom.outcome));
+            allowed.retain(|outcome| !all().any(|other| other.is_loss() && other.subject == outcome.subject));
+            at_end.extend(allowed);
+        }
         at_end.retain(|outcome| {
             let is_same = |other: &Outcome| other.harm == outcome.harm && other.subject == outcome.subject;
             !symptoms.iter().any(|symptom| is_same(&symptom.outcome))
