@@ -1,5 +1,6 @@
 //! The tests of the `sim` command in one program. They run `sim` as users do.
 
+mod answer_key;
 mod answers;
 mod autopsy;
 mod browser;
@@ -23,6 +24,7 @@ mod env_files;
 mod errors;
 mod everyday;
 mod exit_codes;
+mod exit_rules;
 mod explore;
 mod explorer;
 mod export;

@@ -18,7 +18,7 @@ use sim_text::input::quote::quoted;
 use sim_tools::groups;
 use sim_tools::tools::pasted::has_table;
 
-use super::{Call, conform, replay};
+use super::Call;
 use crate::args::Validate;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::file_kind::File;
@@ -28,6 +28,7 @@ use crate::process::output::Output;
 use crate::process::output::counted;
 use crate::report::{Report, each};
 use crate::{classes, input, pasted, settings, traces};
+use crate::{loaded, recordings};
 
 /// The kind and the problems of each file.
 struct ValidateReport<'f>(Vec<(&'f str, &'static str, Vec<Diagnostic>)>);
@@ -114,7 +115,7 @@ fn stored_run(file: &str, text: &str) -> Option<(&'static str, Vec<Diagnostic>)>
         return Some(("plan", Vec::new()));
     }
     let is_script = [".sh", ".bat", ".cmd"].iter().any(|ending| file.ends_with(ending));
-    let is_notes = is_script || File::of(text).is_none() && super::shell::is_notes(file);
+    let is_notes = is_script || File::of(text).is_none() && crate::shell::is_notes(file);
     is_notes.then(|| ("notes", unchecked(file, "only `sim run` checks the commands of notes")))
 }
 
@@ -285,7 +286,7 @@ fn trace(file: &str, bytes: &[u8]) -> Vec<Diagnostic> {
     let text = encoding::decode(file, Kind::Trace, bytes);
     let opened = text.and_then(|text| TraceFile::parse(file, &text));
     let opened = opened.map_err(|problem| vec![*problem]);
-    let opened = opened.and_then(|trace| replay::repeat(trace, file).map_err(|refusal| refusal.0));
+    let opened = opened.and_then(|trace| loaded::repeat(trace, file).map_err(|refusal| refusal.0));
     match opened {
         Err(problems) => problems,
         Ok(opened) => {
@@ -297,13 +298,13 @@ fn trace(file: &str, bytes: &[u8]) -> Vec<Diagnostic> {
 }
 
 fn recording(file: &str, bytes: &[u8]) -> Vec<Diagnostic> {
-    if let Err(refusal) = input::check_size(file, Kind::Recording, bytes, conform::BYTES_MAX) {
+    if let Err(refusal) = input::check_size(file, Kind::Recording, bytes, recordings::BYTES_MAX) {
         return refusal.0;
     }
     let text = encoding::decode(file, Kind::Recording, bytes);
     match text.map(|text| Recording::parse(&text)) {
         Ok(Ok(_)) => Vec::new(),
-        Ok(Err(error)) => vec![conform::diagnostic(file, &error)],
+        Ok(Err(error)) => vec![recordings::diagnostic(file, &error)],
         Err(problem) => vec![*problem],
     }
 }

@@ -9,14 +9,13 @@ use sim_formats::scenario::config_value::ConfigValue;
 use wire::trial::{Trial, create_topic, listeners};
 use wire::{Cluster, Options};
 
-use super::{Call, shell};
+use super::Call;
+use crate::answers::clients::word;
 use crate::args::Test;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::process::interrupt;
+use crate::shell;
 use report::TestReport;
-
-pub use flags::flows;
-pub use report::{exit, verdict_text};
 
 /// Runs the trial. Ends with 1 after a finding, and with 3 if the evidence does not suffice.
 pub fn run(call: &mut Call<'_>, args: &Test) -> CommandResult {
@@ -57,7 +56,7 @@ pub fn run(call: &mut Call<'_>, args: &Test) -> CommandResult {
     let written = args.junit.as_ref().map_or(Ok(()), |path| {
         std::fs::write(path, report.junit()).map_err(|why| unwritable(path, &why))
     });
-    let exit = match exit(&report.outcome.verdict) {
+    let exit = match word(&report.outcome.verdict).exit() {
         _ if interrupt::is_requested() => Exit::Interrupted,
         exit => exit,
     };

@@ -1,0 +1,71 @@
+//! `sim run NOTES --verify`: compares the output of the commands with the notes, on request also under other releases.
+
+use serde_json::Value;
+use sim_formats::scenario::schema::Scenario;
+use sim_shell::notes::Notes;
+use sim_shell::terminal::Pause;
+use sim_shell::verify::{Setup, Verdict, Verification, verify};
+
+use crate::args::Run;
+use crate::commands::Call;
+use crate::exit::{CommandResult, Exit};
+use crate::process::interrupt;
+use crate::process::jobs::in_parallel;
+use crate::process::output::{Format, Output};
+use crate::report::Report;
+use crate::shell::named_file;
+
+pub fn run(
+    call: &mut Call<'_>,
+    args: &Run,
+    notes: &Notes,
+    scenario: &Scenario,
+    folder: &str,
+    pause: Pause,
+) -> CommandResult {
+    let setup = Setup {
+        seed: args.seed,
+        folder,
+        pause,
+        read_file: named_file,
+        is_interrupted: interrupt::is_requested,
+    };
+    let mut verification = verify(notes, scenario, setup)?;
+    let mut others = verification.other_releases(scenario);
+    // The JSON of earlier releases has the other releases, and programs may read them.
+    if !others.is_empty() && !args.releases && call.out.format == Format::Human {
+        others.clear();
+        call.out
+            .hint("`--releases` tries whether another release of Kafka fits these notes");
+    }
+    let counts = in_parallel(&others, call.settings.jobs(), |other| {
+        verify(notes, other, setup).ok().map(|found| found.counts())
+    });
+    let tried = others.into_iter().zip(counts);
+    verification.releases = tried
+        .filter_map(|(other, counts)| Some((other.preset, counts??)))
+        .collect();
+    if interrupt::is_requested() {
+        return Ok(Exit::Interrupted);
+    }
+    call.out.gaps.extend(sim_cluster::switch_gaps(scenario));
+    call.out.gaps.extend(verification.gaps.iter().cloned());
+    let exit = match verification.counts().verdict() {
+        Verdict::Agrees => Exit::Expected,
+        Verdict::Fails => Exit::Unexpected,
+        Verdict::Inconclusive => Exit::Inconclusive,
+    };
+    call.answer(&verification, exit)
+}
+
+impl Report for Verification {
+    const SCHEMA: &'static str = "sim.verify/1";
+
+    fn text(&self, out: &mut Output) {
+        out.verbatim(self);
+    }
+
+    fn json(&self) -> Value {
+        self.to_json()
+    }
+}

@@ -1,0 +1,273 @@
+//! Prints a run or a search on whole servers.
+
+use std::time::Duration;
+
+use real::confirm::plan::Symptom;
+use real::confirm::{Confirmation, Plan};
+use real::servers::answer::{Criteria, summary, verdict_of_plan};
+use real::servers::{Journal, Outcome, PartitionState, Played};
+use serde_json::{Value, json};
+use sim_diagnosis::answer::text::Line;
+use sim_diagnosis::answer::{Answer, Verdict};
+
+use crate::answers::outcomes;
+use crate::exit::Exit;
+use crate::process::output::Output;
+use crate::report::{Report, each};
+
+pub struct ServersReport {
+    pub exit: Exit,
+    verdict: Verdict,
+    /// The value of `verdict` in the JSON.
+    json_verdict: &'static str,
+    summary: String,
+    /// The first line of the text, if the summary alone would mislead.
+    headline: Option<String>,
+    cluster: String,
+    /// The run that is shown. A search without a harm has none.
+    journal: Option<Journal>,
+    /// Whether the text has only the titles of a plan's steps, without their commands.
+    is_brief: bool,
+    outcomes: Vec<Outcome>,
+    unchecked: Vec<String>,
+    partitions: Vec<PartitionState>,
+    pub rows: Vec<(&'static str, String)>,
+    /// The runs of a search, and the file to which it has saved the one that is shown.
+    pub runs: Vec<Played>,
+    pub saved: Option<String>,
+}
+
+impl ServersReport {
+    fn new(verdict: Verdict, json_verdict: &'static str, summary: String, cluster: String) -> Self {
+        Self {
+            exit: verdict.exit(),
+            verdict,
+            json_verdict,
+            summary,
+            headline: None,
+            cluster,
+            journal: None,
+            is_brief: false,
+            outcomes: Vec::new(),
+            unchecked: Vec::new(),
+            partitions: Vec::new(),
+            rows: Vec::new(),
+            runs: Vec::new(),
+            saved: None,
+        }
+    }
+
+    pub fn of_plan(plan: &Plan, confirmation: &Confirmation, journal: Journal) -> Self {
+        let (json_verdict, summary) = match confirmation {
+            Confirmation::Seen(text) => ("seen", format!("{}: {text}", Verdict::Seen)),
+            Confirmation::NotSeen(text) => ("not-seen", format!("{}: {text}", Verdict::NotSeen)),
+            Confirmation::NotForced(at) | Confirmation::Disturbed(at) => (
+                "not-forced",
+                format!("{}: in step {}, {}", Verdict::NotForced, at.step, at.why),
+            ),
+        };
+        let verdict = verdict_of_plan(plan, confirmation);
+        let cluster = cluster_of(&journal);
+        Self {
+            is_brief: journal.log.is_empty(),
+            headline: (verdict == Verdict::AsPlanClaims).then(|| format!("{verdict}: {}", plan.claim)),
+            rows: explain(plan, confirmation),
+            journal: Some(journal),
+            ..Self::new(verdict, json_verdict, summary, cluster)
+        }
+    }
+
+    fn of_answer(answer: &Answer, criteria: &Criteria<'_>, cluster: String) -> Self {
+        let exit = criteria.expected.exit(answer);
+        let json_verdict = match exit {
+            _ if answer.violated.is_some() => "violated",
+            Exit::Inconclusive => "inconclusive",
+            _ => "none-found",
+        };
+        Self {
+            exit,
+            ..Self::new(answer.verdict(), json_verdict, summary(answer), cluster)
+        }
+    }
+
+    pub fn of_script(played: Played, answer: &Answer, criteria: &Criteria<'_>) -> Self {
+        let worst = criteria.worst(&played);
+        let cause = worst.map(|outcome| match &outcome.allowed {
+            Some(reason) => format!("allowed: {reason}"),
+            None => "no setting allows this. It may be a known bug, which whole servers do not recognise".to_owned(),
+        });
+        let mut rows = Vec::from_iter(cause.map(|cause| ("cause", cause)));
+        let others = played.outcomes.iter().filter(|outcome| Some(*outcome) != worst);
+        rows.extend(others.map(|outcome| ("also", format!("{}: {}", kind(outcome), outcome.text))));
+        rows.extend(
+            worst
+                .iter()
+                .flat_map(|_| &played.unchecked)
+                .map(|text| ("unchecked", text.clone())),
+        );
+        rows.extend(played.failures.iter().map(|text| ("exception", text.clone())));
+        rows.push(("records", records(std::slice::from_ref(&played))));
+        let cluster = cluster_of(&played.journal);
+        Self {
+            outcomes: played.outcomes,
+            unchecked: played.unchecked,
+            partitions: played.partitions,
+            journal: Some(played.journal),
+            rows,
+            ..Self::of_answer(answer, criteria, cluster)
+        }
+    }
+
+    pub fn of_clean_search(runs: &[Played], unchecked: Vec<String>, answer: &Answer, criteria: &Criteria<'_>) -> Self {
+        Self {
+            unchecked,
+            rows: vec![("records", records(runs))],
+            ..Self::of_answer(answer, criteria, runs[0].journal.cluster.clone())
+        }
+    }
+
+    /// Returns the events and Kafka's log, in the order of their times.
+    fn lines(&self) -> Vec<(Duration, String)> {
+        let events = self.journal.iter().flat_map(|journal| &journal.events);
+        let events = events
+            .filter(|(_, block)| !self.is_brief || block.starts_with("# step "))
+            .filter_map(|(at, block)| Some((*at, sentence(block)?)));
+        let indented = |line: &str| format!("    {}", line.replace('\t', "    ").replace('\n', "\n    "));
+        let log = self.journal.iter().flat_map(|journal| &journal.log);
+        let mut lines: Vec<_> = events.chain(log.map(|(at, line)| (*at, indented(line)))).collect();
+        lines.sort_by_key(|(at, _)| *at);
+        lines
+    }
+}
+
+fn cluster_of(journal: &Journal) -> String {
+    format!("{}, seed {}", journal.cluster, journal.seed)
+}
+
+/// Returns the rows for the result of a plan.
+fn explain(plan: &Plan, confirmation: &Confirmation) -> Vec<(&'static str, String)> {
+    let claim = ("claim", plan.claim.clone());
+    let last_step = plan.steps.last().map(|step| step.number);
+    match (plan.symptom, confirmation) {
+        (Symptom::State, Confirmation::Seen(state)) => vec![("observed", state.clone())],
+        (Symptom::State, Confirmation::NotForced(at)) if Some(at.step) == last_step => {
+            let note =
+                "only the last step, which states the claim, has failed. If that is a bug, this release may have a fix";
+            vec![claim, ("note", note.to_owned())]
+        }
+        _ => vec![claim],
+    }
+}
+
+/// Returns `duplicated (allowed: enable.idempotence=false)`.
+pub fn kind(outcome: &Outcome) -> String {
+    let allowed = outcome.allowed.as_ref().map(|reason| format!(" (allowed: {reason})"));
+    outcome.harm.word().to_owned() + &allowed.unwrap_or_default()
+}
+
+/// Returns `5 sent, 3 acknowledged, 2 failed or aborted first, 3 read`, without the parts that are zero.
+fn records(runs: &[Played]) -> String {
+    let total = |count: fn(&Played) -> u64| runs.iter().map(count).sum::<u64>();
+    let (sent, acknowledged) = (total(|run| run.sent), total(|run| run.acknowledged));
+    let others = [
+        (sent - acknowledged, "failed or aborted first"),
+        (total(|run| run.read), "read"),
+    ];
+    let others = others.into_iter().filter(|(count, _)| *count > 0);
+    others.fold(
+        format!("{sent} sent, {acknowledged} acknowledged"),
+        |text, (count, word)| format!("{text}, {count} {word}"),
+    )
+}
+
+/// Words a block of a transcript for a reader, unless it only repeats another.
+fn sentence(block: &str) -> Option<String> {
+    let after = |change: &str| change.rsplit("->").next().unwrap_or_default().to_owned();
+    Some(match block.split(' ').collect::<Vec<_>>()[..] {
+        ["~", "process", _, "ended"] | ["$", "kafka-storage", ..] => return None,
+        ["~", partition, "leader", leader, ..] if after(leader) == "-1" => format!("{partition} has no leader"),
+        ["~", partition, "leader", leader, "epoch", _, "isr", isr] => format!(
+            "{partition} has the leader {}, and the ISR {}",
+            after(leader),
+            after(isr)
+        ),
+        ["==", "kill", "-9", node] => format!("node {node} crashes"),
+        ["==", "power", node] => format!("node {node} loses power"),
+        ["==", "wipe", node] => format!("node {node} gets an empty disk"),
+        ["==", "stop", node] => format!("node {node} begins to shut down"),
+        ["==", verb @ ("start" | "pause" | "resume"), node] => format!("node {node} {verb}s"),
+        ["==", "slow", link, seconds] => format!("the link {link} has a latency of {seconds} s"),
+        ["==", "cut", link] => format!("the link {link} is cut"),
+        ["==", "heal", link] => format!("the link {link} works again"),
+        _ => block.trim_start_matches(['=', '#', '>', '~', ' ']).to_owned(),
+    })
+}
+
+impl Report for ServersReport {
+    const SCHEMA: &'static str = "sim.servers/1";
+
+    fn verdict(&self) -> Option<Verdict> {
+        Some(self.verdict)
+    }
+
+    fn text(&self, out: &mut Output) {
+        let headline = self.headline.as_ref().unwrap_or(&self.summary);
+        let mut lines = vec![
+            Line::Whole("verdict", headline.clone()),
+            Line::Whole("cluster", self.cluster.clone()),
+        ];
+        let events = self.lines();
+        if !events.is_empty() {
+            let event = |(at, text): &(Duration, String)| {
+                format!("{:>7.3} s  {}", at.as_secs_f64(), text.replace('\n', "\n           "))
+            };
+            lines.push(Line::Bare(String::new()));
+            lines.extend(events.iter().map(event).map(Line::Bare));
+            lines.push(Line::Bare(String::new()));
+        }
+        lines.extend(self.rows.iter().map(|(label, text)| Line::Whole(label, text.clone())));
+        outcomes::print(out, &lines);
+    }
+
+    /// # JSON: sim.servers/1
+    ///
+    /// The answer of `sim run`, `sim replay` and `sim explore` on whole servers.
+    ///
+    /// - `verdict`: For a plan, `seen`, `not-seen` or `not-forced`. Otherwise `violated`, `none-found` or `inconclusive`.
+    /// - `summary`, `cluster`: The verdict in words, and what has run.
+    /// - `seed`, `digest`: Those of the run that is shown, or null. The digest covers the bytes and the arrival time of each message.
+    /// - `events`, `log`: Its commands and changes in the form of a recording, and Kafka's log, each with `time_us` and `text`.
+    /// - `outcomes`: Each has a `harm`, a `text`, and in `allowed` the setting or fault that allows it, or null. A plan has none.
+    /// - `unchecked`: What could not be judged.
+    /// - `partitions`: The `partition`, its `leader`, `epoch` and `isr`, and the `logs` of its replicas, after the last event.
+    /// - `runs`, `scenario`: For a search, the `seed`, `digest`, `outcomes` and `failures` of each run, and the saved file. A failure is
+    ///   an exception that has ended a client, or one in Kafka's log that points to a bug.
+    fn json(&self) -> Value {
+        let timed = |lines: &[(Duration, String)]| {
+            each(
+                lines,
+                |(at, text)| json!({"time_us": at.as_micros() as u64, "text": text}),
+            )
+        };
+        let journal = self.journal.as_ref();
+        json!({
+            "verdict": self.json_verdict,
+            "summary": self.summary,
+            "cluster": self.cluster,
+            "seed": journal.map(|journal| journal.seed),
+            "digest": journal.map(|journal| &journal.digest),
+            "events": timed(journal.map_or(&[], |journal| &journal.events)),
+            "log": timed(journal.map_or(&[], |journal| &journal.log)),
+            "outcomes": self.outcomes,
+            "unchecked": self.unchecked,
+            "partitions": self.partitions,
+            "runs": each(&self.runs, |run| json!({
+                "seed": run.journal.seed,
+                "digest": run.journal.digest,
+                "outcomes": run.outcomes,
+                "failures": run.failures,
+            })),
+            "scenario": self.saved,
+        })
+    }
+}

@@ -1,0 +1,109 @@
+//! The cluster on which commands run: a scenario, or some brokers without topics.
+
+use scenarios::bugs::releases::plane;
+use sim_advisor::import::DescribedFeatures;
+use sim_advisor::import::beside_notes::need_zookeeper;
+use sim_formats::scenario::schema::{Control, Scenario};
+use sim_shell::notes::Notes;
+use sim_shell::verify::shown_brokers;
+
+use super::files;
+use crate::args::Run;
+use crate::args::parse::Brokers;
+use crate::call::Call;
+use crate::exit::CallError;
+use crate::{input, overrides};
+
+const LAST_WITH_ZOOKEEPER: &str = "zk-3.9";
+
+/// Returns the cluster for a file with commands, which has this text.
+pub fn of_notes(call: &mut Call<'_>, args: &Run, text: &str, notes: &Notes) -> Result<Scenario, CallError> {
+    let declared = match (&args.from[..], &args.brokers) {
+        ([], None) => files::shown(call, &args.scenario, text, notes)?,
+        ([], Some(_)) => None,
+        (from, _) => Some(files::given(call, from, text)?),
+    };
+    if let Some(declared) = declared {
+        return Ok(declared);
+    }
+    let brokers = args.brokers.clone().or_else(|| brokers_to_verify(call, args, notes));
+    let scripts = notes.commands.iter().map(|command| command.script());
+    let is_inferred = call.settings.preset().is_none() && need_zookeeper(scripts);
+    if is_inferred {
+        call.out.hint(format_args!(
+            "the commands use ZooKeeper, so the cluster is {LAST_WITH_ZOOKEEPER}; --release gives another one"
+        ));
+    }
+    without_topics(call, brokers.as_ref(), is_inferred)
+}
+
+/// Returns the scenario with this name, or a cluster with these brokers.
+pub fn scenario(call: &mut Call<'_>, given: Option<&str>, brokers: Option<&Brokers>) -> Result<Scenario, CallError> {
+    if let Some(given) = given {
+        return input::scenario(
+            given,
+            &call.settings,
+            |scenario| overrides::topic_defaults(scenario, &call.settings),
+            call.out,
+        );
+    }
+    without_topics(call, brokers, false)
+}
+
+/// Returns a cluster with the rules for a pasted table, beside which the output of `kafka-features describe` may stand.
+pub fn for_table(call: &mut Call<'_>, file: &str, text: &str) -> Result<Scenario, CallError> {
+    overrides::warn_of_topic_settings(call);
+    let base = default_cluster(call, None, false);
+    let base = input::apply_overrides(base, "the cluster", &call.settings, |_| Ok(()), call.out)?;
+    match DescribedFeatures::is_in(text) {
+        true => input::with_features(base, file, text, &call.settings, call.out),
+        false => Ok(base),
+    }
+}
+
+/// Returns a cluster with these brokers and the changes of the command line.
+fn without_topics(
+    call: &mut Call<'_>,
+    brokers: Option<&Brokers>,
+    needs_zookeeper: bool,
+) -> Result<Scenario, CallError> {
+    let scenario = default_cluster(call, brokers, needs_zookeeper);
+    input::apply_overrides(
+        scenario,
+        "the cluster",
+        &call.settings,
+        |scenario| overrides::topic_defaults(scenario, &call.settings),
+        call.out,
+    )
+}
+
+/// Returns a cluster with these brokers. It has ZooKeeper if the commands or the preset need it.
+fn default_cluster(call: &Call<'_>, brokers: Option<&Brokers>, needs_zookeeper: bool) -> Scenario {
+    let has_zookeeper = needs_zookeeper || call.settings.preset().is_some_and(|preset| plane(preset) == Some("zk"));
+    let ids = brokers.map_or_else(|| vec![1, 2, 3], |brokers| brokers.0.clone());
+    let control = match has_zookeeper {
+        true => Control::ZooKeeper {
+            ensemble: 1,
+            protocol: None,
+            session: None,
+        },
+        // The id of the controller is greater than the id of each broker.
+        false => Control::kraft([ids.iter().max().unwrap_or(&0).saturating_add(100)]),
+    };
+    let mut scenario = Scenario::new("shell", control, ids);
+    if has_zookeeper {
+        LAST_WITH_ZOOKEEPER.clone_into(&mut scenario.preset);
+    }
+    scenario
+}
+
+/// Returns the brokers that the tables of the notes show, if they are not those of the default cluster.
+fn brokers_to_verify(call: &mut Call<'_>, args: &Run, notes: &Notes) -> Option<Brokers> {
+    let ids = args.verify.then(|| shown_brokers(notes))??;
+    // The author's cluster had groups, so its topic of offsets had no more replicas than there are brokers.
+    if ids.len() < 3 {
+        let setting = format!("offsets.topic.replication.factor={}", ids.len());
+        call.settings.overrides.insert(0, setting);
+    }
+    Some(Brokers(ids))
+}

@@ -1,0 +1,276 @@
+//! A session: runs lines one after the other, and prints their output.
+
+use std::collections::VecDeque;
+use std::path::Path;
+
+use sim_cluster::irregularities::Irregularity;
+use sim_core::words::labelled_list;
+use sim_diagnosis::answer::timed::late_directory::{self, ProlongedOutage, TimedRun};
+use sim_formats::scenario::schema::Scenario;
+use sim_shell::EnteredCommand;
+use sim_shell::notes::Notes;
+use sim_shell::terminal::Pause;
+use sim_text::input::diagnostic::Kind;
+
+use super::history::{History, Undo};
+use super::lines::Source;
+use crate::exit::{CallError, CommandResult, Exit};
+use crate::input::{self};
+use crate::process::interrupt;
+use crate::process::output::{Output, counted};
+
+/// A cluster, and the lines that are left for it.
+pub struct Session {
+    history: History,
+    /// The lines that were read and not yet executed.
+    pending: VecDeque<EnteredCommand>,
+    /// The exit code at the end.
+    exit: Exit,
+    /// The output of the last command.
+    last_lines: Vec<String>,
+    /// The file of the scenario, if the user has named one.
+    scenario_file: Option<String>,
+    start: Start,
+}
+
+/// The inputs with which a session can be repeated.
+struct Start {
+    scenario: Scenario,
+    seed: u64,
+    pause: Pause,
+    /// The folder in which commands find their files.
+    folder: Option<String>,
+}
+
+impl Session {
+    /// Returns a session on the cluster of a scenario.
+    pub fn new(scenario: Scenario, seed: u64, pause: Pause) -> Result<Self, CallError> {
+        Ok(Self {
+            history: History::open(scenario.clone(), seed, pause, file)?,
+            pending: VecDeque::new(),
+            exit: Exit::Expected,
+            last_lines: Vec::new(),
+            scenario_file: None,
+            start: Start {
+                scenario,
+                seed,
+                pause,
+                folder: None,
+            },
+        })
+    }
+
+    /// Lets commands find the files beside these notes.
+    pub fn look_in(mut self, folder: &str) -> Self {
+        self.history.look_in(folder);
+        self.start.folder = Some(folder.to_owned());
+        self
+    }
+
+    /// Names the file of the scenario, for a warning about the topics that commands create.
+    pub fn of_file(mut self, file: Option<&String>) -> Self {
+        self.scenario_file = file.cloned();
+        self
+    }
+
+    /// Runs all lines of a source. `.save` writes into `folder`.
+    pub fn run(mut self, out: &mut Output, mut source: Source, folder: &str) -> CommandResult {
+        let mut undo = Undo::Possible;
+        out.gaps.extend(sim_cluster::switch_gaps(self.scenario()));
+        match source.is_notes() {
+            true => out.hold(),
+            false => out.name_gaps("# "),
+        }
+        if let Source::Notes(lines) = &mut source {
+            self.pending = std::mem::take(lines);
+            if self
+                .pending
+                .iter()
+                .all(|line| line.own().as_deref() != Some(&[".back"]))
+            {
+                undo = Undo::Never;
+            }
+        }
+        let exit = self.run_lines(out, &mut source, undo, folder);
+        if matches!(exit, Ok(Exit::Expected | Exit::Unexpected)) {
+            let lines = self.history.finish();
+            lines.iter().for_each(|line| out.verbatim(format!("{line}\n")));
+            self.last_lines.extend(lines);
+            self.prolonged_outage()
+                .iter()
+                .flat_map(ProlongedOutage::lines)
+                .for_each(|line| out.verbatim(format!("# {line}\n")));
+        }
+        if source.is_notes() {
+            out.gaps.extend(self.history.terminal().cluster().gaps().cloned());
+            out.name_gaps("# ");
+        }
+        let exit = exit?;
+        let moved = self
+            .scenario_file
+            .as_ref()
+            .and_then(|file| input::placement_warning(file, self.scenario()));
+        out.new_problems(moved.as_slice());
+        let terminal = self.history.terminal();
+        let mut records = terminal.losses();
+        records.extend(
+            terminal
+                .cluster()
+                .irregularities()
+                .iter()
+                .flat_map(Irregularity::sentences),
+        );
+        let records: Vec<String> = records.iter().map(|line| format!("# {line}")).collect();
+        if !self.last_lines.ends_with(&records) {
+            records.iter().for_each(|line| out.verbatim(format!("{line}\n")));
+        }
+        Ok(exit)
+    }
+
+    /// Returns an outage that a known bug has prolonged.
+    fn prolonged_outage(&self) -> Option<ProlongedOutage> {
+        let (start, cluster) = (&self.start, self.history.terminal().cluster());
+        let run = TimedRun {
+            scenario: &start.scenario,
+            built: cluster.built(),
+            decisions: cluster.decisions(),
+            outages: &cluster.guide().lasting_outages(),
+        };
+        late_directory::find(&run, |fixed| {
+            let mut again = History::open(fixed, start.seed, start.pause, file).ok()?;
+            if let Some(folder) = &start.folder {
+                again.look_in(folder);
+            }
+            for line in self.history.done() {
+                again.run(line.clone(), Undo::Never);
+            }
+            again.finish();
+            Some(again.terminal().cluster().guide().lasting_outages())
+        })
+    }
+
+    /// Returns the scenario with the topics that commands have created.
+    fn scenario(&self) -> &Scenario {
+        self.history.terminal().cluster().scenario()
+    }
+
+    fn next(&mut self, source: &mut Source) -> Result<Option<EnteredCommand>, CallError> {
+        match self.pending.pop_front() {
+            Some(line) => Ok(Some(line)),
+            None => {
+                let (place, prompt) = (self.history.place(), self.history.terminal().prompt());
+                let line = match place.filter(|place| !place.is_empty()) {
+                    Some(place) => source.next(&format!("[{place}] {prompt}"))?,
+                    None => source.next(&prompt)?,
+                };
+                // Ctrl-D in a container only leaves the container.
+                let is_inside = place.is_some() && !source.is_notes();
+                Ok(line.or_else(|| sim_shell::commands("exit", false).pop().filter(|_| is_inside)))
+            }
+        }
+    }
+
+    /// Runs lines until the source or the session ends.
+    fn run_lines(&mut self, out: &mut Output, source: &mut Source, undo: Undo, folder: &str) -> CommandResult {
+        while let Some(line) = self.next(source)? {
+            if interrupt::is_requested() {
+                return Ok(Exit::Interrupted);
+            }
+            if !source.is_notes() {
+                hint_lines(out, line.outputs().iter());
+            }
+            self.repeat(out, source, &line);
+            match line.own().as_deref() {
+                Some([".exit"]) => break,
+                Some([".back"]) if self.history.undo() => {}
+                Some([".save", file]) => {
+                    if let Err(refusal) = self.save(out, folder, file) {
+                        out.problems(&refusal.0);
+                        if source.is_notes() {
+                            self.exit = refusal.exit();
+                        }
+                    }
+                }
+                _ => {
+                    let block = line.block();
+                    let shown = self.history.run(line, undo);
+                    shown.lines.iter().for_each(|line| out.verbatim(format!("{line}\n")));
+                    if !shown.is_understood && source.is_notes() {
+                        self.exit = Exit::Unexpected;
+                    }
+                    self.last_lines = shown.lines;
+                    if shown.is_end && !source.is_notes() {
+                        break;
+                    }
+                    if shown.is_end {
+                        self.end_block(out, block);
+                    }
+                }
+            }
+            out.flush();
+        }
+        Ok(self.exit)
+    }
+
+    /// Leaves out the rest of a code block after `exit`. A script, whose only block is the first, ends without a word.
+    fn end_block(&mut self, out: &mut Output, block: usize) {
+        let is_one_of_several = block > 0 || self.pending.iter().any(|line| line.block() != block);
+        let first = self
+            .pending
+            .iter()
+            .find(|line| line.block() == block && !line.is_remark());
+        if let Some(line) = first.filter(|_| is_one_of_several) {
+            out.verbatim(format!("# exit ends the code block before line {}\n", line.line()));
+        }
+        self.pending.retain(|line| line.block() != block);
+    }
+
+    /// Prints a command of a file, or of several that were pasted together.
+    fn repeat(&self, out: &mut Output, source: &Source, line: &EnteredCommand) {
+        if source.is_notes() || source.is_pasted() {
+            out.verbatim(line.with_prompts());
+        }
+    }
+
+    /// Writes the lines of the session to a new file, for `sim run`.
+    fn save(&self, out: &mut Output, folder: &str, file: &str) -> Result<(), CallError> {
+        let path = sim_shell::save(self.history.done(), Path::new(folder), file).map_err(CallError::io)?;
+        if folder != "." {
+            out.hint(format_args!("saved as {}", path.display()));
+        }
+        Ok(())
+    }
+}
+
+/// Names the lines of notes that do not run.
+pub fn hint_skipped(out: &mut Output, notes: &Notes) {
+    hint_lines(out, notes.skipped.iter().map(|line| &line.text));
+    if let [first, ..] = &notes.mentions[..] {
+        let numbers = labelled_list("line", notes.mentions.iter().map(|line| line.number));
+        let example = beginning(&first.text);
+        out.hint(format_args!(
+            "skipped the commands inside of sentences and files in {numbers}, such as `{example}`"
+        ));
+    }
+}
+
+/// Says how many lines are output or prose, and so do not run.
+fn hint_lines<'l>(out: &mut Output, mut lines: impl ExactSizeIterator<Item = &'l String>) {
+    let count = counted(lines.len(), "line");
+    if let Some(first) = lines.next() {
+        out.hint(format_args!(
+            "skipped {count} of output or prose, such as `{}`",
+            beginning(first)
+        ));
+    }
+}
+
+fn beginning(line: &str) -> String {
+    line.trim().chars().take(40).collect()
+}
+
+/// Reads a file that a command names.
+pub fn file(name: &str) -> Option<String> {
+    let may_read = crate::confinement::command_may_read(Path::new(name));
+    may_read.then(|| input::text(name, Kind::Io, input::TABLE_BYTES_MAX).ok())?
+}
