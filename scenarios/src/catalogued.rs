@@ -12,7 +12,7 @@ use sim_text::input::spelling::did_you_mean;
 use crate::bugs::card::{self, Card};
 use crate::bugs::{embedded_card, embedded_release_trace};
 use crate::builtin::{self, FOLDERS};
-use crate::findings::{self, Finding};
+use crate::findings::{self, Finding, Standing};
 
 macro_rules! variants {
     ($($bug:literal: $($file:literal),*;)*) => {
@@ -101,11 +101,7 @@ fn of_card(name: &str, card: &Card) -> Catalogued {
             .collect(),
         ..Signature::default()
     });
-    let fixed_in = card
-        .affected
-        .split_once("fixed in ")
-        .and_then(|(_, rest)| rest.split(';').next());
-    bug.fixed_in = fixed_in.map(str::to_owned);
+    bug.fixed_in = card.fixed_releases().map(str::to_owned);
     bug
 }
 
@@ -118,10 +114,12 @@ fn entry(name: &str, title: &str, page: &str, presets: Vec<&'static str>) -> Cat
     let traces = builtin::traces()
         .chain(VARIANTS.iter().copied())
         .filter(|(bug, _)| *bug == name);
+    let standing = Finding::named(name).map(Finding::standing);
     Catalogued {
         known: Known {
             name: name.to_owned(),
             kind: KnownKind::Defect,
+            is_withdrawn: standing == Some(Standing::Withdrawn),
             title: title.to_owned(),
             page: page.to_owned(),
             signature: None,

@@ -8,7 +8,14 @@ use sim_formats::scenario::changes::switch_of;
 use sim_formats::scenario::schema::{Control, Scenario};
 
 /// The cards that name a release with a fix, and that need no row.
-const WITHOUT_ROW: [(&str, &str); 6] = [
+const WITHOUT_ROW: [(&str, &str); 13] = [
+    ("kafka-15168", "no release had the bug"),
+    ("kafka-15351", "no release had the bug"),
+    ("kafka-15352", "no release had the bug"),
+    ("kafka-6119", "the first preset with transactions stands for 0.11.0.3"),
+    ("kafka-14704", "its row changes a rule, and names no card"),
+    ("kip-447", "its row changes a rule, and names no card"),
+    ("kip-447-stable", "the row of KIP-447 has the same release"),
     ("kafka-10527", "no release had the bug"),
     ("kafka-10533", "no release had the bug"),
     ("kafka-17305", "no release had the bug"),
@@ -25,33 +32,40 @@ fn versions(text: &str) -> Vec<&str> {
         .collect()
 }
 
-/// Returns the versions that directly follow "fixed in" or "removed in".
-fn fixed_in(affected: &str) -> Vec<&str> {
-    let rest = ["fixed in ", "removed in "]
-        .iter()
-        .find_map(|words| affected.split_once(words));
-    let words = rest.map_or("", |(_, rest)| rest).split([' ', ',', ';']);
-    let listed = words.filter(|word| !["", "and"].contains(word));
+/// Returns the versions with which the field `fixed_in` begins.
+fn fixed_in(releases: &str) -> Vec<&str> {
+    let listed = releases.split([' ', ',']).filter(|word| !["", "and"].contains(word));
     listed.take_while(|word| versions(word) == [*word]).collect()
+}
+
+#[test]
+fn a_card_whose_text_names_a_fix_or_no_release_has_the_field() {
+    for bug in &Catalogue::embedded().unwrap().bugs {
+        let (name, card) = (bug.name.as_str(), &bug.card);
+        let words = ["fixed", "removed in", "found before", "the fix both"];
+        let is_fixed = words.iter().any(|word| card.affected.contains(word));
+        assert!(!is_fixed || !fixed_in(&card.fixed_in).is_empty(), "{name}");
+        if let Some((_, releases)) = card.affected.split_once("fixed in ") {
+            assert!(releases.starts_with(&card.fixed_in), "{name}");
+        }
+        assert_eq!(card.unreleased, card.affected.starts_with("no release"), "{name}");
+    }
 }
 
 #[test]
 fn each_fix_has_the_releases_of_its_card() {
     for bug in &Catalogue::embedded().unwrap().bugs {
         let (name, card) = (bug.name.as_str(), &bug.card);
-        let of_card = fixed_in(&card.affected);
+        let of_card = fixed_in(&card.fixed_in);
         let Some(fix) = FIXES.iter().find(|fix| fix.bug == Some(name)) else {
             let is_excused = WITHOUT_ROW.iter().any(|(excused, _)| *excused == name);
-            assert!(of_card.is_empty() || is_excused, "{name} needs a row in FIXES");
+            assert!(
+                of_card.is_empty() || card.unreleased || is_excused,
+                "{name} needs a row in FIXES"
+            );
             continue;
         };
-        // One card says "before 3.0.0, fixed there".
-        let expected = if of_card.is_empty() {
-            versions(&card.affected)
-        } else {
-            of_card
-        };
-        assert_eq!(fix.fixed_in, expected, "{name}");
+        assert_eq!(fix.fixed_in, of_card, "{name}");
         assert!(card.tickets.iter().any(|ticket| ticket == fix.ticket), "{name}");
         assert!(card.safeguard.contains_key(fix.switch.unwrap().0), "{name}");
         for preset in card

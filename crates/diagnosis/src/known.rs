@@ -26,6 +26,9 @@ pub struct Known {
     pub name: String,
     #[serde(default)]
     pub kind: KnownKind,
+    /// Whether this was a mistake of the model, which stored traces can still have.
+    #[serde(default, skip_serializing)]
+    pub is_withdrawn: bool,
     pub title: String,
     /// The path of its description in the repository.
     #[serde(default)]
@@ -100,9 +103,10 @@ pub fn unexplained_omissions(scenario: &Scenario) -> impl Iterator<Item = &str> 
 
 /// Returns what an answer calls an entry. A withdrawn finding keeps its kind, because stored traces still show it.
 pub fn kind_text(known: &Known) -> &'static str {
-    match known.is_withdrawn() {
-        true => "model error",
-        false => known.kind.text(),
+    if known.is_withdrawn {
+        "model error"
+    } else {
+        known.kind.text()
     }
 }
 
@@ -122,11 +126,6 @@ impl Known {
         let fix = self.signature.iter().flat_map(|signature| &signature.fix);
         fix.map(|(switch, value)| (switch.clone(), ConfigValue::Text(value.clone())))
             .collect()
-    }
-
-    /// Whether this was a mistake of the model, which stored traces can still have.
-    pub(crate) fn is_withdrawn(&self) -> bool {
-        self.title.starts_with("withdrawn: ")
     }
 
     /// Returns the parts of its fix that a scenario lacks, as `--set` takes them.
@@ -183,7 +182,7 @@ impl Known {
             case.property() == "no-acked-loss" && !case.is_allowed() && fixed().is_some_and(|fixed| fixed.is_allowed())
         };
         let is_cured = || !signature.fix.iter().all(is_set) && (case.is_cured_by(&self.fix()) || gets_excuse());
-        if self.is_withdrawn() {
+        if self.is_withdrawn {
             return is_cured();
         }
         if self.is_historic() {

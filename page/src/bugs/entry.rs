@@ -104,9 +104,7 @@ impl Entry {
 
     /// Whether its card says that no release had it.
     pub(super) fn is_unreleased(&self) -> bool {
-        self.card
-            .as_ref()
-            .is_some_and(|card| card.affected.starts_with("no release"))
+        self.card.as_ref().is_some_and(|card| card.unreleased)
     }
 
     pub(super) fn group(&self) -> Group {

@@ -33,6 +33,12 @@ pub struct Card {
     /// Affected releases and fixed releases, in words.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub affected: String,
+    /// The releases with the fix, the first one first: `2.0.1 and 2.1.0`.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub fixed_in: String,
+    /// Whether no release has had the bug.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub unreleased: bool,
     /// Affected releases, as far as they have presets.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub releases: Vec<Releases>,
@@ -49,6 +55,16 @@ pub struct Card {
     /// or the whole budget if there is no trace.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub check: BTreeMap<String, u8>,
+}
+
+impl Card {
+    /// Returns the releases with the fix. A card from before the field `fixed_in` names them only in its text.
+    pub(crate) fn fixed_releases(&self) -> Option<&str> {
+        if !self.fixed_in.is_empty() {
+            return Some(&self.fixed_in);
+        }
+        self.affected.split_once("fixed in ")?.1.split(';').next()
+    }
 }
 
 /// A range of affected releases. A preset stands for the last release of its line: 2.5 is 2.5.1.
@@ -220,5 +236,19 @@ mod tests {
         for layer in Layer::all() {
             assert_eq!(ron_options().from_str(layer.name()), Ok(layer));
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::bugs::embedded_card;
+
+    #[test]
+    fn a_card_without_the_field_has_its_fix_in_its_text() {
+        let mut card = embedded_card("kafka-13091").unwrap();
+        card.affected = "up to 2.8, fixed in 3.0.0; the rest is open".to_owned();
+        assert_eq!(card.fixed_releases(), Some("3.1.0"));
+        card.fixed_in.clear();
+        assert_eq!(card.fixed_releases(), Some("3.0.0"));
     }
 }

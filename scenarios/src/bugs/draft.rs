@@ -351,7 +351,7 @@ fn card(
         "(\n    entry: 0, // its number in the catalogue of bugs\n    title: {title:?},\n    tickets: [],\n    \
          layer: {layer},\n    tier: B, // A, B or C\n    kind: {kind}\n    \
          property: {property:?},\n    safeguard: {safe},\n    affected: \"\", // releases that have it, and the fix\n    \
-         beyond: {beyond},\n)\n",
+         fixed_in: \"\", // such as \"2.0.1 and 2.1.0\"\n    beyond: {beyond},\n)\n",
         title = name.replace('-', " "),
         safe = listed(safe.collect()),
         beyond = listed(beyond.collect()),

@@ -76,7 +76,7 @@ impl Cause {
     pub fn label(&self) -> String {
         match self {
             Self::Allowed { by, .. } => format!("allowed: {by}"),
-            Self::Bug { known, .. } if known.is_withdrawn() => format!("error of the model: {}", known.name),
+            Self::Bug { known, .. } if known.is_withdrawn => format!("error of the model: {}", known.name),
             Self::Bug { known, .. } => format!("known bug {}", bug_name(&known.name)),
             Self::New => "NEW".to_owned(),
         }

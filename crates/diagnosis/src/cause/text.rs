@@ -66,7 +66,7 @@ impl Diagnosis {
 fn known(known: &Known) -> String {
     let Known { name, title, page, .. } = known;
     let words = match known.kind {
-        KnownKind::Defect if known.is_withdrawn() => format!("{name} is {title}"),
+        KnownKind::Defect if known.is_withdrawn => format!("{name} is {title}"),
         KnownKind::Defect if known.is_historic() => format!("{name}, a defect that later releases have fixed: {title}"),
         KnownKind::Defect => format!("{name}, a defect of Kafka: {title}"),
         KnownKind::Accepted => format!("{name}. Kafka accepts this: {title}"),
