@@ -4,11 +4,13 @@ use std::collections::BTreeSet;
 
 use serde::Serialize;
 use serde_json::Value;
-use sim_diagnosis::answer::Harm;
+use sim_diagnosis::answer::{Allowed, Harm};
 use sim_formats::recording::{NodeId, Process};
 use sim_formats::scenario::schema::Scenario;
 use sim_tools::command::Command;
 use sim_tools::command::process::{ProcessChange, ProcessCommand};
+use sim_tools::command::tools::Tool;
+use sim_tools::tools::election::ElectionType;
 
 /// A harm that a client can see.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -16,7 +18,7 @@ pub struct Outcome {
     pub harm: Harm,
     pub text: String,
     /// The setting or the fault that allows it.
-    pub allowed: Option<String>,
+    pub allowed: Option<Allowed>,
 }
 
 /// The events of a run that can allow a loss.
@@ -26,6 +28,8 @@ pub(super) struct Happened<'r> {
     pub commands: &'r [Command],
     /// The topics in which a KRaft controller has elected a replica that was in neither the ISR nor the ELR.
     pub unclean_topics: &'r [String],
+    /// Whether that list is complete. Otherwise, an unclean election may have happened wherever one is possible.
+    pub has_all_elections: bool,
 }
 
 impl Outcome {
@@ -44,7 +48,13 @@ impl Outcome {
         let lossy_topic = found["topic"]
             .as_str()
             .filter(|_| matches!(harm, Harm::Lost | Harm::ReadThenGone));
-        let by_client = found["allowed"].as_str().map(str::to_owned);
+        let by_client = found["allowed"].as_str().map(|setting| match setting {
+            "acks=0" => Allowed::AcksNone,
+            "acks=1" => Allowed::AcksOne,
+            "enable.idempotence=false" => Allowed::NoIdempotence,
+            "auto.offset.reset=latest" => Allowed::ResetToLatest,
+            other => unreachable!("the JVM reports no setting {other}"),
+        });
         Self {
             harm,
             text: found["text"].as_str().unwrap_or_default().to_owned(),
@@ -54,7 +64,7 @@ impl Outcome {
 }
 
 /// Returns why Kafka does not promise to keep the committed records of a topic.
-pub(super) fn allowed_loss(topic: &str, scenario: &Scenario, happened: Happened<'_>) -> Option<String> {
+pub(super) fn allowed_loss(topic: &str, scenario: &Scenario, happened: Happened<'_>) -> Option<Allowed> {
     let mut lossy: BTreeSet<NodeId> = BTreeSet::new();
     let mut crashed: BTreeSet<NodeId> = BTreeSet::new();
     let brokers_among = |processes: &[Process]| {
@@ -62,9 +72,10 @@ pub(super) fn allowed_loss(topic: &str, scenario: &Scenario, happened: Happened<
         Vec::from_iter(brokers.filter(|id| processes.contains(&Process::Node(*id))))
     };
     let mut arguments: Vec<&str> = Vec::new();
+    let mut is_requested = false;
     for command in happened.commands {
         match command {
-            Command::Process(ProcessCommand::PowerAll) => return Some("all brokers lose power".to_owned()),
+            Command::Process(ProcessCommand::PowerAll) => return Some(Allowed::AllLosePower),
             Command::Process(ProcessCommand::Change(ProcessChange::PowerLoss | ProcessChange::Wipe, processes, _)) => {
                 lossy.extend(brokers_among(processes));
             }
@@ -72,7 +83,9 @@ pub(super) fn allowed_loss(topic: &str, scenario: &Scenario, happened: Happened<
                 crashed.extend(brokers_among(processes));
             }
             // A command that names no topic may be about any.
-            Command::Tool(call) if call.words.args.iter().any(|word| word == topic) || !call.words.has("--topic") => {
+            Command::Tool(call) if call.words.flag("--topic").is_none_or(|named| named == topic) => {
+                is_requested |=
+                    matches!(&call.tool, Tool::LeaderElection(flags) if flags.election_type == ElectionType::Unclean);
                 arguments.extend(call.words.args.iter().flat_map(|word| word.split(',')));
             }
             _ => {}
@@ -95,9 +108,10 @@ pub(super) fn allowed_loss(topic: &str, scenario: &Scenario, happened: Happened<
         }
         values
     };
-    let is_elected = arguments.iter().any(|word| word.eq_ignore_ascii_case("unclean"));
-    if is_elected || values("unclean.leader.election.enable", "false").contains(&"true".to_owned()) {
-        return Some("unclean election".to_owned());
+    let allows_unclean = is_requested || values("unclean.leader.election.enable", "false").contains(&"true".to_owned());
+    let has_unclean_leader = happened.unclean_topics.iter().any(|name| name == topic);
+    if allows_unclean && (has_unclean_leader || !happened.has_all_elections) {
+        return Some(Allowed::UncleanElection);
     }
     // Kafka: KIP-966 keeps committed records while fewer replicas than this lose data.
     let min_isr: usize = values("min.insync.replicas", "1")
@@ -105,14 +119,53 @@ pub(super) fn allowed_loss(topic: &str, scenario: &Scenario, happened: Happened<
         .filter_map(|value| value.parse().ok())
         .min()?;
     if lossy.len() >= min_isr {
-        return Some(format!(
-            "min.insync.replicas={min_isr}, and as many brokers lose power or their disks"
-        ));
+        return Some(Allowed::LossyBrokers { min_isr });
     }
     // The controller cannot tell a crash from a power loss. With an empty ELR, it elects the last known leader.
-    let has_unclean_leader = happened.unclean_topics.iter().any(|name| name == topic);
     let is_last_known = has_unclean_leader && !lossy.is_empty() && lossy.union(&crashed).count() >= min_isr;
-    is_last_known.then(|| {
-        format!("min.insync.replicas={min_isr}, and after as many unclean shutdowns, the last known leader is elected")
-    })
+    is_last_known.then_some(Allowed::LastKnownLeader { min_isr })
+}
+
+#[cfg(test)]
+mod tests {
+    use sim_formats::build::names;
+    use sim_formats::scenario::load::load;
+    use sim_tools::command::Nodes;
+
+    use super::*;
+
+    const CREATE: &str = "kafka-topics --create --topic unclean --config min.insync.replicas=2";
+    const ENABLE: &str = "kafka-topics --create --topic unclean --config unclean.leader.election.enable=true";
+    const ELECT: &str = "kafka-leader-election --election-type unclean --partition 0 --topic unclean";
+    const ELECT_OTHER: &str = "kafka-leader-election --election-type unclean --partition 0 --topic other";
+
+    /// Judges a loss in the topic `unclean`. `is_elected` is `None` if Kafka does not report its elections.
+    fn judge(line: &str, is_elected: Option<bool>) -> Option<Allowed> {
+        let (file, text) = crate::servers::DEFAULT_SCENARIO;
+        let scenario = load(file, text.as_bytes(), &names()).unwrap().scenario;
+        let line = format!("{line} --bootstrap-server localhost:9092");
+        let happened = Happened {
+            commands: &[Command::in_script(&line, &Nodes::default()).unwrap()],
+            unclean_topics: &Vec::from_iter((is_elected == Some(true)).then(|| "unclean".to_owned())),
+            has_all_elections: is_elected.is_some(),
+        };
+        allowed_loss("unclean", &scenario, happened)
+    }
+
+    #[test]
+    fn the_name_of_a_topic_allows_no_loss() {
+        for is_elected in [None, Some(false), Some(true)] {
+            assert_eq!(judge(CREATE, is_elected), None);
+            assert_eq!(judge(ELECT_OTHER, is_elected), None);
+        }
+    }
+
+    #[test]
+    fn only_an_unclean_election_that_may_have_happened_allows_a_loss() {
+        for line in [ENABLE, ELECT] {
+            assert_eq!(judge(line, Some(true)), Some(Allowed::UncleanElection));
+            assert_eq!(judge(line, None), Some(Allowed::UncleanElection));
+            assert_eq!(judge(line, Some(false)), None);
+        }
+    }
 }

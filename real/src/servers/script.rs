@@ -183,6 +183,8 @@ impl<'s> Player<'s> {
         let happened = Happened {
             commands: &self.succeeded,
             unclean_topics: &texts(&checked["unclean_topics"]),
+            // The list comes from a line of the controller's log, which ZooKeeper and early KRaft releases lack.
+            has_all_elections: self.servers.kafka.release() >= (4, 0),
         };
         let found = found.map(|found| Outcome::of(found, &self.setup.scenario, happened));
         let mut outcomes: Vec<Outcome> = dead

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use models::config::TimeModel;
 use models::state::{Slot, Value};
 use models::terms::BrokerId;
+use sim_diagnosis::answer::Allowed;
 use sim_formats::build::{ClusterSetup, build};
 use sim_formats::recording::{Head, Mode, NodeId, Process, TopicPartition};
 use sim_formats::scenario::event::{Disk, Event};
@@ -91,17 +92,20 @@ impl Setup {
     }
 
     /// Returns a setting with which faults may lose acknowledged records, whether or not a run shows that.
-    pub fn risk(&self) -> Option<String> {
+    pub fn risk(&self) -> Option<Allowed> {
         let mut acks = self
             .applications
             .iter()
             .filter_map(|application| application.producer.0.get("acks"));
-        let of_producer = acks
-            .find(|acks| ["0", "1"].contains(&acks.as_str()))
-            .map(|acks| format!("acks={acks}"));
+        let of_producer = acks.find_map(|acks| match acks.as_str() {
+            "0" => Some(Allowed::AcksNone),
+            "1" => Some(Allowed::AcksOne),
+            _ => None,
+        });
         let happened = Happened {
             commands: &self.creations,
             unclean_topics: &[],
+            has_all_elections: false,
         };
         of_producer.or_else(|| {
             self.scenario

@@ -2,7 +2,7 @@
 //!
 //! | module | job |
 //! |---|---|
-//! | `harm`, `outcome` | the kinds of harm, and one of them with its cause |
+//! | `outcome`, `allowed` | a harm with its cause, and the causes that are no bug |
 //! | `verdict` | the first word |
 //! | `expected`, `exit` | what the user expects, and the exit code that follows |
 //! | `story` | the few steps of a trace that explain it |
@@ -10,6 +10,7 @@
 //! | [`phrases`] | faults and clusters in words |
 //! | [`text`] | the lines of an answer |
 
+mod allowed;
 mod exit;
 mod expected;
 mod harm;
@@ -20,6 +21,7 @@ pub mod text;
 pub mod timed;
 mod verdict;
 
+pub use allowed::Allowed;
 pub use exit::Exit;
 pub use expected::{Claim, Expected, Threshold};
 pub use harm::{Harm, NO_EXCEPTION, STEP_ENDS};

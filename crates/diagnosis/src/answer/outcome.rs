@@ -4,6 +4,7 @@ use checker::losses::Premise;
 use models::state::ledger::Excuse;
 use sim_formats::scenario::schema::{FailOn, Faults};
 
+use super::allowed::Allowed;
 use super::harm::Harm;
 use super::story::story;
 use crate::case::Case;
@@ -14,16 +15,12 @@ use crate::mark::{deleted_at, violates_invariant};
 use crate::remaining::NO_PROMISED_LOSS;
 use crate::small::small_scenario;
 
-/// The cause of a loss that no setting prevents.
-pub(super) const SILENT_DAMAGE: &str = "silent damage";
-
 /// Why it happens.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Cause {
     /// Kafka does not promise otherwise with these settings and faults.
     Allowed {
-        /// The setting or the circumstance, such as `acks=1`.
-        by: String,
+        by: Allowed,
         why: String,
         risk: Option<&'static Known>,
     },
@@ -60,9 +57,9 @@ pub struct Outcome {
 }
 
 impl Cause {
-    pub fn allowed(by: &str, why: &str) -> Self {
+    pub fn allowed(by: Allowed, why: &str) -> Self {
         Self::Allowed {
-            by: by.to_owned(),
+            by,
             why: why.to_owned(),
             risk: None,
         }
@@ -71,24 +68,27 @@ impl Cause {
     /// Returns the cause of a loss that Kafka allows.
     pub fn of_premise(premise: Premise) -> Self {
         match premise {
-            Premise::NotCommitted => Self::allowed("acks=1", "with acks=1, the leader does not wait for its followers"),
+            Premise::NotCommitted => Self::allowed(
+                Allowed::AcksOne,
+                "with acks=1, the leader does not wait for its followers",
+            ),
             Premise::Committed(Excuse::UncleanElection) => Self::allowed(
-                "unclean election",
+                Allowed::UncleanElection,
                 "an unclean election chooses a leader that is not in sync, and the others copy its log",
             ),
             Premise::Committed(Excuse::CopiesDestroyed { promised: 1, .. }) => Self::allowed(
-                "only one copy promised",
+                Allowed::OneCopyPromised,
                 "these settings promise only one copy of a record, and a disk has lost it",
             ),
             Premise::Committed(Excuse::CopiesDestroyed { promised, .. }) => Self::allowed(
-                "all promised copies destroyed",
+                Allowed::CopiesDestroyed,
                 &format!("min.insync.replicas promises {promised} copies of a record, and at least so many are gone"),
             ),
             Premise::Committed(Excuse::UncleanShutdowns { promised, .. }) => Self::allowed(
-                "too many unclean shutdowns",
+                Allowed::UncleanShutdowns,
                 &format!("after unclean shutdowns of {promised} in-sync replicas, Kafka elects the last known leader"),
             ),
-            other => Self::allowed(SILENT_DAMAGE, &other.to_string()),
+            other => Self::allowed(Allowed::SilentDamage, &other.to_string()),
         }
     }
 
@@ -111,15 +111,15 @@ impl Cause {
     pub(crate) fn of_settings(case: &Case) -> Option<Self> {
         match case.property() {
             "no-sent-loss" => Some(Self::allowed(
-                "acks=0",
+                Allowed::AcksNone,
                 "with acks=0, the producer does not learn whether a broker has its record",
             )),
             "no-duplicate" if case.is_allowed() => Some(Self::allowed(
-                "enable.idempotence=false",
+                Allowed::NoIdempotence,
                 "without idempotence, a leader cannot tell a retry from a new record",
             )),
             "order-per-key" if case.is_allowed() => Some(Self::allowed(
-                "enable.idempotence=false",
+                Allowed::NoIdempotence,
                 "without idempotence, a later request can overtake one that has failed",
             )),
             _ => case.premise().map(Self::of_premise),
@@ -127,7 +127,7 @@ impl Cause {
     }
 
     pub(crate) fn of_risk(risk: &'static Known) -> Self {
-        Self::allowed(&risk.name, &risk.title).with_risk(risk)
+        Self::allowed(Allowed::Risk(&risk.name), &risk.title).with_risk(risk)
     }
 
     fn with_risk(mut self, known: &'static Known) -> Self {
@@ -143,6 +143,15 @@ impl Cause {
             Self::Allowed { risk, .. } => risk.map(|known| known.name.as_str()),
             Self::Bug { known, .. } => Some(&known.name),
             Self::New => None,
+        }
+    }
+
+    /// Whether two outcomes have the same setting or the same bug to blame.
+    pub(crate) fn is_same_as(&self, other: &Self) -> bool {
+        match (self, other) {
+            (Self::Allowed { by, .. }, Self::Allowed { by: other, .. }) => by == other,
+            (Self::Bug { known, .. }, Self::Bug { known: other, .. }) => known.name == other.name,
+            _ => self == other,
         }
     }
 

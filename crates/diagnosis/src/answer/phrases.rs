@@ -177,7 +177,10 @@ pub fn cluster(scenario: &Scenario, catalogue: Catalogue) -> String {
 
 /// Whether a scenario enables unclean elections under a KRaft controller that performs them only on request.
 pub(super) fn ignores_unclean_setting(scenario: &Scenario) -> bool {
+    const KEY: &str = "unclean.leader.election.enable";
+    let of_topics = scenario.topics.iter().filter_map(|topic| topic.config.get(KEY));
+    let mut values = of_topics.chain(scenario.settings.get(KEY));
     !matches!(scenario.control, Control::ZooKeeper { .. })
         && switch_of(scenario, "unclean_setting").as_deref() == Some("off")
-        && corrected("unclean.leader.election.enable=", scenario).contains("true")
+        && values.any(|value| value.to_string() == "true")
 }

@@ -11,10 +11,9 @@ use sim_text::input::quote::quoted;
 use sim_text::input::wrap;
 
 use super::harm::{NO_EXCEPTION, STEP_ENDS};
-use super::outcome::SILENT_DAMAGE;
 use super::phrases::{self, bug_name};
 use super::story::is_implied;
-use super::{Answer, Cause, Extent, Harm, Origin, Outcome, Threshold, Verdict};
+use super::{Allowed, Answer, Cause, Extent, Harm, Origin, Outcome, Threshold, Verdict};
 use crate::catalogue::Catalogue;
 use crate::gaps::Gap;
 
@@ -97,7 +96,7 @@ impl Cause {
     /// Returns the end of a verdict.
     fn ending(&self) -> String {
         match self {
-            Self::Allowed { by, risk, .. } if by == SILENT_DAMAGE || risk.is_some_and(|risk| risk.name == *by) => {
+            Self::Allowed { by, .. } if matches!(by, Allowed::SilentDamage | Allowed::Risk(_)) => {
                 ". Kafka does not promise otherwise.".to_owned()
             }
             Self::Allowed { .. } => ". Your settings allow this.".to_owned(),
@@ -132,7 +131,7 @@ impl Outcome {
             (_, NO_EXCEPTION) => return format!("make Kafka throw {}", self.subject),
             (_, STEP_ENDS) => return format!("make Kafka's code {}", self.subject),
             (_, "no-sent-loss") => "lose a record that was sent",
-            (Harm::Lost, _) if matches!(&self.cause, Cause::Allowed { by, .. } if by == SILENT_DAMAGE) => {
+            (Harm::Lost, _) if matches!(self.cause, Cause::Allowed { by, .. } if by == Allowed::SilentDamage) => {
                 "destroy the leader's copy of an acknowledged record"
             }
             (Harm::Lost, _) => "lose an acknowledged record",

@@ -162,8 +162,7 @@ impl Run {
         let mut outcomes: Vec<Outcome> = Vec::new();
         for outcome in all {
             let covers = |other: &Outcome| {
-                other.cause.label() == outcome.cause.label()
-                    && [other.harm, Harm::BrokenInvariant].contains(&outcome.harm)
+                other.cause.is_same_as(&outcome.cause) && [other.harm, Harm::BrokenInvariant].contains(&outcome.harm)
             };
             if !outcomes.iter().any(covers) {
                 outcomes.push(outcome);

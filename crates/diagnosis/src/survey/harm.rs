@@ -111,7 +111,7 @@ impl Survey<'_> {
                 ..Options::default()
             };
             let fewer = self.first_outcome(&scenario, options)?;
-            let is_same = fewer.harm == worst.harm && fewer.cause.label() == worst.cause.label();
+            let is_same = fewer.harm == worst.harm && fewer.cause.is_same_as(&worst.cause);
             (is_same && fewer.fault_count() < worst.fault_count()).then_some(Outcome {
                 is_asked: worst.is_asked,
                 ..fewer

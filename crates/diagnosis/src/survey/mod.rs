@@ -170,7 +170,7 @@ impl<'s> Survey<'s> {
 
     /// Keeps one outcome for each harm and cause: the one with the fewest faults, and of those the latest.
     fn keep(&mut self, mut outcome: Outcome) {
-        let is_same = |other: &&mut Outcome| other.harm == outcome.harm && other.cause.label() == outcome.cause.label();
+        let is_same = |other: &&mut Outcome| other.harm == outcome.harm && other.cause.is_same_as(&outcome.cause);
         let Some(earlier) = self.outcomes.iter_mut().find(is_same) else {
             return self.outcomes.push(outcome);
         };

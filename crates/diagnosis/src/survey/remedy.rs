@@ -8,7 +8,7 @@ use sim_formats::scenario::load;
 use sim_formats::scenario::schema::{Control, Scenario};
 
 use super::{ALLOWABLE, EVENTS, Survey};
-use crate::answer::{Cause, Harm, Outcome, Remedy};
+use crate::answer::{Allowed, Cause, Harm, Outcome, Remedy};
 use crate::case::checking;
 use crate::gaps::CAUSES_OF_LAG;
 use crate::judge::Judge;
@@ -21,11 +21,11 @@ const RELEASE: &str = "--release";
 fn advice(outcome: &Outcome) -> &'static [&'static [(&'static str, &'static str)]] {
     let has_power_loss = outcome.faults.power > 0 || outcome.faults.power_all > 0;
     match &outcome.cause {
-        Cause::Allowed { by, .. } => match by.as_str() {
-            "acks=0" | "acks=1" => &[&[("acks", "all")]],
-            "enable.idempotence=false" => &[&[("enable.idempotence", "true")]],
-            "unclean election" => &[&[("unclean.leader.election.enable", "false")]],
-            "only one copy promised" => &[&[TWO_COPIES], &[("replication.factor", "3"), TWO_COPIES], &[FLUSH]],
+        Cause::Allowed { by, .. } => match by {
+            Allowed::AcksNone | Allowed::AcksOne => &[&[("acks", "all")]],
+            Allowed::NoIdempotence => &[&[("enable.idempotence", "true")]],
+            Allowed::UncleanElection => &[&[("unclean.leader.election.enable", "false")]],
+            Allowed::OneCopyPromised => &[&[TWO_COPIES], &[("replication.factor", "3"), TWO_COPIES], &[FLUSH]],
             _ if has_power_loss => &[&[FLUSH]],
             _ => &[],
         },

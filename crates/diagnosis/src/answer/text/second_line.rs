@@ -110,11 +110,11 @@ impl Answer {
         if self.gaps.contains(&Gap::PartialCommit) {
             sentences.push("The search can miss a transaction that commits in part.".to_owned());
         }
-        let named = self.gaps.iter().map(Gap::kind_and_name);
-        let bugs: Vec<String> = named
-            .filter(|(kind, _)| *kind == "bug")
-            .map(|(_, bug)| bug_name(bug))
-            .collect();
+        let bug_of = |gap: &Gap| match gap {
+            Gap::ClosedRace { bug, .. } | Gap::Unmodelled { bug, .. } => Some(bug_name(bug)),
+            _ => None,
+        };
+        let bugs: Vec<String> = self.gaps.iter().filter_map(bug_of).collect();
         if !bugs.is_empty() {
             sentences.push(format!(
                 "The search cannot reach the known {}.",

@@ -19,7 +19,7 @@ use sim_core::{Recorded, Scratch};
 use sim_formats::build::{ClusterSetup, build};
 use sim_formats::scenario::schema::{Faults, Scenario};
 
-use crate::answer::{Cause, Harm, Outcome};
+use crate::answer::{Allowed, Cause, Harm, Outcome};
 use crate::remaining::NO_PROMISED_LOSS;
 
 pub(super) const ALLOWED_LOSS: &str = "no-acked-loss";
@@ -298,11 +298,11 @@ pub(super) fn of_loss(loss: &Loss, world: &World<'_>) -> Option<Outcome> {
         None if loss.promised => return None,
         _ if loss.promised => Cause::New,
         None if !loss.harms.iter().all(checker::damage::Harm::is_limit) => Cause::New,
-        None | Some(Reason::Files(_)) => Cause::allowed("silent damage", &loss.reason),
+        None | Some(Reason::Files(_)) => Cause::allowed(Allowed::SilentDamage, &loss.reason),
         Some(Reason::Unclean(_)) => Cause::of_premise(Premise::Committed(Excuse::UncleanElection)),
         // A later record can have taken its offset in the ledger.
         Some(Reason::Disks { .. }) => excuse().map_or_else(
-            || Cause::allowed("all promised copies destroyed", &loss.reason),
+            || Cause::allowed(Allowed::CopiesDestroyed, &loss.reason),
             |excuse| Cause::of_premise(Premise::Committed(excuse)),
         ),
         Some(Reason::LeaderOnly | Reason::Protocol | Reason::RemoteLog) => Cause::of_premise(Premise::NotCommitted),
@@ -325,7 +325,7 @@ fn of_irregularity(irregularity: &Irregularity) -> Option<Outcome> {
     };
     let [what, why] = irregularity.sentences();
     let cause = match irregularity.allowed {
-        true => Cause::allowed("enable.idempotence=false", &why),
+        true => Cause::allowed(Allowed::NoIdempotence, &why),
         false => Cause::New,
     };
     Some(Outcome::new(
@@ -345,7 +345,7 @@ fn outage(world: &World<'_>) -> Option<Outcome> {
     })?;
     let cause = match (checker::properties::find(PROPERTY)?.end?.check)(world) {
         Ok(()) => Cause::allowed(
-            "no replica is eligible",
+            Allowed::NoEligibleReplica,
             "the disks have lost all promised copies of a record, so only an unclean election gives the partition a leader",
         ),
         Err(_) => Cause::New,
