@@ -145,3 +145,20 @@ fn a_lost_entry_explains_only_the_transaction_of_its_own_producer() {
     ];
     check(TWO_PRODUCERS, "run a.ron", 1, &expected);
 }
+
+#[test]
+fn a_fixed_bug_names_its_fix_however_its_card_words_that() {
+    for (bug, ticket, release) in [
+        ("kafka-13100", "KAFKA-13100", "3.0.0"),
+        ("kafka-7414", "KAFKA-7414", "2.0.1"),
+        ("kafka-15168", "KAFKA-15168", "3.6.0"),
+        ("kafka-14704", "KAFKA-14704", "3.4.1"),
+    ] {
+        let text = check("", &format!("replay {bug}"), 0, &[]);
+        let words = Vec::from_iter(text.split_whitespace()).join(" ");
+        assert!(
+            words.contains(&format!("(known bug {ticket}, fixed in {release})")),
+            "{text}"
+        );
+    }
+}

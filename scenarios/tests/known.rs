@@ -4,7 +4,9 @@ use std::path::{Path, PathBuf};
 
 use scenarios::bugs::Catalogue;
 use sim_cluster::compare::under_preset;
+use sim_diagnosis::answer::Outcome;
 use sim_diagnosis::case::Case;
+use sim_diagnosis::judge::Judge;
 use sim_diagnosis::known::{self, identify};
 use sim_diagnosis::search::{Effort, search};
 use sim_diagnosis::small::small_scenario;
@@ -170,4 +172,18 @@ fn the_clusters_of_a_sweep_are_valid_with_each_control_plane() {
         problems.retain(|problem| problem.severity == Severity::Error);
         assert!(problems.is_empty(), "{}: {}", cluster.name, problems[0]);
     }
+}
+
+#[test]
+fn a_story_does_not_depend_on_the_words_of_a_property() {
+    let story = |case: &Case| {
+        let outcome = Outcome::of(&Judge::of(&case.scenario).judge_whole(case), scenarios::catalogued);
+        let lines = outcome.story_lines(usize::MAX);
+        Vec::from_iter(lines.iter().map(ToString::to_string)).join("\n")
+    };
+    let mut case = stored("lossy-restart");
+    let before = story(&case);
+    assert!(before.ends_with(", does not have m1\n"), "{before}");
+    case.found.violation.failure.reason = "the record is missing".to_owned();
+    assert_eq!(story(&case), before);
 }

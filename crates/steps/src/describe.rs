@@ -40,6 +40,8 @@ pub(crate) struct Describer<'d> {
     pub(crate) scenario: &'d Scenario,
     /// Whether the lines can name single clients.
     pub(crate) has_client_names: bool,
+    /// The record or the partition of a story, whose reader does not know the vocabulary. `None` for the lines of a file.
+    pub(crate) story_about: Option<&'d str>,
 }
 
 /// A step with its describer.
@@ -99,6 +101,10 @@ impl Telling<'_, '_> {
         }
     }
 
+    fn words(&self, in_file: &'static str, in_story: &'static str) -> &'static str {
+        self.describer.story_about.map_or(in_file, |_| in_story)
+    }
+
     /// Returns ` in t-1`, unless the cluster has a single partition.
     fn place(&self, partition: Option<&str>) -> String {
         let named = partition.filter(|_| self.step.before.partitions.len() > 1);
@@ -128,9 +134,9 @@ impl Telling<'_, '_> {
         };
         let node = self.node(node);
         Some(match what {
-            Happening::Start => format!("{node} starts"),
+            Happening::Start => format!("{node} {}", self.words("starts", "restarts")),
             Happening::Stop => format!("{node} starts a controlled shutdown"),
-            Happening::Kill => format!("{node} is killed"),
+            Happening::Kill => format!("{node} {}", self.words("is killed", "crashes")),
             Happening::Power => format!("{node} loses power{}", self.damage()),
             Happening::Wipe => format!("the disk of {node} is wiped"),
             Happening::Pause => format!("{node} is paused"),
@@ -146,16 +152,20 @@ impl Telling<'_, '_> {
     fn damage(&self) -> String {
         let records = removed_records(self.step);
         let mut choices = self.step.scratch.choices.iter();
-        match choices.find(|choice| is_loss_of_entries(choice.what) && choice.taken > 0) {
+        let lost = match choices.find(|choice| is_loss_of_entries(choice.what) && choice.taken > 0) {
             Some(_) if !records.is_empty() && records.iter().all(|name| is_record(name)) => {
-                format!(" and {}", records.join(", "))
+                let subject = records
+                    .iter()
+                    .find(|name| Some(name.as_str()) == self.describer.story_about);
+                subject.cloned().unwrap_or_else(|| records.join(", "))
             }
-            Some(lost) if lost.taken + 1 == lost.of => " and its unflushed data".to_owned(),
+            Some(lost) if lost.taken + 1 == lost.of => "its unflushed data".to_owned(),
             Some(lost) if matches!(self.step.action(), Action::Environment(Environment::PowerController(_))) => {
-                format!(" and its last {} entries", lost.taken)
+                format!("its last {} entries", lost.taken)
             }
-            Some(_) | None => String::new(),
-        }
+            Some(_) | None => return String::new(),
+        };
+        format!("{} {lost}{}", self.words(" and", ", and"), self.words("", " with it"))
     }
 
     fn timer(&self, node: Node, timer: Timer) -> Option<String> {
@@ -171,12 +181,19 @@ impl Telling<'_, '_> {
             .map(|subject| format!(" for {}", self.node(subject)));
         Some(match (timer, name, subject) {
             (Timer::Halt, ..) if self.step.offer.spends == Some(Fault::Kill) => {
-                format!("{} is killed", self.node(node))
+                format!("{} {}", self.node(node), self.words("is killed", "crashes"))
             }
             (Timer::Halt, ..) if self.step.offer.spends == Some(Fault::Pause) => format!("{} hangs", self.node(node)),
+            (Timer::Lag(_, follower), ..) if place.is_empty() => {
+                format!("broker {follower} {}", self.words("lags", "lags for too long"))
+            }
             (Timer::Lag(_, follower), ..) => format!("broker {follower} lags{place}"),
             (_, "session timeout" | "member timeout", Some(subject)) => {
-                format!("the session of {} ends", self.node(subject))
+                format!(
+                    "the session of {} {}",
+                    self.node(subject),
+                    self.words("ends", "times out")
+                )
             }
             _ => format!(
                 "the {name} of {} {verb}{}{place}",

@@ -71,6 +71,7 @@ pub fn steps_of(trace: &TraceFile, scenarios: Scenarios<'_>) -> Result<String, B
         let describer = Describer {
             scenario: &trace.scenario,
             has_client_names,
+            story_about: None,
         };
         let mut lines = Vec::new();
         let last = walk(&stage, &decisions, &mut Scratch::default(), |step| {
@@ -115,15 +116,18 @@ pub fn steps_of(trace: &TraceFile, scenarios: Scenarios<'_>) -> Result<String, B
     ))
 }
 
-/// Returns a sentence for each step of a run that is a fault, the end of one, or a command of an operator.
+/// Returns a sentence for each step of a run that is a fault, the end of one, or a command of an operator. A story about a
+/// record has plainer words than a file.
 pub fn fault_sentences(
     scenario: &Scenario,
     built: &ClusterSetup,
     decisions: &[Decision<Kafka>],
+    story_about: Option<&str>,
 ) -> Vec<Option<String>> {
     let describer = Describer {
         scenario,
         has_client_names: false,
+        story_about,
     };
     let mut sentences = Vec::new();
     walk(&Stage::new(built), decisions, &mut Scratch::default(), |step| {

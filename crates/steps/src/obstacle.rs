@@ -94,6 +94,7 @@ impl Steps {
         let describer = Describer {
             scenario: &self.scenario,
             has_client_names: !self.is_plain,
+            story_about: None,
         };
         let mut sentences: Vec<(Weight, String)> = Vec::new();
         for run in runs {

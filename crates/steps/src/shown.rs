@@ -83,7 +83,7 @@ impl Steps {
         scenario.faults.admin.extend(commands);
         let unnamed = unnamed_steps(stage, question, run);
         if !unnamed.is_empty() {
-            let sentences = fault_sentences(&scenario, stage.built, &run.decisions);
+            let sentences = fault_sentences(&scenario, stage.built, &run.decisions, None);
             notes.unnamed = unnamed.into_iter().filter_map(|at| sentences[at].clone()).collect();
         }
         Ok(ShownRun {

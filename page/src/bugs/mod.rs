@@ -5,7 +5,7 @@
 //! | `entry` | joins the catalogue, the known defects, the findings and the traces |
 //! | `fix` | chooses the fix, and says whether Kafka has made it |
 //! | `runs` | plays the trace under a release that had the bug, and with the fix |
-//! | `steps` | selects the few steps that tell the story |
+//! | `steps` | lists the steps of the story that a verdict tells |
 //! | `tour` | draws the numbered steps of a ranked finding |
 
 mod entry;

@@ -10,6 +10,7 @@ use scenarios::bugs::embedded_release_trace;
 use sim_cluster::compare::under_preset;
 use sim_core::trace::Decision;
 use sim_core::{Action, Enabled, Scratch};
+use sim_diagnosis::answer::story::Story;
 use sim_formats::build::{ClusterSetup, build};
 use sim_formats::scenario::changes::changed;
 use sim_formats::scenario::schema::Scenario;
@@ -113,7 +114,21 @@ pub(super) fn play(entry: &Entry, trace: &TraceFile, scenario: Scenario) -> Opti
     }
     let partition = trace_partition(&built, &replayed, Some(&explanation));
     let mut broken = trace_footage(&built, &replayed, partition.as_deref(), Some(&explanation));
-    let steps = key_steps(&replayed, &broken, violated.step);
+    let Violated {
+        property,
+        about,
+        reason,
+        ..
+    } = &violated;
+    let story = Story::of(
+        &scenario,
+        &built,
+        &trace.decisions()[..violated.step],
+        property,
+        about,
+        reason,
+    );
+    let steps = key_steps(&story, &replayed, &broken, violated.step);
     let lost = lost_record(&broken);
     let is_unfinished = lost
         .as_ref()

@@ -5,7 +5,7 @@
 //! | `outcome`, `allowed` | a harm with its cause, and the causes that are no bug |
 //! | `verdict` | the first word |
 //! | `expected`, `exit` | what the user expects, and the exit code that follows |
-//! | `story` | the few steps of a trace that explain it |
+//! | [`story`] | the few steps of a trace that explain it |
 //! | [`timed`] | the outcomes of a single run, and their lines |
 //! | [`phrases`] | faults and clusters in words |
 //! | [`text`] | the lines of an answer |
@@ -16,7 +16,7 @@ mod expected;
 mod harm;
 mod outcome;
 pub mod phrases;
-mod story;
+pub mod story;
 pub mod text;
 pub mod timed;
 mod verdict;

@@ -6,7 +6,7 @@ use sim_formats::scenario::schema::{FailOn, Faults};
 
 use super::allowed::Allowed;
 use super::harm::Harm;
-use super::story::story;
+use super::story::Story;
 use crate::case::Case;
 use crate::catalogue::Catalogue;
 use crate::judge::Judged;
@@ -49,7 +49,7 @@ pub struct Outcome {
     pub is_asked: bool,
     /// Whether a search has reached it only with a guide: the steps of a known bug, or a broken invariant.
     pub needs_guide: bool,
-    pub story: Vec<String>,
+    pub story: Story,
     /// The run, if it is one of the model without a clock.
     pub case: Option<Case>,
     /// The path of its trace, once that is saved.
@@ -181,7 +181,7 @@ impl Outcome {
             further_crashes: 0,
             is_asked: true,
             needs_guide: false,
-            story: Vec::new(),
+            story: Story::default(),
             case: None,
             trace: None,
         }
@@ -214,7 +214,7 @@ impl Outcome {
         Self {
             harm: harm_of(case),
             faults,
-            story: story(case, &reason),
+            story: Story::of_case(case, &reason),
             case: Some(case.clone()),
             ..Self::new(case.property(), &case.found.violation.failure.about, &reason, cause)
         }

@@ -1,18 +1,20 @@
 //! Selects the steps of a trace that explain its outcome: the faults, the elections, the changes of the ISR, and the fate of the record.
 
+mod text;
+
 use std::collections::BTreeMap;
 
 use checker::losses::{Removal, can_read};
 use models::broker::Stage;
 use models::fact::{Ending, Fact, Progress};
-use models::settle::settled;
 use models::state::slots::{Slot, Value};
 use models::terms::disks::DiskEffect;
-use models::terms::{BrokerId, Choice, Node, Offset, Partition, RecordId};
+use models::terms::{self, BrokerId, Choice, Node, Offset, Partition, RecordId};
 use models::{Kafka, World, authority};
-use sim_core::trace::perform;
-use sim_core::words::{labelled_list, plural};
+use sim_core::trace::{Decision, perform};
 use sim_core::{Action, Op, Scratch};
+use sim_formats::build::ClusterSetup;
+use sim_formats::scenario::schema::Scenario;
 use sim_steps::export::fault_sentences;
 
 use super::Harm;
@@ -20,106 +22,182 @@ use crate::case::Case;
 use crate::mark::drops_proposal;
 use crate::skips::log;
 
-struct Sentence {
-    step: usize,
-    /// `None` if it concerns all partitions.
-    partition: Option<Partition>,
-    text: String,
+/// The few steps of a run that explain its outcome. Sentences can be collected into one, for a run without a trace.
+#[derive(Clone, Debug, Default)]
+pub struct Story {
+    pub steps: Vec<StoryStep>,
+    /// The sentences after the steps, such as the reason of the violation.
+    closing: Vec<String>,
 }
 
-struct Story<'c> {
-    property: &'static str,
+#[derive(Clone, Debug)]
+pub struct StoryStep {
+    /// Its step in the trace, from 1.
+    pub number: usize,
+    pub event: Event,
+    /// The name of its partition, unless a reader knows it.
+    partition: Option<String>,
+}
+
+/// What happens in a step. `lacks` has the record of the violation if the broker cannot read it.
+#[derive(Clone, Debug)]
+pub enum Event {
+    /// A fault, a restart or a command, in the words of `sim-steps`.
+    Fault(String),
+    /// The end of a cut or a pause.
+    Repair(String),
+    Sent(RecordId),
+    Appended(BrokerId, RecordId),
+    AppendedAgain(BrokerId, RecordId),
+    Acknowledged(Node, RecordId),
+    Read(RecordId),
+    Truncated(Node, RecordId),
+    Emptied(Node, RecordId),
+    Committed,
+    ProposalDropped,
+    ElectedWhileDown(BrokerId),
+    Elected {
+        broker: BrokerId,
+        is_unclean: bool,
+        lacks: Option<RecordId>,
+    },
+    NoLeader,
+    Joined {
+        broker: BrokerId,
+        lacks: Option<RecordId>,
+    },
+    Left(Vec<BrokerId>),
+}
+
+#[derive(PartialEq)]
+enum Kept {
+    Sent,
+    Promised,
+}
+
+/// Follows a trace, and notes its events.
+struct Narrator<'c> {
+    property: &'c str,
     subject: &'c str,
     step: usize,
-    sentences: Vec<Sentence>,
+    /// Each with its step, and with its partition unless it concerns all.
+    events: Vec<(usize, Option<Partition>, Event)>,
     /// Where a leader has last appended the record of the violation.
     place: Option<(Partition, Offset, RecordId)>,
     /// The step in which each connection got its last message.
     last_sent: BTreeMap<Slot, usize>,
 }
 
-/// Returns the sentences for a trace. The last one is its `reason`, unless an election has said the same.
-pub(super) fn story(case: &Case, reason: &str) -> Vec<String> {
-    let case = &case.whole();
-    let built = case.built();
-    let mut story = Story {
-        property: case.property(),
-        subject: &case.found.violation.failure.about,
-        step: 0,
-        sentences: Vec::new(),
-        place: None,
-        last_sent: BTreeMap::new(),
-    };
-    let mut world = settled(&built.config);
-    let mut scratch = Scratch::default();
-    let faults = fault_sentences(&case.scenario, &built, &case.found.decisions);
-    for (decision, fault) in case.found.decisions.iter().zip(faults) {
-        let before = world.clone();
-        perform(&mut world, decision, &mut scratch).expect("each step with a sentence has been taken before");
-        story.step += 1;
-        if let Some(fault) = fault {
-            story.tell(None, plainer(&fault, story.subject));
+impl Story {
+    /// Returns the story of a trace that ends with the violation of a property about a subject, such as `m1`.
+    pub fn of(
+        scenario: &Scenario,
+        built: &ClusterSetup,
+        decisions: &[Decision<Kafka>],
+        property: &str,
+        subject: &str,
+        reason: &str,
+    ) -> Self {
+        let mut narrator = Narrator {
+            property,
+            subject,
+            step: 0,
+            events: Vec::new(),
+            place: None,
+            last_sent: BTreeMap::new(),
+        };
+        let mut world = built.initial();
+        let mut scratch = Scratch::default();
+        let faults = fault_sentences(scenario, built, decisions, Some(subject));
+        for (decision, fault) in decisions.iter().zip(faults) {
+            let before = world.clone();
+            perform(&mut world, decision, &mut scratch).expect("each step with a sentence has been taken before");
+            narrator.step += 1;
+            match fault {
+                Some(sentence) if is_repair(&decision.action) => narrator.tell(None, Event::Repair(sentence)),
+                Some(sentence) => narrator.tell(None, Event::Fault(sentence)),
+                None => {}
+            }
+            narrator.tell_appends(&before, &decision.action, &world);
+            narrator.tell_facts(&decision.action, &scratch, &world);
+            for partition in built.config.all_partitions() {
+                narrator.tell_decision(partition, &before, &scratch, &world);
+            }
+            if drops_proposal(&before, &decision.action, &world) {
+                narrator.tell(None, Event::ProposalDropped);
+            }
         }
-        story.tell_appends(&before, &decision.action, &world);
-        story.tell_facts(&decision.action, &scratch, &world);
-        for partition in built.config.all_partitions() {
-            story.tell_decision(partition, &before, &scratch, &world);
-        }
-        if drops_proposal(&before, &decision.action, &world) {
-            story.tell(None, "the leader forgets that it has asked for another ISR".to_owned());
-        }
+        narrator.finish(&world, reason)
     }
-    story.finish(&world, reason)
+
+    pub(super) fn of_case(case: &Case, reason: &str) -> Self {
+        let case = case.whole();
+        let (decisions, subject) = (&case.found.decisions, &case.found.violation.failure.about);
+        Self::of(
+            &case.scenario,
+            &case.built(),
+            decisions,
+            case.property(),
+            subject,
+            reason,
+        )
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.steps.is_empty() && self.closing.is_empty()
+    }
+
+    /// Adds a sentence at the end.
+    pub fn push(&mut self, sentence: String) {
+        self.closing.push(sentence);
+    }
 }
 
-/// Rewords a line of a file of steps for a reader who does not know its vocabulary.
-fn plainer(fault: &str, subject: &str) -> String {
-    const ENDINGS: [(&str, &str); 4] = [
-        (" is killed", " crashes"),
-        (" starts", " restarts"),
-        (" ends", " times out"),
-        (" lags", " lags for too long"),
-    ];
-    if let Some((host, records)) = fault.split_once(" power and ") {
-        let records = records.split(", ").find(|record| *record == subject).unwrap_or(records);
-        return format!("{host} power, and {records} with it");
+impl FromIterator<String> for Story {
+    fn from_iter<I: IntoIterator<Item = String>>(sentences: I) -> Self {
+        Self {
+            steps: Vec::new(),
+            closing: Vec::from_iter(sentences),
+        }
     }
-    let reworded = |(ending, plain): &(&str, &str)| Some(format!("{}{plain}", fault.strip_suffix(ending)?));
-    ENDINGS.iter().find_map(reworded).unwrap_or_else(|| fault.to_owned())
 }
 
-/// Whether a reader can infer a sentence from the later ones, so that a long story may leave it out.
-pub(super) fn is_implied(sentence: &str, harm: Harm) -> bool {
-    let is_repair = [" is restored", " resumes"]
-        .iter()
-        .any(|ending| sentence.ends_with(ending));
-    !sentence.contains(',') && (is_repair || harm == Harm::Lost && sentence.contains(" appends "))
+fn is_repair(action: &Action<Kafka>) -> bool {
+    use terms::Event::{Heal, Resume, ResumeController};
+    matches!(action, Action::Environment(Heal(..) | Resume(_) | ResumeController(_)))
 }
 
 fn is_down(world: &World<'_>, broker: BrokerId) -> bool {
     matches!(world.get(Slot::Life(broker)), Value::Life(life) if life.stage == Stage::Down)
 }
 
-impl Story<'_> {
-    fn tell(&mut self, partition: Option<Partition>, text: String) {
-        let step = self.step;
-        self.sentences.push(Sentence { step, partition, text });
+impl Narrator<'_> {
+    fn tell(&mut self, partition: Option<Partition>, event: Event) {
+        self.events.push((self.step, partition, event));
     }
 
     fn is_subject(&self, record: RecordId) -> bool {
         record.to_string() == self.subject
     }
 
-    /// Returns `, without m1` if a replica lacks the record of the violation.
-    fn lack(&self, world: &World<'_>, broker: BrokerId, partition: Partition) -> String {
-        match (self.place, log(world, broker, partition)) {
-            (Some((own, offset, record)), Some(log))
-                if own == partition && !can_read(world, partition, log, offset, record) =>
-            {
-                format!(", without {record}")
-            }
-            _ => String::new(),
+    fn subject_among(&self, records: impl IntoIterator<Item = RecordId>) -> Option<RecordId> {
+        records.into_iter().find(|record| self.is_subject(*record))
+    }
+
+    fn kept(&self) -> Option<Kept> {
+        match self.property {
+            "no-sent-loss" => Some(Kept::Sent),
+            "no-committed-loss" | "no-acked-loss" | "no-promised-loss" | "leader-complete" | "reads-stable"
+            | "no-read-loss" => Some(Kept::Promised),
+            _ => None,
         }
+    }
+
+    /// Returns the record of the violation if a replica lacks it.
+    fn lack(&self, world: &World<'_>, broker: BrokerId, partition: Partition) -> Option<RecordId> {
+        let (place, offset, record) = self.place?;
+        let log = log(world, broker, partition)?;
+        (place == partition && !can_read(world, partition, log, offset, record)).then_some(record)
     }
 
     fn tell_appends(&mut self, before: &World<'_>, action: &Action<Kafka>, after: &World<'_>) {
@@ -136,10 +214,14 @@ impl Story<'_> {
             for (offset, record, _) in log.records(earlier.end().min(log.end()), log.end()) {
                 if self.is_subject(record) {
                     let is_retry = self.place.replace((partition, offset, record)).is_some();
-                    let copy = if is_retry { "a retry of " } else { "" };
-                    self.tell(Some(partition), format!("broker {leader} appends {copy}{record}"));
+                    let event = if is_retry {
+                        Event::AppendedAgain
+                    } else {
+                        Event::Appended
+                    };
+                    self.tell(Some(partition), event(leader, record));
                 } else if Harm::of(self.property) == Harm::Reordered {
-                    self.tell(Some(partition), format!("broker {leader} appends {record}"));
+                    self.tell(Some(partition), Event::Appended(leader, record));
                 }
             }
         }
@@ -151,40 +233,37 @@ impl Story<'_> {
                 self.last_sent.insert(*slot, self.step);
             }
             let Op::Record(node, fact) = op else { continue };
-            let subject = self.subject;
-            let removal = Removal::of(after, *node, fact, action);
-            let is_removed =
-                removal.is_some_and(|removal| removal.records.iter().any(|stored| self.is_subject(stored.record)));
-            let text = match fact {
-                Fact::Acked { records, .. } if records.iter().any(|record| self.is_subject(*record)) => {
-                    self.tell_acknowledgement(action);
+            let removed = Removal::of(after, *node, fact, action)
+                .and_then(|removal| self.subject_among(removal.records.iter().map(|stored| stored.record)));
+            let event = match fact {
+                Fact::Acked { records, .. } => {
+                    self.tell_acknowledgement(action, records);
                     continue;
                 }
-                Fact::GaveUp { first, .. } if self.is_subject(*first) && self.property == "no-sent-loss" => {
-                    format!("the producer sends {subject}, and waits for no response")
+                Fact::GaveUp { first, .. } if self.kept() == Some(Kept::Sent) => {
+                    self.subject_among([*first]).map(Event::Sent)
                 }
-                Fact::Delivered { records, .. } if records.iter().any(|(_, record)| self.is_subject(*record)) => {
-                    format!("a consumer reads {subject}")
+                Fact::Delivered { records, .. } => self
+                    .subject_among(records.iter().map(|(_, record)| *record))
+                    .map(Event::Read),
+                Fact::Truncated { .. } => removed.map(|record| Event::Truncated(*node, record)),
+                Fact::Disk(_, disk) if disk.effect == DiskEffect::EmptiedOnFullDisk => {
+                    removed.map(|record| Event::Emptied(*node, record))
                 }
-                Fact::Truncated { .. } if is_removed => format!("{node} truncates {subject} from its log"),
-                Fact::Disk(_, disk) if is_removed && disk.effect == DiskEffect::EmptiedOnFullDisk => {
-                    format!("{node} empties the segment with {subject}")
-                }
-                Fact::Progress(Progress::Commit(_, Ending::Confirmed)) => "the producer's commit succeeds".to_owned(),
-                _ => continue,
+                Fact::Progress(Progress::Commit(_, Ending::Confirmed)) => Some(Event::Committed),
+                _ => None,
             };
-            self.tell(None, text);
+            self.events.extend(event.map(|event| (self.step, None, event)));
         }
     }
 
-    /// The response may arrive after its broker has crashed, so the sentence goes where it was sent.
-    fn tell_acknowledgement(&mut self, action: &Action<Kafka>) {
-        if let Action::Deliver(queue @ Slot::Queue(leader, ..)) = action {
-            self.sentences.push(Sentence {
-                step: self.last_sent.get(queue).copied().unwrap_or(self.step),
-                partition: None,
-                text: format!("{leader} acknowledges {}", self.subject),
-            });
+    /// The response may arrive after its broker has crashed, so the event goes where it was sent.
+    fn tell_acknowledgement(&mut self, action: &Action<Kafka>, records: &[RecordId]) {
+        if let Action::Deliver(queue @ Slot::Queue(leader, ..)) = action
+            && let Some(record) = self.subject_among(records.iter().copied())
+        {
+            let step = self.last_sent.get(queue).copied().unwrap_or(self.step);
+            self.events.push((step, None, Event::Acknowledged(*leader, record)));
         }
     }
 
@@ -198,86 +277,68 @@ impl Story<'_> {
         let is_unclean = scratch.ops.iter().any(|(_, op)| {
             matches!(op, Op::Record(_, Fact::Decided { partition: own, choice: Choice::Unclean, .. }) if *own == partition)
         });
-        let left: Vec<&BrokerId> = old.isr.iter().filter(|id| !new.isr.contains(id)).collect();
-        let joined = new.isr.iter().find(|id| !old.isr.contains(id));
-        let text = match (new.leader, joined) {
-            (Some(leader), _) if old.leader != new.leader && is_down(after, leader) => {
-                format!("the controller elects broker {leader} before it notices that this broker is down")
-            }
-            (Some(leader), _) if old.leader != new.leader => {
-                let how = if is_unclean { " in an unclean election" } else { "" };
-                format!(
-                    "broker {leader} becomes the leader{how}{}",
-                    self.lack(after, leader, partition)
-                )
-            }
-            (None, _) if old.leader.is_some() => "the partition has no leader".to_owned(),
-            (_, Some(member)) => format!("broker {member} joins the ISR{}", self.lack(after, *member, partition)),
+        let left: Vec<BrokerId> = old.isr.iter().copied().filter(|id| !new.isr.contains(id)).collect();
+        let joined = new.isr.iter().copied().find(|id| !old.isr.contains(id));
+        let event = match (new.leader, joined) {
+            (Some(broker), _) if old.leader != new.leader && is_down(after, broker) => Event::ElectedWhileDown(broker),
+            (Some(broker), _) if old.leader != new.leader => Event::Elected {
+                broker,
+                is_unclean,
+                lacks: self.lack(after, broker, partition),
+            },
+            (None, _) if old.leader.is_some() => Event::NoLeader,
+            (_, Some(broker)) => Event::Joined {
+                broker,
+                lacks: self.lack(after, broker, partition),
+            },
             _ if left.is_empty() => return,
-            _ => format!(
-                "{} {} the ISR",
-                labelled_list("broker", &left),
-                plural(left.len(), "leaves", "leave")
-            ),
+            _ => Event::Left(left),
         };
-        self.tell(Some(partition), text);
+        self.tell(Some(partition), event);
     }
 
-    fn finish(mut self, world: &World<'_>, reason: &str) -> Vec<String> {
+    /// Returns the leader if it must have the record of the violation, and its log ends before that.
+    fn lacking_leader(&self, world: &World<'_>) -> Option<BrokerId> {
+        let (partition, offset, _) = self.place?;
+        let leader = authority(world).partition(partition)?.leader?;
+        // A record that was only sent has no offset that Kafka has promised.
+        let is_promised = self.kept().is_some_and(|kept| kept != Kept::Sent);
+        (is_promised && log(world, leader, partition)?.end() <= offset).then_some(leader)
+    }
+
+    fn finish(mut self, world: &World<'_>, reason: &str) -> Story {
         let config = world.config();
         let named = config
             .all_partitions()
             .find(|partition| partition.to_string() == self.subject);
         let concerned = self.place.map(|(partition, ..)| partition).or(named);
-        self.sentences.sort_by_key(|sentence| sentence.step);
-        let mut texts: Vec<String> = Vec::new();
+        let lacking_leader = self.lacking_leader(world);
+        self.events.sort_by_key(|(step, ..)| *step);
+        let mut story = Story::default();
         let mut last_named = None;
-        for Sentence { partition, text, .. } in self.sentences {
-            match (partition, concerned) {
-                (Some(partition), Some(concerned)) if partition != concerned => {}
+        for (number, partition, event) in self.events {
+            let partition = match (partition, concerned) {
+                (Some(partition), Some(concerned)) if partition != concerned => continue,
                 (Some(partition), _)
                     if config.partitions.len() > 1 && last_named.replace(partition) != Some(partition) =>
                 {
-                    texts.push(format!("{text} ({})", config.partition_name(partition)))
+                    Some(config.partition_name(partition))
                 }
-                _ => texts.push(text),
-            }
-        }
-        let is_said = texts
-            .last()
-            .is_some_and(|last| last.contains("the leader") && last.contains(", without "));
-        let lacking_leader = concerned
-            .filter(|_| reason.contains("but leader"))
-            .and_then(|partition| {
-                let leader = authority(world).partition(partition)?.leader?;
-                reason
-                    .contains(" ends at offset ")
-                    .then(|| format!("the leader, broker {leader}, does not have {}", self.subject))
+                _ => None,
+            };
+            story.steps.push(StoryStep {
+                number,
+                event,
+                partition,
             });
-        texts.extend((!is_said).then(|| lacking_leader.unwrap_or_else(|| reason.to_owned())));
-        joined_by_broker(texts)
-    }
-}
-
-/// Joins two sentences in a row about the same broker: `broker 1 appends m1, and acknowledges it`.
-fn joined_by_broker(texts: Vec<String>) -> Vec<String> {
-    let mut joined: Vec<String> = Vec::new();
-    for text in texts {
-        if let Some((id, rest)) = text.strip_prefix("broker ").and_then(|rest| rest.split_once(' '))
-            && !rest.contains(", and ")
-            && let Some(last) = joined
-                .last_mut()
-                .filter(|last| last.starts_with(&format!("broker {id} ")) && !last.contains(','))
-        {
-            let repeats_record = |record: &&str| last.contains(" appends ") && last.contains(*record);
-            let rest = rest
-                .strip_prefix("acknowledges ")
-                .filter(repeats_record)
-                .map_or(rest, |_| "acknowledges it");
-            *last = format!("{last}, and {rest}");
-        } else {
-            joined.push(text);
         }
+        let last = story.steps.last().map(|step| &step.event);
+        match (last, lacking_leader) {
+            // An election of a broker without the record already tells the loss.
+            (Some(Event::Elected { lacks: Some(_), .. }), _) => {}
+            (_, Some(leader)) => story.push(format!("the leader, broker {leader}, does not have {}", self.subject)),
+            (_, None) => story.push(reason.to_owned()),
+        }
+        story
     }
-    joined
 }

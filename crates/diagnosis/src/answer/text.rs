@@ -12,7 +12,6 @@ use sim_text::input::wrap;
 
 use super::harm::{NO_EXCEPTION, STEP_ENDS};
 use super::phrases::{self, bug_name};
-use super::story::is_implied;
 use super::{Allowed, Answer, Cause, Extent, Harm, Origin, Outcome, Threshold, Verdict};
 use crate::catalogue::Catalogue;
 use crate::gaps::Gap;
@@ -200,10 +199,7 @@ impl Outcome {
     /// Returns its numbered steps between empty lines. Short steps share a line if there would be more than `lines_max`.
     pub fn story_lines(&self, lines_max: usize) -> Vec<Line> {
         const TEXT_WIDTH: usize = COLUMNS_MAX - "  1  ".len();
-        let mut steps = self.story.clone();
-        if steps.len() > lines_max {
-            steps.retain(|step| !is_implied(step, self.harm));
-        }
+        let mut steps = self.story.sentences(self.harm, lines_max);
         while steps.len() > lines_max {
             let widths = steps.windows(2).map(|pair| pair[0].len() + "; ".len() + pair[1].len());
             let narrowest = widths.enumerate().min_by_key(|(_, width)| *width);

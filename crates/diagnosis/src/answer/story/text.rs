@@ -1,0 +1,94 @@
+//! Words the steps of a story.
+
+use std::fmt;
+
+use serde::{Serialize, Serializer};
+use sim_core::words::{labelled_list, plural};
+
+use super::{Event, Story, StoryStep};
+use crate::answer::Harm;
+
+impl fmt::Display for StoryStep {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let without = |lacks: &Option<_>| lacks.map(|record| format!(", without {record}")).unwrap_or_default();
+        match &self.event {
+            Event::Fault(sentence) | Event::Repair(sentence) => f.write_str(sentence),
+            Event::Sent(record) => write!(f, "the producer sends {record}, and waits for no response"),
+            Event::Appended(broker, record) => write!(f, "broker {broker} appends {record}"),
+            Event::AppendedAgain(broker, record) => write!(f, "broker {broker} appends a retry of {record}"),
+            Event::Acknowledged(node, record) => write!(f, "{node} acknowledges {record}"),
+            Event::Read(record) => write!(f, "a consumer reads {record}"),
+            Event::Truncated(node, record) => write!(f, "{node} truncates {record} from its log"),
+            Event::Emptied(node, record) => write!(f, "{node} empties the segment with {record}"),
+            Event::Committed => f.write_str("the producer's commit succeeds"),
+            Event::ProposalDropped => f.write_str("the leader forgets that it has asked for another ISR"),
+            Event::ElectedWhileDown(broker) => {
+                write!(
+                    f,
+                    "the controller elects broker {broker} before it notices that this broker is down"
+                )
+            }
+            Event::Elected {
+                broker,
+                is_unclean,
+                lacks,
+            } => {
+                let how = if *is_unclean { " in an unclean election" } else { "" };
+                write!(f, "broker {broker} becomes the leader{how}{}", without(lacks))
+            }
+            Event::NoLeader => f.write_str("the partition has no leader"),
+            Event::Joined { broker, lacks } => write!(f, "broker {broker} joins the ISR{}", without(lacks)),
+            Event::Left(brokers) => {
+                let verb = plural(brokers.len(), "leaves", "leave");
+                write!(f, "{} {verb} the ISR", labelled_list("broker", brokers))
+            }
+        }?;
+        self.partition.iter().try_for_each(|name| write!(f, " ({name})"))
+    }
+}
+
+impl Story {
+    /// Returns its sentences. If there are more than `count_max`, it leaves out those that follow from the later ones.
+    pub(in crate::answer) fn sentences(&self, harm: Harm, count_max: usize) -> Vec<String> {
+        let steps = self.steps.iter().map(|step| (step.to_string(), Some(&step.event)));
+        let closing = self.closing.iter().map(|text| (text.clone(), None));
+        // Each sentence has its event, unless it tells two.
+        let mut sentences: Vec<(String, Option<&Event>)> = Vec::new();
+        for (text, event) in steps.chain(closing) {
+            if let Some(last) = sentences.last_mut()
+                && let Some(predicate) = after_same_broker(&last.0, &text)
+            {
+                let is_same_record = matches!((last.1, event), (
+                    Some(Event::Appended(_, appended) | Event::AppendedAgain(_, appended)),
+                    Some(Event::Acknowledged(_, acknowledged)),
+                ) if appended == acknowledged);
+                let predicate = if is_same_record { "acknowledges it" } else { predicate };
+                *last = (format!("{}, and {predicate}", last.0), None);
+            } else {
+                sentences.push((text, event));
+            }
+        }
+        if sentences.len() > count_max {
+            sentences.retain(|(_, event)| match event {
+                Some(Event::Repair(_)) => false,
+                Some(Event::Appended(..) | Event::AppendedAgain(..)) => harm != Harm::Lost,
+                _ => true,
+            });
+        }
+        sentences.into_iter().map(|(text, _)| text).collect()
+    }
+}
+
+/// Returns a sentence without its broker, if it reads well as the second half of the previous one. This is only grammar, and is right
+/// for any wording.
+fn after_same_broker<'t>(previous: &str, sentence: &'t str) -> Option<&'t str> {
+    let (id, predicate) = sentence.strip_prefix("broker ")?.split_once(' ')?;
+    let is_short = !previous.contains(',') && !predicate.contains(", and ");
+    (is_short && previous.starts_with(&format!("broker {id} "))).then_some(predicate)
+}
+
+impl Serialize for Story {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        self.sentences(Harm::Lost, usize::MAX).serialize(serializer)
+    }
+}
