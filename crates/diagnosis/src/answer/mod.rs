@@ -13,7 +13,6 @@
 mod allowed;
 mod exit;
 mod expected;
-mod harm;
 mod outcome;
 pub mod phrases;
 pub mod story;
@@ -22,10 +21,10 @@ pub mod timed;
 mod verdict;
 
 pub use allowed::Allowed;
+pub use checker::properties::Harm;
 pub use exit::Exit;
 pub use expected::{Claim, Expected, Threshold};
-pub use harm::{Harm, NO_EXCEPTION, STEP_ENDS};
-pub use outcome::{Cause, Outcome};
+pub use outcome::{Cause, NO_EXCEPTION, Outcome, STEP_ENDS};
 use sim_formats::scenario::schema::Scenario;
 pub use verdict::Verdict;
 

@@ -4,8 +4,8 @@ use checker::losses::Premise;
 use models::state::ledger::Excuse;
 use sim_formats::scenario::schema::{FailOn, Faults};
 
+use super::Harm;
 use super::allowed::Allowed;
-use super::harm::Harm;
 use super::story::Story;
 use crate::case::Case;
 use crate::catalogue::Catalogue;
@@ -14,6 +14,11 @@ use crate::known::{Known, KnownKind, identify};
 use crate::mark::{deleted_at, violates_invariant};
 use crate::remaining::NO_PROMISED_LOSS;
 use crate::small::small_scenario;
+
+/// Stands for a property if Kafka's own classes throw an exception.
+pub const NO_EXCEPTION: &str = "no-exception";
+/// Stands for a property if Kafka's own classes never return from a step.
+pub const STEP_ENDS: &str = "step-ends";
 
 /// Why it happens.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -5,6 +5,7 @@ mod text;
 use std::collections::BTreeMap;
 
 use checker::losses::{Removal, can_read};
+use checker::properties::{self, Kept};
 use models::broker::Stage;
 use models::fact::{Ending, Fact, Progress};
 use models::state::slots::{Slot, Value};
@@ -67,12 +68,6 @@ pub enum Event {
         lacks: Option<RecordId>,
     },
     Left(Vec<BrokerId>),
-}
-
-#[derive(PartialEq)]
-enum Kept {
-    Sent,
-    Promised,
 }
 
 /// Follows a trace, and notes its events.
@@ -185,12 +180,7 @@ impl Narrator<'_> {
     }
 
     fn kept(&self) -> Option<Kept> {
-        match self.property {
-            "no-sent-loss" => Some(Kept::Sent),
-            "no-committed-loss" | "no-acked-loss" | "no-promised-loss" | "leader-complete" | "reads-stable"
-            | "no-read-loss" => Some(Kept::Promised),
-            _ => None,
-        }
+        properties::find(self.property)?.kept
     }
 
     /// Returns the record of the violation if a replica lacks it.

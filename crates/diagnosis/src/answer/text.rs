@@ -4,13 +4,13 @@ mod second_line;
 
 use std::fmt;
 
-use checker::properties::no_committed_loss;
+use checker::properties::{self, Kept, no_committed_loss};
 use models::terms::Fault;
 use sim_core::words::{counted, grouped};
 use sim_text::input::quote::quoted;
 use sim_text::input::wrap;
 
-use super::harm::{NO_EXCEPTION, STEP_ENDS};
+use super::outcome::{NO_EXCEPTION, STEP_ENDS};
 use super::phrases::{self, bug_name};
 use super::{Allowed, Answer, Cause, Extent, Harm, Origin, Outcome, Threshold, Verdict};
 use crate::catalogue::Catalogue;
@@ -50,21 +50,6 @@ impl fmt::Display for Line {
             }
             Self::Whole(label, text) => write!(f, "{label:LABEL_WIDTH$}{text}"),
             Self::Bare(text) => f.write_str(text),
-        }
-    }
-}
-
-impl Harm {
-    pub fn word(self) -> &'static str {
-        match self {
-            Self::Lost => "lost",
-            Self::Duplicated => "duplicated",
-            Self::Reordered => "reordered",
-            Self::ReadThenGone => "read, then gone",
-            Self::BrokenTransaction => "broken transaction",
-            Self::SkippedOffset => "skipped",
-            Self::Stuck => "stuck",
-            Self::BrokenInvariant => "violated",
         }
     }
 }
@@ -124,12 +109,16 @@ impl Cause {
 }
 
 impl Outcome {
+    fn kept(&self) -> Option<Kept> {
+        properties::find(&self.property)?.kept
+    }
+
     /// Returns what faults can do, such as `lose an acknowledged record`.
     fn effect(&self) -> String {
         let effect = match (self.harm, self.property.as_str()) {
             (_, NO_EXCEPTION) => return format!("make Kafka throw {}", self.subject),
             (_, STEP_ENDS) => return format!("make Kafka's code {}", self.subject),
-            (_, "no-sent-loss") => "lose a record that was sent",
+            (Harm::Lost, _) if self.kept() == Some(Kept::Sent) => "lose a record that was sent",
             (Harm::Lost, _) if matches!(self.cause, Cause::Allowed { by, .. } if by == Allowed::SilentDamage) => {
                 "destroy the leader's copy of an acknowledged record"
             }
@@ -139,19 +128,9 @@ impl Outcome {
             (Harm::ReadThenGone, _) => "remove a record that a consumer has read",
             (Harm::BrokenTransaction, _) => "break a transaction",
             (Harm::SkippedOffset, _) => "make a consumer skip a record",
-            (_, "write-answered") => "leave a write without a response",
-            (_, "leader-returns" | "partition-recovers" | "complete-replica-leads") => {
-                "leave a partition without a leader"
+            (Harm::Stuck, property) => {
+                properties::find(property).map_or("keep the cluster from recovering", |entry| entry.outage)
             }
-            (_, "isr-recovers" | "replica-rebuilds") => "keep a replica out of the ISR",
-            (_, "reads-catch-up" | "intact-records-readable" | "tiered-readable") => {
-                "keep a consumer from reading a record"
-            }
-            (_, "reassignment-completes") => "keep a reassignment from completing",
-            (_, "shutdown-ends") => "keep a broker from shutting down",
-            (_, "rebalance-ends") => "keep a rebalance from ending",
-            (_, "transaction-ends") => "leave a transaction open",
-            (Harm::Stuck, _) => "keep the cluster from recovering",
             (Harm::BrokenInvariant, property) => return format!("break the property {property}"),
         };
         effect.to_owned()
@@ -176,10 +155,8 @@ impl Outcome {
 
     /// Like [`event`](Self::event), without the first word.
     pub fn happening(&self) -> String {
-        let what = match self.property.as_str() {
-            "no-committed-loss" | "no-acked-loss" | "no-promised-loss" => {
-                format!("{} was acknowledged, and is gone", self.subject)
-            }
+        let what = match self.kept() {
+            Some(Kept::Acknowledged) => format!("{} was acknowledged, and is gone", self.subject),
             _ => self.reason.clone(),
         };
         format!("{what} ({})", self.cause.label_with_fix())
@@ -300,12 +277,9 @@ impl Answer {
     fn claim(&self) -> String {
         match &self.scenario.properties[..] {
             _ if self.asks_about_losses() => "no acknowledged record is lost".to_owned(),
-            [only] => match only.as_str() {
-                "no-duplicate" | "no-duplicate-idempotent" => "no record is stored twice".to_owned(),
-                "order-per-key" => "a producer's records keep their order".to_owned(),
-                "leader-complete" => "no committed record is lost".to_owned(),
-                "no-read-loss" => "no record vanishes after it was read".to_owned(),
-                _ => format!("{only} is not violated"),
+            [only] => match properties::find(only).and_then(|entry| entry.promise) {
+                Some(promise) => promise.to_owned(),
+                None => format!("{only} is not violated"),
             },
             _ => "no checked property is violated".to_owned(),
         }
