@@ -9,6 +9,7 @@ use models::fact::Fact;
 use models::message::Command;
 use models::state::slots::{Slot, Value};
 use models::terms::actions::{Event as Environment, Timer};
+use models::terms::choices::{ENTRIES_LOST, TRANSACTIONS_LOST, UNFLUSHED_BATCHES_LOST};
 use models::terms::disks::{DirectoryChange, DiskEffect, DiskEvent, LogCommand};
 use models::terms::ids::{BrokerId, Node, Partition, RecordId};
 use models::terms::migration::MigrationCommand;
@@ -639,7 +640,7 @@ fn of_log(slot: Slot) -> Option<(BrokerId, Partition)> {
 
 /// Returns true for the label of the choice that says how much of a log a power loss destroys.
 pub(crate) fn is_loss_of_entries(label: &str) -> bool {
-    ["unflushed batches lost", "entries lost", "transactions lost"].contains(&label)
+    [UNFLUSHED_BATCHES_LOST, ENTRIES_LOST, TRANSACTIONS_LOST].contains(&label)
 }
 
 /// Returns the names of the records that a step removes from any log, each once.

@@ -7,6 +7,7 @@ use models::Kafka;
 use models::message::Msg;
 use models::metadata::{DirectoryRecord, Record};
 use models::state::slots::Slot;
+use models::terms::choices::OLD_CHECKPOINT;
 use models::terms::{BrokerId, Event, Lane, Node, Partition, Timer};
 use sim_core::{Action, Chooser, Recorded};
 
@@ -17,9 +18,6 @@ use super::mapping::Memory;
 use super::model::Model;
 use crate::action::Api;
 use crate::action::Link;
-
-/// The name of the model's choice at a crash.
-const OLD_CHECKPOINT: &str = "high watermark on disk is old";
 
 /// Answers the choices of a crash as they were recorded, but gives each checkpoint the answer of the first one.
 pub(super) struct OneCheckpoint<'r> {
