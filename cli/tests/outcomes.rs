@@ -288,7 +288,7 @@ fn the_steps_of_a_known_bug_fit_other_ids_partitions_and_controllers() {
     ] {
         let scenario = ron_options().from_str(&scenario.replace("FAULTS", faults)).unwrap();
         let mut survey = sim_diagnosis::survey::Survey::new(Judge::of(&scenario), scenarios::catalogued, 0);
-        survey.try_known_steps();
+        survey.replay_known_bugs();
         assert_eq!(
             survey.loss().and_then(|loss| loss.cause.name()),
             is_lost.then_some("forgotten-proposal"),

@@ -8,9 +8,8 @@ use checker::shrink::Minimal;
 use checker::witness::Reached;
 use models::config::TimeModel;
 use sim_cluster::play::{AfterViolation, Options, Until, play_and};
-use sim_core::words::counted;
 use sim_diagnosis::answer::text::Line;
-use sim_diagnosis::answer::{Answer, Claim, Exit, Expected, Extent, Outcome, Violation, timed};
+use sim_diagnosis::answer::{Answer, Claim, Exit, Expected, Extent, Outcome, timed};
 use sim_diagnosis::case::{Case, checking};
 use sim_formats::build::{Refusal, build};
 use sim_formats::scenario::schema::{Expectation, FailOn, Scenario, Start};
@@ -224,18 +223,7 @@ fn play_seeds(scenario: &Scenario, expected: &Expected, seeds: &Range<u64>, out:
         let played = play(AfterViolation::GoOn)?;
         passed.runs += 1;
         reached.0 |= played.reached.0;
-        let mut answer = Answer::new(
-            scenario,
-            timed::outcomes(&played, catalogued),
-            Extent::Sample(counted(passed.runs, "seed")),
-        );
-        answer.violated = played.violation.as_ref().map(|violation| violation.property.to_owned());
-        answer.violations.extend(
-            answer
-                .violated
-                .clone()
-                .map(|property| Violation { property, bug: None }),
-        );
+        let answer = timed::answer(&played, Until::Quiet, timed::outcomes(&played, catalogued));
         match &expected.threshold {
             Some(threshold) => {
                 if let Some(failing) = threshold.failing(&answer) {

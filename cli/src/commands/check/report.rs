@@ -5,7 +5,7 @@ use checker::witness;
 use models::rules::{Features, Reads, Truncation};
 use scenarios::ask::check::{Cycles, SymbolicExtent, Verdict};
 use serde_json::Value;
-use sim_diagnosis::answer::text::Line;
+use sim_diagnosis::answer::{self, text::Line};
 use sim_search::engine::SearchVerdict;
 use sim_search::search::Traces;
 
@@ -25,6 +25,10 @@ const NOTABLE_OMISSIONS_PPT: u64 = 1_000_000_000;
 
 impl Report for CheckReport<'_> {
     const SCHEMA: &'static str = "sim.check/1";
+
+    fn verdict(&self) -> Option<answer::Verdict> {
+        Some(self.answer.verdict())
+    }
 
     fn text(&self, out: &mut Output) {
         let mut closing = if self.checked.counterexample().is_none() {

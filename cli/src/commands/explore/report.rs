@@ -12,7 +12,7 @@ use scenarios::catalogued;
 use serde_json::{Value, json};
 use sim_cluster::losses::Loss;
 use sim_diagnosis::answer::text::{self, Line};
-use sim_diagnosis::answer::{Answer, Outcome};
+use sim_diagnosis::answer::{Answer, Outcome, Verdict};
 use sim_formats::build::uncounted_losses;
 use sim_text::input::quote::quoted;
 
@@ -43,6 +43,20 @@ impl ExploreReport<'_> {
         (self.settings.timing == Timing::Shown).then_some(self.elapsed.as_millis() as u64)
     }
 
+    fn answer_lines(&self) -> Vec<Line> {
+        let (args, rows) = (self.args, self.rows);
+        let again = again(self.settings, args, rows).line();
+        match rows {
+            [] => Vec::new(),
+            [row] => row.answer.lines(catalogued, [remarks(self, row), vec![again]].concat()),
+            [first, ..] => {
+                let has_green = rows.iter().any(|row| row.explored.first.is_none());
+                let note = if has_green { strategy_note(self, first) } else { None };
+                comparison(rows, note.into_iter().chain([again]))
+            }
+        }
+    }
+
     fn events(&self) -> u64 {
         self.rows.iter().map(|row| row.explored.tried.events).sum()
     }
@@ -51,19 +65,16 @@ impl ExploreReport<'_> {
 impl Report for ExploreReport<'_> {
     const SCHEMA: &'static str = "sim.explore/1";
 
+    fn verdict(&self) -> Option<Verdict> {
+        match self.answer_lines().first()? {
+            Line::Verdict(verdict, _) => Some(*verdict),
+            Line::Prose(..) | Line::Whole(..) | Line::Bare(_) => None,
+        }
+    }
+
     fn text(&self, out: &mut Output) {
-        let (args, rows) = (self.args, self.rows);
-        let again = again(self.settings, args, rows).line();
-        let lines = match rows {
-            [] => Vec::new(),
-            [row] => row.answer.lines(catalogued, [remarks(self, row), vec![again]].concat()),
-            [first, ..] => {
-                let has_green = rows.iter().any(|row| row.explored.first.is_none());
-                let note = if has_green { strategy_note(self, first) } else { None };
-                comparison(rows, note.into_iter().chain([again]))
-            }
-        };
-        outcomes::print(out, &lines);
+        let rows = self.rows;
+        outcomes::print(out, &self.answer_lines());
         if out.verbosity >= Verbosity::Verbose {
             out.line("");
             rows.iter().for_each(|row| print_violations(out, row));
@@ -382,7 +393,7 @@ fn suggest_exhaustive_search(args: &Explore, row: &Row) -> Option<Line> {
 ///
 /// Each of `results` has these keys.
 ///
-/// - `rule_set`: The release.
+/// - `rule_set`, `answer`: The release, and the word of its verdict.
 /// - `verdict`: `violated`, `none-found`, `inconclusive` or `not-applicable`. The last has exit code 3, and means that no property
 ///   applies.
 /// - `outcomes`, `helps`: See `docs/json.md#outcomes`.
@@ -418,6 +429,7 @@ fn row_json(row: &Row) -> Value {
         |searched: &SmallWorldSearch| json!({ "distinct_states": searched.states, "complete": searched.is_complete });
     let json = json!({
         "rule_set": row.set.label,
+        "answer": row.answer.verdict().to_string(),
         "verdict": match lost {
             Some(_) => "violated",
             None if checks_nothing(row) => "not-applicable",

@@ -157,7 +157,7 @@ impl Row {
 /// Gives the trace of a play to those outcomes of an answer that come from it.
 fn show_in(answer: &mut Answer, of_play: &[Outcome], trace: Option<&String>) {
     for outcome in answer.outcomes.iter_mut().filter(|outcome| outcome.trace.is_none()) {
-        if of_play.iter().any(|other| other.story == outcome.story) {
+        if of_play.iter().any(|other| other.is_like(outcome)) {
             outcome.trace = trace.cloned();
         }
     }

@@ -84,6 +84,16 @@ mod tests {
     use super::*;
 
     #[test]
+    fn one_surprise_among_several_outcomes_decides() {
+        assert_eq!(
+            Exit::worst([Exit::Expected, Exit::Unexpected, Exit::Inconclusive]),
+            Exit::Unexpected
+        );
+        assert_eq!(Exit::worst([Exit::Expected, Exit::Inconclusive]), Exit::Inconclusive);
+        assert_eq!(Exit::worst([]), Exit::Expected);
+    }
+
+    #[test]
     fn each_kind_of_problem_has_a_documented_code() {
         for kind in [
             Kind::Usage,

@@ -227,7 +227,7 @@ impl Threshold {
         (!answer.outcomes.iter().any(shows)).then_some(name)
     }
 
-    pub fn exit(&self, answer: &Answer) -> Exit {
+    fn exit(&self, answer: &Answer) -> Exit {
         match (&answer.extent, self.missing(answer)) {
             _ if self.failing(answer).is_some() => Exit::Unexpected,
             (Extent::AllStates(_), Some(_)) => Exit::Unexpected,

@@ -225,6 +225,13 @@ impl Outcome {
         }
     }
 
+    /// Whether both have the same harm and the same cause. Two broken invariants also need the same property.
+    pub fn is_like(&self, other: &Self) -> bool {
+        let has_same_harm =
+            self.harm == other.harm && (self.harm != Harm::BrokenInvariant || self.property == other.property);
+        has_same_harm && self.cause.is_same_as(&other.cause)
+    }
+
     /// Whether it counts for the verdict. A loss and anything new do so even if the scenario asks about something else.
     pub fn counts(&self) -> bool {
         self.is_asked || self.harm == Harm::Lost || self.cause == Cause::New

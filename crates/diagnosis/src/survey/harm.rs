@@ -85,7 +85,7 @@ impl Survey<'_> {
     }
 
     /// Looks for the worst outcome with fewer faults. Shrinking cannot find such a run if it has another order of events.
-    pub fn reduce_faults(&mut self) {
+    pub fn minimise_faults(&mut self) {
         while let Some(fewer) = self.with_one_fault_less() {
             self.keep(fewer);
         }

@@ -31,7 +31,7 @@ use crate::remaining::NO_PROMISED_LOSS;
 
 impl Survey<'_> {
     /// Adds the outcomes of the known bugs whose steps are possible, also after a follower has lagged.
-    pub fn try_known_steps(&mut self) {
+    pub fn replay_known_bugs(&mut self) {
         self.try_steps_of_bugs();
         self.try_timeouts(|_| false);
     }

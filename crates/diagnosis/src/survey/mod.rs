@@ -184,7 +184,7 @@ impl<'s> Survey<'s> {
     }
 
     /// Runs a probe for these properties again and again, each time past what it has found.
-    pub fn watch_with(&mut self, mut properties: Vec<&'static str>, probe: Probe<'_>) {
+    pub fn search_with(&mut self, mut properties: Vec<&'static str>, probe: Probe<'_>) {
         let mut remaining = Remaining::of(self.scenario());
         while !properties.is_empty() && !(self.judge.is_stopped)() {
             remaining.scenario = checking(&remaining.scenario, &properties);
@@ -206,41 +206,41 @@ impl<'s> Survey<'s> {
     }
 
     /// Runs a short search for these properties.
-    fn watch(&mut self, properties: Vec<&'static str>, events: u64) {
+    fn search_for(&mut self, properties: Vec<&'static str>, events: u64) {
         let seed = self.seed;
         let options = Options {
             events: Some(events),
             is_stopped: self.judge.is_stopped,
             ..Options::default()
         };
-        self.watch_with(properties, &|remaining, built| {
+        self.search_with(properties, &|remaining, built| {
             remaining.explore(built, &built.plan(), seed, options).found
         });
     }
 
     /// Looks for records that are lost, duplicated, reordered, or gone after they were read.
-    pub fn watch_records(&mut self) {
-        self.watch(self.open_properties(), EVENTS);
+    pub fn search_for_harms(&mut self) {
+        self.search_for(self.open_properties(), EVENTS);
     }
 
     /// Gives the outcomes other than a loss a longer search, because the main one does not watch for them.
-    pub fn watch_records_longer(&mut self) {
+    pub fn search_longer_for_other_harms(&mut self) {
         let mut properties = self.open_properties();
         properties.retain(|name| {
             Harm::of(name) != Harm::Lost && self.outcomes.iter().all(|outcome| outcome.property != *name)
         });
-        self.watch(properties, 8 * EVENTS);
+        self.search_for(properties, 8 * EVENTS);
     }
 
-    /// Like [`watch_records`](Self::watch_records), but only for lost records.
-    pub fn watch_losses(&mut self) {
-        self.watch(self.open_losses(), EVENTS);
+    /// Like [`search_for_harms`](Self::search_for_harms), but only for lost records.
+    pub fn search_for_losses(&mut self) {
+        self.search_for(self.open_losses(), EVENTS);
     }
 
     /// Searches for some seconds if there is no loss so far, because a run is known to have lost a record.
-    pub fn insist_on_loss(&mut self) {
+    pub fn search_longer_for_losses(&mut self) {
         if self.loss().is_none() {
-            self.watch(self.open_losses(), 50 * EVENTS);
+            self.search_for(self.open_losses(), 50 * EVENTS);
         }
     }
 
@@ -253,14 +253,14 @@ impl<'s> Survey<'s> {
 
     /// Looks for the harms behind the promises that the scenario does not select. An invariant breaks long before a record is lost,
     /// so it leads the way.
-    pub fn watch_other_promises(&mut self) {
+    pub fn search_for_other_promises(&mut self) {
         let all = Scenario {
             properties: Vec::new(),
             ..self.scenario().clone()
         };
         let mut properties = property_names(&Remaining::of(&all).built());
         properties.retain(|name| !self.selected.contains(name));
-        self.watch(properties, EVENTS);
+        self.search_for(properties, EVENTS);
     }
 
     /// Returns the runs so far that violate a selected property, those of the worst outcomes first.

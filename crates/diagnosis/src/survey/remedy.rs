@@ -68,9 +68,9 @@ impl Survey<'_> {
             let has_harm = survey.outcomes.iter().any(|outcome| outcome.harm == harm);
             (!has_harm && !(self.judge.is_stopped)()).then_some(())
         };
-        survey.watch(properties.clone(), EVENTS / 4);
+        survey.search_for(properties.clone(), EVENTS / 4);
         is_clean(&survey)?;
-        survey.try_known_steps();
+        survey.replay_known_bugs();
         is_clean(&survey)?;
         // No search of all states covers the timeouts that these faults cause.
         let can_lag = scenario
@@ -81,7 +81,7 @@ impl Survey<'_> {
             // A cluster that refuses all writes is no remedy.
             return proof.exercise.reached.has("record-acked").then_some(true);
         }
-        survey.watch(properties, 5 * EVENTS);
+        survey.search_for(properties, 5 * EVENTS);
         is_clean(&survey).map(|()| false)
     }
 }

@@ -83,7 +83,7 @@ impl Survey<'_> {
     fn watch_after_lags(&mut self, properties: Vec<&'static str>, lags: usize) {
         let seed = self.seed;
         let is_stopped = self.judge.is_stopped;
-        self.watch_with(properties, &|remaining, built| {
+        self.search_with(properties, &|remaining, built| {
             let options = Options {
                 events: Some(3 * EVENTS),
                 start: &steps_of_lags(&built.config, lags),

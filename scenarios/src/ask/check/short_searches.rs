@@ -17,7 +17,7 @@ pub(super) struct ShortSearches<'s> {
     survey: Survey<'s>,
     /// Whether they may look for outcomes of their own.
     may_search: bool,
-    has_tried_known_steps: bool,
+    has_replayed_known_bugs: bool,
 }
 
 impl<'s> ShortSearches<'s> {
@@ -29,15 +29,15 @@ impl<'s> ShortSearches<'s> {
         let has_all_runs = !options.kills_only_brokers && options.bounds.max_depth.is_none();
         let mut survey = Survey::new(search.judge, crate::catalogued, question.first_seed);
         if may_search && question.scenario.properties.is_empty() {
-            survey.watch_records();
+            survey.search_for_harms();
         } else if may_search || is_open && options.is_shared() && has_all_runs {
-            survey.watch_losses();
+            survey.search_for_losses();
         }
         Self {
             search,
             survey,
             may_search,
-            has_tried_known_steps: false,
+            has_replayed_known_bugs: false,
         }
     }
 
@@ -56,8 +56,8 @@ impl<'s> ShortSearches<'s> {
     /// Returns a violation of safety by the steps of a known bug. It also announces a loss, because the search may go on for long.
     pub(super) fn known_violation(&mut self) -> Option<Found> {
         if self.may_search {
-            self.survey.try_known_steps();
-            self.has_tried_known_steps = true;
+            self.survey.replay_known_bugs();
+            self.has_replayed_known_bugs = true;
         }
         self.search.announce_loss_of(&self.survey);
         let is_usable = |judged: &Judged| {
@@ -76,17 +76,17 @@ impl<'s> ShortSearches<'s> {
         let extent = checked.extent(self.search);
         let watched = self.add_violations_of(checked);
         let counterexample = checked.counterexample().map(|case| case.property());
-        if !self.has_tried_known_steps && self.survey.loss().is_none() {
+        if !self.has_replayed_known_bugs && self.survey.loss().is_none() {
             if counterexample.is_none() && !matches!(extent, Extent::Inconclusive(..)) {
                 self.survey
                     .try_timeouts(self.search.question.exhaustive.cluster(self.search.built).is_omitted);
             } else if self.may_search {
                 // The search has ended before it has seen all states of the release, so a known bug may still lose a record.
-                self.survey.try_known_steps();
+                self.survey.replay_known_bugs();
             }
         }
         if self.may_search {
-            self.survey.reduce_faults();
+            self.survey.minimise_faults();
         }
         let mut answer = self.survey.answer(extent, &watched);
         answer.origin = Origin::Check;

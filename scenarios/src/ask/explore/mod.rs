@@ -40,7 +40,7 @@ pub fn explore(question: &Question, host: &dyn Host) -> Result<Findings<Explored
 
     // What the settings allow violates no property, so the seeds would not report it.
     if has_short_searches || sampling.repeats == Repeats::All {
-        survey.watch_records();
+        survey.search_for_harms();
     }
     let proof = if has_short_searches {
         prove_or_replay_known_bugs(&search, &mut survey)
@@ -52,7 +52,7 @@ pub fn explore(question: &Question, host: &dyn Host) -> Result<Findings<Explored
     repeats::add_outcomes(&search, &mut survey, &explored, has_short_searches);
     // Shrinking keeps the order of a run, and another order may need fewer faults.
     if is_default {
-        survey.reduce_faults();
+        survey.minimise_faults();
     }
     if has_short_searches {
         explored.add_violation_that_seeds_missed(question, &survey);
@@ -78,13 +78,13 @@ fn prove_or_replay_known_bugs(search: &Search<'_>, survey: &mut Survey<'_>) -> O
     } else {
         search.announce_loss_of(survey);
         // Random runs rarely meet a narrow race.
-        survey.try_known_steps();
+        survey.replay_known_bugs();
         search.announce_loss_of(survey);
         if survey.loss().is_none() {
-            survey.watch_records_longer();
+            survey.search_longer_for_other_harms();
         }
     }
     // An invariant that the scenario does not select can lead the way to a harm.
-    survey.watch_other_promises();
+    survey.search_for_other_promises();
     proof
 }

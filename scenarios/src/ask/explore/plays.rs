@@ -48,7 +48,7 @@ pub(super) fn explore(search: &Search<'_>) -> Result<Findings<Explored>, Refusal
         Some(ViolatingRun::WithoutClock(_)) | None => Vec::new(),
     };
     for outcome in explored.notable.lost.iter().flat_map(|(play, _)| &play.outcomes) {
-        if outcomes.iter().all(|earlier| earlier.summary() != outcome.summary()) {
+        if !outcomes.iter().any(|earlier| earlier.is_like(outcome)) {
             outcomes.push(outcome.clone());
         }
     }

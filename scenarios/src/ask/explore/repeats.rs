@@ -37,24 +37,24 @@ pub(super) fn add_outcomes(
             repeats == Repeats::All || events - run.events < REPEATED_EVENTS
         };
         let first: Vec<&Run> = runs.iter().take_while(is_early).collect();
-        survey.watch_with(survey.open_properties(), &|remaining, built| {
+        survey.search_with(survey.open_properties(), &|remaining, built| {
             repeat(search, &first, remaining, built)
         });
     }
     let losing: Vec<&Run> = runs.iter().filter(|run| run.lost > 0).take(LOSING_SEEDS_MAX).collect();
     if !losing.is_empty() {
-        survey.watch_with(survey.open_losses(), &|remaining, built| {
+        survey.search_with(survey.open_losses(), &|remaining, built| {
             repeat(search, &losing, remaining, built)
         });
     }
     // A few single runs can miss even the plain loss of a producer that does not wait for the followers.
     let mut writes = question.scenario.clients.iter().filter_map(Client::writes);
     if !losing.is_empty() || repeats_first && writes.any(|(acks, _)| acks != Acks::All) {
-        survey.watch_losses();
+        survey.search_for_losses();
     }
     explored.violations().for_each(|judged| survey.add(judged));
     if !losing.is_empty() {
-        survey.insist_on_loss();
+        survey.search_longer_for_losses();
     }
 }
 
