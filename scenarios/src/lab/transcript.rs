@@ -381,7 +381,7 @@ fn results(entries: &[Entry], begin_us: u64) -> Vec<(u64, &str)> {
         }
         | Entry::Label { .. } => None,
         // The shell reports a loss in its own words.
-        Entry::Line { text, .. } if text.starts_with("VIOLATED ") => None,
+        Entry::Line { text, .. } if text.starts_with(sim_cluster::VIOLATED) => None,
         Entry::Line { time, text, .. } => Some((time.as_us().saturating_sub(begin_us), text.as_str())),
     });
     results.collect()

@@ -417,7 +417,7 @@ impl Server {
         lines.extend(self.components.log.drain().map(|line| (now, line)));
         for (time, line) in lines {
             let line = self.components.store.with_values(&line);
-            if let Some(violation) = line.strip_prefix("VIOLATED ") {
+            if let Some(violation) = line.strip_prefix(sim_cluster::VIOLATED) {
                 if !self.options.check {
                     continue;
                 }

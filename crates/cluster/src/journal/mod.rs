@@ -19,5 +19,5 @@ pub(crate) use contents::RunResult;
 pub use effects::{After, AfterFault, Effect, LostMajority, sentences};
 pub use entries::{About, AfterViolation, Ended, Entry, Watched};
 pub use outages::Outage;
-pub use run::Journal;
+pub use run::{Journal, VIOLATED};
 pub(crate) use script::NOT_POSSIBLE;

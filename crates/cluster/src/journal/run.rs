@@ -8,6 +8,7 @@ use checker::watch::{Checked, Violation, Watch};
 use checker::witness::Reached;
 use models::library::producer::DRAW;
 use models::terms::actions::Event as Happening;
+use models::terms::choices::UNFLUSHED_BATCHES_LOST;
 use models::terms::ids::{BrokerId, RecordId, TopicIndex};
 use models::terms::supplied::PLACEMENT;
 use models::world::clock;
@@ -33,6 +34,9 @@ use crate::execution::NotModelled;
 use crate::guide::{Admit, Choices, Observer};
 use crate::throttles::Admission;
 
+/// The beginning of the line that reports a violation.
+pub const VIOLATED: &str = "VIOLATED ";
+
 /// The number of different seeds of a placement. A trace has room for supplied values of nine digits.
 const PLACEMENT_SEEDS: u64 = 1_000_000;
 
@@ -51,7 +55,7 @@ impl Chooser for SeededChooser {
     fn choose(&mut self, what: &'static str, of: u32) -> u32 {
         match self.power_loss {
             _ if what == DRAW => self.draws.as_mut().map_or(0, |draws| draws.below(of.into()) as u32),
-            PowerLoss::Worst if what == "unflushed batches lost" => of - 1,
+            PowerLoss::Worst if what == UNFLUSHED_BATCHES_LOST => of - 1,
             PowerLoss::Worst | PowerLoss::Random => Seeded(&mut self.stream).choose(what, of),
         }
     }
@@ -287,7 +291,7 @@ impl<'c, 'w> Journal<'c, 'w> {
         }
         let reason = self.built.reason(&violation, world, &self.values);
         self.reasons.push(reason.clone());
-        let text = format!("VIOLATED {}: {reason}", violation.property);
+        let text = format!("{VIOLATED}{}: {reason}", violation.property);
         self.add_line(now, About::Cluster, text);
         self.violations.push((self.decisions.len(), violation));
         if self.after_violation == AfterViolation::Stop {

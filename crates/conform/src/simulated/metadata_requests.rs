@@ -3,6 +3,7 @@
 use models::client::{Client, Work};
 use models::library::producer::DRAW;
 use models::state::slots::{Slot, Value};
+use models::terms::choices::{METADATA_BROKER, UNFLUSHED_BATCHES_LOST};
 use models::terms::ids::{ClientId, Partition};
 use models::{World, authority};
 use sim_cluster::state::{image, is_working};
@@ -31,12 +32,12 @@ pub(super) struct Answers {
 impl Chooser for Answers {
     fn choose(&mut self, what: &'static str, of: u32) -> u32 {
         match what {
-            "broker that is asked for metadata" if self.asked < of => self.asked,
+            METADATA_BROKER if self.asked < of => self.asked,
             DRAW => self
                 .drawn
                 .map_or(0, |(recorded, first)| (recorded + of - first % of) % of),
             // In the recordings a power loss removes everything that was not flushed.
-            "unflushed batches lost" => of - 1,
+            UNFLUSHED_BATCHES_LOST => of - 1,
             _ => 0,
         }
     }
