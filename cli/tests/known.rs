@@ -34,7 +34,7 @@ fn seeds_are_grouped_by_their_defects_with_any_number_of_threads_and_shards() {
     let folder = folder_with("mixed-operations.ron");
     let line = "explore mixed-operations.ron --keep-going --runs 24";
     let whole = folder.line(&format!("{line} --jobs 1"));
-    assert!(whole.stdout.contains("known bug moved-elr"), "{}", whole.stdout);
+    assert!(whole.stdout.contains("moved-elr, found by"), "{}", whole.stdout);
 
     assert_eq!(
         (whole.code, &whole.stdout),

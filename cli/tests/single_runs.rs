@@ -162,3 +162,17 @@ fn a_fixed_bug_names_its_fix_however_its_card_words_that() {
         );
     }
 }
+
+#[test]
+fn a_finding_is_a_known_bug_only_if_it_has_a_ticket() {
+    for (bug, label) in [
+        ("forgotten-proposal", "(forgotten-proposal, found by this project)"),
+        ("kafka-15591", "(known bug KAFKA-15591)"),
+    ] {
+        let text = check("", &format!("replay {bug}"), 0, &[]);
+        assert!(
+            Vec::from_iter(text.split_whitespace()).join(" ").contains(label),
+            "{text}"
+        );
+    }
+}

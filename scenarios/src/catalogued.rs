@@ -127,6 +127,7 @@ fn entry(name: &str, title: &str, page: &str, presets: Vec<&'static str>) -> Cat
         },
         presets,
         fixed_in: None,
+        is_ours: standing == Some(Standing::Ours),
         trace_texts: traces
             .map(|(_, text)| text)
             .chain(embedded_release_trace(name))

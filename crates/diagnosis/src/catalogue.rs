@@ -23,6 +23,8 @@ pub struct Catalogued {
     pub presets: Vec<&'static str>,
     /// The releases that have fixed it, in words.
     pub fixed_in: Option<String>,
+    /// Whether this project has found it, and knows no ticket for it.
+    pub is_ours: bool,
     pub trace_texts: Vec<&'static str>,
     pub traces: OnceLock<Vec<TraceFile>>,
 }

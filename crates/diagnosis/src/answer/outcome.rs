@@ -32,6 +32,8 @@ pub enum Cause {
     Bug {
         known: &'static Known,
         fixed_in: Option<&'static str>,
+        /// Whether this project has found it, and knows no ticket for it.
+        is_ours: bool,
     },
     New,
 }
@@ -109,6 +111,9 @@ impl Cause {
         Self::Bug {
             known,
             fixed_in: same.find_map(|bug| bug.fixed_in.as_deref()),
+            is_ours: catalogue()
+                .iter()
+                .any(|bug| bug.is_ours && bug.known.name == known.name),
         }
     }
 

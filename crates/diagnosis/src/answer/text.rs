@@ -55,11 +55,12 @@ impl fmt::Display for Line {
 }
 
 impl Cause {
-    /// Returns `allowed: acks=1`, `known bug KIP-966` or `NEW`.
+    /// Returns `allowed: acks=1`, `known bug KIP-966`, `min-isr, found by this project` or `NEW`.
     pub fn label(&self) -> String {
         match self {
             Self::Allowed { by, .. } => format!("allowed: {by}"),
             Self::Bug { known, .. } if known.is_withdrawn => format!("error of the model: {}", known.name),
+            Self::Bug { known, is_ours, .. } if *is_ours => format!("{}, found by this project", known.name),
             Self::Bug { known, .. } => format!("known bug {}", bug_name(&known.name)),
             Self::New => "NEW".to_owned(),
         }
@@ -92,7 +93,7 @@ impl Cause {
     pub fn lines(&self) -> Vec<Line> {
         match self {
             Self::Allowed { why, .. } => vec![Line::Prose("why", why.clone())],
-            Self::Bug { known, fixed_in } => {
+            Self::Bug { known, fixed_in, .. } => {
                 let more = format!("sim list bugs {}", known.name);
                 let fixed = match fixed_in {
                     Some(releases) => Line::Whole("fixed", format!("in {releases}. More: `{more}`")),
@@ -164,13 +165,17 @@ impl Outcome {
 
     /// Returns `lost (known bug KIP-966)`.
     pub fn summary(&self) -> String {
+        self.summary_with(&self.cause.label())
+    }
+
+    fn summary_with(&self, cause: &str) -> String {
         let what = match (self.harm, self.further_crashes) {
             _ if self.property == NO_EXCEPTION => self.subject.clone(),
             (Harm::BrokenInvariant, _) => format!("{} violated", self.property),
             (harm, 0) => harm.word().to_owned(),
             (harm, further) => format!("{} after {}", harm.word(), phrases::further_crashes(further)),
         };
-        format!("{what} ({})", self.cause.label())
+        format!("{what} ({cause})")
     }
 
     /// Returns its numbered steps between empty lines. Short steps share a line if there would be more than `lines_max`.
@@ -418,14 +423,23 @@ fn noun(harm: Harm) -> &'static str {
 
 /// Returns the summary of an outcome with its trace, in two lines if one is too narrow.
 fn with_trace(outcome: &Outcome) -> Vec<String> {
-    let summary = outcome.summary();
-    match &outcome.trace {
-        Some(trace) if LABEL_WIDTH + summary.len() + 3 + trace.len() <= COLUMNS_MAX => {
-            vec![format!("{summary}   {trace}")]
-        }
-        Some(trace) => vec![summary, format!("  {trace}")],
-        None => vec![summary],
+    let mut summary = outcome.summary();
+    let Some(trace) = &outcome.trace else {
+        return vec![summary];
+    };
+    let fits = |summary: &str| LABEL_WIDTH + summary.len() + 3 + trace.len() <= COLUMNS_MAX;
+    // Who has found a bug is not worth a second line.
+    if let Cause::Bug {
+        known, is_ours: true, ..
+    } = outcome.cause
+        && !fits(&summary)
+    {
+        summary = outcome.summary_with(&format!("bug {}", known.name));
     }
+    if fits(&summary) {
+        return vec![format!("{summary}   {trace}")];
+    }
+    vec![summary, format!("  {trace}")]
 }
 
 /// Returns the lines for one scenario under several sets of rules, each with its name: a table, and the steps of its first outcome.

@@ -116,10 +116,7 @@ impl Answer {
         };
         let bugs: Vec<String> = self.gaps.iter().filter_map(bug_of).collect();
         if !bugs.is_empty() {
-            sentences.push(format!(
-                "The search cannot reach the known {}.",
-                labelled_list("bug", bugs)
-            ));
+            sentences.push(format!("The search cannot reach the {}.", labelled_list("bug", bugs)));
         } else if head.is_none_or(Outcome::is_minor) && self.gaps.iter().any(|gap| *gap != Gap::Timeouts) {
             sentences.push(format!("See the {} below.", plural(self.gaps.len(), "gap", "gaps")));
         }
