@@ -64,7 +64,7 @@ impl<'s> Criteria<'s> {
         };
         // Whole servers check no property of the model, so the harm stands for one.
         let property = worst.harm.word();
-        let cause = worst.allowed.as_ref().map_or(Cause::New, |by| Cause::allowed(by, ""));
+        let cause = worst.allowed.map_or(Cause::New, |by| Cause::allowed(by, ""));
         answer.outcomes.push(answer::Outcome {
             harm: worst.harm,
             ..answer::Outcome::new(property, "", &worst.text, cause)
