@@ -291,10 +291,9 @@ impl Settings {
             .any(|how| self.reduces(how))
     }
 
-    /// Returns whether `--set` names one of these keys.
-    pub fn overrides_any(&self, keys: &[&str]) -> bool {
-        let mut pairs = self.overrides.iter().filter_map(|word| word.split_once('='));
-        pairs.any(|(key, _)| keys.contains(&key))
+    /// Returns the keys that `--set` names.
+    pub fn overridden_keys(&self) -> impl Iterator<Item = &str> {
+        self.overrides.iter().filter_map(|word| Some(word.split_once('=')?.0))
     }
 
     /// Returns the value of a numeric setting.

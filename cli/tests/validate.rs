@@ -59,8 +59,10 @@ fn written_files_are_valid() {
         assert!(folder.path().join(file).exists(), "{line}: {written:?}");
         check_valid(&folder, file, kind);
     }
-    folder.write("answer.json", folder.line("list faults --format json").stdout);
-    check_valid(&folder, "answer.json", "JSON output of sim");
+    for command in ["list faults", "explore tour --release 4.4 --runs 1", "run tour"] {
+        folder.write("answer.json", folder.line(&format!("{command} --format json")).stdout);
+        check_valid(&folder, "answer.json", "JSON output of sim");
+    }
 }
 
 #[test]

@@ -86,6 +86,24 @@ fn a_question_refuses_what_a_search_would_drop() {
     );
 }
 
+#[test]
+fn a_setting_of_a_question_acts_as_the_flag_does() {
+    let question = || Question::new(with_one_record(tour("all"))).unwrap();
+    let retrying = question().set("enable.idempotence", "false").unwrap();
+    assert_eq!(
+        ask::explore(&retrying, &()).unwrap().answer.verdict(),
+        Verdict::Harm(Harm::Duplicated)
+    );
+    for (key, value, reason) in [
+        ("acks", "2", "got `2`"),
+        ("min.insync.replica", "1", "no setting"),
+        ("min.insync.replicas", "two", "two"),
+    ] {
+        let refusal = question().set(key, value).err().unwrap().to_string();
+        assert!(refusal.contains(reason), "{refusal}");
+    }
+}
+
 /// Interrupts a search at its first progress after a loss.
 #[derive(Default)]
 struct Impatient {

@@ -101,7 +101,8 @@ fn stored_run(file: &str, text: &str) -> Option<(&'static str, Vec<Diagnostic>)>
     }
     if let Some(session) = serde_json::from_str::<page::Session>(text)
         .ok()
-        .filter(|session| !session.scenario.is_empty())
+        // The JSON of a search also has the key `scenario`.
+        .filter(|session| !session.scenario.is_empty() && File::of(text) != Some(File::Answer))
     {
         let refusal = page::Simulator::default().play(&session).err();
         let problems = refusal.map(|why| Diagnostic::error(Kind::Io, format!("{file}: {why}")));

@@ -5,6 +5,7 @@ use sim_diagnosis::answer::{Expected, Harm};
 use sim_formats::build::{Refusal, names};
 use sim_formats::scenario::load;
 use sim_formats::scenario::schema::{Scenario, Start};
+use sim_formats::workload::{self, IDEMPOTENCE, IN_FLIGHT, RETRIES};
 use sim_search::engine::BfsOptions;
 use sim_search::search::Order;
 use sim_text::input::diagnostic::{Diagnostic, Kind, Severity};
@@ -110,16 +111,33 @@ impl Question {
     /// # Errors
     /// If the scenario is not valid, or has a field that a search would ignore.
     pub fn new(scenario: Scenario) -> Result<Self, Refusal> {
-        let problems = load::check(&scenario, &names());
-        if let Some(error) = problems.into_iter().find(|problem| problem.severity == Severity::Error) {
-            return Err(Box::new(error));
-        }
-        crate::expected_bug(&scenario)?;
-        if scenario.script.is_empty() {
-            refuse_ignored_fields(&scenario, &scenario.name)?;
-        }
+        validate(&scenario)?;
         let expected = Expected::of(&scenario, None, None);
         Ok(Self::expecting(scenario, expected))
+    }
+
+    /// Changes a setting as `--set` does.
+    ///
+    /// # Errors
+    /// If there is no such setting, or if Kafka refuses the value.
+    pub fn set(mut self, key: &str, value: &str) -> Result<Self, Refusal> {
+        let refusal = |message: String| Box::new(Diagnostic::error(Kind::Scenario, message));
+        if workload::KEYS.contains(&key) {
+            workload::set(&mut self.scenario, &[(key, value)]).map_err(refusal)?;
+        } else if !self.scenario.set(key, value) {
+            return Err(refusal(format!("there is no setting and no switch `{key}`")));
+        }
+        validate(&self.scenario)?;
+        self.ask_about(key);
+        Ok(self)
+    }
+
+    /// Notes that the user has chosen a setting. Those for retries decide about duplicates and the order, and not about a loss.
+    #[doc(hidden)]
+    pub fn ask_about(&mut self, key: &str) {
+        if [IDEMPOTENCE, RETRIES, IN_FLIGHT].contains(&key) {
+            self.sampling.also_asked = &[Harm::Duplicated, Harm::Reordered];
+        }
     }
 
     /// Like [`new`](Self::new), for a scenario that the caller has validated.
@@ -167,6 +185,18 @@ impl Question {
     pub fn seed_at(&self, place: u64) -> u64 {
         self.first_seed.wrapping_add(place)
     }
+}
+
+fn validate(scenario: &Scenario) -> Result<(), Refusal> {
+    let problems = load::check(scenario, &names());
+    if let Some(error) = problems.into_iter().find(|problem| problem.severity == Severity::Error) {
+        return Err(Box::new(error));
+    }
+    crate::expected_bug(scenario)?;
+    if scenario.script.is_empty() {
+        refuse_ignored_fields(scenario, &scenario.name)?;
+    }
+    Ok(())
 }
 
 /// Refuses fields of a scenario that a search would ignore. `given` is its name on the command line.

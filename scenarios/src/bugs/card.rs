@@ -230,6 +230,7 @@ mod tests {
     use sim_formats::scenario::ron_options;
 
     use super::*;
+    use crate::bugs::embedded_card;
 
     #[test]
     fn a_layer_is_written_as_it_is_named() {
@@ -237,11 +238,6 @@ mod tests {
             assert_eq!(ron_options().from_str(layer.name()), Ok(layer));
         }
     }
-}
-
-#[cfg(test)]
-mod tests {
-    use crate::bugs::embedded_card;
 
     #[test]
     fn a_card_without_the_field_has_its_fix_in_its_text() {

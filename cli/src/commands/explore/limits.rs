@@ -4,9 +4,7 @@ use checker::explore::{SAMPLERS, SamplerKind};
 use scenarios::ask::Question;
 pub(super) use scenarios::ask::explore::STEPS_MAX;
 use scenarios::ask::question::Strategy;
-use sim_diagnosis::answer::Harm;
 use sim_formats::scenario::schema::Scenario;
-use sim_formats::workload::{IDEMPOTENCE, IN_FLIGHT, RETRIES};
 
 use super::rules::is_tour;
 use crate::args::Explore;
@@ -44,12 +42,11 @@ pub(super) fn question(call: &Call<'_>, args: &Explore, scenario: Scenario) -> Q
     sampling.sampler = sampler(call);
     sampling.shard = args.shard.unwrap_or((0, 1));
     sampling.shrinks = !args.no_shrink;
-    // Settings for retries decide about duplicates and the order, and not about a loss.
-    if args.property.is_empty() && settings.overrides_any(&[IDEMPOTENCE, RETRIES, IN_FLIGHT]) {
-        sampling.also_asked = &[Harm::Duplicated, Harm::Reordered];
-    }
     // The small world of a bug has the faults of the catalogue.
     sampling.small_world = (args.shard.is_none() && args.faults.is_empty()).then(|| trials::limits(settings));
+    if args.property.is_empty() {
+        settings.overridden_keys().for_each(|key| question.ask_about(key));
+    }
     question
 }
 

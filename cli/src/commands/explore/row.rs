@@ -7,6 +7,7 @@ use sim_cluster::play::Played;
 use sim_diagnosis::answer::{Answer, Exit, Outcome};
 use sim_diagnosis::case::Case;
 use sim_formats::scenario::schema::{Faults, Scenario};
+use sim_text::input::quote::quoted;
 
 use super::rules::RuleSet;
 use crate::answers::known::SavedViolation;
@@ -92,9 +93,9 @@ impl Row {
             } else {
                 String::new()
             };
-            hint_at_more_tries(call, Some(group.first.minimal));
             let name = format!("{}-{seed}{suffix}", self.set.file);
             let saved = SavedViolation::save(call, (&group.first, &self.set.question.scenario), seed, &name)?;
+            hint_at_more_tries(call, Some(group.first.minimal), &saved.trace);
             self.files.groups.push(saved);
         }
         Ok(())
@@ -131,7 +132,7 @@ impl Row {
                 trace
             }
         };
-        hint_at_more_tries(call, first.minimal);
+        hint_at_more_tries(call, first.minimal, &trace);
         self.files.first = Some(trace);
         Ok(())
     }
@@ -179,9 +180,11 @@ fn save_trace(call: &mut Call<'_>, played: &Played, name: &str) -> Result<String
     traces::keep(&played.trace()?, call.settings.out(), name, call.out)
 }
 
-fn hint_at_more_tries(call: &mut Call<'_>, minimal: Option<Minimal>) {
-    if minimal == Some(Minimal::Unknown) {
+fn hint_at_more_tries(call: &mut Call<'_>, minimal: Option<Minimal>, trace: &Result<String, CallError>) {
+    if let (Some(Minimal::Unknown), Ok(path)) = (minimal, trace) {
+        let tries = call.settings.number("max-tries").saturating_mul(10);
+        let command = format!("sim shrink {} --max-tries {tries}", quoted(path));
         call.out
-            .hint("the trace may be made smaller still: sim shrink with more --max-tries");
+            .hint(format_args!("the trace may be made smaller still: {command}"));
     }
 }

@@ -41,7 +41,10 @@ pub fn is_tour(args: &Explore) -> bool {
 pub fn of(call: &mut Call<'_>, args: &Explore) -> Result<Vec<RuleSet>, CallError> {
     let given = args.scenario.as_deref().unwrap_or(TOUR);
     // The tour compares rules for one producer and three replicas. With others, the question is about the newest release.
-    if given == TOUR && call.settings.preset().is_none() && !call.settings.overrides_any(&KEYS) {
+    if given == TOUR
+        && call.settings.preset().is_none()
+        && !call.settings.overridden_keys().any(|key| KEYS.contains(&key))
+    {
         let tour = builtin::tour().into_iter();
         return tour.map(|stop| stop_of_the_tour(call, args, stop)).collect();
     }
