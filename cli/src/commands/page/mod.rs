@@ -30,7 +30,10 @@ pub fn run(call: &mut Call<'_>, args: &crate::args::Page) -> CommandResult {
     let session = first_session(call, scenario, args.scenario.is_none(), args.seed)?;
     let show = Simulator::default().play(&session).map_err(CallError::io)?;
     let mut packed = GzEncoder::new(Vec::new(), Compression::best());
-    let written = packed.write_all(&module::find(call.out, args.wasm.as_deref())?);
+    let written = packed.write_all(&module::without_custom_sections(&module::find(
+        call.out,
+        args.wasm.as_deref(),
+    )?));
     let packed = written.and_then(|()| packed.finish()).expect("memory takes all bytes");
     let encoded = STANDARD.encode(packed);
     let is_own = has_own_cluster(call, args.scenario.is_some() || args.brokers.is_some());

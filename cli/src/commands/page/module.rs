@@ -32,6 +32,31 @@ pub fn find(out: &mut Output, given: Option<&str>) -> Result<Vec<u8>, CallError>
     }
 }
 
+/// Returns a module without its custom sections. A dependency leaves 200 kB there for `wasm-bindgen`, which the page does not use.
+pub fn without_custom_sections(module: &[u8]) -> Vec<u8> {
+    const HEADER_BYTES: usize = 8;
+    let (header, mut rest) = module.split_at(HEADER_BYTES.min(module.len()));
+    let mut kept = header.to_vec();
+    while let Some((section, after)) = section_length(rest).and_then(|length| rest.split_at_checked(length)) {
+        if section[0] != 0 {
+            kept.extend(section);
+        }
+        rest = after;
+    }
+    // The browser reports what is no section.
+    kept.extend(rest);
+    kept
+}
+
+/// Returns the length of the first section, which has its id, its size in LEB128, and its content.
+fn section_length(bytes: &[u8]) -> Option<usize> {
+    let digits = bytes.iter().skip(1).take(4).position(|byte| *byte < 0x80)? + 1;
+    let size = bytes[1..=digits]
+        .iter()
+        .rfold(0, |size, byte| size << 7 | usize::from(byte & 0x7f));
+    Some(1 + digits + size)
+}
+
 fn read(file: &str) -> Result<Vec<u8>, CallError> {
     let bytes = input::bytes(file, Kind::Io, BYTES_MAX)?;
     let has = |name: &[u8]| bytes.windows(name.len()).any(|window| window == name);
@@ -79,4 +104,18 @@ fn lacks_target(root: &Path) -> bool {
         .current_dir(root)
         .output();
     printed.is_ok_and(|printed| !Path::new(String::from_utf8_lossy(&printed.stdout).trim()).is_dir())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_whole_custom_sections_are_removed() {
+        let (header, types, cut) = (&b"\0asm\x01\0\0\0"[..], &[1, 2, 0, 0][..], &[0, 9, 1][..]);
+        let custom = [&[0, 0x81, 1][..], &[7; 129]].concat();
+        let module = [header, &custom, types, &custom, cut].concat();
+        assert_eq!(without_custom_sections(&module), [header, types, cut].concat());
+        assert_eq!(without_custom_sections(b"\0asm"), b"\0asm");
+    }
 }
