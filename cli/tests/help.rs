@@ -97,7 +97,7 @@ fn each_command_takes_the_name_of_a_finding() {
         assert!(!finding.stdout.contains("cleared-elr"), "{}", finding.stdout);
     }
     let refused = folder.line("explore raised-min-isr").stderr;
-    assert!(refused.contains("docs/findings/raised-min-isr.md"), "{refused}");
+    assert!(refused.contains("`sim replay raised-min-isr"), "{refused}");
 }
 
 #[test]

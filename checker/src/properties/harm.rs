@@ -29,11 +29,6 @@ pub enum Kept {
 }
 
 impl Harm {
-    /// Returns what a violation of a property means for a user. The checks of Kafka's own classes have no row.
-    pub fn of(property: &str) -> Self {
-        super::find(property).map_or(Self::BrokenInvariant, |entry| entry.harm)
-    }
-
     pub fn word(self) -> &'static str {
         match self {
             Self::Lost => "lost",

@@ -257,3 +257,10 @@ pub const OF_A_QUORUM: [&str; 4] = [
 /// Properties that need an ensemble of ZooKeeper servers.
 #[deprecated(note = "filter `PROPERTIES` by `needs`")]
 pub const OF_AN_ENSEMBLE: [&str; 1] = [ensemble_agreement::ABOUT.name];
+
+impl Harm {
+    /// Returns what a violation of a property means for a user. The checks of Kafka's own classes have no row.
+    pub fn of(property: &str) -> Self {
+        find(property).map_or(Self::BrokenInvariant, |entry| entry.harm)
+    }
+}

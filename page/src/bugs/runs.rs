@@ -120,14 +120,8 @@ pub(super) fn play(entry: &Entry, trace: &TraceFile, scenario: Scenario) -> Opti
         reason,
         ..
     } = &violated;
-    let story = Story::of(
-        &scenario,
-        &built,
-        &trace.decisions()[..violated.step],
-        property,
-        about,
-        reason,
-    );
+    let decisions = &trace.decisions()[..violated.step];
+    let story = Story::of(&scenario, &built, decisions, property, about, reason);
     let steps = key_steps(&story, &replayed, &broken, violated.step);
     let lost = lost_record(&broken);
     let is_unfinished = lost

@@ -1,8 +1,12 @@
 //! What a search is asked: a cluster with its faults, an expectation, and limits.
 
+use checker::exact::Question as Cluster;
 use checker::explore::{Run, SamplerKind};
+use models::Kafka;
+use models::terms::Event;
+use sim_core::Action;
 use sim_diagnosis::answer::{Expected, Harm};
-use sim_formats::build::{Refusal, names};
+use sim_formats::build::{ClusterSetup, Refusal, names};
 use sim_formats::scenario::load;
 use sim_formats::scenario::schema::{Scenario, Start};
 use sim_formats::workload::{self, IDEMPOTENCE, IN_FLIGHT, RETRIES};
@@ -184,6 +188,36 @@ impl Question {
     #[doc(hidden)]
     pub fn seed_at(&self, place: u64) -> u64 {
         self.first_seed.wrapping_add(place)
+    }
+}
+
+impl Exhaustive {
+    /// Returns a cluster with its properties, and without the actions that the search leaves out.
+    pub fn cluster<'b>(&self, built: &'b ClusterSetup) -> Cluster<'b> {
+        let kills_no_broker: fn(&Action<Kafka>) -> bool = |action| {
+            matches!(
+                action,
+                Action::Environment(Event::KillController(_) | Event::KillServer(_) | Event::KillZooKeeper(_))
+            )
+        };
+        Cluster {
+            is_omitted: if self.kills_only_brokers {
+                kills_no_broker
+            } else {
+                |_| false
+            },
+            ..built.question()
+        }
+    }
+
+    /// Whether a checkpoint or several processes carry the search. It is then too large to run a second time.
+    pub(super) fn is_shared(&self) -> bool {
+        self.bounds.checkpoint.is_some() || self.bounds.processes.is_some()
+    }
+
+    /// Whether the short searches may add to this one. They know no bound on depth or states, and kill any process.
+    pub(super) fn is_unbounded(&self) -> bool {
+        self.order.is_none() && !self.kills_only_brokers
     }
 }
 

@@ -98,20 +98,20 @@ pub fn answer(searched: &CheckReport<'_>) -> Value {
         "dropped_faults": faults(&searched.subject.dropped_faults),
         "decided_faults": symbolic.map(|symbolic| each(&symbolic.decided_faults, |budget| faults(budget))),
         "outcomes": outcomes::json(&searched.answer.outcomes),
-        "helps": outcomes::remedy_json(&searched.answer),
+        "helps": outcomes::remedy_json(searched.answer),
     });
-    sparse(
-        &[
-            "not_applicable",
-            "not_counted",
-            "known",
-            "promised_loss",
-            "harmed",
-            "helps",
-        ],
-        json,
-    )
+    sparse(&OPTIONAL, json)
 }
+
+/// The keys that the JSON has only with a value.
+const OPTIONAL: [&str; 6] = [
+    "not_applicable",
+    "not_counted",
+    "known",
+    "promised_loss",
+    "harmed",
+    "helps",
+];
 
 /// # JSON: sim.check/1
 ///

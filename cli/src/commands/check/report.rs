@@ -239,7 +239,7 @@ fn remarks(searched: &CheckReport<'_>) -> Vec<Line> {
             .expected
             .threshold
             .as_ref()
-            .and_then(|threshold| threshold.line(&searched.answer)),
+            .and_then(|threshold| threshold.line(searched.answer)),
     );
     let is_smallest = searched.args.scenario.is_none() && searched.args.faults.is_empty();
     let has_old_rules = scenario

@@ -6,7 +6,6 @@ pub(super) use scenarios::ask::explore::STEPS_MAX;
 use scenarios::ask::question::Strategy;
 use sim_formats::scenario::schema::Scenario;
 
-use super::rules::is_tour;
 use crate::args::Explore;
 use crate::commands::Call;
 use crate::exit::CallError;
@@ -17,6 +16,10 @@ use crate::{expected, input, traces, trials};
 const EXPLORATIONS_OF_TOUR: u64 = 12;
 /// With the faults of the tour, each release with KRaft loses a record by this bug.
 const BUG_OF_TOUR: &str = "forgotten-proposal";
+
+pub(super) fn is_tour(args: &Explore) -> bool {
+    args.scenario.as_deref().is_none_or(|given| given == input::TOUR)
+}
 
 pub(super) fn question(call: &Call<'_>, args: &Explore, scenario: Scenario) -> Question {
     let settings = &call.settings;

@@ -48,7 +48,7 @@ pub fn run(call: &mut Call<'_>, args: &Explore) -> CommandResult {
         return session::run(call, args, given);
     }
     // The tour answers within seconds, so the warnings about its settings can stand below the verdict.
-    let is_quick = rules::is_tour(args) && args.budget.is_none();
+    let is_quick = limits::is_tour(args) && args.budget.is_none();
     call.out.deferred = is_quick.then(Vec::new);
     let sets = prepare(call, args)?;
     let (exit, rows) = answer(call, args, sets)?;
@@ -89,7 +89,7 @@ fn answer(call: &mut Call<'_>, args: &Explore, sets: Vec<RuleSet>) -> Result<(Ex
         crash::working_on(format!("{}, rules {}", scenario.name, set.label));
         call.out
             .note(format_args!("exploring {} under {}", scenario.name, set.label));
-        let is_long = set.question.sampling.strategy == Strategy::Default && (!rules::is_tour(args) || time.is_some());
+        let is_long = set.question.sampling.strategy == Strategy::Default && (!limits::is_tour(args) || time.is_some());
         let host = SearchHost::new(call, time, &set.label, is_long.then_some(&set.file));
         let findings = ask::explore(&set.question, &host).map_err(|problem| refusal(args, &set, *problem))?;
         let early_trace = host.finish();

@@ -9,7 +9,7 @@ use sim_text::input::diagnostic::{Diagnostic, Kind};
 use sim_text::input::quote::quoted;
 
 use super::Call;
-use super::limits::{question, refuse_explorer};
+use super::limits::{is_tour, question, refuse_explorer};
 use crate::args::Explore;
 use crate::exit::CallError;
 pub use crate::input::TOUR;
@@ -31,10 +31,6 @@ impl RuleSet {
     pub fn has_script(&self) -> bool {
         !self.question.scenario.script.is_empty()
     }
-}
-
-pub fn is_tour(args: &Explore) -> bool {
-    args.scenario.as_deref().is_none_or(|given| given == TOUR)
 }
 
 /// Returns the sets of rules for a call.

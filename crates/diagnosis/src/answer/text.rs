@@ -81,9 +81,10 @@ impl Cause {
     /// Returns the end of a verdict.
     fn ending(&self) -> String {
         match self {
-            Self::Allowed { by, .. } if matches!(by, Allowed::SilentDamage | Allowed::Risk(_)) => {
-                ". Kafka does not promise otherwise.".to_owned()
-            }
+            Self::Allowed {
+                by: Allowed::SilentDamage | Allowed::Risk(_),
+                ..
+            } => ". Kafka does not promise otherwise.".to_owned(),
             Self::Allowed { .. } => ". Your settings allow this.".to_owned(),
             Self::Bug { .. } | Self::New => format!(" ({})", self.label()),
         }

@@ -7,14 +7,15 @@ use models::state::slots::Slot;
 use sim_core::Registered;
 use sim_diagnosis::gaps::Exercise;
 use sim_formats::build::Refusal;
-use sim_search::engine::{BfsOptions, SearchError, SearchVerdict};
+use sim_search::engine::{BfsOptions, SearchVerdict};
 use sim_search::interned::{Graph, Interned};
 use sim_search::search::{OnViolation, Order, Search as InOrder, Traces};
-use sim_text::input::diagnostic::{Diagnostic, Kind};
 
-use super::{AcceptedLoss, Cycles, Monitor, Reductions, SearchOutcome, symbolic};
+use super::monitor::{Monitor, refusal};
+use super::{AcceptedLoss, Cycles, Reductions, SearchOutcome, symbolic};
+use crate::ask::Question;
 use crate::ask::host::Progress;
-use crate::ask::{Question, Search};
+use crate::ask::search::Search;
 
 /// Maximum states of a search that keeps whole states in memory.
 const WHOLE_STATES_MAX: u64 = 2_000_000;
@@ -154,16 +155,4 @@ fn on_violation(question: &Question) -> OnViolation {
     } else {
         OnViolation::Stop
     }
-}
-
-pub(super) fn refusal(trouble: SearchError) -> Refusal {
-    let problem = Diagnostic::error(Kind::Io, trouble.to_string());
-    Box::new(match trouble {
-        SearchError::Io(..) => problem,
-        SearchError::Damaged(..) => problem.help("remove it and start again without --resume"),
-        SearchError::Process(_) => {
-            problem.help("start all processes again; --resume continues from the last checkpoint")
-        }
-        SearchError::OtherSubject(_) => problem.help("scenario, preset, faults and flags must match the saved search"),
-    })
 }

@@ -1,7 +1,9 @@
 //! The search of `sim check`: every order of events within bounds.
 
+mod checked;
 mod explicit;
 mod loss;
+mod monitor;
 mod outcome;
 mod past_known;
 mod random_runs;
@@ -10,25 +12,22 @@ mod short_searches;
 mod symbolic;
 mod verdict;
 
-use std::ops::ControlFlow;
-
 use checker::exact::Question as Cluster;
 use checker::witness::{self, Reached};
 use models::Kafka;
 use models::config::TimeModel;
 use models::rules::Exercised;
-use models::terms::Event;
-use sim_core::Action;
 use sim_core::trace::Decision;
 use sim_diagnosis::answer::Exit;
-use sim_diagnosis::case::Case;
 use sim_formats::build::{ClusterSetup, Refusal, build};
 use sim_search::engine::{SearchReport, SearchVerdict, Stopped};
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 
-use super::host::{Host, Progress, Stop};
+use super::Question;
+use super::host::{Host, Stop};
 use super::question::{Exhaustive, refuse_ignored_fields};
-use super::{Findings, Question, Search};
+use super::search::{Findings, Search};
+pub use checked::Checked;
 pub use loss::UncheckedLoss;
 pub use outcome::{AcceptedLoss, Cycles, SearchOutcome, SymbolicExtent};
 pub use past_known::PastKnown;
@@ -38,25 +37,6 @@ pub use verdict::{PropertyVerdict, Verdict, Verdicts};
 
 /// Maximum number of properties of one search, because a set of them has 32 bits.
 const PROPERTIES_MAX: usize = 32;
-
-/// The runs and the counts behind an answer of [`check`].
-pub struct Checked {
-    pub built: ClusterSetup,
-    /// The switches that the search has read, one bit each.
-    pub switches_read: u128,
-    pub outcome: SearchOutcome,
-    pub verdicts: Verdicts,
-    pub past_known: PastKnown,
-    /// A loss that the selected properties allow, if there is no violation.
-    pub unchecked_loss: Option<UncheckedLoss>,
-}
-
-impl Checked {
-    /// Returns the run of the verdict: an unknown violation, or else the first one.
-    pub fn counterexample(&self) -> Option<&Case> {
-        Some(&self.past_known.violations[self.past_known.decisive()?].case)
-    }
-}
 
 /// Searches every order of events within the faults of a scenario, as `sim check` does.
 ///
@@ -127,36 +107,6 @@ pub fn setup(question: &Question) -> Result<ClusterSetup, Refusal> {
     Ok(built)
 }
 
-impl Exhaustive {
-    /// Returns a cluster with its properties, and without the actions that the search leaves out.
-    pub fn cluster<'b>(&self, built: &'b ClusterSetup) -> Cluster<'b> {
-        let kills_no_broker: fn(&Action<Kafka>) -> bool = |action| {
-            matches!(
-                action,
-                Action::Environment(Event::KillController(_) | Event::KillServer(_) | Event::KillZooKeeper(_))
-            )
-        };
-        Cluster {
-            is_omitted: if self.kills_only_brokers {
-                kills_no_broker
-            } else {
-                |_| false
-            },
-            ..built.question()
-        }
-    }
-
-    /// Whether a checkpoint or several processes carry the search. It is then too large to run a second time.
-    fn is_shared(&self) -> bool {
-        self.bounds.checkpoint.is_some() || self.bounds.processes.is_some()
-    }
-
-    /// Whether the short searches may add to this one. They know no bound on depth or states, and kill any process.
-    fn is_unbounded(&self) -> bool {
-        self.order.is_none() && !self.kills_only_brokers
-    }
-}
-
 /// Searches all states with the engine that the question needs, and then the cycles.
 fn search_all_states(search: &Search<'_>, short_searches: &mut ShortSearches<'_>) -> Result<SearchOutcome, Refusal> {
     let options = &search.question.exhaustive;
@@ -197,28 +147,4 @@ fn reached(options: &Exhaustive, cluster: &Cluster<'_>, outcome: &SearchOutcome)
         bits = (0..Exercised::COMMANDS_MAX).fold(bits, |bits, at| bits | Exercised::Command(at).bit());
     }
     Reached(bits)
-}
-
-/// Passes the progress of one exhaustive search to the host, and remembers why the host has ended it.
-struct Monitor<'m> {
-    host: &'m dyn Host,
-    stop: Option<Stop>,
-}
-
-impl<'m> Monitor<'m> {
-    fn begin(host: &'m dyn Host) -> Self {
-        let _ = host.progress(Progress::Begun);
-        Self { host, stop: None }
-    }
-
-    fn tick(&mut self, progress: Progress<'_>) -> ControlFlow<()> {
-        self.host.progress(progress).map_break(|stop| self.stop = Some(stop))
-    }
-
-    /// Names the memory limit in a verdict, if that has interrupted the search.
-    fn explain<A>(&self, verdict: &mut SearchVerdict<A>) {
-        if self.stop == Some(Stop::Memory) && matches!(verdict, SearchVerdict::Inconclusive(Stopped::Interrupted)) {
-            *verdict = SearchVerdict::Inconclusive(Stopped::MaxMemory);
-        }
-    }
 }

@@ -11,7 +11,8 @@ use sim_formats::build::ClusterSetup;
 use sim_search::engine::{Counted, SearchReport, SearchVerdict};
 use sim_search::search::Traces;
 
-use crate::ask::{Question, Search};
+use crate::ask::Question;
+use crate::ask::search::Search;
 
 /// The result of a search.
 pub struct SearchOutcome {

@@ -13,7 +13,7 @@ use sim_search::search::Traces;
 
 use super::outcome::shortened;
 use super::{Cycles, SearchOutcome, symbolic};
-use crate::ask::Search;
+use crate::ask::search::Search;
 
 /// The bounds of each search past a known bug. It takes some seconds.
 const EFFORT: Effort = Effort {

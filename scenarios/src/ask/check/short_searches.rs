@@ -10,7 +10,7 @@ use sim_diagnosis::judge::Judged;
 use sim_diagnosis::survey::Survey;
 
 use super::{AcceptedLoss, Checked};
-use crate::ask::Search;
+use crate::ask::search::Search;
 
 pub(super) struct ShortSearches<'s> {
     search: &'s Search<'s>,

@@ -10,10 +10,12 @@ use sim_search::engine::SearchVerdict;
 use sim_search::search::Traces;
 use sim_search::symbolic::FairCycles;
 
+use super::monitor::{Monitor, refusal};
 use super::random_runs::{RandomRuns, Shortcut};
-use super::{AcceptedLoss, Cycles, Monitor, SearchOutcome, SymbolicExtent, explicit};
+use super::{AcceptedLoss, Cycles, SearchOutcome, SymbolicExtent};
+use crate::ask::Question;
 use crate::ask::host::Progress;
-use crate::ask::{Question, Search};
+use crate::ask::search::Search;
 
 /// The work of [`is_safe`]. It takes some seconds.
 const WORK_OF_SAFETY: u64 = 30_000_000;
@@ -115,7 +117,7 @@ fn with_random_runs(
         _ => monitor.tick(Progress::States(reached)),
     };
     let searched = exact::search_with_cycles(cluster, options, &mut watch, before_cycles);
-    let (mut report, cycles) = searched.map_err(explicit::refusal)?;
+    let (mut report, cycles) = searched.map_err(refusal)?;
     if let Some((found, symbolic)) = runs.found.zip(report.symbolic.as_mut()) {
         symbolic.verdict = SearchVerdict::Violated {
             property: found.violation.property,

@@ -1,17 +1,12 @@
 //! Decides the verdicts of safety and of liveness. A verdict holds only if nothing that it depends on is open.
 
-use sim_core::words::{counted, grouped};
-use sim_diagnosis::answer::{Doubt, Extent};
 use sim_diagnosis::gaps::{Gaps, unmodelled_bugs};
-use sim_diagnosis::search::Coverage;
-use sim_diagnosis::witnesses::{RECORD_ACKED, required_witnesses};
+use sim_diagnosis::witnesses::required_witnesses;
 use sim_formats::build::ClusterSetup;
 use sim_formats::scenario::schema::Scenario;
-use sim_search::engine::{Counted, SearchVerdict, Stopped};
+use sim_search::engine::{Counted, SearchVerdict};
 
-use super::{Checked, Cycles, SearchOutcome};
-use crate::ask::Search;
-use crate::ask::host::Stop;
+use super::{Cycles, SearchOutcome};
 
 /// Stands among the missing witnesses if a scenario has only its first state.
 const SECOND_STATE: &str = "a second state";
@@ -120,77 +115,5 @@ impl Verdicts {
         self.properties
             .iter()
             .filter(move |property| property.is_liveness == is_liveness)
-    }
-}
-
-impl Checked {
-    /// Returns how far the search has looked for violations that are neither allowed nor known.
-    pub(super) fn extent(&self, search: &Search<'_>) -> Extent {
-        if self.counterexample().is_none() {
-            let Some(why) = self.why_inconclusive(search) else {
-                return Extent::AllStates(self.outcome.states());
-            };
-            let is_complete = self.verdicts.overall().is_some() && self.outcome.cycles != Cycles::Undecided;
-            let doubt = if is_complete && self.verdicts.is_vacuous {
-                Doubt::VacuousProof
-            } else {
-                Doubt::Incomplete
-            };
-            return Extent::Inconclusive(doubt, why);
-        }
-        match self.past_known.coverage {
-            Some(Coverage::AllStates(states)) => Extent::AllStates(states),
-            // Exit code 0 of `check` stands for a proof.
-            Some(Coverage::Events(events)) if search.question.expected.threshold.is_some() => {
-                let events = counted(events, "random event");
-                Extent::Inconclusive(
-                    Doubt::Incomplete,
-                    format!("none found in {events}, but not all states were searched"),
-                )
-            }
-            Some(Coverage::Events(events)) => Extent::Sample(counted(events, "event")),
-            None => Extent::FirstViolation,
-        }
-    }
-
-    /// Returns why a search without a violation has no verdict.
-    fn why_inconclusive(&self, search: &Search<'_>) -> Option<String> {
-        let (outcome, verdicts) = (&self.outcome, &self.verdicts);
-        let is_interrupted = search.host.stop() == Some(Stop::Interrupt);
-        let has_time_limit = search.question.has_deadline && !is_interrupted;
-        Some(match &outcome.report.verdict {
-            _ if verdicts.overall().is_none() => "NOT APPLICABLE: no property was checked".to_owned(),
-            SearchVerdict::Inconclusive(stopped) => {
-                let limit = match stopped {
-                    Stopped::MaxStates => " (--max-states)",
-                    Stopped::MaxDepth => " (--max-depth)",
-                    Stopped::MaxMemory => " (--max-mem)",
-                    Stopped::Interrupted if has_time_limit => " (--budget)",
-                    Stopped::Interrupted => "",
-                };
-                format!("stopped at {} states{limit}", grouped(outcome.states()))
-            }
-            SearchVerdict::Holds if verdicts.missing.iter().any(|name| name == RECORD_ACKED) => {
-                "no record is ever acknowledged with acks=all, so none can be lost".to_owned()
-            }
-            SearchVerdict::Holds if verdicts.missing.is_empty() && verdicts.is_vacuous => {
-                verdicts.gaps.main_question.clone().unwrap_or_default()
-            }
-            SearchVerdict::Holds if verdicts.is_vacuous => format!(
-                "no run reaches {}, which the result depends on",
-                verdicts.missing.join(", ")
-            ),
-            SearchVerdict::Holds if verdicts.liveness() == Some(Verdict::Inconclusive) => {
-                let safety = verdicts.safety().map_or("", |_| "safety holds, but ");
-                let why = match outcome.cycles {
-                    Cycles::Undecided if is_interrupted => "fair cycles are undecided (interrupted)",
-                    Cycles::Undecided if has_time_limit => "fair cycles are undecided (--budget or --max-mem)",
-                    Cycles::Undecided => "fair cycles are undecided (too many states for --max-mem)",
-                    Cycles::NotSearched | Cycles::None | Cycles::Found(_) => "liveness was not judged in all states",
-                };
-                format!("{safety}{why}")
-            }
-            SearchVerdict::Holds | SearchVerdict::Violated { .. } => return None,
-        })
     }
 }

@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 use checker::explore::{Part, Plan, Run, Tried};
 use checker::properties::applies::{NotApplicable, summary};
 use checker::shrink::Minimal;
+use sim_cluster::play::Played;
 use sim_core::words::counted;
 use sim_diagnosis::answer::{Answer, Doubt, Extent, Outcome, Violation};
 use sim_diagnosis::case::Case;
@@ -17,9 +18,10 @@ use sim_diagnosis::survey::{Proof, Survey};
 use sim_diagnosis::triage::Group;
 use sim_diagnosis::witnesses::required_witnesses;
 
-use super::{NotablePlays, Play, SmallWorldSearch};
+use super::SmallWorldSearch;
+use crate::ask::Question;
 use crate::ask::question::Strategy;
-use crate::ask::{Question, Search};
+use crate::ask::search::Search;
 
 /// The runs and the counts behind an answer of [`explore`](super::explore).
 pub struct Explored {
@@ -67,6 +69,23 @@ pub enum ViolatingRun {
     WithoutClock(Box<(Case, Judged)>),
     /// The script with only the faults that the violation needs.
     Play(Box<Play>),
+}
+
+/// A play with its outcomes, each of which has the added faults as its story.
+pub struct Play {
+    pub played: Played,
+    pub outcomes: Vec<Outcome>,
+}
+
+/// The plays that are worth a look without a violation of their own. The first one wins a tie.
+#[derive(Default)]
+pub struct NotablePlays {
+    /// The play in which most acknowledged records are gone, and the same one up to the first of these losses.
+    pub lost: Option<(Play, Option<Played>)>,
+    /// The play in which a group has read most records again, with the group and their number.
+    pub repeated: Option<(Played, (String, u64))>,
+    /// The number of plays in which the cluster did not settle.
+    pub restless: u64,
 }
 
 impl FirstViolation {

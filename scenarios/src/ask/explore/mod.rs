@@ -10,11 +10,11 @@ use models::config::TimeModel;
 use sim_diagnosis::survey::{Proof, Survey};
 use sim_formats::build::{Refusal, build};
 
+use super::Question;
 use super::host::{Host, Stop};
 use super::question::{Repeats, Strategy};
-use super::{Findings, Question, Search};
-pub use explored::{Coverage, Explored, FirstViolation, ViolatingRun};
-pub use plays::{NotablePlays, Play};
+use super::search::{Findings, Search};
+pub use explored::{Coverage, Explored, FirstViolation, NotablePlays, Play, ViolatingRun};
 pub use seeds::STEPS_MAX;
 pub use small_world::SmallWorldSearch;
 

@@ -3,31 +3,14 @@
 use checker::explore::{Part, Run};
 use checker::properties::no_acked_loss;
 use sim_cluster::play::{FailingPlay, Played, Removable, Script};
-use sim_diagnosis::answer::{Answer, Harm, Outcome, timed};
+use sim_diagnosis::answer::{Answer, Harm, timed};
 use sim_diagnosis::witnesses::RECORD_ACKED;
 use sim_formats::build::Refusal;
 use sim_formats::scenario::load::event_to_ron;
 use sim_formats::scenario::schema::Scenario;
 
-use super::{Explored, FirstViolation, ViolatingRun, seeds};
-use crate::ask::{Findings, Search};
-
-/// A play with its outcomes, each of which has the added faults as its story.
-pub struct Play {
-    pub played: Played,
-    pub outcomes: Vec<Outcome>,
-}
-
-/// The plays that are worth a look without a violation of their own. The first one wins a tie.
-#[derive(Default)]
-pub struct NotablePlays {
-    /// The play in which most acknowledged records are gone, and the same one up to the first of these losses.
-    pub lost: Option<(Play, Option<Played>)>,
-    /// The play in which a group has read most records again, with the group and their number.
-    pub repeated: Option<(Played, (String, u64))>,
-    /// The number of plays in which the cluster did not settle.
-    pub restless: u64,
-}
+use super::{Explored, FirstViolation, NotablePlays, Play, ViolatingRun, seeds};
+use crate::ask::search::{Findings, Search};
 
 pub(super) fn explore(search: &Search<'_>) -> Result<Findings<Explored>, Refusal> {
     let (question, plan) = (search.question, seeds::plan(search));

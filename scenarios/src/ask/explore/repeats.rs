@@ -8,8 +8,8 @@ use sim_formats::build::ClusterSetup;
 use sim_formats::scenario::schema::{Acks, Client};
 
 use super::{Explored, seeds};
-use crate::ask::Search;
 use crate::ask::question::{Repeats, Strategy};
+use crate::ask::search::Search;
 
 /// The first seeds with about so many events run a second time.
 const REPEATED_EVENTS: u64 = 20_000;

@@ -12,9 +12,9 @@ use sim_formats::build::Refusal;
 
 use super::small_world::{self, SmallWorldSearch};
 use super::{Explored, FirstViolation};
-use crate::ask::Search;
 use crate::ask::host::Progress;
 use crate::ask::question::Strategy;
+use crate::ask::search::Search;
 
 /// Maximum steps of a run, unless the scenario sets another limit.
 pub const STEPS_MAX: u64 = 1_000;

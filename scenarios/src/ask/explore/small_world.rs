@@ -10,8 +10,9 @@ use sim_formats::scenario::schema::Scenario;
 use sim_search::engine::SearchVerdict;
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 
+use crate::ask::Question;
 use crate::ask::host::Progress;
-use crate::ask::{Question, Search};
+use crate::ask::search::Search;
 use crate::bugs::small::SmallWorld;
 use crate::bugs::trial::{TrialError, TrialLimits};
 use crate::bugs::{self, Bug, embedded_bug};
