@@ -285,3 +285,20 @@ fn a_replay_shows_the_steps_of_one_client_of_a_search() {
     let (own, faults) = (steps("p"), steps("other"));
     assert!(faults < own && own < 18, "{faults} and {own} of 18 steps");
 }
+
+#[test]
+fn either_of_two_properties_that_one_step_violates_meets_the_expectation() {
+    let folder = Folder::new();
+    let ran = folder.line("check kafka-16757 --small");
+    assert!(
+        ran.code == 0 && ran.stdout.contains("VIOLATED level-is-quiet"),
+        "{ran:?}"
+    );
+    let scenario = scenarios::builtin::find("kafka-16757").unwrap().text;
+    folder.write(
+        "other.ron",
+        scenario.replace(r#"Violates("level-is-quiet")"#, r#"Violates("isr-active")"#),
+    );
+    let ran = folder.line("check other.ron --small");
+    assert_eq!(ran.code, 0, "{ran:?}");
+}

@@ -27,6 +27,8 @@ const EFFORT: Effort = Effort {
 pub struct PastKnown {
     /// In the order of their discovery. Only the last one can be unknown.
     pub violations: Vec<Judged>,
+    /// The property of the first one that the question accepts.
+    pub(super) accepted: Option<&'static str>,
     /// Whether the first one is a bug past which a search can go on.
     pub can_go_on: bool,
     /// The coverage of the last search, if that has run and found nothing.
@@ -56,7 +58,12 @@ impl PastKnown {
             violations: vec![first.clone()],
             ..Self::default()
         };
-        if !past.can_go_on || question.expected.accepts(first.case.property()) {
+        // One step can violate two properties, and the engine and the replay may each name another.
+        if let SearchVerdict::Violated { property, .. } = outcome.report.verdict {
+            let mut violated = [first.case.property(), property].into_iter();
+            past.accepted = violated.find(|property| question.expected.accepts(property));
+        }
+        if !past.can_go_on || past.accepted.is_some() {
             return Ok(past);
         }
         // If the bug passes the threshold, the exit code depends on whether there is another violation.

@@ -92,6 +92,9 @@ impl<'s> ShortSearches<'s> {
         answer.origin = Origin::Check;
         answer.violated = counterexample.map(str::to_owned);
         answer.violations = checked.past_known.violations.iter().map(violation).collect();
+        if let Some(property) = checked.past_known.accepted {
+            property.clone_into(&mut answer.violations[0].property);
+        }
         if counterexample.is_none()
             && checked.verdicts.gaps.all.contains(&Gap::Timeouts)
             && let Some(behind_timeout) = self.survey.selected_violations().next()
