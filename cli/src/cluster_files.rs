@@ -43,7 +43,11 @@ pub fn add(files: &mut Files, file: &str) -> Result<(), CallError> {
 
 /// Reads a file that an input in `folder` has named, and not the user.
 pub fn text_near(folder: &Path, path: &Path) -> Option<String> {
-    text(path.to_str().filter(|_| crate::confinement::may_read(folder, path))?).ok()
+    let name = path.to_str()?;
+    if !crate::confinement::may_read(folder, path) {
+        return None;
+    }
+    text(name).ok()
 }
 
 /// Reads a text. Files in Java's format can be in Latin-1.

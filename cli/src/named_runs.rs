@@ -7,6 +7,9 @@ use scenarios::findings::Finding;
 
 /// Returns the trace of the bug or the finding with this name, unless a file has the name.
 pub fn embedded(given: &str) -> Option<&'static str> {
+    if Path::new(given).is_file() {
+        return None;
+    }
     let name = builtin::current_name(given).to_lowercase();
     let named = |name: &str| embedded_traces().find(|(other, _)| *other == name);
     // A known bug may have its story in a folder of another name, as `kip-966` has in `kip-966-elr`.
@@ -14,7 +17,7 @@ pub fn embedded(given: &str) -> Option<&'static str> {
         let known = sim_diagnosis::known::all().iter().find(|known| known.name == name)?;
         named(known.page.strip_suffix("/story.md")?.rsplit('/').next()?)
     });
-    found.filter(|_| !Path::new(given).is_file()).map(|(_, text)| text)
+    found.map(|(_, text)| text)
 }
 
 pub fn embedded_traces() -> impl Iterator<Item = (&'static str, &'static str)> {

@@ -45,7 +45,9 @@ pub fn read_all(files: &[String]) -> Result<Vec<ParsedRecording<'_>>, CallError>
 /// Returns the text of a file, or of the built-in recording with this name.
 fn text(given: &str) -> Result<String, CallError> {
     let path = Path::new(given);
-    if let Some(recorded) = builtin::recording(given).filter(|_| !path.is_file()) {
+    if !path.is_file()
+        && let Some(recorded) = builtin::recording(given)
+    {
         return Ok(recorded.text.to_owned());
     }
     let looks_like_path = given == "-" || given.contains(['/', '\\']) || given.ends_with(".txt");

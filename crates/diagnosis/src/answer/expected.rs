@@ -204,7 +204,7 @@ impl Threshold {
         Some(Self {
             is_implied: stated.is_none(),
             fail_on: stated.or(is_bug.then_some(FailOn::Bug))?,
-            expected: expected.filter(|_| is_bug || flag.is_none()),
+            expected: if is_bug || flag.is_none() { expected } else { None },
         })
     }
 

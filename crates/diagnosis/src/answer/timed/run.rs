@@ -324,9 +324,10 @@ fn of_irregularity(irregularity: &Irregularity) -> Option<Outcome> {
         _ => return None,
     };
     let [what, why] = irregularity.sentences();
-    let cause = match irregularity.allowed {
-        true => Cause::allowed(Allowed::NoIdempotence, &why),
-        false => Cause::New,
+    let cause = if irregularity.allowed {
+        Cause::allowed(Allowed::NoIdempotence, &why)
+    } else {
+        Cause::New
     };
     Some(Outcome::new(
         property,
