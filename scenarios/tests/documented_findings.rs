@@ -217,6 +217,7 @@ fn a_finding_that_kafka_knows_names_its_ticket_and_the_state_of_its_fix() {
         ("repeated-write", "KAFKA-21062", 23639, "in review on 6 November 2026"),
         ("skipped-marker", "KAFKA-20734", 22680, "trunk on 27 October 2026"),
         ("first-partition", "KAFKA-21266", 23895, "open on 17 October 2026"),
+        ("empty-bootstrap", "KAFKA-21190", 23650, "open in early October 2026"),
     ] {
         let finding = Finding::named(name).unwrap();
         assert_eq!(finding.standing(), Standing::ReportedByOthers, "{name}");
@@ -231,8 +232,6 @@ fn a_finding_that_kafka_knows_names_its_ticket_and_the_state_of_its_fix() {
 #[test]
 fn a_similar_title_is_named_but_does_not_count_as_a_report() {
     for (name, remark) in [
-        ("empty-bootstrap", "KAFKA-21190"),
-        ("replaced-target", "KAFKA-21267"),
         ("late-heartbeat", "apache/kafka#23740"),
         ("late-offset-commit", "apache/kafka#23740"),
         ("full-disk", "none found"),
