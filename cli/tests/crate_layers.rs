@@ -103,6 +103,34 @@ fn no_command_imports_another_one() {
 }
 
 #[test]
+fn no_command_decides_that_a_search_has_failed_or_is_inconclusive() {
+    let searches = [
+        "audit", "check", "compare", "explore", "matrix", "mutants", "replay", "shrink", "spec", "sweep", "test",
+    ];
+    let mut starts = Vec::from(searches.map(|command| format!("cli/src/commands/{command}")));
+    starts.extend(["answers", "on_kafka", "servers"].map(|folder| format!("cli/src/{folder}")));
+    let sources = files("rs");
+    for start in starts {
+        let paths = Vec::from_iter(sources.iter().filter(|path| path.starts_with(&start)));
+        assert!(!paths.is_empty(), "{start} has moved");
+        for path in paths {
+            for line in read(path).lines() {
+                assert!(!makes_exit_code(line), "{path} must ask `Expected` or `Goal`: {line}");
+            }
+        }
+    }
+    assert!(makes_exit_code("Verdict::Violated { .. } => Exit::Unexpected,"));
+}
+
+/// A report may compare an exit code, or match on it, to choose its words.
+fn makes_exit_code(line: &str) -> bool {
+    let mut places = ["Exit::Unexpected", "Exit::Inconclusive"]
+        .into_iter()
+        .filter_map(|code| line.split_once(code));
+    places.any(|(before, after)| !before.ends_with("== ") && !after.contains("=>"))
+}
+
+#[test]
 fn an_import_of_a_command_is_noticed() {
     #[track_caller]
     fn check(importer: &str, text: &str, expected: &[&str]) {

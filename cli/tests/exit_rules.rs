@@ -3,7 +3,9 @@
 use checker::losses::Premise;
 use real::servers::answer::{Criteria, summary};
 use real::servers::{Journal, Played};
-use sim_diagnosis::answer::{Answer, Cause, Claim, Doubt, Expected, Extent, Harm, Origin, Outcome, Violation};
+use sim_diagnosis::answer::{
+    Answer, Cause, Claim, Doubt, Ending, Expected, Extent, Goal, Harm, Origin, Outcome, Violation,
+};
 use sim_diagnosis::known::{self, Known};
 use sim_formats::scenario::schema::{Expectation, FailOn, Scenario};
 use sim_steps::Verdict;
@@ -113,6 +115,48 @@ fn each_answer_has_the_exit_code_of_the_table() {
         for (origin, code) in origins.into_iter().zip(&cells[2..]).filter(|(_, code)| **code != "-") {
             let exit = expected(&tour, cells[0]).exit(&answer(&tour, origin, &found));
             assert_eq!(exit.code().to_string(), *code, "{origin:?}: {row}");
+        }
+    }
+}
+
+/// `spec` and `shrink` want a proof, and `replay --renew` and `--continue explore` a counterexample. `--control-plane`, `compare`,
+/// `mutants` and `audit` want no finding.
+#[test]
+fn a_search_without_an_expectation_exits_as_check_and_explore_do() {
+    let tour = scenarios::builtin::find("tour").unwrap().scenario();
+    for (goal, words, origin, codes) in [
+        (Goal::Proof, "holds", Origin::Check, [[1, 1], [0, 0], [3, 130]]),
+        (
+            Goal::NoFinding,
+            "holds",
+            Origin::Explore,
+            [[1, 130], [0, 130], [3, 130]],
+        ),
+        (
+            Goal::Counterexample,
+            "violates",
+            Origin::Check,
+            [[0, 0], [3, 130], [3, 130]],
+        ),
+    ] {
+        let endings = [
+            (Ending::Finding, "loss"),
+            (Ending::Complete, "nothing"),
+            (Ending::Incomplete, "limit"),
+        ];
+        for ((ending, found), [usual, interrupted]) in endings.into_iter().zip(codes) {
+            for (is_interrupted, code) in [(false, usual), (true, interrupted)] {
+                let answer = Answer {
+                    is_interrupted,
+                    ..answer(&tour, origin, &[found])
+                };
+                assert_eq!(goal.exit(ending, is_interrupted).code(), code, "{goal:?}, {ending:?}");
+                assert_eq!(
+                    expected(&tour, words).exit(&answer).code(),
+                    code,
+                    "{goal:?}, {ending:?}"
+                );
+            }
         }
     }
 }

@@ -3,7 +3,7 @@
 use std::fmt::Write;
 
 use sim_core::words::{counted, grouped};
-use sim_diagnosis::answer;
+use sim_diagnosis::answer::{self, Ending};
 use wire::judge::evidence::Flow;
 use wire::judge::verdict::{Finding, Verdict};
 
@@ -20,15 +20,8 @@ pub fn flows(given: &[String]) -> Result<Vec<Flow>, CallError> {
 
 /// Returns the first word for what the judge of `wire` has found.
 pub fn word(verdict: &Verdict) -> answer::Verdict {
-    if !verdict.findings.is_empty() {
-        answer::Verdict::Failed
-    } else if !verdict.doubts.is_empty() {
-        answer::Verdict::Inconclusive
-    } else if verdict.written + verdict.read == 0 {
-        answer::Verdict::NotJudged
-    } else {
-        answer::Verdict::Passed
-    }
+    let ending = Ending::complete_if(verdict.doubts.is_empty()).unless_found(!verdict.findings.is_empty());
+    answer::Verdict::of_clients(ending, verdict.written + verdict.read)
 }
 
 /// Returns the first line of a verdict, then its findings, doubts and notes.

@@ -11,12 +11,13 @@ use sim_advisor::audit::{
     Answer, Change, Condition, Effects, Group, Limits, Question, Release, Voters, answers, groups,
     single_failures_with, warnings,
 };
+use sim_diagnosis::answer::{Ending, Goal};
 use sim_text::input::diagnostic::Kind;
 
 use super::Call;
 use crate::args::Audit;
 use crate::evidence::ClusterEvidence;
-use crate::exit::{CallError, CommandResult, Exit};
+use crate::exit::{CallError, CommandResult};
 use crate::process::interrupt;
 use crate::process::jobs::in_parallel;
 use crate::process::output::Output;
@@ -58,18 +59,9 @@ pub fn run(call: &mut Call<'_>, args: &Audit) -> CommandResult {
         single,
         answered,
     };
-    evidence.advise(
-        call,
-        &audited,
-        if interrupt::is_requested() {
-            Exit::Interrupted
-        } else if audited.single.names.is_empty() || is_partial {
-            Exit::Inconclusive
-        } else {
-            Exit::Expected
-        },
-        autopsy::Answer::obstacle,
-    )
+    let ending = Ending::complete_if(!audited.single.names.is_empty() && !is_partial);
+    let exit = Goal::NoFinding.exit(ending, interrupt::is_requested());
+    evidence.advise(call, &audited, exit, autopsy::Answer::obstacle)
 }
 
 /// Returns the voters of `--voters`, or else those of a scenario.

@@ -1,7 +1,7 @@
 //! `sim compare` with a file of steps: plays them under each release, or under the named sets of rules, and prints one table.
 
 use serde_json::{Value, json};
-use sim_diagnosis::answer::timed;
+use sim_diagnosis::answer::{Ending, Goal, timed};
 use sim_formats::preset::releases_of;
 use sim_formats::scenario::schema::Scenario;
 use sim_steps::{Played, Steps, Verdict};
@@ -32,35 +32,26 @@ pub fn run(call: &mut Call<'_>, args: &Compare, steps: &Steps, variants: Vec<(St
         sides.push(Side { name, played });
     }
     let mut all_played = sides.iter().filter_map(|side| side.played.as_ref().ok()).peekable();
-    if let (
-        None,
-        Some(Side {
-            played: Err(refusal), ..
-        }),
-    ) = (all_played.peek(), sides.last())
+    if all_played.peek().is_none()
+        && let Some(Err(refusal)) = sides.last().map(|side| &side.played)
     {
         return Err(refusal.clone());
     }
-    let exit = match all_played.any(|played| played.verdict == Verdict::Inconclusive) {
-        true => Exit::Inconclusive,
-        false => Exit::Expected,
+    let ending = Ending::complete_if(all_played.all(|played| played.verdict != Verdict::Inconclusive));
+    let report = ComparedSteps {
+        given: &args.input,
+        steps,
+        sides,
+        ending,
     };
-    call.answer(
-        &ComparedSteps {
-            given: &args.input,
-            steps,
-            sides,
-            exit,
-        },
-        exit,
-    )
+    call.answer(&report, Goal::NoFinding.exit(ending, interrupt::is_requested()))
 }
 
 struct ComparedSteps<'c> {
     given: &'c str,
     steps: &'c Steps,
     sides: Vec<Side>,
-    exit: Exit,
+    ending: Ending,
 }
 
 impl ComparedSteps<'_> {
@@ -80,7 +71,7 @@ impl Report for ComparedSteps<'_> {
             self.steps.lines.iter().filter(|line| line.number.is_some()).count(),
             "line",
         );
-        let doubt = if self.exit == Exit::Inconclusive {
+        let doubt = if self.ending == Ending::Incomplete {
             "INCONCLUSIVE for some: "
         } else {
             ""

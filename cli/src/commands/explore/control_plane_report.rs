@@ -6,6 +6,7 @@ use real::plane::{Difference, Field, Part};
 use serde::Serialize;
 use serde_json::{Value, json};
 use sim_classes::follow::Followed;
+use sim_diagnosis::answer::{Ending, Goal};
 
 use crate::args::ComparedPart;
 use crate::exit::Exit;
@@ -190,12 +191,11 @@ impl Differences {
     }
 
     pub(super) fn exit(&self) -> Exit {
-        match self.has_new_difference() {
-            _ if interrupt::is_requested() => Exit::Interrupted,
-            true => Exit::Unexpected,
-            false if self.searched.as_ref().is_some_and(|searched| !searched.complete) => Exit::Inconclusive,
-            false => Exit::Expected,
-        }
+        let ending = Ending::complete_if(self.searched.iter().all(|searched| searched.complete));
+        Goal::NoFinding.exit(
+            ending.unless_found(self.has_new_difference()),
+            interrupt::is_requested(),
+        )
     }
 }
 

@@ -97,8 +97,7 @@ fn answer(call: &mut Call<'_>, args: &Explore, sets: Vec<RuleSet>) -> Result<(Ex
         early_trace.replace_by(&row.answer);
         rows.push(row);
     }
-    let interrupted = interrupt::is_requested().then_some(Exit::Interrupted);
-    let exit = Exit::worst(rows.iter().map(|row| row.exit).chain(interrupted));
+    let exit = Exit::worst(rows.iter().map(|row| row.exit)).unless_interrupted(interrupt::is_requested());
     let missing = rows
         .iter()
         .filter_map(|row| row.files.first.as_ref())

@@ -1,5 +1,7 @@
 //! `sim explore SESSION`: keeps the requests of real clients, and moves one fault in each run.
 
+use sim_diagnosis::answer::Verdict;
+
 use crate::args::Explore;
 use crate::commands::Call;
 use crate::exit::{CallError, CommandResult, Exit};
@@ -37,7 +39,7 @@ pub fn run(call: &mut Call<'_>, args: &Explore, given: &str) -> CommandResult {
             let folder = call.settings.out().to_owned();
             let path = traces::keep_session(&moved, &folder, "moved", call.out)?;
             writeln!(call.out, "session: {path}");
-            return Ok(Exit::Unexpected);
+            return Ok(Verdict::Violated.exit());
         }
         known.push(outcome);
     }
@@ -46,5 +48,5 @@ pub fn run(call: &mut Call<'_>, args: &Explore, given: &str) -> CommandResult {
         call.out,
         "no violation in {runs}; clients send the same requests in each, whatever the responses"
     );
-    Ok(Exit::Expected)
+    Ok(Verdict::NoneFound.exit())
 }

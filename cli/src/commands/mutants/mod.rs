@@ -14,6 +14,7 @@ use scenarios::bugs::guard_trials::{self, GuardTest, GuardTrial};
 use scenarios::bugs::quorum_trials::{QuorumTrial, uncovered_rules};
 use scenarios::bugs::trial::{Reduction, TrialError, TrialLimits, trial};
 use scenarios::bugs::{Bug, Catalogue};
+use sim_diagnosis::answer::{Ending, Goal};
 
 use super::Call;
 use crate::args::{Mutants, Reduce};
@@ -52,7 +53,7 @@ pub fn run(call: &mut Call<'_>, args: &Mutants) -> CommandResult {
         lines: rows.iter().map(Row::saved).collect(),
     };
     part.save(file)?;
-    let exit = if is_whole { Exit::Expected } else { Exit::Interrupted };
+    let exit = Exit::Expected.unless_interrupted(!is_whole);
     call.answer(&trials(call, args, &rows), exit)
 }
 
@@ -131,11 +132,7 @@ fn answer(
     let surprise = surprise || rows.iter().any(|row| row.tried.is_missed_by_first());
     let surprise = surprise || quorum.iter().any(|trial| !trial.is_as_expected());
     let surprise = surprise || guards.iter().any(|trial| !trial.is_as_expected());
-    let exit = match (is_whole, surprise) {
-        (false, _) => Exit::Interrupted,
-        (true, true) => Exit::Unexpected,
-        (true, false) => Exit::Expected,
-    };
+    let exit = Goal::NoFinding.exit(Ending::Complete.unless_found(surprise), !is_whole);
     call.answer(
         &Trials {
             quorum,

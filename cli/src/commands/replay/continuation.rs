@@ -9,6 +9,7 @@ use models::state::slots::Value;
 use scenarios::builtin;
 use sim_core::Scratch;
 use sim_core::trace::Decision;
+use sim_diagnosis::answer::{Ending, Goal};
 use sim_text::input::quote::quoted;
 
 use super::report::{self, StepSelection};
@@ -89,6 +90,8 @@ pub fn explore(
     let tried = explore_from(&plan, &initial, &mut |_, _| interrupt::flow());
     report::head(call.out, opened);
     report::steps(call.out, opened, replayed_trace, shown, shown.from..=shown.to);
+    let ending = Ending::Complete.unless_found(tried.first.is_some());
+    let exit = Goal::Counterexample.exit(ending, interrupt::is_requested());
     let runs = counted(tried.runs, "run");
     let Some((seed, found)) = tried.first else {
         writeln!(
@@ -96,11 +99,7 @@ pub fn explore(
             "      searched onward from step {}: none found in {runs}",
             shown.to
         );
-        return Ok(if interrupt::is_requested() {
-            Exit::Interrupted
-        } else {
-            Exit::Inconclusive
-        });
+        return Ok(exit);
     };
     let mut decisions = replayed_trace.decisions()[..shown.to].to_vec();
     decisions.extend(found.decisions);
@@ -118,7 +117,7 @@ pub fn explore(
     let path = quoted(&path?);
     writeln!(call.out, "\n  see it      sim replay {path} --diff");
     writeln!(call.out, "  smaller     sim shrink {path}");
-    Ok(Exit::Expected)
+    Ok(exit)
 }
 
 /// Refuses a trace with a clock, because `--continue` picks every event without one.

@@ -14,12 +14,12 @@ use flags::refuse_foreign;
 use serde_json::{Value, json};
 
 use super::Call;
+use crate::answers::search_report::progress_line;
 use crate::args::{OnOff, Spec};
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::input;
 use crate::process::interrupt;
 use crate::process::output::Output;
-use crate::process::output::grouped;
 use crate::process::progress::Progress;
 use crate::report::Report;
 use crate::specs::{NEGOTIATION, QUORUMS, all};
@@ -40,25 +40,11 @@ pub fn run(call: &mut Call<'_>, args: &Spec) -> CommandResult {
     call.out.note(format_args!("counting {}", args.variant));
     let mut progress = Progress::new(call.settings.verbosity);
     let report = run_spec_on(call.settings.jobs(), &spec, &mut |at| {
-        progress.tick(|seconds| {
-            let speed = grouped(at.states as u64 / seconds);
-            let (states, frontier) = (grouped(at.states), grouped(at.frontier));
-            format!(
-                "{states} states, frontier {frontier}, depth {}, {speed} states/s",
-                at.depth
-            )
-        });
+        progress.tick(|seconds| progress_line(at, seconds));
         interrupt::flow()
     });
     drop(progress);
-    call.answer(
-        &report,
-        if interrupt::is_requested() {
-            Exit::Interrupted
-        } else {
-            Exit::Expected
-        },
-    )
+    call.answer(&report, Exit::Expected.unless_interrupted(interrupt::is_requested()))
 }
 
 impl Report for SpecReport {

@@ -5,7 +5,8 @@ use models::consensus::net::{Faults, Kind, Layer};
 use models::consensus::raft::Flushing;
 use models::consensus::{raft, zab};
 use models::rules::{NotASwitch, Switch};
-use sim_search::engine::{BfsOptions, SearchReport, SearchVerdict};
+use sim_diagnosis::answer::{Ending, Goal};
+use sim_search::engine::BfsOptions;
 use sim_text::input::spelling::did_you_mean;
 
 use super::flags::refuse_foreign;
@@ -14,7 +15,7 @@ use super::quorum_report::{Bounds, ChangedSwitches, properties};
 use crate::answers::search_report::progress_line;
 use crate::args::{ReduceQuorum, Spec};
 use crate::commands::Call;
-use crate::exit::{CallError, CommandResult, Exit};
+use crate::exit::{CallError, CommandResult};
 use crate::process::interrupt;
 use crate::process::progress::Progress;
 
@@ -72,26 +73,13 @@ pub fn run(call: &mut Call<'_>, args: &Spec) -> CommandResult {
     });
     drop(progress);
     let searched = searched.map_err(|trouble| CallError::io(trouble.to_string()))?;
-    let exit = exit(&searched.report);
-    let variant = &args.variant;
-    call.answer(
-        &QuorumReport {
-            variant,
-            bounds,
-            searched,
-        },
-        exit,
-    )
-}
-
-/// Returns the exit code of `sim check` without a claim: a violation is unexpected.
-fn exit<A>(report: &SearchReport<A>) -> Exit {
-    match report.verdict {
-        SearchVerdict::Holds => Exit::Expected,
-        SearchVerdict::Violated { .. } => Exit::Unexpected,
-        SearchVerdict::Inconclusive(_) if interrupt::is_requested() => Exit::Interrupted,
-        SearchVerdict::Inconclusive(_) => Exit::Inconclusive,
-    }
+    let exit = Goal::Proof.exit(Ending::from(&searched.report.verdict), interrupt::is_requested());
+    let report = QuorumReport {
+        variant: &args.variant,
+        bounds,
+        searched,
+    };
+    call.answer(&report, exit)
 }
 
 fn subject(args: &Spec) -> Result<(QuorumModel, Bounds), CallError> {

@@ -7,7 +7,7 @@ use models::consensus::net::{Faults, Layer};
 use models::consensus::raft::Flushing;
 use serde_json::{Value, json};
 use sim_core::Budget;
-use sim_diagnosis::answer::Verdict;
+use sim_diagnosis::answer::{Ending, Verdict};
 use sim_search::engine::{SearchReport, SearchVerdict, Stopped};
 
 use crate::answers::search_report::{
@@ -91,11 +91,7 @@ impl Report for QuorumReport<'_> {
     const SCHEMA: &'static str = "sim.spec/1";
 
     fn verdict(&self) -> Option<Verdict> {
-        Some(match self.searched.report.verdict {
-            SearchVerdict::Holds => Verdict::Holds,
-            SearchVerdict::Violated { .. } => Verdict::Violated,
-            SearchVerdict::Inconclusive(_) => Verdict::Inconclusive,
-        })
+        Some(Verdict::of_proof(Ending::from(&self.searched.report.verdict)))
     }
 
     fn text(&self, out: &mut Output) {

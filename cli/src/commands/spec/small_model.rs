@@ -2,12 +2,12 @@
 
 use checker::spec::Guard;
 use scenarios::small_models::{BoundKind, Parameters, SmallModel};
-use sim_search::Verdict;
+use sim_diagnosis::answer::{Ending, Goal};
 
 use super::flags::refuse_foreign;
 use crate::args::Spec;
 use crate::commands::Call;
-use crate::exit::{CallError, CommandResult, Exit};
+use crate::exit::{CallError, CommandResult};
 use crate::process::interrupt;
 use crate::process::output::grouped;
 use crate::process::progress::Progress;
@@ -24,12 +24,7 @@ pub fn run(call: &mut Call<'_>, args: &Spec, model: &SmallModel) -> CommandResul
         interrupt::flow()
     });
     drop(progress);
-    let exit = match report.verdict {
-        Verdict::Holds => Exit::Expected,
-        Verdict::Violated { .. } => Exit::Unexpected,
-        Verdict::Inconclusive(_) if interrupt::is_requested() => Exit::Interrupted,
-        Verdict::Inconclusive(_) => Exit::Inconclusive,
-    };
+    let exit = Goal::Proof.exit(Ending::from(&report.verdict), interrupt::is_requested());
     writeln!(call.out, "bounds     {}", model.bounds_text(&parameters));
     if !args.off.is_empty() {
         writeln!(call.out, "off        {}", args.off.join(", "));

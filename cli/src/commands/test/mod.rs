@@ -12,7 +12,7 @@ use wire::{Cluster, Options};
 use super::Call;
 use crate::answers::clients::word;
 use crate::args::Test;
-use crate::exit::{CallError, CommandResult, Exit};
+use crate::exit::{CallError, CommandResult};
 use crate::process::interrupt;
 use crate::shell;
 use report::TestReport;
@@ -56,10 +56,8 @@ pub fn run(call: &mut Call<'_>, args: &Test) -> CommandResult {
     let written = args.junit.as_ref().map_or(Ok(()), |path| {
         std::fs::write(path, report.junit()).map_err(|why| unwritable(path, &why))
     });
-    let exit = match word(&report.outcome.verdict).exit() {
-        _ if interrupt::is_requested() => Exit::Interrupted,
-        exit => exit,
-    };
+    let verdict = word(&report.outcome.verdict);
+    let exit = verdict.exit().unless_interrupted(interrupt::is_requested());
     crate::report::print(call.out, &report, Some(exit));
     written.map(|()| exit)
 }

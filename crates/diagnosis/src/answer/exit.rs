@@ -58,6 +58,11 @@ impl Exit {
         }
     }
 
+    #[must_use]
+    pub fn unless_interrupted(self, is_interrupted: bool) -> Exit {
+        if is_interrupted { Exit::Interrupted } else { self }
+    }
+
     /// Returns the most severe of several codes.
     pub fn worst(exits: impl IntoIterator<Item = Exit>) -> Exit {
         let rank = |exit: &Exit| match exit {

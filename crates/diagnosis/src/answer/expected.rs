@@ -91,10 +91,7 @@ impl Expected {
         };
         // A proof or a counterexample stands, whenever the interruption came.
         let is_decided = answer.origin == Origin::Check && self.threshold.is_none() && exit != Exit::Inconclusive;
-        if answer.is_interrupted && !is_decided {
-            return Exit::Interrupted;
-        }
-        exit
+        exit.unless_interrupted(answer.is_interrupted && !is_decided)
     }
 
     /// Returns what is left of it on whole servers, which do not recognise a known bug. Each is new there, so `--fail-on new` acts

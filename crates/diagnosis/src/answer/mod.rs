@@ -5,6 +5,7 @@
 //! | `outcome`, `allowed` | a harm with its cause, and the causes that are no bug |
 //! | `verdict` | the first word |
 //! | `expected`, `exit` | what the user expects, and the exit code that follows |
+//! | `goal` | the exit code of a search without an expectation |
 //! | [`story`] | the few steps of a trace that explain it |
 //! | [`timed`] | the outcomes of a single run, and their lines |
 //! | [`phrases`] | faults and clusters in words |
@@ -13,6 +14,7 @@
 mod allowed;
 mod exit;
 mod expected;
+mod goal;
 mod outcome;
 pub mod phrases;
 pub mod story;
@@ -24,6 +26,7 @@ pub use allowed::Allowed;
 pub use checker::properties::Harm;
 pub use exit::Exit;
 pub use expected::{Claim, Expected, Threshold};
+pub use goal::{Ending, Goal};
 pub use outcome::{Cause, NO_EXCEPTION, Outcome, STEP_ENDS};
 use sim_formats::scenario::schema::Scenario;
 pub use verdict::Verdict;

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use super::{Answer, Doubt, Exit, Extent, Harm, Origin, Outcome};
+use super::{Answer, Doubt, Ending, Exit, Extent, Harm, Origin, Outcome};
 
 /// The first word of an answer, in its text and in the key `answer` of its JSON.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -40,6 +40,25 @@ pub enum Verdict {
 }
 
 impl Verdict {
+    /// Returns the verdict of a search of all states.
+    pub fn of_proof(ending: Ending) -> Self {
+        match ending {
+            Ending::Finding => Self::Violated,
+            Ending::Complete => Self::Holds,
+            Ending::Incomplete => Self::Inconclusive,
+        }
+    }
+
+    /// Returns the verdict about real clients that have written or read so many records.
+    pub fn of_clients(ending: Ending, records: usize) -> Self {
+        match ending {
+            Ending::Finding => Self::Failed,
+            Ending::Complete if records == 0 => Self::NotJudged,
+            Ending::Complete => Self::Passed,
+            Ending::Incomplete => Self::Inconclusive,
+        }
+    }
+
     /// Returns its exit code where a user cannot expect anything else, as for steps, plans and sweeps.
     pub fn exit(self) -> Exit {
         match self {

@@ -75,14 +75,7 @@ pub fn run(call: &mut Call<'_>, args: &Explore, scenario: &Scenario, kafka: &Kaf
         };
         report.rows.push(("stopped", why));
     }
-    call.answer(
-        &report,
-        if interrupt::is_requested() {
-            Exit::Interrupted
-        } else {
-            report.exit
-        },
-    )
+    call.answer(&report, report.exit.unless_interrupted(interrupt::is_requested()))
 }
 
 /// Runs the next seed in each JVM.
