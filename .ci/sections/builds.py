@@ -21,6 +21,17 @@ def api_user(run: Run) -> None:
 # ---- Dependencies and documentation
 
 
+def users_crate(run: Run, manifest: str) -> Path:
+    """Returns a new crate without sources, for which the repository is `../sim`."""
+    (run.work / "sim").symlink_to(ROOT)
+    crate = run.work / "user"
+    crate.mkdir()
+    (crate / "Cargo.toml").write_text(f'[package]\nname = "user"\nedition = "2024"\n\n[workspace]\n\n{manifest}')
+    # The versions that the project is tested with.
+    shutil.copy(ROOT / "Cargo.lock", crate)
+    return crate
+
+
 def library_page(run: Run) -> None:
     """Follows docs/library.md up to its first real client, in a new crate beside the repository."""
     run.need("need_toolchain")
@@ -29,18 +40,31 @@ def library_page(run: Run) -> None:
     manifest, tests, command = ("".join(text for kind, text in blocks if kind == wanted) for wanted in ("toml", "rust,ignore", "sh"))
     run.require("#[test]" in tests and command.startswith("cargo doc "), "the page has no test, or no command for the documentation")
 
-    (run.work / "sim").symlink_to(ROOT)
-    crate = run.work / "user"
-    (crate / "tests").mkdir(parents=True)
-    (crate / "Cargo.toml").write_text(f'[package]\nname = "user"\nedition = "2024"\n\n[workspace]\n\n{manifest}')
+    crate = users_crate(run, manifest)
+    (crate / "tests").mkdir()
     (crate / "tests" / "page.rs").write_text(tests)
-    # The versions that the project is tested with.
-    shutil.copy(ROOT / "Cargo.lock", crate)
     target = run.work / "target"
     variables = {"CARGO_TARGET_DIR": target}
     run.check("cargo", "test", variables=variables, folder=crate)
     run.check(*(word for word in command.split() if word != "--open"), variables=variables, folder=crate)
     run.expect((target / "doc" / "kafka_sim_test" / "enum.Action.html").exists(), "the documentation lacks the actions")
+
+
+def ask_as_wasm(run: Run) -> None:
+    """Runs the question of docs/library.md as WebAssembly without any import, where a clock, a thread or a file would fail."""
+    run.need("need_toolchain")
+    run.need_debian("command -v node", "nodejs")
+    blocks = re.findall(r"^```rust\n(.*?)^```$", (ROOT / "docs" / "library.md").read_text(), re.MULTILINE | re.DOTALL)
+    [question] = [block for block in blocks if "ask::explore" in block]
+    check = "assert_eq!(ask::check(&question, &()).unwrap().answer.verdict(), findings.answer.verdict());"
+    scenarios = 'scenarios = { path = "../sim/scenarios", default-features = false }'
+    crate = users_crate(run, f"[dependencies]\n{scenarios}\n\n[profile.dev]\ndebug = false\nincremental = false\n")
+    (crate / "src").mkdir()
+    (crate / "src" / "main.rs").write_text(f"fn main() {{\n{question}{check}\n}}\n")
+    platform, target = "wasm32-unknown-unknown", run.target() / "outside"
+    run.need("cargo_for_wasm", "build", "--manifest-path", crate / "Cargo.toml", "--target", platform, "--target-dir", target)
+    start = "WebAssembly.instantiate(fs.readFileSync(process.argv[1])).then((it) => process.exit(it.instance.exports.main(0, 0)))"
+    run.check("node", "--eval", start, target / platform / "debug" / "user.wasm")
 
 
 def deny(run: Run) -> None:

@@ -36,6 +36,7 @@ REAL_TIME = "real processes with timeouts decide its result, so a slow machine c
 IN_NONE = {
     "full-tests": "it compiles the workspace once more, and takes longer than a whole .ci/run may",
     "library-page": "it compiles the model once more, with optimisation",
+    "ask-wasm": "it compiles the model once more",
     "page-times": "it has limits of wall time",
     "client-suites": REAL_TIME,
     "client-programs": REAL_TIME,

@@ -64,6 +64,7 @@ SECTIONS = [
             Part("deny", "licences, bans and sources of the dependencies, with cargo-deny", builds.deny),
             Part("rustdoc", "the documentation of all crates builds without a warning", builds.rustdoc),
             Part("library-page", "a crate outside the workspace follows docs/library.md, and passes its tests", builds.library_page),
+            Part("ask-wasm", "the searches answer as WebAssembly, without a clock, a thread or a file", builds.ask_as_wasm),
             Part("packages", "the oldest Rust builds `sim` from the packages of its crates, and it prints the same", builds.packages),
             Part("installed", "the wheel and the JUnit extension work outside the checkout", builds.installed, size_min=10),
         ],
