@@ -139,7 +139,7 @@ fn question(scenario: &Scenario, expected: &Expected, seeds: &Range<u64>) -> Que
     question.sampling.small_world = None;
     // A test needs only what can fail it.
     question.sampling.passes_known_bugs = expected.threshold.is_some();
-    question.sampling.repeats = match expected.threshold.as_ref().map(|threshold| threshold.fail_on) {
+    question.sampling.repeats = match expected.fail_on() {
         None => Repeats::None,
         Some(FailOn::Any) => Repeats::All,
         Some(_) => Repeats::Some,
@@ -149,25 +149,16 @@ fn question(scenario: &Scenario, expected: &Expected, seeds: &Range<u64>) -> Que
 
 fn sample_seeds(scenario: &Scenario, expected: &Expected, seeds: &Range<u64>, out: &Path) -> Result<Tested, Refusal> {
     let question = question(scenario, expected, seeds);
-    let ask::Findings {
-        answer,
-        exit,
-        details: explored,
-    } = ask::explore(&question, &())?;
-    let passed = |seed| {
-        Tested::Passed(
-            Passed {
-                runs: explored.tried.runs,
-                seed,
-            },
-            explored.tried.thoroughness.reached,
-        )
-    };
+    let findings = ask::explore(&question, &())?;
+    let (answer, explored) = (findings.answer, findings.details);
+    let runs = explored.tried.runs;
+    let passed = |seed| Tested::Passed(Passed { runs, seed }, explored.tried.thoroughness.reached);
     let Some(threshold) = &expected.threshold else {
         let Some(first) = &explored.first else {
             return Ok(passed(None));
         };
-        let (Exit::Unexpected, ViolatingRun::WithoutClock(run), Some(seed)) = (exit, &first.run, first.seed) else {
+        let (Exit::Unexpected, ViolatingRun::WithoutClock(run), Some(seed)) = (findings.exit, &first.run, first.seed)
+        else {
             return Ok(passed(first.seed));
         };
         let shrinking = Shrinking::From(first.steps_before, run.1.minimal);
@@ -207,53 +198,34 @@ fn first_seed_with(name: &str, question: &Question, explored: &Explored) -> u64 
 fn play_seeds(scenario: &Scenario, expected: &Expected, seeds: &Range<u64>, out: &Path) -> Result<Tested, Refusal> {
     let mut passed = Passed { runs: 0, seed: None };
     let mut reached = Reached::default();
+    let until = Until::Quiet;
     for seed in seeds.clone() {
-        let play = |after| {
-            play_and(
-                after,
-                scenario,
-                &Options {
-                    seed,
-                    until: Until::Quiet,
-                },
-                None,
-            )
-        };
+        let play = |after| play_and(after, scenario, &Options { seed, until }, None);
         // The harm of a broken invariant comes after that violation.
         let played = play(AfterViolation::GoOn)?;
         passed.runs += 1;
         reached.0 |= played.reached.0;
-        let answer = timed::answer(&played, Until::Quiet, timed::outcomes(&played, catalogued));
+        let answer = timed::answer(&played, until, timed::outcomes(&played, catalogued));
+        if expected.exit(&answer) == Exit::Unexpected {
+            let failing = expected.threshold.iter().find_map(|it| it.failing(&answer));
+            let (answer, played) = match failing {
+                Some(failing) => (only(failing, &answer), played),
+                None => (
+                    Answer::new(scenario, answer.outcomes, Extent::FirstViolation),
+                    play(AfterViolation::Stop)?,
+                ),
+            };
+            return Ok(failure(answer, seed, played.trace()?, Shrinking::Whole, out));
+        }
         match &expected.threshold {
-            Some(threshold) => {
-                if let Some(failing) = threshold.failing(&answer) {
-                    return Ok(failure(
-                        only(failing, &answer),
-                        seed,
-                        played.trace()?,
-                        Shrinking::Whole,
-                        out,
-                    ));
-                }
-                if threshold.expected.is_some() && threshold.missing(&answer).is_none() {
-                    passed.seed.get_or_insert(seed);
-                }
-            }
-            None if expected.exit(&answer) == Exit::Unexpected => {
-                let answer = Answer::new(scenario, answer.outcomes, Extent::FirstViolation);
-                return Ok(failure(
-                    answer,
-                    seed,
-                    play(AfterViolation::Stop)?.trace()?,
-                    Shrinking::Whole,
-                    out,
-                ));
+            Some(threshold) if threshold.expected.is_some() && threshold.missing(&answer).is_none() => {
+                passed.seed.get_or_insert(seed);
             }
             None if answer.violated.is_some() => {
                 passed.seed = Some(seed);
                 break;
             }
-            None => {}
+            Some(_) | None => {}
         }
     }
     Ok(Tested::Passed(passed, reached))
