@@ -66,11 +66,11 @@ impl Violated {
 }
 
 impl Replayed {
-    /// Whether the recorded violation occurred again: the same property, about the same object or for the same reason.
+    /// Whether the recorded violation occurred again: the same property, about the same object or in the same step.
     pub fn confirms(&self, recorded: &Violated) -> bool {
-        self.violation.as_ref().is_some_and(|(_, violation)| {
+        self.violation.as_ref().is_some_and(|(step, violation)| {
             // Earlier releases named the record that an unclean election had discarded, and not the one in its place.
-            let is_same = violation.failure.about == recorded.about || violation.failure.reason == recorded.reason;
+            let is_same = violation.failure.about == recorded.about || *step == recorded.step;
             violation.property == recorded.property && is_same
         })
     }
