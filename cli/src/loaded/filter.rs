@@ -87,7 +87,8 @@ impl FilterSubject {
         let action = &step.decision.action;
         match self {
             FilterSubject::Broker(id) => {
-                acting_node(action) == Some(Node::Broker(BrokerId(*id))) || step.what.contains(&format!("broker {id}"))
+                acting_node(action) == Some(Node::Broker(BrokerId(*id)))
+                    || play::has_word(&step.what, &format!("broker {id}"))
             }
             FilterSubject::Partition(name) => {
                 let slot = match action {
