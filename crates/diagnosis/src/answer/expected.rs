@@ -57,6 +57,10 @@ impl Expected {
         }
     }
 
+    pub fn fail_on(&self) -> Option<FailOn> {
+        self.threshold.as_ref().map(|threshold| threshold.fail_on)
+    }
+
     /// Whether a search waits for one violation, and so asks about nothing else.
     pub fn expects_violation(&self) -> bool {
         matches!(self.claim, Claim::Violates(_) | Claim::SomeViolation)

@@ -166,6 +166,12 @@ pub fn settings(scenario: &Scenario) -> Vec<String> {
     parts
 }
 
+/// Returns the switches of a scenario as the end of a list: `, elr=on`.
+pub fn switches(scenario: &Scenario) -> String {
+    let all = scenario.switches.iter();
+    all.map(|(switch, value)| format!(", {switch}={value}")).collect()
+}
+
 /// Returns `model of Kafka 4.4 (KRaft), 3 replicas, acks=all, min.insync.replicas=2`.
 pub fn cluster(scenario: &Scenario, catalogue: Catalogue) -> String {
     format!(

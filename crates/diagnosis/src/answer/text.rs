@@ -207,7 +207,7 @@ impl Outcome {
 }
 
 /// Gives only the first of some lines a label.
-fn under(
+pub fn under(
     label: &'static str,
     texts: impl IntoIterator<Item = String>,
     line: fn(&'static str, String) -> Line,
@@ -219,6 +219,11 @@ fn under(
 impl Answer {
     /// Returns all lines. The caller's `closing` lines come last, and count towards the size.
     pub fn lines(&self, catalogue: Catalogue, closing: Vec<Line>) -> Vec<Line> {
+        self.lines_about(phrases::cluster(&self.scenario, catalogue), closing)
+    }
+
+    /// Like [`lines`](Self::lines), for a cluster that is not the model.
+    pub fn lines_about(&self, cluster: String, closing: Vec<Line>) -> Vec<Line> {
         let head = self.head();
         let sentence = head.map_or_else(|| self.without_outcome(), Outcome::possibility);
         let verdict = self.verdict();
@@ -232,7 +237,7 @@ impl Answer {
             }
             Some(others) => vec![Line::Verdict(verdict, sentence), Line::Prose("", others)],
         };
-        top.push(Line::Prose("cluster", self.cluster(head, catalogue)));
+        top.push(Line::Prose("cluster", self.cluster(head, cluster)));
 
         let mut rest = head.map(|head| head.cause.lines()).unwrap_or_default();
         rest.extend(self.remedy_line(head));
@@ -310,9 +315,9 @@ impl Answer {
         matches!(self.extent, Extent::AllStates(_)) && self.violated.is_none() && self.gaps.contains(&Gap::Timeouts)
     }
 
-    fn cluster(&self, head: Option<&Outcome>, catalogue: Catalogue) -> String {
+    fn cluster(&self, head: Option<&Outcome>, cluster: String) -> String {
         let scenario = &self.scenario;
-        let mut parts = vec![phrases::cluster(scenario, catalogue)];
+        let mut parts = vec![cluster];
         let records: u64 = scenario
             .clients
             .iter()
@@ -473,12 +478,10 @@ pub fn comparison(answers: &[(&str, &Answer)], closing: Vec<Line>) -> Vec<Line> 
         phrases::settings(&first.scenario).join(", "),
         phrases::budget(&first.scenario.faults)
     );
-    let switches = first
-        .scenario
-        .switches
-        .iter()
-        .map(|(switch, value)| format!(", {switch}={value}"));
-    let mut lines = vec![verdict, Line::Prose("model", cluster + &switches.collect::<String>())];
+    let mut lines = vec![
+        verdict,
+        Line::Prose("model", cluster + &phrases::switches(&first.scenario)),
+    ];
     lines.push(Line::Bare(String::new()));
     lines.extend(table(answers));
     lines.push(Line::Bare(String::new()));

@@ -5,7 +5,7 @@ use sim_classes::finding::{Control, Finding};
 use sim_classes::search::Outcome;
 use sim_classes::setup::Setup;
 use sim_classes::steps::ask_model;
-use sim_diagnosis::answer::text::Line;
+use sim_diagnosis::answer::text::{Line, under};
 use sim_diagnosis::answer::{self, Answer, Expected, Extent, Verdict, phrases};
 use sim_diagnosis::case::property_names;
 use sim_formats::build::uncounted_losses;
@@ -61,12 +61,7 @@ impl ClassesReport<'_> {
         let mut gaps = gaps::of_search(self.scenario, self.setup, self.outcome);
         gaps.extend(self.findings().filter_map(gaps::of_finding));
         let watches_reads = property_names(self.setup.built()).contains(&"reads-stable");
-        let watches_all = self
-            .expected
-            .threshold
-            .iter()
-            .any(|threshold| threshold.fail_on == FailOn::Any);
-        gaps.extend((watches_reads && watches_all).then(gaps::of_reads));
+        gaps.extend((watches_reads && self.expected.fail_on() == Some(FailOn::Any)).then(gaps::of_reads));
         gaps
     }
 
@@ -104,24 +99,15 @@ impl ClassesReport<'_> {
         if let Some(head) = head.filter(|_| self.outcome.drawn_clusters > 0) {
             answer.scenario = head.finding.setup.scenario().clone();
         }
-        let mut lines = answer.lines(scenarios::catalogued, Vec::new());
+        let switches = phrases::switches(self.scenario);
+        let settings = phrases::settings(&answer.scenario).join(", ");
+        let classes = format!("the classes of Kafka {}{switches}, {settings}", self.version);
+        let mut lines = answer.lines_about(classes, Vec::new());
         lines.retain(|line| !matches!(line, Line::Whole("see it", _)));
         let cluster = lines
             .iter()
             .position(|line| matches!(line, Line::Prose("cluster", _)))
             .expect("each answer has it");
-        if let Line::Prose(_, text) = &mut lines[cluster] {
-            let model = format!("model of {}", phrases::release(&answer.scenario, scenarios::catalogued));
-            let switches = self
-                .scenario
-                .switches
-                .iter()
-                .map(|(switch, value)| format!(", {switch}={value}"));
-            *text = text.replace(
-                &model,
-                &format!("the classes of Kafka {}{}", self.version, switches.collect::<String>()),
-            );
-        }
         lines.splice(cluster..cluster, self.decisive_lines(head));
         // Beside a new finding, it does not matter what else the search would have covered.
         let has_new = self.findings().any(Finding::is_unexplained)
@@ -130,22 +116,14 @@ impl ClassesReport<'_> {
             .gaps()
             .into_iter()
             .filter(|gap| !has_new || ["fix", "guess", "unshrunk"].contains(&gap.kind));
-        let labels = std::iter::once("gaps").chain(std::iter::repeat(""));
-        lines.extend(
-            labels
-                .zip(gaps::in_lines(gaps))
-                .map(|(label, text)| Line::Prose(label, text)),
-        );
+        lines.extend(under("gaps", gaps::in_lines(gaps), Line::Prose));
         if !has_new && answer.watched.is_empty() && !answer.outcomes.iter().any(answer::Outcome::is_loss) {
             let text = "losses and duplicates that the settings allow: --fail-on any watches them";
             lines.push(Line::Prose("unchecked", text.to_owned()));
         }
-        lines.extend(
-            self.expected
-                .threshold
-                .as_ref()
-                .and_then(|threshold| threshold.line(&answer)),
-        );
+        if let Some(threshold) = &self.expected.threshold {
+            lines.extend(threshold.line(&answer));
+        }
         lines.extend(head.into_iter().flat_map(|head| self.closing_lines(head)));
         lines
     }
@@ -162,24 +140,12 @@ impl ClassesReport<'_> {
                 false => lines.push(Line::Prose("control", format!("{}: {control}", saved.finding.name()))),
             }
         }
-        lines.extend(
-            self.outcome
-                .breakdown()
-                .filter(|_| head.is_some() && !(self.has_endless_step() && self.exit() == Exit::Unexpected))
-                .map(|text| Line::Prose("stopped", text)),
-        );
-        lines.extend(
-            self.results
-                .last_steps
-                .iter()
-                .map(|file| Line::Whole("last run", format!("{file}, which another JVM has taken to its end"))),
-        );
-        let asks_for_new = self
-            .expected
-            .threshold
-            .iter()
-            .any(|threshold| threshold.fail_on == FailOn::New);
-        if asks_for_new && head.is_some() && self.exit() == Exit::Expected {
+        if head.is_some() && !(self.has_endless_step() && self.exit() == Exit::Unexpected) {
+            lines.extend(self.outcome.breakdown().map(|text| Line::Prose("stopped", text)));
+        }
+        let last_run = |file| Line::Whole("last run", format!("{file}, which another JVM has taken to its end"));
+        lines.extend(self.results.last_steps.iter().map(last_run));
+        if self.expected.fail_on() == Some(FailOn::New) && head.is_some() && self.exit() == Exit::Expected {
             lines.push(Line::Prose(
                 "gate",
                 "passed: each finding is allowed, known, or also in the release".to_owned(),
@@ -195,19 +161,15 @@ impl ClassesReport<'_> {
             format!("in run {}: {}", grouped(finding.run), finding.violation.failure.reason),
         )];
         let is_of_change = matches!(finding.control, Some(Control::Passes | Control::Differs));
-        let in_model = saved
-            .run
-            .as_ref()
-            .filter(|_| !is_of_change && self.outcome.failure.is_none())
-            .and_then(ask_model);
-        lines.extend(in_model.map(|model| Line::Prose("model", model.to_string())));
+        if !is_of_change && self.outcome.failure.is_none() {
+            let in_model = saved.run.as_ref().and_then(ask_model);
+            lines.extend(in_model.map(|model| Line::Prose("model", model.to_string())));
+        }
         let kafka = quoted(self.args.kafka.as_deref().unwrap_or(self.version));
-        lines.extend(
-            saved
-                .file
-                .iter()
-                .map(|file| Line::Whole("see it", format!("sim replay {} --kafka {kafka}", quoted(file)))),
-        );
+        if let Ok(file) = &saved.file {
+            let command = format!("sim replay {} --kafka {kafka}", quoted(file));
+            lines.push(Line::Whole("see it", command));
+        }
         lines
     }
 
@@ -225,20 +187,12 @@ impl ClassesReport<'_> {
         let control = self.control(finding).zip(self.results.release.as_ref()).map(|(text, release)| {
             json!({ "release": release.version, "has_it": finding.control.map(|control| control == Control::HasItToo), "text": text })
         });
+        let in_model = saved.run.as_ref().and_then(ask_model);
         violation.json([
             ("seeds", 1.into()),
             ("first_seed", self.args.seed.into()),
             ("run", finding.run.into()),
-            (
-                "model",
-                saved
-                    .run
-                    .as_ref()
-                    .and_then(ask_model)
-                    .as_ref()
-                    .map(in_model_json)
-                    .into(),
-            ),
+            ("model", in_model.as_ref().map(in_model_json).into()),
             ("control", control.into()),
         ])
     }
