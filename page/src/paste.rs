@@ -1,7 +1,7 @@
 //! Makes a session from pasted text: a table of topics, a scenario, the JSON of an autopsy, or a file of a cluster.
 
 use serde::Serialize;
-use sim_advisor::import::{Files, Form, ImportResult};
+use sim_advisor::import::{Files, Form, ImportResult, assumption_of_renumbering};
 use sim_formats::scenario::schema::{PartitionIndex, Scenario};
 use sim_tools::tools::pasted;
 use sim_tools::tools::view::{PartitionView, TopicView};
@@ -73,9 +73,7 @@ fn keep_numbers(imported: &mut ImportResult, topic: &TopicView) {
             .map(|(number, state)| (PartitionIndex(first + number.0), state))
             .collect();
     }
-    imported
-        .assumed
-        .retain(|text| !text.starts_with(&format!("{name} has only")));
+    imported.assumed.retain(|text| *text != assumption_of_renumbering(name));
 }
 
 fn without_notes(session: Session) -> PasteResult {

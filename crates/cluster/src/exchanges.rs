@@ -3,6 +3,9 @@
 use models::terms::ids::BrokerId;
 use sim_core::Span;
 
+/// The first word of the line that a consumer logs for each poll with records.
+pub(crate) const READS: &str = "reads";
+
 /// A place between the steps of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Moment {

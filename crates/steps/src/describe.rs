@@ -23,6 +23,12 @@ use crate::events::{
 use crate::pattern::{Happening, TierStep, Who, listed};
 use crate::timers::TIMERS;
 
+/// The verbs of the lines that an export keeps for its reader.
+pub(crate) const APPENDS: &str = "appends";
+pub(crate) const IS_ACKNOWLEDGED: &str = "is acknowledged";
+pub(crate) const TRUNCATES: &str = "truncates";
+pub(crate) const ACTS_AS_LEADER: &str = "acts as leader";
+
 /// How much a reader needs a sentence.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Weight {
@@ -267,7 +273,7 @@ impl Telling<'_, '_> {
             .into_iter()
             .filter(|(_, record)| is_record(&record.name));
         let appended =
-            appended.map(|(id, record)| (Weight::Replication, format!("broker {id} appends {}", record.name)));
+            appended.map(|(id, record)| (Weight::Replication, format!("broker {id} {APPENDS} {}", record.name)));
         let proposed = brokers().flat_map(|id| self.proposal(id));
         let roles = brokers().flat_map(|id| {
             self.step
@@ -303,7 +309,7 @@ impl Telling<'_, '_> {
     fn fact(&self, fact: &Fact) -> Option<(Weight, String)> {
         Some(match fact {
             Fact::Acknowledged { record, .. } if is_record(record) => {
-                (Weight::Decision, format!("{record} is acknowledged"))
+                (Weight::Decision, format!("{record} {IS_ACKNOWLEDGED}"))
             }
             Fact::Elected { partition, leader, .. } => (
                 Weight::Decision,
@@ -319,7 +325,7 @@ impl Telling<'_, '_> {
                 format!("broker {broker} finishes its move{}", self.place(Some(partition))),
             ),
             Fact::Removed { broker, record, .. } if is_record(&record.name) => {
-                (Weight::Decision, format!("broker {broker} truncates {}", record.name))
+                (Weight::Decision, format!("broker {broker} {TRUNCATES} {}", record.name))
             }
             Fact::Tier {
                 partition,
@@ -348,7 +354,7 @@ impl Telling<'_, '_> {
         let text = match (role(&self.step.before)?, role(&self.step.after)?) {
             (ReplicaRole::Leader(_), ReplicaRole::Leader(_)) => return None,
             (_, ReplicaRole::Leader(_)) if self.step.after.leader(partition) == Some(id) => {
-                format!("broker {id} acts as leader{place}")
+                format!("broker {id} {ACTS_AS_LEADER}{place}")
             }
             (before, after @ ReplicaRole::Follower { leader: Some(leader) }) if before != after => {
                 format!("broker {id} follows broker {leader}{place}")

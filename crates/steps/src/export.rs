@@ -18,7 +18,7 @@ use sim_stream::View;
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 use sim_tools::tools::release::KafkaRelease;
 
-use crate::describe::{Describer, Weight};
+use crate::describe::{ACTS_AS_LEADER, APPENDS, Describer, IS_ACKNOWLEDGED, TRUNCATES, Weight};
 use crate::events::first_partition;
 use crate::file::Steps;
 use crate::grammar::{RECORDS_MAX, record_number};
@@ -161,10 +161,10 @@ fn telling_steps(lines: &[Option<(Weight, String)>], record: &str, violating: Op
     let ending = |end: String| {
         (0..lines.len()).filter(move |at| lines[*at].as_ref().is_some_and(|(_, text)| text.ends_with(&end)))
     };
-    let write = ending(format!("{record} is acknowledged"))
-        .chain(ending(format!("appends {record}")))
+    let write = ending(format!("{record} {IS_ACKNOWLEDGED}"))
+        .chain(ending(format!("{APPENDS} {record}")))
         .next();
-    let leader = ending("acts as leader".to_owned())
+    let leader = ending(ACTS_AS_LEADER.to_owned())
         .next_back()
         .filter(|_| write.is_some());
     let is_worth_a_line = |at: &usize| {
@@ -177,7 +177,7 @@ fn telling_steps(lines: &[Option<(Weight, String)>], record: &str, violating: Op
     [write, leader, decisive]
         .into_iter()
         .flatten()
-        .chain(ending(format!("truncates {record}")))
+        .chain(ending(format!("{TRUNCATES} {record}")))
         .collect()
 }
 

@@ -67,6 +67,8 @@ pub(crate) use nodes::{MIGRATION_SETTING, voters};
 pub use read::Form;
 pub use state::add_unclean_default;
 pub(crate) use state::{down, replicas};
+#[doc(hidden)]
+pub use topics::assumption_of_renumbering;
 
 #[doc(hidden)]
 pub use self::ImportResult as Imported;

@@ -12,6 +12,11 @@ use super::inventory::Inventory;
 use super::limits::NAMES_MAX;
 use super::state;
 
+/// Returns what an import assumes if a table lacks partitions of a topic.
+pub fn assumption_of_renumbering(topic: &str) -> String {
+    format!("{topic} has only the partitions of the table, numbered from 0")
+}
+
 /// Adds all topics to a scenario.
 pub(super) fn add(
     topics: &[TopicView],
@@ -28,10 +33,7 @@ pub(super) fn add(
             .enumerate()
             .all(|(at, one)| one.partition.0 as usize == at);
         if !is_whole {
-            assumed.push(format!(
-                "{} has only the partitions of the table, numbered from 0",
-                view.name
-            ));
+            assumed.push(assumption_of_renumbering(&view.name));
         }
         let row = |ids: &[sim_tools::tools::BrokerId]| ids.iter().map(|id| id.0).collect::<Vec<_>>();
         let mut topic = Topic::new(&view.name, view.partitions.iter().map(|one| row(state::replicas(one))));

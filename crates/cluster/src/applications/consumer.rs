@@ -18,6 +18,7 @@ use super::registry::{Applications, ConsumerProcess, Received, reached_coordinat
 use crate::context::Context;
 use crate::coordinators;
 use crate::coordinators::{Call, CoordinatorContext, Coordinators, Retries, Sender, TIMEOUT};
+use crate::exchanges::READS;
 use crate::files::{corruption_error, is_damaged};
 use crate::metadata::{leader_at, partition_count};
 use crate::state::{broker_in_turn, serves};
@@ -51,7 +52,7 @@ impl ConsumerHost<'_, '_> {
         };
         let counts: Vec<String> = counts.iter().map(count).collect();
         if !counts.is_empty() {
-            self.log(&format!("reads {}", counts.join(", ")));
+            self.log(&format!("{READS} {}", counts.join(", ")));
         }
     }
 

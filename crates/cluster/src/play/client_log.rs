@@ -17,7 +17,7 @@ use sim_formats::trace::{TraceFile, Violated};
 
 use super::{Options, Player, Until, bounds};
 use crate::Cluster;
-use crate::exchanges::{Exchange, Moment, RequestKind};
+use crate::exchanges::{Exchange, Moment, READS, RequestKind};
 use crate::guide::Observer;
 use crate::journal::{AfterViolation, Bounds, ClientActivity, Journal};
 
@@ -211,12 +211,13 @@ impl ClientLog {
         }
         let own = self.exchanges.iter().filter(|one| one.subject == subject);
         let names: BTreeSet<&str> = own.map(|one| one.client.as_str()).chain([subject]).collect();
+        let is_poll = |text: &str| text.contains(&format!(": {READS} "));
         let is_own = |(at, text): &&(Moment, String)| {
-            let is_about_others = text.contains(": reads ") && !has_word(text, partition);
+            let is_about_others = is_poll(text) && !has_word(text, partition);
             at.step <= violated.step && !is_about_others && names.iter().any(|name| has_word(text, name))
         };
         let mut lines: Vec<&(Moment, String)> = self.lines.iter().filter(is_own).collect();
-        lines.dedup_by(|later, first| later.1.contains(": reads ") && first.1.contains(": reads "));
+        lines.dedup_by(|later, first| is_poll(&later.1) && is_poll(&first.1));
         events.extend(lines.into_iter().map(|(at, text)| (*at, "client", text.clone())));
         events.into_iter().chain(promises.into_values()).collect()
     }
