@@ -70,6 +70,7 @@ mod real_kafka;
 mod released_inputs;
 mod report;
 mod repository;
+mod rewording;
 mod same_bytes;
 #[path = "../../scenarios/tests/sample.rs"]
 mod sample;
