@@ -218,6 +218,7 @@ fn an_interrupt_is_130_after_what_was_found_is_shown() {
     let ran = ran(child.wait_with_output().expect("it ends"));
     assert_eq!(ran.code, 130, "{rest}");
     assert!(ran.stdout.contains("none found"), "{}", ran.stdout);
+    assert!(ran.stdout.contains("\nstopped    interrupted"), "{}", ran.stdout);
 }
 
 /// Starts a search that takes minutes, and returns when stderr has a line that begins with this text. Also returns the rest of it.
@@ -265,6 +266,7 @@ fn a_loss_is_saved_when_it_is_announced_and_sigterm_acts_as_an_interrupt() {
         ended.code == 130 && ended.stdout.starts_with("verdict    INCONCLUSIVE"),
         "{ended:?}"
     );
+    assert!(ended.stdout.contains("\nstopped    interrupted"), "{ended:?}");
 }
 
 #[test]

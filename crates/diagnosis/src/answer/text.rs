@@ -237,6 +237,7 @@ impl Answer {
             }
             Some(others) => vec![Line::Verdict(verdict, sentence), Line::Prose("", others)],
         };
+        top.extend(self.interruption_line());
         top.push(Line::Prose("cluster", self.cluster(head, cluster)));
 
         let mut rest = head.map(|head| head.cause.lines()).unwrap_or_default();
@@ -270,6 +271,12 @@ impl Answer {
             .sum();
         let room = LINES_MAX.saturating_sub(used + 2).max(STORY_LINES_MIN);
         [top, head.map(|head| head.story_lines(room)).unwrap_or_default(), rest].concat()
+    }
+
+    /// Other origins say in their own words why they have stopped.
+    fn interruption_line(&self) -> Option<Line> {
+        let is_cut_short = self.is_interrupted && matches!(self.origin, Origin::Explore | Origin::Check);
+        is_cut_short.then(|| Line::Prose("stopped", "interrupted before the end of the search".to_owned()))
     }
 
     fn asks_about_losses(&self) -> bool {
@@ -478,10 +485,9 @@ pub fn comparison(answers: &[(&str, &Answer)], closing: Vec<Line>) -> Vec<Line> 
         phrases::settings(&first.scenario).join(", "),
         phrases::budget(&first.scenario.faults)
     );
-    let mut lines = vec![
-        verdict,
-        Line::Prose("model", cluster + &phrases::switches(&first.scenario)),
-    ];
+    let mut lines = vec![verdict];
+    lines.extend(answers.iter().find_map(|(_, answer)| answer.interruption_line()));
+    lines.push(Line::Prose("model", cluster + &phrases::switches(&first.scenario)));
     lines.push(Line::Bare(String::new()));
     lines.extend(table(answers));
     lines.push(Line::Bare(String::new()));
