@@ -40,13 +40,9 @@ impl PlayedSteps {
             return Ok(self);
         }
         let message = format!("on the classes of Kafka {}, {}", self.classes(), self.played.summary);
-        let problem = Diagnostic::error(Kind::Replay, message).in_file(given);
-        Err(problem
-            .help(format!(
-                "`sim run {}` with the same flags shows the run up to that line",
-                quoted(given)
-            ))
-            .into())
+        let file = quoted(given);
+        let help = format!("`sim run {file}` with the same flags shows the run up to that line");
+        Err(CallError::in_file(given, Kind::Replay, message).help(help))
     }
 }
 
@@ -55,9 +51,7 @@ impl From<Error> for CallError {
         match error {
             Error::Unsupported(_) => {
                 let problem = Diagnostic::error(Kind::Scenario, error.to_string());
-                problem
-                    .help("docs/kafka-classes.md lists what `--kafka` can run".to_owned())
-                    .into()
+                CallError::from(problem).help("docs/kafka-classes.md lists what `--kafka` can run")
             }
             Error::Jvm(ref failure, _) if !failure.frames.is_empty() => {
                 CallError::io(error.to_string()).help(place_of(failure))
@@ -115,15 +109,10 @@ pub fn play(
     properties: &[String],
     log: Option<&str>,
 ) -> Result<PlayedSteps, CallError> {
-    if let Some(name) = steps
-        .fixes
-        .iter()
-        .find(|name| !Classes::fixable().contains(&name.as_str()))
-    {
-        let problem = Diagnostic::error(Kind::Trace, format!("Kafka's classes have no fix of `{name}`")).in_file(given);
-        return Err(problem
-            .help(format!("there are fixes of {}", Classes::fixable().join(", ")))
-            .into());
+    let fixable = Classes::fixable();
+    if let Some(name) = steps.fixes.iter().find(|name| !fixable.contains(&name.as_str())) {
+        let refusal = CallError::in_file(given, Kind::Trace, format!("Kafka's classes have no fix of `{name}`"));
+        return Err(refusal.help(format!("there are fixes of {}", fixable.join(", "))));
     }
     let change = |scenario: &mut Scenario| overrides::properties(scenario, properties);
     let scenario = steps::cluster((steps, given), &call.settings, change, call.out)?;

@@ -7,9 +7,9 @@ use sim_formats::build::names;
 use sim_formats::scenario::load;
 use sim_formats::scenario::schema::Scenario;
 use sim_text::encoding;
-use sim_text::input::diagnostic::{Diagnostic, Kind, Severity};
+use sim_text::input::diagnostic::{Kind, Severity};
 
-use crate::exit::CallError;
+use crate::exit::{CallError, refuse_any};
 use crate::file_kind::File;
 use crate::{input, pasted};
 
@@ -65,13 +65,6 @@ pub fn text(file: &str) -> Result<String, CallError> {
 /// Refuses a scenario that `sim run` would refuse. `note` names the consequence.
 pub fn check(scenario: &Scenario, from: &str, note: &str) -> Result<(), CallError> {
     let problems = load::check(scenario, &names()).into_iter();
-    let errors: Vec<Diagnostic> = problems
-        .filter(|problem| problem.severity == Severity::Error)
-        .map(|problem| problem.in_file(from).note(note))
-        .collect();
-    if errors.is_empty() {
-        Ok(())
-    } else {
-        Err(CallError(errors))
-    }
+    let errors = problems.filter(|problem| problem.severity == Severity::Error);
+    refuse_any(errors.map(|problem| problem.in_file(from).note(note)).collect())
 }

@@ -5,7 +5,7 @@ use std::fmt::Display;
 pub use sim_diagnosis::answer::Exit;
 pub use sim_text::input::diagnostic::reason;
 use sim_text::input::diagnostic::{Diagnostic, Kind, Severity};
-use sim_text::input::spelling::{Listing, unknown_name};
+use sim_text::input::spelling::{Listing, did_you_mean, unknown_name};
 
 /// The problems that ended a command without an answer.
 #[derive(Clone, Debug)]
@@ -26,6 +26,11 @@ impl CallError {
     /// Reports a file that cannot be read or written.
     pub fn io(message: impl Into<String>) -> CallError {
         Diagnostic::error(Kind::Io, message.into()).into()
+    }
+
+    /// Reports a problem with the content of a file.
+    pub fn in_file(file: &str, kind: Kind, message: impl Into<String>) -> CallError {
+        Diagnostic::error(kind, message.into()).in_file(file).into()
     }
 
     /// Reports a file or a folder that cannot be written.
@@ -62,6 +67,23 @@ impl From<Vec<Diagnostic>> for CallError {
 }
 
 pub type CommandResult = Result<Exit, CallError>;
+
+/// Fails with these problems, if there are any.
+pub fn refuse_any(problems: Vec<Diagnostic>) -> Result<(), CallError> {
+    if problems.is_empty() {
+        return Ok(());
+    }
+    Err(CallError(problems))
+}
+
+/// Reports a word that is neither a file nor among the built-in `names`. `what` is their kind, such as `scenario`.
+pub fn not_found<'n>(what: &str, given: &str, names: impl Iterator<Item = &'n str>) -> CallError {
+    let help = match did_you_mean(given, names) {
+        Some(name) => format!("did you mean `{name}`? `sim list {what}s` lists all of them"),
+        None => format!("`sim list {what}s` lists the built-in {what}s"),
+    };
+    CallError::io(format!("there is no file and no {what} `{given}`")).help(help)
+}
 
 /// Refuses a word that is not among the valid names. `list` is the `sim list` subcommand that prints them.
 pub fn known(what: &str, list: &str, word: &str, valid: &[&str]) -> Result<(), CallError> {

@@ -1,7 +1,7 @@
 //! Recognises files that a command does not accept, and suggests the command that accepts them.
 
 use sim_advisor::import::Form;
-use sim_text::input::diagnostic::{Diagnostic, Kind};
+use sim_text::input::diagnostic::Kind;
 use sim_text::input::outer_fields;
 use sim_text::input::quote::quoted;
 use sim_tools::tools::pasted;
@@ -237,8 +237,7 @@ impl File {
     /// Returns the error of a command that expects other files. `kind` is the kind of the error, `wanted` describes the
     /// expected files.
     pub fn refusal(self, given: &str, kind: Kind, wanted: &str) -> CallError {
-        let problem = Diagnostic::error(kind, format!("this is {}, not {wanted}", self.name()));
-        problem.in_file(given).help(self.help(given)).into()
+        CallError::in_file(given, kind, format!("this is {}, not {wanted}", self.name())).help(self.help(given))
     }
 }
 

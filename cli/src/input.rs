@@ -20,11 +20,10 @@ use sim_text::encoding;
 use sim_text::input::diagnostic::{Diagnostic, Kind, Severity};
 use sim_text::input::messages::{CLIENT_WITH_TIME, HELP_CLIENT_WITH_TIME};
 use sim_text::input::quote::quoted;
-use sim_text::input::spelling::did_you_mean;
 use sim_text::input::text::Text;
 
 use crate::evidence;
-use crate::exit::CallError;
+use crate::exit::{CallError, not_found, refuse_any};
 pub use crate::exit::{known, reason};
 use crate::file_kind::{self, File};
 use crate::named_runs;
@@ -152,12 +151,8 @@ pub fn apply_overrides(
     let problems = load::check(&scenario, &names());
     if problems.iter().any(|problem| problem.severity == Severity::Error) {
         let note = "it was changed by flags, variables or sim.ron";
-        return Err(CallError(
-            problems
-                .into_iter()
-                .map(|problem| problem.in_file(given).note(note))
-                .collect(),
-        ));
+        let problems = problems.into_iter().map(|problem| problem.in_file(given).note(note));
+        return Err(CallError(problems.collect()));
     }
     out.new_problems(&problems);
     Ok(scenario)
@@ -206,10 +201,7 @@ pub fn imported(given: &str, text: &str, settings: &Settings) -> Result<ImportRe
         }
     }
     files.add_features(given, text)?;
-    let unread = files.add_topics(text);
-    if !unread.is_empty() {
-        return Err(CallError(crate::pasted::unread(given, &unread)));
-    }
+    refuse_any(crate::pasted::unread(given, &files.add_topics(text)))?;
     files.scenario(&name_of(given)).map_err(CallError::io)
 }
 
@@ -267,17 +259,11 @@ fn read(given: &str) -> Result<load::Loaded, CallError> {
     }
     let looks_like_path = given.contains(['/', '\\']) || given.ends_with(".ron");
     if !path.exists() && !looks_like_path {
-        let refusal = CallError::from(Diagnostic::error(
-            Kind::Io,
-            format!("there is no file and no scenario `{given}`"),
-        ));
-        if let Some(help) = named_runs::help(given) {
-            return Err(refusal.help(help));
-        }
         let names = builtin::ALL.iter().chain(builtin::EXAMPLES).map(Builtin::name);
-        return Err(match did_you_mean(given, names) {
-            Some(name) => refusal.help(format!("did you mean `{name}`? `sim list scenarios` lists all of them")),
-            None => refusal.help("`sim list scenarios` lists the built-in scenarios"),
+        let refusal = not_found("scenario", given, names);
+        return Err(match named_runs::help(given) {
+            Some(help) => refusal.help(help),
+            None => refusal,
         });
     }
     if let Ok(text) = text(given, Kind::Scenario, load::FILE_BYTES_MAX as u64) {

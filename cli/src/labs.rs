@@ -5,6 +5,7 @@ use std::path::Path;
 use page::lesson::{self, Course, Lesson};
 use page::report::lab_html;
 use scenarios::lab::{ALL, LabError, LabFiles, Language, Level, Words, find};
+use sim_core::words::joined;
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 
 use crate::args::Lang;
@@ -40,12 +41,9 @@ pub fn find_lab(given: &str) -> Result<&'static LabFiles, CallError> {
     if Path::new(given).is_dir() {
         return LabFiles::read(given).map_err(CallError);
     }
-    let numbers: Vec<String> = ALL.iter().map(|lab| lab.lab().number.to_string()).collect();
-    let refusal = CallError::from(Diagnostic::error(Kind::Usage, format!("there is no lab {given}")));
-    Err(refusal.help(format!(
-        "there are {}; `sim lab new` begins your own",
-        numbers.join(", ")
-    )))
+    let numbers = joined(ALL.iter().map(|lab| lab.lab().number), ", ");
+    let refusal = CallError::usage(format!("there is no lab {given}"));
+    Err(refusal.help(format!("there are {numbers}; `sim lab new` begins your own")))
 }
 
 /// Returns the lab with this number or in this folder, with the clusters of its plays.

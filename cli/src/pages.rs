@@ -82,8 +82,7 @@ pub fn can_write(path: &str) -> Result<(), CallError> {
         let mut head = Vec::new();
         let read = File::open(path).and_then(|file| file.take(HEAD_BYTES).read_to_end(&mut head));
         if read.is_ok() && !head.is_empty() && !page::document::is_page(&String::from_utf8_lossy(&head)) {
-            let refusal = CallError::io(format!("{path} already exists with different content"));
-            return Err(refusal.help("choose another name with --out"));
+            return Err(traces::name_in_use(path).help("choose another name with --out"));
         }
     }
     // Opens the file, because permissions do not show a read-only disk.

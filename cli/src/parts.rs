@@ -8,7 +8,7 @@ use std::path::Path;
 use clap::Parser;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
-use sim_text::input::diagnostic::{Diagnostic, Kind};
+use sim_text::input::diagnostic::Kind;
 use sim_text::whole_file;
 
 use crate::args::{Cli, Verb};
@@ -103,16 +103,14 @@ impl Part {
             common: self.common,
         };
         let head = serde_json::to_string(&head).expect("the head can be written as JSON");
-        whole_file::write(Path::new(file), format!("{head}\n{}{END}", self.lines)).map_err(|why| {
-            let refusal = CallError::unwritten(file, &why);
-            refusal.help("choose another place with --save")
-        })
+        whole_file::write(Path::new(file), format!("{head}\n{}{END}", self.lines))
+            .map_err(|why| CallError::unwritten(file, &why).help("choose another place with --save"))
     }
 }
 
 /// Returns the error for a file of parts.
 fn refused(file: &str, why: &str) -> CallError {
-    Diagnostic::error(Kind::Io, format!("{file}: {why}")).into()
+    CallError::io(format!("{file}: {why}"))
 }
 
 /// Returns the error for a line. The first line behind the head has number 0.

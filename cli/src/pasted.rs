@@ -4,7 +4,7 @@
 use sim_text::input::diagnostic::{Diagnostic, Kind, Mark, MarkStyle, Place, SourceLine};
 use sim_tools::tools::pasted::{self, Fault, PastedTopics, UnreadLine};
 
-use crate::exit::CallError;
+use crate::exit::{CallError, refuse_any};
 use crate::file_kind::File;
 
 /// Returns an error for each line of a paste that cannot be parsed. Many lines have one error for the rest.
@@ -40,7 +40,7 @@ pub fn unread(file: &str, lines: &[UnreadLine]) -> Vec<Diagnostic> {
 pub fn topics(file: &str, text: &str) -> Result<PastedTopics, CallError> {
     let read = wanted_topics(file, text)?;
     match autopsy::contradiction(read.topics.iter().map(|topic| &topic.view)) {
-        Some(words) => Err(Diagnostic::error(Kind::Layout, words).in_file(file).into()),
+        Some(words) => Err(CallError::in_file(file, Kind::Layout, words)),
         None => Ok(read),
     }
 }
@@ -48,9 +48,7 @@ pub fn topics(file: &str, text: &str) -> Result<PastedTopics, CallError> {
 /// Like [`topics`], for the goal of a search. An impossible row is accepted, because the search then has no result.
 pub fn wanted_topics(file: &str, text: &str) -> Result<PastedTopics, CallError> {
     let read = pasted::parse(text);
-    if !read.unread.is_empty() {
-        return Err(unread(file, &read.unread).into());
-    }
+    refuse_any(unread(file, &read.unread))?;
     if read.understood == 0 {
         return Err(no_table(file, text));
     }
@@ -61,10 +59,8 @@ pub fn wanted_topics(file: &str, text: &str) -> Result<PastedTopics, CallError> 
 pub fn rows(file: &str, text: String) -> Result<String, CallError> {
     let mut lines = pasted::parse(&text).unread;
     lines.retain(|line| line.fault == Fault::Unreadable);
-    match lines.is_empty() {
-        true => Ok(text),
-        false => Err(unread(file, &lines).into()),
-    }
+    refuse_any(unread(file, &lines))?;
+    Ok(text)
 }
 
 /// Says what a text without a table of topics is, or which words are looked for.

@@ -8,7 +8,7 @@ use real::cluster::{Cluster, Runtime};
 use real::{Kafka, WaitLimit};
 
 use crate::call::Call;
-use crate::exit::{CallError, reason};
+use crate::exit::CallError;
 use crate::process::interrupt;
 use crate::traces;
 
@@ -48,5 +48,5 @@ pub fn save_transcript(call: &Call<'_>, cluster: &Cluster) -> Result<String, Cal
 pub fn write(path: &Path, text: &str) -> Result<(), CallError> {
     let made = path.parent().map_or(Ok(()), fs::create_dir_all);
     let written = made.and_then(|()| fs::write(path, text));
-    written.map_err(|why| CallError::io(format!("cannot write {}: {}", path.display(), reason(&why))))
+    written.map_err(|why| CallError::unwritten(path.display(), &why))
 }

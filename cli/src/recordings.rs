@@ -5,9 +5,8 @@ use std::path::Path;
 use scenarios::builtin;
 use sim_formats::recording::{Recording, RecordingError};
 use sim_text::input::diagnostic::{Diagnostic, Kind, Mark, MarkStyle, Place, SourceLine};
-use sim_text::input::spelling::did_you_mean;
 
-use crate::exit::CallError;
+use crate::exit::{CallError, not_found, refuse_any};
 use crate::file_kind::File;
 use crate::input;
 
@@ -35,11 +34,8 @@ pub fn read_all(files: &[String]) -> Result<Vec<ParsedRecording<'_>>, CallError>
             },
         }
     }
-    if problems.is_empty() {
-        Ok(read)
-    } else {
-        Err(CallError(problems))
-    }
+    refuse_any(problems)?;
+    Ok(read)
 }
 
 /// Returns the text of a file, or of the built-in recording with this name.
@@ -54,14 +50,8 @@ fn text(given: &str) -> Result<String, CallError> {
     if path.exists() || looks_like_path {
         return input::text(given, Kind::Recording, BYTES_MAX);
     }
-    let refusal = CallError::io(format!("there is no file and no recording `{given}`"));
     let names = builtin::recordings().iter().map(|recorded| recorded.name);
-    Err(match did_you_mean(given, names) {
-        Some(name) => refusal.help(format!(
-            "did you mean `{name}`? `sim list recordings` lists all of them"
-        )),
-        None => refusal.help("`sim list recordings` lists the built-in recordings"),
-    })
+    Err(not_found("recording", given, names))
 }
 
 /// Converts an error of a recording to the form of all other errors.
@@ -80,14 +70,7 @@ pub fn diagnostic(file: &str, error: &RecordingError) -> Diagnostic {
         text: error.text.clone(),
         mark: Some(mark),
     };
-    let problem = Diagnostic::error(Kind::Recording, error.message.clone());
-    let problem = problem
-        .in_file(file)
-        .at(Place { line, column })
-        .show(shown)
-        .note("nothing was run");
-    match &error.help {
-        Some(help) => problem.help(help.clone()),
-        None => problem,
-    }
+    let mut problem = Diagnostic::error(Kind::Recording, error.message.clone()).in_file(file);
+    problem.help = error.help.clone().map(Into::into);
+    problem.at(Place { line, column }).show(shown).note("nothing was run")
 }

@@ -13,7 +13,7 @@ use sim_formats::scenario::schema::{Client, Expectation, Faults, Scenario};
 use sim_text::input::diagnostic::Severity;
 
 use crate::call::Call;
-use crate::exit::CallError;
+use crate::exit::{CallError, refuse_any};
 use crate::input::{self, TOUR};
 use crate::{overrides, steps};
 
@@ -92,11 +92,7 @@ fn keep_two_brokers(tour: &mut Scenario) -> Result<(), CallError> {
     }
     let mut problems = load::check(tour, &names());
     problems.retain(|problem| problem.severity == Severity::Error);
-    if problems.is_empty() {
-        Ok(())
-    } else {
-        Err(CallError(problems))
-    }
+    refuse_any(problems)
 }
 
 /// Reduces the tour to one record, and one kill with restart. With two brokers, no preset loses a record within these bounds.

@@ -328,7 +328,7 @@ pub fn save_as(trace: &TraceFile, path: &str) -> Result<(), CallError> {
     }
 }
 
-fn name_in_use(path: &str) -> CallError {
+pub fn name_in_use(path: &str) -> CallError {
     CallError::io(format!("{path} already exists with different content")).help("choose another name")
 }
 

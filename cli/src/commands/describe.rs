@@ -145,40 +145,27 @@ fn table(args: &Describe) -> Table {
 
 /// Returns the table to compare with: a stored one, or that of another place.
 fn table_to_compare(call: &mut Call<'_>, args: &Describe, other: &str) -> Result<String, CallError> {
-    if is_file(other) {
-        let stored = input::text(other, Kind::Layout, input::TABLE_BYTES_MAX)?;
-        let wanted = if args.quorum { File::Quorum } else { File::Table };
-        return match File::of(&stored) {
-            Some(file) if file == wanted => pasted::rows(other, stored),
-            None if args.logs => Ok(stored),
-            None if !args.quorum => Err(pasted::no_table(other, &stored)),
-            None => Err(no_table(other)),
-            Some(File::Scenario | File::Trace) => {
-                let problem =
-                    Diagnostic::error(Kind::Layout, "this is a scenario or a trace, not a table").in_file(other);
-                let flags = if args.quorum { " --quorum" } else { "" };
-                Err(problem
-                    .help(format!(
-                        "save the table first: `sim describe {}{flags} > table.txt`",
-                        quoted(other)
-                    ))
-                    .into())
-            }
-            Some(File::Quorum) => {
-                let problem = Diagnostic::error(Kind::Layout, "this is a table of a quorum").in_file(other);
-                Err(problem.help("add --quorum").into())
-            }
-            Some(file) => Err(file.refusal(other, Kind::Layout, "a table")),
-        };
+    if !is_file(other) {
+        return text(args, &state(call, args, Some(other))?);
     }
-    let state = state(call, args, Some(other))?;
-    text(args, &state)
-}
-
-fn no_table(file: &str) -> CallError {
-    let problem = Diagnostic::error(Kind::Layout, "this does not look like describe output").in_file(file);
-    let help = "save a table first: `sim describe tour > table.txt`, or name a place instead of a file";
-    problem.help(help).into()
+    let stored = input::text(other, Kind::Layout, input::TABLE_BYTES_MAX)?;
+    let wanted = if args.quorum { File::Quorum } else { File::Table };
+    let refusal = |message: &str| CallError::in_file(other, Kind::Layout, message);
+    match File::of(&stored) {
+        Some(file) if file == wanted => pasted::rows(other, stored),
+        None if args.logs => Ok(stored),
+        None if !args.quorum => Err(pasted::no_table(other, &stored)),
+        None => Err(refusal("this does not look like describe output")
+            .help("save a table first: `sim describe tour > table.txt`, or name a place instead of a file")),
+        Some(File::Scenario | File::Trace) => {
+            let flags = if args.quorum { " --quorum" } else { "" };
+            let command = format!("sim describe {}{flags} > table.txt", quoted(other));
+            Err(refusal("this is a scenario or a trace, not a table")
+                .help(format!("save the table first: `{command}`")))
+        }
+        Some(File::Quorum) => Err(refusal("this is a table of a quorum").help("add --quorum")),
+        Some(file) => Err(file.refusal(other, Kind::Layout, "a table")),
+    }
 }
 
 /// Returns the state at a place of a trace or of a scenario.
@@ -293,7 +280,7 @@ fn text(args: &Describe, state: &State) -> Result<String, CallError> {
         return match state.built.config.has_quorum() {
             true => Ok(quorum_text(&state.built, &world)),
             false => Err(CallError::usage(
-                "--quorum needs a cluster with a quorum of controllers".to_owned(),
+                "--quorum needs a cluster with a quorum of controllers",
             )),
         };
     }

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::Serialize;
 use serde_json::{Value, json};
 use sim_cluster::play::{Entry, Options, Until, play};
-use sim_text::input::diagnostic::{Diagnostic, Kind};
+use sim_text::input::diagnostic::Kind;
 use sim_tools::groups::lag::{Commit, Status, evaluate};
 use sim_tools::groups::pasted::{Row, Snapshot, read};
 use sim_tools::tools::TopicPartition;
@@ -13,7 +13,7 @@ use sim_tools::tools::groups::GroupView;
 
 use super::Call;
 use crate::args::Lag;
-use crate::exit::{CallError, CommandResult, Exit};
+use crate::exit::{CallError, CommandResult, Exit, refuse_any};
 use crate::file_kind::File;
 use crate::input;
 use crate::pasted::unread;
@@ -159,9 +159,7 @@ fn tables(call: &mut Call<'_>, args: &Lag) -> Result<Vec<(i64, Snapshot)>, CallE
             };
         };
         let read = read(&text);
-        if !read.unread.is_empty() {
-            return Err(unread(given, &read.unread).into());
-        }
+        refuse_any(unread(given, &read.unread))?;
         if read.tables.is_empty() {
             return Err(no_table(given, &text));
         }
@@ -176,9 +174,8 @@ fn tables(call: &mut Call<'_>, args: &Lag) -> Result<Vec<(i64, Snapshot)>, CallE
         && let Some(((group, partition), _)) = only.iter().find(|(_, row)| lag(row) > Some(0))
     {
         let message = format!("one table does not show whether the consumer of {partition} in {group} moves");
-        let problem = Diagnostic::error(Kind::Layout, message).in_file(&args.tables[0]);
         let help = "add a second table, a minute later: `sim lag FIRST SECOND`, or both in one file";
-        return Err(problem.help(help).into());
+        return Err(CallError::in_file(&args.tables[0], Kind::Layout, message).help(help));
     }
     Ok((0..).map(|at: i64| at * every).zip(tables).collect())
 }

@@ -50,8 +50,7 @@ pub fn save_if_asked(
         object(&drawing, None).to_string() + "\n"
     };
     if std::fs::read_to_string(path).is_ok_and(|there| there != text) {
-        let refusal = CallError::io(format!("{path} already exists with different content"));
-        return Err(refusal.help("choose another name"));
+        return Err(crate::traces::name_in_use(path));
     }
     write_whole(Path::new(path), &text)?;
     let (states, steps) = (grouped(graph.states()), grouped(graph.steps()));
