@@ -68,6 +68,11 @@ impl From<Vec<Diagnostic>> for CallError {
 
 pub type CommandResult = Result<Exit, CallError>;
 
+/// Returns the exit code of a command whose only outcomes are success and failure.
+pub fn expected_if(is_success: bool) -> Exit {
+    if is_success { Exit::Expected } else { Exit::Unexpected }
+}
+
 /// Fails with these problems, if there are any.
 pub fn refuse_any(problems: Vec<Diagnostic>) -> Result<(), CallError> {
     if problems.is_empty() {

@@ -7,7 +7,7 @@ use sim_conform::{Blueprint, FileReport, Kinds, NotModelled, Report, SimulatedCl
 
 use super::Call;
 use crate::args::Conform;
-use crate::exit::{CallError, CommandResult, Exit};
+use crate::exit::{CallError, CommandResult, Exit, expected_if};
 use crate::process::jobs::in_parallel;
 use crate::process::output::Output;
 use crate::process::progress::Progress;
@@ -36,11 +36,7 @@ pub fn run(call: &mut Call<'_>, args: &Conform) -> CommandResult {
         return Ok(Exit::Interrupted);
     }
     let report = Report { files: reports };
-    let exit = if report.exit_code() == 0 {
-        Exit::Expected
-    } else {
-        Exit::Unexpected
-    };
+    let exit = expected_if(report.exit_code() == 0);
     let explained = args.explain.then_some(read.as_slice());
     call.answer(&ConformReport { report, explained }, exit)
 }

@@ -13,7 +13,7 @@ use sim_tools::tools::groups::GroupView;
 
 use super::Call;
 use crate::args::Lag;
-use crate::exit::{CallError, CommandResult, Exit, refuse_any};
+use crate::exit::{CallError, CommandResult, expected_if, refuse_any};
 use crate::file_kind::File;
 use crate::input;
 use crate::pasted::unread;
@@ -56,10 +56,7 @@ pub fn run(call: &mut Call<'_>, args: &Lag) -> CommandResult {
             lag: (first.and_then(lag), last.and_then(lag)),
         });
     }
-    let exit = match groups.values().any(|status| *status > Status::Warn) {
-        true => Exit::Unexpected,
-        false => Exit::Expected,
-    };
+    let exit = expected_if(groups.values().all(|status| *status <= Status::Warn));
     let lags = LagReport {
         tables: tables.len(),
         groups,

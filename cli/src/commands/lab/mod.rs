@@ -14,7 +14,7 @@ use sim_text::input::quote::quoted;
 
 use super::Call;
 use crate::args::{Lab, LabVerb, Lang};
-use crate::exit::{CallError, CommandResult, Exit};
+use crate::exit::{CallError, CommandResult, Exit, expected_if};
 use crate::input;
 use crate::labs::{find_lab, lab_error, language, level, localized};
 use crate::process::output::Output;
@@ -299,8 +299,7 @@ fn check_some(call: &mut Call<'_>, labs: &[&'static LabFiles]) -> CommandResult 
         crash::working_on(shelf.folder.to_owned());
         reports.push(check(shelf).map_err(lab_error)?);
     }
-    let same = reports.iter().all(|report| report.differ.is_empty());
-    let exit = if same { Exit::Expected } else { Exit::Unexpected };
+    let exit = expected_if(reports.iter().all(|report| report.differ.is_empty()));
     call.answer(&LabChecks(reports), exit)
 }
 

@@ -9,7 +9,7 @@ use super::page::{head, prose, put_results, put_task};
 use super::progress;
 use crate::args::Lang;
 use crate::commands::Call;
-use crate::exit::Exit;
+use crate::exit::{Exit, expected_if};
 use crate::labs::{language, localized};
 use crate::process::output::Tone;
 
@@ -109,10 +109,7 @@ pub fn play(call: &mut Call<'_>, lab: &Lab, plays: &Plays, answers: Answers, kee
             call.out.line((labels.missing)(missing));
         }
     }
-    Ok(match is_live || right == asked {
-        true => Exit::Expected,
-        false => Exit::Unexpected,
-    })
+    Ok(expected_if(is_live || right == asked))
 }
 
 /// Returns the next answer. An answer of a sheet is printed like a typed one; a line that it does not have is an empty answer.

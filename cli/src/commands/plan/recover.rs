@@ -15,7 +15,7 @@ use super::cluster::read;
 use crate::args::Recover;
 use crate::commands::Call;
 use crate::evidence::ClusterEvidence;
-use crate::exit::{CallError, CommandResult, Exit};
+use crate::exit::{CallError, CommandResult, expected_if};
 use crate::file_kind::File;
 use crate::process::output::Output;
 use crate::process::output::{counted, grouped};
@@ -51,21 +51,13 @@ pub fn run(call: &mut Call<'_>, args: &Recover) -> CommandResult {
     } else {
         warnings(&plan)
     };
-    let exit = if plan.cases.is_empty() {
-        Exit::Expected
-    } else {
-        Exit::Unexpected
+    let exit = expected_if(plan.cases.is_empty());
+    let report = RecoveryPlan {
+        plan,
+        imported,
+        warnings,
     };
-    evidence.advise(
-        call,
-        &RecoveryPlan {
-            plan,
-            imported,
-            warnings,
-        },
-        exit,
-        Answer::obstacle_to_starts,
-    )
+    evidence.advise(call, &report, exit, Answer::obstacle_to_starts)
 }
 
 /// A plan with its assumptions and warnings.

@@ -14,7 +14,7 @@ use super::cluster::{PlanInput, of_snapshot, read};
 use crate::args::Restart;
 use crate::commands::Call;
 use crate::evidence::ClusterEvidence;
-use crate::exit::{CallError, CommandResult, Exit};
+use crate::exit::{CallError, CommandResult, expected_if};
 use crate::live;
 use crate::process::output::Output;
 use crate::process::output::{counted, grouped};
@@ -95,10 +95,7 @@ pub fn run(call: &mut Call<'_>, args: &Restart) -> CommandResult {
     };
     let plan = plan(&layout, &request);
     let proof = prove(&given.base, &layout, &plan)?;
-    let exit = match plan.is_possible() && proof.holds() {
-        true => Exit::Expected,
-        false => Exit::Unexpected,
-    };
+    let exit = expected_if(plan.is_possible() && proof.holds());
     let planned = RestartReport {
         preset: given.base.preset.clone(),
         assumed: assumptions(args, &given, &layout),
