@@ -132,12 +132,8 @@ pub fn apply_overrides(
     overrides::set_all(&mut scenario, &settings.overrides)?;
     change(&mut scenario)?;
     out.gaps.extend(scenario.gaps());
-    let set_preset = settings
-        .overrides
-        .iter()
-        .rev()
-        .find_map(|word| word.strip_prefix("preset="));
-    let named = set_preset.or(settings.named_preset());
+    let set_preset = settings.overridden().rfind(|(key, _)| *key == "preset");
+    let named = set_preset.map(|(_, name)| name).or(settings.named_preset());
     if named.is_some_and(|name| is_before_whole_batches(name, &scenario)) {
         scenario
             .switches
@@ -195,7 +191,7 @@ pub fn empty_files(settings: &Settings) -> Files {
 pub fn imported(given: &str, text: &str, settings: &Settings) -> Result<ImportResult, CallError> {
     let mut files = empty_files(settings);
     // The import needs this rule already, because it decides whether a replica outside the ISR would have been elected.
-    for (key, value) in settings.overrides.iter().filter_map(|word| word.split_once('=')) {
+    for (key, value) in settings.overridden() {
         if key.replace('-', "_") == "unclean_setting" && matches!(value, "on" | "off") {
             files.set_switch("unclean_setting", value);
         }

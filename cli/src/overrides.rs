@@ -58,8 +58,7 @@ pub fn set(scenario: &mut Scenario, word: &str) -> Result<(), CallError> {
 
 /// Returns the names and values of the topic settings of `--set`.
 fn topic_settings(settings: &Settings) -> impl Iterator<Item = (&str, &str)> {
-    let pairs = settings.overrides.iter().filter_map(|word| word.split_once('='));
-    pairs.filter(|(key, _)| is_listed(Owner::Topic, key))
+    settings.overridden().filter(|(key, _)| is_listed(Owner::Topic, key))
 }
 
 /// Makes the topic settings of `--set` the defaults of the brokers, for a cluster in which commands or clients create topics.

@@ -63,9 +63,9 @@ settings! {
     ascii "ascii" "false" "ASCII output, without box drawing and arrows" |text| one_of(&["true", "false"], text);
     color "color" "auto" "colours: auto, always, never" word::<ColorMode>;
     format "format" "human" "output format: human, json, jsonl" word::<Format>;
-    jobs "jobs" "auto" "number of threads; auto is one per core, and results do not depend on it" jobs;
+    jobs "jobs" "auto" "number of threads; auto is one per core, and results do not depend on it" |text| auto_or(parse::jobs, text);
     lang "lang" "auto" "language of labs and lists: en, ko, auto" word::<Lang>;
-    max_mem "max-mem" "auto" "memory limit of a search; auto is half of the machine's" memory;
+    max_mem "max-mem" "auto" "memory limit of a search; auto is half of the machine's" |text| auto_or(parse::memory, text);
     max_states "max-states" "1000000000" "maximum number of states of a search; if it is set, check uses the explicit engine" |text| parse::size(text).map(|_| ());
     max_tries "max-tries" "20000" "maximum number of candidates when shrinking" |text| parse::count(text).map(|_| ());
     out "out" "out" "folder for traces" |_| Ok(());
@@ -92,23 +92,11 @@ fn word<T: ValueEnum>(text: &str) -> Result<(), String> {
     one_of(&words, text)
 }
 
-fn jobs(text: &str) -> Result<(), String> {
-    if text == "auto" {
-        Ok(())
-    } else {
-        parse::jobs(text)
-            .map(|_| ())
-            .map_err(|expected| format!("auto or {expected}"))
+fn auto_or<T>(parse: fn(&str) -> Result<T, String>, text: &str) -> Result<(), String> {
+    match parse(text) {
+        Err(expected) if text != "auto" => Err(format!("auto or {expected}")),
+        _ => Ok(()),
     }
-}
-
-fn memory(text: &str) -> Result<(), String> {
-    if text == "auto" {
-        return Ok(());
-    }
-    parse::memory(text)
-        .map(|_| ())
-        .map_err(|expected| format!("auto or {expected}"))
 }
 
 fn reduce(text: &str) -> Result<(), String> {
@@ -161,7 +149,8 @@ impl fmt::Display for Source {
 
 /// The effective settings of a call.
 pub struct Settings {
-    values: Vec<(&'static Setting, String, Source)>,
+    /// In the order of [`SETTINGS`].
+    values: Vec<(String, Source)>,
     /// The `KEY=VALUE` words of `--set`.
     pub overrides: Vec<String>,
     /// Whether wall-clock figures are printed.
@@ -193,13 +182,12 @@ impl Settings {
         for setting in SETTINGS {
             let (value, source) = value_without_flag(setting, global, file.as_ref());
             (setting.refuse)(&value).map_err(|expected| refused(setting, &value, &source, &expected))?;
-            values.push((setting, value, source));
+            values.push((value, source));
         }
         let verbosity = match (global.quiet, global.verbose) {
             (true, _) => Verbosity::Quiet,
             (false, 0) => Verbosity::Normal,
-            (false, 1) => Verbosity::Verbose,
-            (false, _) => Verbosity::Detailed,
+            (false, _) => Verbosity::Verbose,
         };
         let timing = if global.timing { Timing::Shown } else { Timing::Hidden };
         let mut settings = Settings {
@@ -211,7 +199,7 @@ impl Settings {
         settings.flag("format", global.format.map(name_of));
         settings.flag("color", global.color.map(name_of));
         settings.flag("lang", global.lang.map(name_of));
-        settings.flag("ascii", global.ascii.then(|| "true".to_owned()));
+        settings.flag("ascii", global.ascii.then_some("true"));
         if let Some(preset) = &global.preset {
             known_preset(preset)?;
             settings.flag("preset", Some(preset.clone()));
@@ -220,24 +208,20 @@ impl Settings {
     }
 
     /// Overrides a setting if its flag was given.
-    pub fn flag(&mut self, name: &str, given: Option<String>) {
+    pub fn flag(&mut self, name: &str, given: Option<impl ToString>) {
         if let Some(value) = given {
-            let place = self.values.iter_mut().find(|(setting, ..)| setting.name == name);
-            let place = place.expect("only settings of the table have flags");
-            (place.1, place.2) = (value, Source::Flag);
+            self.values[position(name)] = (value.to_string(), Source::Flag);
         }
     }
 
     /// Returns all settings with their values and sources, sorted by name.
     pub fn all(&self) -> impl Iterator<Item = (&'static Setting, &str, &Source)> {
-        self.values
-            .iter()
-            .map(|(setting, value, source)| (*setting, value.as_str(), source))
+        let all = SETTINGS.iter().zip(&self.values);
+        all.map(|(setting, (value, source))| (setting, value.as_str(), source))
     }
 
     pub fn get(&self, name: &str) -> &str {
-        let found = self.values.iter().find(|(setting, ..)| setting.name == name);
-        &found.expect("only settings of the table are asked for").1
+        &self.values[position(name)].0
     }
 
     /// Returns the format of the answer.
@@ -291,9 +275,14 @@ impl Settings {
             .any(|how| self.reduces(how))
     }
 
+    /// Returns the keys and values of `--set`.
+    pub fn overridden(&self) -> impl DoubleEndedIterator<Item = (&str, &str)> {
+        self.overrides.iter().filter_map(|word| word.split_once('='))
+    }
+
     /// Returns the keys that `--set` names.
     pub fn overridden_keys(&self) -> impl Iterator<Item = &str> {
-        self.overrides.iter().filter_map(|word| Some(word.split_once('=')?.0))
+        self.overridden().map(|(key, _)| key)
     }
 
     /// Returns the value of a numeric setting.
@@ -327,8 +316,7 @@ impl Settings {
 
     /// Returns the source of a setting's value.
     pub fn source(&self, name: &str) -> &Source {
-        let found = self.values.iter().find(|(setting, ..)| setting.name == name);
-        &found.expect("only settings of the table are asked for").2
+        &self.values[position(name)].1
     }
 
     /// Returns the preset of the command line. Commands that ignore presets refuse this one. A preset of a variable or of
@@ -342,7 +330,13 @@ impl Settings {
     }
 }
 
-fn name_of<T: ValueEnum>(value: T) -> String {
+fn position(name: &str) -> usize {
+    let position = SETTINGS.iter().position(|setting| setting.name == name);
+    position.expect("only settings of the table are asked for")
+}
+
+/// Returns the word for a value on the command line.
+pub fn name_of<T: ValueEnum>(value: T) -> String {
     value
         .to_possible_value()
         .expect("no value is hidden")
@@ -366,10 +360,8 @@ pub fn problems(path: &str) -> Vec<Diagnostic> {
         Err(refusal) => return refusal.0,
     };
     let source = Source::File(path.to_owned());
-    let given = SETTINGS
-        .iter()
-        .filter_map(|setting| Some((setting, file.get(setting.name)?)));
-    let refusals = given.filter_map(|(setting, value)| {
+    let refusals = SETTINGS.iter().filter_map(|setting| {
+        let value = file.get(setting.name)?;
         let expected = (setting.refuse)(&value).err()?;
         Some(refused(setting, &value, &source, &expected))
     });
@@ -403,7 +395,7 @@ fn refused(setting: &Setting, value: &str, source: &Source, expected: &str) -> C
         setting.name
     );
     match source {
-        Source::File(file) => Diagnostic::error(Kind::Io, message).in_file(file.clone()).into(),
+        Source::File(file) => CallError::in_file(file, Kind::Io, message),
         Source::Flag | Source::Variable(_) | Source::Default => CallError::usage(message),
     }
 }

@@ -20,7 +20,7 @@ const LINES_AROUND: usize = 6;
 
 /// Repeats each recording on the model.
 pub fn run(call: &mut Call<'_>, args: &Conform) -> CommandResult {
-    call.settings.flag("jobs", args.jobs.map(|jobs| jobs.to_string()));
+    call.settings.flag("jobs", args.jobs);
     if args.explain {
         call.text_flag("--explain");
     }

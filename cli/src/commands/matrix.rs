@@ -27,7 +27,7 @@ struct Row<'c> {
 
 /// Tries the named bugs under every preset.
 pub fn run(call: &mut Call<'_>, args: &Matrix) -> CommandResult {
-    call.settings.flag("jobs", args.jobs.map(|jobs| jobs.to_string()));
+    call.settings.flag("jobs", args.jobs);
     let catalogue = trials::catalogue(args.folder.as_deref())?;
     let bugs = trials::select_bugs(&catalogue, &args.names, args.layer.as_deref())?;
     let bugs = share(bugs, args.shard);

@@ -43,7 +43,7 @@ type RunSummary = (Digest, u64);
 
 /// Runs everything several times and compares.
 pub fn run(call: &mut Call<'_>, args: &Selfcheck) -> CommandResult {
-    call.settings.flag("jobs", args.jobs.map(|jobs| jobs.to_string()));
+    call.settings.flag("jobs", args.jobs);
     if args.break_a_rule {
         crash::working_on("selfcheck".to_owned());
         panic!("broken on purpose by --break-a-rule");

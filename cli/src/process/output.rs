@@ -52,8 +52,6 @@ pub enum Verbosity {
     Normal,
     /// Also the current action.
     Verbose,
-    /// Also details of the current action.
-    Detailed,
 }
 
 /// The meaning of a colour. The text always has the same information.

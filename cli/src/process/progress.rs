@@ -30,10 +30,10 @@ impl Progress {
     /// Starts the clock. `Verbosity::Quiet` hides the display.
     pub fn new(verbosity: Verbosity) -> Progress {
         let on_terminal = std::io::stderr().is_terminal();
-        let target = match verbosity {
-            Verbosity::Quiet => ProgressDrawTarget::hidden(),
-            _ if on_terminal => ProgressDrawTarget::stderr_with_hz(UPDATES_PER_SECOND),
-            Verbosity::Normal | Verbosity::Verbose | Verbosity::Detailed => ProgressDrawTarget::hidden(),
+        let target = if on_terminal && verbosity != Verbosity::Quiet {
+            ProgressDrawTarget::stderr_with_hz(UPDATES_PER_SECOND)
+        } else {
+            ProgressDrawTarget::hidden()
         };
         let bar = ProgressBar::with_draw_target(None, target);
         let style = ProgressStyle::with_template("{spinner} {elapsed_precise}  {msg}");

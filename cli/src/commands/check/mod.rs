@@ -176,10 +176,9 @@ fn refusal(problem: Diagnostic, given: &str) -> CallError {
 }
 
 fn apply_flags(call: &mut Call<'_>, args: &Check) -> Result<(), CallError> {
-    call.settings
-        .flag("max-states", args.max_states.map(|states| states.to_string()));
+    call.settings.flag("max-states", args.max_states);
     call.settings.flag("out", args.out.clone());
-    call.settings.flag("jobs", args.jobs.map(|jobs| jobs.to_string()));
+    call.settings.flag("jobs", args.jobs);
     call.settings
         .flag("max-mem", args.max_mem.map(|bytes| format!("{}KiB", bytes >> 10)));
     call.settings.reduce_by(&args.reduce);

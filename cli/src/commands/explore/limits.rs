@@ -78,8 +78,8 @@ pub(super) fn sampler(call: &Call<'_>) -> SamplerKind {
 }
 
 pub(super) fn apply_flags(call: &mut Call<'_>, args: &Explore) -> Result<(), CallError> {
-    call.settings.flag("jobs", args.jobs.map(|jobs| jobs.to_string()));
-    call.settings.flag("runs", args.runs.map(|runs| runs.to_string()));
+    call.settings.flag("jobs", args.jobs);
+    call.settings.flag("runs", args.runs);
     call.settings.flag("out", args.out.clone());
     if let Some(sampler) = &args.sampler {
         input::known("sampler", "samplers", sampler, &samplers())?;

@@ -23,8 +23,7 @@ const CATALOGUE: &str = "scenarios/bugs";
 const FILES: [&str; 4] = ["bug.ron", "scenario.ron", "story.md", "regression.trace.ron"];
 
 pub fn run(call: &mut Call<'_>, args: &New) -> CommandResult {
-    call.settings
-        .flag("max-tries", args.max_tries.map(|tries| tries.to_string()));
+    call.settings.flag("max-tries", args.max_tries);
     check_name(args)?;
     let [from] = args.from.as_slice() else {
         return Err(CallError::usage("a bug has one trace: remove the other --from"));
