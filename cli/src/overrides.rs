@@ -4,7 +4,7 @@ use models::config::TimeModel;
 use models::terms::faults::Fault;
 use sim_formats::build::{CONSUMER_FAULTS, names};
 use sim_formats::scenario::RACE;
-use sim_formats::scenario::schema::{Bounds, Clock, Faults, Scenario, Start};
+use sim_formats::scenario::schema::{Clock, Faults, Scenario, Start};
 use sim_formats::scenario::settings::{Release, SETTINGS, Scope, Setting, node_setting, topic_setting};
 use sim_formats::workload;
 use sim_text::input::spelling::did_you_mean;
@@ -149,33 +149,20 @@ fn unknown(key: &str) -> CallError {
 
 fn field(scenario: &mut Scenario, key: &str, value: &str) -> Result<(), CallError> {
     let refuse = |expected: &str| CallError::usage(format!("--set {key} expects {expected}, got `{value}`"));
-    let Bounds {
-        steps,
-        time,
-        leader_epochs,
-    } = &mut scenario.bounds;
+    let bounds = &mut scenario.bounds;
     match key {
         "preset" => sim_formats::preset::for_control(value, &scenario.control).clone_into(&mut scenario.preset),
-        "clock" => {
-            scenario.clock =
-                Some(one_of(value, [("on", Clock::On), ("off", Clock::Off)]).ok_or_else(|| refuse("on or off"))?)
-        }
-        "start" => {
-            let known = [("settled", Start::Settled), ("cold", Start::Cold)];
-            scenario.start = one_of(value, known).ok_or_else(|| refuse("settled or cold"))?;
-        }
-        "bounds.steps" => *steps = Some(value.parse().map_err(|_| refuse("a number"))?),
-        "bounds.time" => *time = Some(value.parse().map_err(|_| refuse("a time such as 120s"))?),
-        _ => *leader_epochs = Some(value.parse().map_err(|_| refuse("a number"))?),
+        "clock" if value == "on" => scenario.clock = Some(Clock::On),
+        "clock" if value == "off" => scenario.clock = Some(Clock::Off),
+        "clock" => return Err(refuse("on or off")),
+        "start" if value == "settled" => scenario.start = Start::Settled,
+        "start" if value == "cold" => scenario.start = Start::Cold,
+        "start" => return Err(refuse("settled or cold")),
+        "bounds.steps" => bounds.steps = Some(value.parse().map_err(|_| refuse("a number"))?),
+        "bounds.time" => bounds.time = Some(value.parse().map_err(|_| refuse("a time such as 120s"))?),
+        _ => bounds.leader_epochs = Some(value.parse().map_err(|_| refuse("a number"))?),
     }
     Ok(())
-}
-
-fn one_of<T: Copy>(word: &str, known: [(&str, T); 2]) -> Option<T> {
-    known
-        .into_iter()
-        .find(|(name, _)| *name == word)
-        .map(|(_, value)| value)
 }
 
 /// Replaces the fault budget by that of `--faults`. Kinds without a number do not happen. `admin=N` keeps the first N
