@@ -5,5 +5,6 @@ pub mod harmed;
 pub mod history;
 pub mod known;
 pub mod outcomes;
+pub mod pairs;
 pub mod search_report;
 pub mod steps;

@@ -9,6 +9,7 @@ use sim_diagnosis::answer::{Answer, Cause, Outcome, Verdict};
 use sim_diagnosis::case::Case;
 use sim_text::input::quote::quoted;
 
+use super::pairs::faults_json;
 use crate::call::Call;
 use crate::exit::{CallError, Exit};
 use crate::process::output::{Output, Tone};
@@ -118,17 +119,13 @@ pub fn json(outcomes: &[Outcome]) -> Value {
             Cause::Bug { .. } => ("known-bug", None),
             Cause::New => ("new", None),
         };
-        let faults = outcome
-            .faults
-            .listed()
-            .map(|(fault, number)| (fault.name().to_owned(), json!(number)));
         json!({
             "outcome": outcome.harm,
             "cause": cause,
             "name": outcome.cause.name(),
             "allowed_by": allowed_by,
             "counts": outcome.counts(),
-            "faults": Value::Object(faults.collect()),
+            "faults": faults_json(&Vec::from_iter(outcome.faults.listed())),
             "further_crashes": outcome.further_crashes,
             "property": outcome.property,
             "reason": outcome.reason,

@@ -10,6 +10,7 @@ use sim_formats::build::left_out;
 use sim_search::engine::SearchVerdict;
 
 use super::answer::CheckReport;
+use crate::answers::pairs;
 use crate::answers::search_report::print_wrapped;
 use crate::process::output::Output;
 
@@ -96,9 +97,5 @@ fn decided(searched: &CheckReport<'_>) -> Option<Line> {
 
 /// Returns faults as `--faults` takes them.
 fn words(budget: &[(Fault, u8)]) -> String {
-    let words: Vec<String> = budget
-        .iter()
-        .map(|(fault, number)| format!("{fault}={number}"))
-        .collect();
-    words.join(",")
+    pairs::text(budget.iter().copied(), ",", "")
 }

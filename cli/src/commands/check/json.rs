@@ -1,13 +1,13 @@
 //! The answer of `sim check` as JSON.
 
 use models::config::TimeModel;
-use models::terms::faults::Fault;
 use scenarios::ask::check::{AcceptedLoss, Cycles, Verdict};
 use serde_json::{Value, json};
 use sim_diagnosis::search::Coverage;
 use sim_formats::build::{left_out, uncounted_losses};
 
 use super::answer::{Bounds, CheckReport};
+use crate::answers::pairs::faults_json;
 use crate::answers::search_report::gap_json;
 use crate::answers::{harmed, outcomes};
 use crate::report::{each, sparse};
@@ -95,8 +95,8 @@ pub fn answer(searched: &CheckReport<'_>) -> Value {
         "harmed": traced.map(harmed::of_case).filter(|losses| !losses.is_empty()),
         "gaps": each(&verdicts.gaps.all, gap_json),
         "left_out": each(left_out(scenario, TimeModel::Free), |left| json!({ "name": left.name, "promised": left.is_promised })),
-        "dropped_faults": faults(&searched.subject.dropped_faults),
-        "decided_faults": symbolic.map(|symbolic| each(&symbolic.decided_faults, |budget| faults(budget))),
+        "dropped_faults": faults_json(&searched.subject.dropped_faults),
+        "decided_faults": symbolic.map(|symbolic| each(&symbolic.decided_faults, |budget| faults_json(budget))),
         "outcomes": outcomes::json(&searched.answer.outcomes),
         "helps": outcomes::remedy_json(searched.answer),
     });
@@ -167,11 +167,4 @@ fn promised_loss(searched: &CheckReport<'_>) -> Option<Value> {
         "trace": searched.files.decisive_path(),
         "known": loss.known,
     }))
-}
-
-fn faults(budget: &[(Fault, u8)]) -> Value {
-    let entries = budget
-        .iter()
-        .map(|(fault, number)| (fault.name().to_owned(), json!(number)));
-    Value::Object(entries.collect())
 }

@@ -11,9 +11,9 @@ use sim_search::search::Traces;
 
 use super::answer::{Bounds, CheckReport};
 use super::{gaps, json};
-use crate::answers::harmed;
 use crate::answers::outcomes::{self, Again};
 use crate::answers::search_report::{print_explored, print_property_lines, print_wrapped};
+use crate::answers::{harmed, pairs};
 use crate::args::{Check, Order};
 use crate::exit::Exit;
 use crate::process::output::{Output, Verbosity, counted, grouped};
@@ -246,11 +246,7 @@ fn remarks(searched: &CheckReport<'_>) -> Vec<Line> {
         .rules_in_force()
         .is_ok_and(|rules| rules.features.truncation == Truncation::HighWatermark);
     if is_smallest && has_old_rules && report.verdict == SearchVerdict::Holds {
-        let switches: String = scenario
-            .switches
-            .iter()
-            .map(|(switch, value)| format!(" --set {switch}={value}"))
-            .collect();
+        let switches = pairs::set_flags(&scenario.switches);
         lines.push(Line::Prose(
             "note",
             "these rules lose a record with three brokers and two crashes".to_owned(),

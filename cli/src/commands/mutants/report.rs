@@ -14,6 +14,7 @@ use sim_text::input::quote::quoted;
 use super::Row;
 use super::default_search;
 use super::rule_tables;
+use crate::answers::pairs;
 use crate::process::output::Output;
 use crate::process::output::{Tone, grouped};
 use crate::report::{Report, each, sparse};
@@ -152,16 +153,7 @@ fn time_of(explored: &SamplingResult) -> String {
 
 /// Returns the faults that a bug needs beyond the budget of its layer.
 fn extra_faults(card: &Card) -> String {
-    let needs: Vec<String> = card
-        .beyond
-        .iter()
-        .map(|(kind, number)| format!("{kind}={number}"))
-        .collect();
-    if needs.is_empty() {
-        "-".to_owned()
-    } else {
-        needs.join(" ")
-    }
+    pairs::text(&card.beyond, " ", "-")
 }
 
 fn steps(checked: &SearchResult) -> String {
@@ -174,17 +166,7 @@ fn steps(checked: &SearchResult) -> String {
 
 fn control(control: &ControlResult) -> String {
     let verdict = if control.is_clean() { "clean" } else { "NOT CLEAN" };
-    let faults: Vec<String> = control
-        .search
-        .faults
-        .iter()
-        .map(|(fault, number)| format!("{fault}={number}"))
-        .collect();
-    let faults = if faults.is_empty() {
-        "no faults".to_owned()
-    } else {
-        faults.join(" ")
-    };
+    let faults = pairs::text(control.search.faults.iter().copied(), " ", "no faults");
     let depth = match (control.search.exhausted, control.search.complete_to) {
         (true, _) => "all states".to_owned(),
         (false, depth) => format!("to step {}", depth.unwrap_or(0)),
@@ -232,14 +214,7 @@ fn print_faster_engine(out: &mut Output, counted: &[&Row<'_>]) {
 fn print_control_violation(out: &mut Output, folder: Option<&str>, row: &Row<'_>, control: &ControlResult) {
     let name = &row.bug.name;
     let scenario = scenario(folder, name);
-    let safe: Vec<String> = row
-        .bug
-        .card
-        .safeguard
-        .iter()
-        .map(|(key, value)| format!(" --set {key}={value}"))
-        .collect();
-    let safe = safe.concat();
+    let safe = pairs::set_flags(&row.bug.card.safeguard);
     let sampler = row.tried.explore.sampler;
     if let Some((property, seed)) = control.violated {
         writeln!(out, "{name} with its safeguard on violates {property} (seed {seed}).");
@@ -248,17 +223,8 @@ fn print_control_violation(out: &mut Output, folder: Option<&str>, row: &Row<'_>
             "  see it      sim explore {scenario}{safe} --sampler {sampler} --seed {seed} --runs 1 --expect violates"
         );
     } else {
-        let faults: Vec<String> = control
-            .search
-            .faults
-            .iter()
-            .filter(|(fault, _)| *fault != Fault::Admin)
-            .map(|(fault, number)| format!("{fault}={number}"))
-            .collect();
-        let faults = match faults.is_empty() {
-            true => "kill=0".to_owned(),
-            false => faults.join(","),
-        };
+        let faults = control.search.faults.iter().copied();
+        let faults = pairs::text(faults.filter(|(fault, _)| *fault != Fault::Admin), ",", "kill=0");
         let steps = control.search.shortest_steps.unwrap_or(0);
         writeln!(
             out,
@@ -332,7 +298,7 @@ fn row_json(row: &Row<'_>, timing: Timing) -> Value {
             "distinct_states": check.distinct_states,
             "exhausted": check.exhausted,
             "complete_to": check.complete_to,
-            "faults": numbers(&check.faults),
+            "faults": pairs::faults_json(&check.faults),
         },
         "first": default_search::json(tried),
         "control": tried.control.as_ref().map(control_json),
@@ -354,7 +320,7 @@ fn control_json(control: &ControlResult) -> Value {
         "clean": control.is_clean(),
         "bounds": {
             "events": control.events,
-            "faults": numbers(&control.search.faults),
+            "faults": pairs::faults_json(&control.search.faults),
             "distinct_states": control.search.distinct_states,
             "exhausted": control.search.exhausted,
             "complete_to": control.search.complete_to,
@@ -363,8 +329,4 @@ fn control_json(control: &ControlResult) -> Value {
         "not_applicable": control.not_applicable,
     });
     sparse(&["violated", "not_applicable"], json)
-}
-
-fn numbers(faults: &[(Fault, u8)]) -> Value {
-    faults.iter().map(|(fault, number)| (fault.name(), *number)).collect()
 }
