@@ -32,13 +32,18 @@ pub fn add(files: &mut Files, file: &str) -> Result<(), CallError> {
                 let refusal = CallError::io(format!("{file} is no file of a Kafka cluster"));
                 return Err(refusal.help("`sim help new` lists the files"));
             };
-            let folder = Path::new(file).parent().unwrap_or(Path::new(""));
-            let neighbour = |name: &str| text_near(folder, &folder.join(name));
-            let env_file = |name: &str| crate::confinement::env_file(&folder.join(name));
-            files.add_with_env_files(form, file, &text, &neighbour, &env_file)?;
+            add_with_neighbours(files, form, file, &text)?;
         }
     }
     Ok(())
+}
+
+/// Adds a text of `file`, which may name other files in its folder.
+pub fn add_with_neighbours(files: &mut Files, form: Form, file: &str, text: &str) -> Result<(), CallError> {
+    let folder = Path::new(file).parent().unwrap_or(Path::new(""));
+    let neighbour = |name: &str| text_near(folder, &folder.join(name));
+    let env_file = |name: &str| crate::confinement::env_file(&folder.join(name));
+    Ok(files.add_with_env_files(form, file, text, &neighbour, &env_file)?)
 }
 
 /// Reads a file that an input in `folder` has named, and not the user.

@@ -10,7 +10,7 @@ use scenarios::bugs::releases::plane as plane_of;
 use scenarios::builtin::{self, Builtin};
 use sim_advisor::import::{DescribedFeatures, Files, ImportResult};
 use sim_cluster::compare::Plane;
-use sim_formats::build::{meets_need, names};
+use sim_formats::build::{ClusterSetup, build, meets_need, names};
 use sim_formats::fixes::LaterRules;
 use sim_formats::preset::for_control;
 use sim_formats::scenario::schema::{Control, Expectation, Scenario};
@@ -22,6 +22,7 @@ use sim_text::input::messages::{CLIENT_WITH_TIME, HELP_CLIENT_WITH_TIME};
 use sim_text::input::quote::quoted;
 use sim_text::input::text::Text;
 
+use crate::call::Call;
 use crate::evidence;
 use crate::exit::{CallError, not_found, refuse_any};
 pub use crate::exit::{known, reason};
@@ -152,6 +153,17 @@ pub fn apply_overrides(
     }
     out.new_problems(&problems);
     Ok(scenario)
+}
+
+/// Like [`apply_overrides`], for a cluster in which commands or clients create topics.
+pub fn with_topic_defaults(call: &mut Call<'_>, scenario: Scenario, given: &str) -> Result<Scenario, CallError> {
+    let change = |scenario: &mut Scenario| overrides::topic_defaults(scenario, &call.settings);
+    apply_overrides(scenario, given, &call.settings, change, call.out)
+}
+
+/// Builds the world of a search. An error has its position in the file `given`.
+pub fn build_without_clock(scenario: &Scenario, given: &str) -> Result<ClusterSetup, CallError> {
+    build(scenario, Some(TimeModel::Free)).map_err(|problem| with_position(*problem, given))
 }
 
 /// Gives a cluster the levels of `kafka-features describe`, and the release too, unless the user has named one.
@@ -390,6 +402,11 @@ pub fn built_in(given: &str) -> Option<&'static Builtin> {
     // The names of the examples are common words, which the folder of an incident may have, too.
     let is_taken = |found: &Builtin| path.is_file() || (path.is_dir() && builtin::EXAMPLES.contains(found));
     builtin::find(given).filter(|found| !is_taken(found))
+}
+
+/// Returns true for the name of a scenario, as opposed to the files of a real cluster.
+pub fn is_scenario(given: &str) -> bool {
+    given.ends_with(".ron") || built_in(given).is_some()
 }
 
 /// The switch of KIP-74.

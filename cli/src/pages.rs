@@ -29,13 +29,7 @@ pub fn first_session(
 ) -> Result<Session, CallError> {
     if is_default {
         scenario.topics.push(orders_topic(&scenario));
-        scenario = input::apply_overrides(
-            scenario,
-            "the cluster",
-            &call.settings,
-            |scenario| crate::overrides::topic_defaults(scenario, &call.settings),
-            call.out,
-        )?;
+        scenario = input::with_topic_defaults(call, scenario, "the cluster")?;
     }
     Ok(Session::new(&scenario, seed))
 }

@@ -4,10 +4,8 @@ use std::path::Path;
 
 use checker::explore::{Tried, explore_part};
 use checker::shrink::Shrinker;
-use models::config::TimeModel;
 use models::settle::settled;
 use real::confirm::{Obstacle, Plan, findings, limits};
-use sim_formats::build::build;
 use sim_formats::trace::TraceFile;
 use sim_steps::Steps;
 use sim_text::input::diagnostic::{Diagnostic, Kind};
@@ -83,7 +81,7 @@ fn search(call: &mut Call<'_>, given: &str) -> Result<TraceFile, CallError> {
             "explore",
         ));
     }
-    let built = build(&scenario, Some(TimeModel::Free)).map_err(|problem| input::with_position(*problem, given))?;
+    let built = input::build_without_clock(&scenario, given)?;
     let plan = checker::explore::Plan {
         runs: call.settings.number("runs"),
         jobs: call.settings.jobs(),

@@ -2,14 +2,13 @@
 
 use checker::narrate::LogsView;
 use models::World;
-use models::config::TimeModel;
 use models::state::slots;
 use models::terms::ids::BrokerId;
 use serde_json::{Value, json};
 use sim_cluster::play::{Entry, Options, Until, play};
 use sim_cluster::view::{Seen, View, dialect, quorum_text};
 use sim_core::Span;
-use sim_formats::build::{ClusterSetup, build};
+use sim_formats::build::ClusterSetup;
 use sim_formats::scenario::schema::Scenario;
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 use sim_text::input::quote::quoted;
@@ -187,8 +186,7 @@ fn state(call: &mut Call<'_>, args: &Describe, at: Option<&str>) -> Result<State
     }
     let scenario = input::scenario(&args.input, &call.settings, |_| Ok(()), call.out)?;
     if scenario.script.is_empty() && at.is_none() {
-        let built =
-            build(&scenario, Some(TimeModel::Free)).map_err(|problem| input::with_position(*problem, &args.input))?;
+        let built = input::build_without_clock(&scenario, &args.input)?;
         let values = built.initial().into_values();
         return Ok(State {
             built,

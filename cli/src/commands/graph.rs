@@ -1,9 +1,7 @@
 //! `sim graph`: prints a state space as a drawing or as data, the states nearest to the start first.
 
 use checker::cluster::Cluster;
-use models::config::TimeModel;
 use serde_json::{Value, json};
-use sim_formats::build::build;
 use sim_search::search::drawing::Drawing;
 
 use super::Call;
@@ -18,7 +16,7 @@ use crate::subject::{Subject, subject};
 /// Draws the states of one scenario, or of a small version of the tour.
 pub fn run(call: &mut Call<'_>, args: &Graph) -> CommandResult {
     let Subject { scenario, given, .. } = subject(call, args.scenario.as_deref(), &args.faults, &args.property, false)?;
-    let built = build(&scenario, Some(TimeModel::Free)).map_err(|problem| input::with_position(*problem, given))?;
+    let built = input::build_without_clock(&scenario, given)?;
     let cluster = Cluster::new(&built.config, &built.properties, &built.step_properties);
     let drawing = Drawing::of(&cluster, args.max_nodes.max(1));
     if drawing.cut > 0 {

@@ -40,12 +40,7 @@ pub fn of_notes(call: &mut Call<'_>, args: &Run, text: &str, notes: &Notes) -> R
 /// Returns the scenario with this name, or a cluster with these brokers.
 pub fn scenario(call: &mut Call<'_>, given: Option<&str>, brokers: Option<&Brokers>) -> Result<Scenario, CallError> {
     if let Some(given) = given {
-        return input::scenario(
-            given,
-            &call.settings,
-            |scenario| overrides::topic_defaults(scenario, &call.settings),
-            call.out,
-        );
+        return files::of_scenario(call, given);
     }
     without_topics(call, brokers, false)
 }
@@ -68,13 +63,7 @@ fn without_topics(
     needs_zookeeper: bool,
 ) -> Result<Scenario, CallError> {
     let scenario = default_cluster(call, brokers, needs_zookeeper);
-    input::apply_overrides(
-        scenario,
-        "the cluster",
-        &call.settings,
-        |scenario| overrides::topic_defaults(scenario, &call.settings),
-        call.out,
-    )
+    input::with_topic_defaults(call, scenario, "the cluster")
 }
 
 /// Returns a cluster with these brokers. It has ZooKeeper if the commands or the preset need it.

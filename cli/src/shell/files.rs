@@ -8,23 +8,15 @@ use sim_formats::scenario::schema::Scenario;
 use sim_shell::notes::Notes;
 
 use crate::call::Call;
-use crate::cluster_files::{add, check, text, text_near};
+use crate::cluster_files::{add, add_with_neighbours, check, text, text_near};
 use crate::exit::CallError;
 use crate::{input, overrides};
 
 /// Returns the scenario of a scenario file, or of the files and folders of a real cluster.
 pub fn given(call: &mut Call<'_>, from: &[String], notes: &str) -> Result<Scenario, CallError> {
-    if let Some(file) = from
-        .iter()
-        .find(|file| file.ends_with(".ron") || input::built_in(file).is_some())
-    {
+    if let Some(file) = from.iter().find(|file| input::is_scenario(file)) {
         return match from.len() {
-            1 => input::scenario(
-                file,
-                &call.settings,
-                |scenario| overrides::topic_defaults(scenario, &call.settings),
-                call.out,
-            ),
+            1 => of_scenario(call, file),
             _ => Err(CallError::usage(format!(
                 "{file} is a whole scenario, and takes no other --from"
             ))),
@@ -45,17 +37,19 @@ pub fn given(call: &mut Call<'_>, from: &[String], notes: &str) -> Result<Scenar
     prepared(call, files.scenario("shell").map_err(CallError::io)?, &from.join(", "))
 }
 
+/// Reads a scenario in whose cluster commands create topics.
+pub fn of_scenario(call: &mut Call<'_>, given: &str) -> Result<Scenario, CallError> {
+    let change = |scenario: &mut Scenario| overrides::topic_defaults(scenario, &call.settings);
+    input::scenario(given, &call.settings, change, call.out)
+}
+
 /// Returns the scenario of the compose file in the notes that fits their commands best. Without one, says why.
 pub fn shown(call: &mut Call<'_>, file: &str, content: &str, notes: &Notes) -> Result<Option<Scenario>, CallError> {
     let folder = Path::new(file).parent().unwrap_or(Path::new(""));
     let import = |block: &String| {
         let mut files = input::empty_files(&call.settings);
         files.scale_as_in(content);
-        let neighbour = |name: &str| text_near(folder, &folder.join(name));
-        let env_file = |name: &str| crate::confinement::env_file(&folder.join(name));
-        files
-            .add_with_env_files(Form::Yaml, file, block, &neighbour, &env_file)
-            .ok()?;
+        add_with_neighbours(&mut files, Form::Yaml, file, block).ok()?;
         let imported = files.scenario("shell").ok()?;
         let fit = Fit::of(
             notes.commands.iter().map(|command| command.script()),
@@ -100,11 +94,5 @@ fn prepared(call: &mut Call<'_>, mut imported: ImportResult, source: &str) -> Re
         .for_each(|sentence| call.out.hint(format_args!("assumed: {sentence}")));
     beside_notes::prepare_for_commands(&mut imported.scenario);
     check(&imported.scenario, source, "no command has run")?;
-    input::apply_overrides(
-        imported.scenario,
-        source,
-        &call.settings,
-        |scenario| overrides::topic_defaults(scenario, &call.settings),
-        call.out,
-    )
+    input::with_topic_defaults(call, imported.scenario, source)
 }

@@ -32,7 +32,7 @@ use crate::file_kind::{File, begins_with_a_tool};
 use crate::{confinement, input};
 
 /// Maximum size of a file with commands in bytes.
-const NOTES_BYTES_MAX: u64 = 1 << 20;
+pub const NOTES_BYTES_MAX: u64 = 1 << 20;
 
 /// Returns the text of a file with commands, and the notes in it.
 pub fn read(file: &str) -> Result<(String, Notes), CallError> {

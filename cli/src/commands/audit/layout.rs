@@ -2,10 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use models::config::TimeModel;
 use sim_advisor::audit::{Implied, OversizedScenario, implied, large};
 use sim_cluster::view::{Seen, View, dialect};
-use sim_formats::build::build;
 use sim_formats::scenario::schema::Scenario;
 use sim_text::input::diagnostic::Kind;
 
@@ -99,7 +97,7 @@ fn given(call: &mut Call<'_>, evidence: &mut ClusterEvidence, args: &Audit) -> R
 }
 
 fn of_scenario(args: &Audit, base: Scenario) -> Result<Layout, CallError> {
-    let built = build(&base, Some(TimeModel::Free)).map_err(|problem| input::with_position(*problem, &args.layout))?;
+    let built = input::build_without_clock(&base, &args.layout)?;
     let world = built.initial();
     Ok(Layout {
         topics: View::new(&built, &world, Seen::ByController).topics(dialect(&built)),

@@ -1,8 +1,6 @@
 //! Reads the cluster of a plan from a table or a scenario.
 
-use models::config::TimeModel;
 use sim_cluster::view::{Seen, View, dialect, quorum};
-use sim_formats::build::build;
 use sim_formats::scenario::schema::Scenario;
 use sim_live::Snapshot;
 use sim_text::input::diagnostic::Kind;
@@ -34,7 +32,7 @@ pub(super) fn read(call: &mut Call<'_>, given: &str) -> Result<PlanInput, CallEr
     match text.as_deref().map(|text| (text, File::of(text))) {
         None | Some((_, Some(File::Scenario))) => {
             let base = input::scenario(given, &call.settings, |_| Ok(()), call.out)?;
-            let built = build(&base, Some(TimeModel::Free)).map_err(|problem| input::with_position(*problem, given))?;
+            let built = input::build_without_clock(&base, given)?;
             if base.topics.is_empty() {
                 let refusal = CallError::io(format!("{given} has no topic, and the partitions decide a plan"));
                 return Err(refusal.help("add the topics, or give the output of `kafka-topics.sh --describe`"));

@@ -38,13 +38,12 @@ fn exit(plan: &Procedure) -> Exit {
 fn read(call: &mut Call<'_>, args: &ClusterFiles) -> Result<Evidence, CallError> {
     let mut evidence = Evidence::default();
     let mut files = Files::default();
-    let is_scenario = |given: &String| given.ends_with(".ron") || input::built_in(given).is_some();
     for given in &args.files {
-        if is_scenario(given) && args.files.len() > 1 {
+        if input::is_scenario(given) && args.files.len() > 1 {
             return Err(CallError::usage(format!(
                 "{given} is a whole scenario, and takes no other file"
             )));
-        } else if is_scenario(given) {
+        } else if input::is_scenario(given) {
             let scenario = input::scenario(given, &call.settings, |_| Ok(()), call.out)?;
             evidence
                 .add_scenario(&scenario)
@@ -59,7 +58,7 @@ fn read(call: &mut Call<'_>, args: &ClusterFiles) -> Result<Evidence, CallError>
         }
     }
     evidence.add_files(&files);
-    if !call.settings.overrides.is_empty() && !args.files.iter().any(is_scenario) {
+    if !call.settings.overrides.is_empty() && !args.files.iter().any(|given| input::is_scenario(given)) {
         call.ignores(
             "--set has no effect here: each node has the settings of its file",
             "edit a copy of the file",

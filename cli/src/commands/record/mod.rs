@@ -6,7 +6,6 @@ use std::path::Path;
 
 use real::record::Recorder;
 use sim_formats::scenario::schema::Control;
-use sim_shell::terminal::Pause;
 use sim_shell::{Shell, commands};
 use sim_text::input::diagnostic::Kind;
 
@@ -16,9 +15,6 @@ use crate::exit::{CallError, CommandResult, Exit};
 use crate::process::interrupt;
 use crate::real_cluster::{runtime, save_transcript, wait_limit};
 use crate::{input, shell};
-
-/// Maximum size of a file with commands in bytes.
-const NOTES_BYTES_MAX: u64 = 1 << 20;
 
 /// Does what the flags ask for.
 pub fn run(call: &mut Call<'_>, args: &Record) -> CommandResult {
@@ -40,7 +36,7 @@ pub fn run(call: &mut Call<'_>, args: &Record) -> CommandResult {
 /// Runs the commands of a file, and prints them with their output.
 fn notes(call: &mut Call<'_>, args: &Record, kafka: &str, file: &str) -> CommandResult {
     call.text_only("a file with commands")?;
-    let text = input::text(file, Kind::Io, NOTES_BYTES_MAX)?;
+    let text = input::text(file, Kind::Io, shell::NOTES_BYTES_MAX)?;
     if sim_formats::recording::Recording::parse(&text).is_ok() {
         return Err(CallError::usage(format!("{file} is a recording")).help("--again repeats its commands"));
     }
@@ -56,11 +52,10 @@ fn notes(call: &mut Call<'_>, args: &Record, kafka: &str, file: &str) -> Command
     }
     let stem = Path::new(file).file_stem().filter(|_| file != "-");
     scenario.name = stem.map_or("notes".into(), |stem| stem.to_string_lossy().into_owned());
-    let pause = if args.no_wait { Pause::No } else { Pause::UntilSettled };
     let runtime = runtime(call, kafka, wait_limit(args.wait))?;
     call.out
         .hint(format_args!("starting {} brokers", scenario.brokers.len()));
-    let mut recorder = Recorder::start(&runtime, &scenario, pause, wait_limit(args.wait))?;
+    let mut recorder = Recorder::start(&runtime, &scenario, shell::pause(args.no_wait), wait_limit(args.wait))?;
     crate::confinement::begin_notes(shell::folder_of(file));
     let mut shell = Shell::new(&scenario, shell::named_file);
     let mut exit = Exit::Expected;
