@@ -6,6 +6,8 @@ use sim_advisor::audit::{Implied, OversizedScenario, implied, large};
 use sim_cluster::view::{Seen, View, dialect};
 use sim_formats::scenario::schema::Scenario;
 use sim_text::input::diagnostic::Kind;
+use sim_tools::tools::pasted::PastedTopic;
+use sim_tools::tools::view::TopicView;
 
 use super::results::Layout;
 use crate::args::Audit;
@@ -30,35 +32,21 @@ pub(super) fn read(call: &mut Call<'_>, evidence: &mut ClusterEvidence, args: &A
 /// Reads a table, or builds the topics of a scenario or of the containers of a cluster.
 fn given(call: &mut Call<'_>, evidence: &mut ClusterEvidence, args: &Audit) -> Result<Layout, CallError> {
     if let Some(snapshot) = live::read(evidence, &args.live)? {
-        let (topics, base) = match snapshot.has_no_topic() {
-            true => (Vec::new(), live::import_empty(call, &snapshot)?),
-            false => live::import(call, evidence, &snapshot).map(|(topics, imported)| (topics, imported.scenario))?,
-        };
-        return Ok(Layout {
-            topics: topics.into_iter().map(|topic| topic.view).collect(),
-            is_pasted: true,
-            racks: racks(args, &base)?,
-            implied: Implied::default(),
-            base,
-        });
+        if snapshot.has_no_topic() {
+            return of_table(args, live::import_empty(call, &snapshot)?, Vec::new());
+        }
+        let (topics, imported) = live::import(call, evidence, &snapshot)?;
+        return of_table(args, imported.scenario, topics);
     }
     let given = args.layout.as_str();
     let text = input::tables(given)?;
     if let Some(large) = text.as_deref().and_then(large) {
         let OversizedScenario { base, topics } = large.map_err(|problem| input::with_position(*problem, given))?;
         overrides::warn_of_topic_settings(call);
-        let racks = racks(args, &base)?;
-        let base = Scenario {
-            racks: BTreeMap::new(),
-            ..base
-        };
-        return Ok(Layout {
-            topics,
-            is_pasted: false,
-            racks,
-            implied: Implied::default(),
-            base: input::apply_overrides(base, given, &call.settings, |_| Ok(()), call.out)?,
-        });
+        let mut layout = of_topics(args, base, topics)?;
+        layout.base.racks.clear();
+        layout.base = input::apply_overrides(layout.base, given, &call.settings, |_| Ok(()), call.out)?;
+        return Ok(layout);
     }
     match text.as_deref().map(|text| (text, kind(text))) {
         None | Some((_, Some(File::Scenario))) => {
@@ -74,21 +62,12 @@ fn given(call: &mut Call<'_>, evidence: &mut ClusterEvidence, args: &Audit) -> R
             }
             check(&imported.scenario, given, "nothing was audited")?;
             call.out.gaps.extend(imported.scenario.gaps());
-            of_scenario(
-                args,
-                input::apply_overrides(imported.scenario, given, &call.settings, |_| Ok(()), call.out)?,
-            )
+            let base = input::apply_overrides(imported.scenario, given, &call.settings, |_| Ok(()), call.out)?;
+            of_scenario(args, base)
         }
         Some((text, Some(File::Table) | None)) => {
             let read = pasted::topics(given, text)?;
-            let base = shell::for_table(call, given, text)?;
-            Ok(Layout {
-                topics: read.topics.into_iter().map(|topic| topic.view).collect(),
-                is_pasted: true,
-                racks: racks(args, &base)?,
-                implied: Implied::default(),
-                base,
-            })
+            of_table(args, shell::for_table(call, given, text)?, read.topics)
         }
         Some((_, Some(other))) => {
             Err(other.refusal(given, Kind::Layout, "a table, a scenario or a file of containers"))
@@ -99,8 +78,19 @@ fn given(call: &mut Call<'_>, evidence: &mut ClusterEvidence, args: &Audit) -> R
 fn of_scenario(args: &Audit, base: Scenario) -> Result<Layout, CallError> {
     let built = input::build_without_clock(&base, &args.layout)?;
     let world = built.initial();
+    let topics = View::new(&built, &world, Seen::ByController).topics(dialect(&built));
+    of_topics(args, base, topics)
+}
+
+fn of_table(args: &Audit, base: Scenario, topics: Vec<PastedTopic>) -> Result<Layout, CallError> {
+    let mut layout = of_topics(args, base, topics.into_iter().map(|topic| topic.view).collect())?;
+    layout.is_pasted = true;
+    Ok(layout)
+}
+
+fn of_topics(args: &Audit, base: Scenario, topics: Vec<TopicView>) -> Result<Layout, CallError> {
     Ok(Layout {
-        topics: View::new(&built, &world, Seen::ByController).topics(dialect(&built)),
+        topics,
         is_pasted: false,
         racks: racks(args, &base)?,
         implied: Implied::default(),
@@ -112,11 +102,7 @@ fn of_scenario(args: &Audit, base: Scenario) -> Result<Layout, CallError> {
 fn kind(text: &str) -> Option<File> {
     let mut code = text.lines().map(str::trim_start);
     let first = code.find(|line| !line.is_empty() && !line.starts_with("//"));
-    File::of(text).or_else(|| {
-        first
-            .is_some_and(|line| line.starts_with('('))
-            .then_some(File::Scenario)
-    })
+    File::of(text).or_else(|| first?.starts_with('(').then_some(File::Scenario))
 }
 
 /// Returns the racks of the scenario and of `--racks`.
