@@ -18,12 +18,13 @@ pub fn begin_notes(folder: &str) {
     NOTES_FOLDER.get_or_init(|| folder.to_owned());
 }
 
-/// Returns true if a command of the shell may read this file.
-pub fn command_may_read(path: &Path) -> bool {
-    match NOTES_FOLDER.get() {
-        Some(folder) => may_read(Path::new(folder), path),
-        None => path.is_file(),
-    }
+/// Reads a file that a command of the shell names, if it may.
+pub fn named_file(name: &str) -> Option<String> {
+    let is_allowed = match NOTES_FOLDER.get() {
+        Some(folder) => may_read(Path::new(folder), Path::new(name)),
+        None => Path::new(name).is_file(),
+    };
+    is_allowed.then(|| input::text(name, Kind::Io, input::TABLE_BYTES_MAX).ok())?
 }
 
 /// Returns true if `path` is a file that an input in `folder` may name.

@@ -38,15 +38,10 @@ struct Snapshot {
 }
 
 impl History {
-    /// Opens the cluster of a scenario, and plays its script. `read_file` returns the files that commands name.
-    pub fn open(
-        scenario: Scenario,
-        seed: u64,
-        pause: Pause,
-        read_file: fn(&str) -> Option<String>,
-    ) -> Result<Self, CallError> {
+    /// Opens the cluster of a scenario, and plays its script.
+    pub fn open(scenario: Scenario, seed: u64, pause: Pause) -> Result<Self, CallError> {
         Ok(Self {
-            shell: Shell::new(&scenario, read_file),
+            shell: Shell::new(&scenario, crate::confinement::named_file),
             terminal: Terminal::open(scenario, seed, pause)?,
             done: Vec::new(),
             before: VecDeque::new(),

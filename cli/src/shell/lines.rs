@@ -44,14 +44,11 @@ impl Prompt {
     }
 
     /// Reads the next command. Ctrl-C discards the current one, or ends the records of a producer. Returns `None` after Ctrl-D.
-    fn read(&mut self, prompt: &str) -> Result<Option<EnteredCommand>, CallError> {
-        if let Some(entered) = self.ready.pop_front() {
-            return Ok(Some(entered));
-        }
+    pub fn read(&mut self, prompt: &str) -> Result<Option<EnteredCommand>, CallError> {
         let Some(editor) = &mut self.editor else {
             return Err(CallError::io("the terminal cannot be opened"));
         };
-        loop {
+        while self.ready.is_empty() {
             let sign = match (self.lines.reads_records(), self.lines.is_open()) {
                 (true, _) => ">",
                 (false, true) => "> ",
@@ -66,9 +63,6 @@ impl Prompt {
                     }
                     self.ready.extend(self.lines.paste(&text));
                     self.is_pasted = self.ready.len() > 1;
-                    if let Some(entered) = self.ready.pop_front() {
-                        return Ok(Some(entered));
-                    }
                 }
                 Err(ReadlineError::Interrupted | ReadlineError::Eof) if self.lines.reads_records() => {
                     return Ok(self.lines.finish());
@@ -78,6 +72,7 @@ impl Prompt {
                 Err(why) => return Err(CallError::io(format!("cannot read from the terminal: {why}"))),
             }
         }
+        Ok(self.ready.pop_front())
     }
 }
 
@@ -95,13 +90,5 @@ impl Source {
     /// Returns true if the last command was pasted together with others.
     pub fn is_pasted(&self) -> bool {
         matches!(self, Self::Terminal(prompt) if prompt.is_pasted)
-    }
-
-    /// Returns the next command.
-    pub fn next(&mut self, prompt: &str) -> Result<Option<EnteredCommand>, CallError> {
-        match self {
-            Self::Terminal(terminal) => terminal.read(prompt),
-            Self::Notes(commands) => Ok(commands.pop_front()),
-        }
     }
 }

@@ -3,27 +3,23 @@
 use std::collections::VecDeque;
 use std::path::Path;
 
-use sim_cluster::irregularities::Irregularity;
 use sim_core::words::labelled_list;
 use sim_diagnosis::answer::timed::late_directory::{self, ProlongedOutage, TimedRun};
 use sim_formats::scenario::schema::Scenario;
 use sim_shell::EnteredCommand;
 use sim_shell::notes::Notes;
 use sim_shell::terminal::Pause;
-use sim_text::input::diagnostic::Kind;
 
 use super::history::{History, Undo};
 use super::lines::Source;
 use crate::exit::{CallError, CommandResult, Exit};
-use crate::input::{self};
+use crate::input;
 use crate::process::interrupt;
 use crate::process::output::{Output, counted};
 
-/// A cluster, and the lines that are left for it.
+/// A cluster, on which lines run.
 pub struct Session {
     history: History,
-    /// The lines that were read and not yet executed.
-    pending: VecDeque<EnteredCommand>,
     /// The exit code at the end.
     exit: Exit,
     /// The output of the last command.
@@ -46,8 +42,7 @@ impl Session {
     /// Returns a session on the cluster of a scenario.
     pub fn new(scenario: Scenario, seed: u64, pause: Pause) -> Result<Self, CallError> {
         Ok(Self {
-            history: History::open(scenario.clone(), seed, pause, file)?,
-            pending: VecDeque::new(),
+            history: History::open(scenario.clone(), seed, pause)?,
             exit: Exit::Expected,
             last_lines: Vec::new(),
             scenario_file: None,
@@ -75,22 +70,15 @@ impl Session {
 
     /// Runs all lines of a source. `.save` writes into `folder`.
     pub fn run(mut self, out: &mut Output, mut source: Source, folder: &str) -> CommandResult {
-        let mut undo = Undo::Possible;
         out.gaps.extend(sim_cluster::switch_gaps(self.scenario()));
         match source.is_notes() {
             true => out.hold(),
             false => out.name_gaps("# "),
         }
-        if let Source::Notes(lines) = &mut source {
-            self.pending = std::mem::take(lines);
-            if self
-                .pending
-                .iter()
-                .all(|line| line.own().as_deref() != Some(&[".back"]))
-            {
-                undo = Undo::Never;
-            }
-        }
+        let undo = match &source {
+            Source::Notes(lines) if lines.iter().all(|line| line.own().as_deref() != Some(&[".back"])) => Undo::Never,
+            _ => Undo::Possible,
+        };
         let exit = self.run_lines(out, &mut source, undo, folder);
         if matches!(exit, Ok(Exit::Expected | Exit::Unexpected)) {
             let lines = self.history.finish();
@@ -106,20 +94,14 @@ impl Session {
             out.name_gaps("# ");
         }
         let exit = exit?;
-        let moved = self
-            .scenario_file
-            .as_ref()
-            .and_then(|file| input::placement_warning(file, self.scenario()));
-        out.new_problems(moved.as_slice());
+        if let Some(file) = &self.scenario_file {
+            out.new_problems(input::placement_warning(file, self.scenario()).as_slice());
+        }
         let terminal = self.history.terminal();
         let mut records = terminal.losses();
-        records.extend(
-            terminal
-                .cluster()
-                .irregularities()
-                .iter()
-                .flat_map(Irregularity::sentences),
-        );
+        for irregularity in terminal.cluster().irregularities().iter() {
+            records.extend(irregularity.sentences());
+        }
         let records: Vec<String> = records.iter().map(|line| format!("# {line}")).collect();
         if !self.last_lines.ends_with(&records) {
             records.iter().for_each(|line| out.verbatim(format!("{line}\n")));
@@ -137,7 +119,7 @@ impl Session {
             outages: &cluster.guide().lasting_outages(),
         };
         late_directory::find(&run, |fixed| {
-            let mut again = History::open(fixed, start.seed, start.pause, file).ok()?;
+            let mut again = History::open(fixed, start.seed, start.pause).ok()?;
             if let Some(folder) = &start.folder {
                 again.look_in(folder);
             }
@@ -154,20 +136,19 @@ impl Session {
         self.history.terminal().cluster().scenario()
     }
 
-    fn next(&mut self, source: &mut Source) -> Result<Option<EnteredCommand>, CallError> {
-        match self.pending.pop_front() {
-            Some(line) => Ok(Some(line)),
-            None => {
-                let (place, prompt) = (self.history.place(), self.history.terminal().prompt());
-                let line = match place.filter(|place| !place.is_empty()) {
-                    Some(place) => source.next(&format!("[{place}] {prompt}"))?,
-                    None => source.next(&prompt)?,
-                };
-                // Ctrl-D in a container only leaves the container.
-                let is_inside = place.is_some() && !source.is_notes();
-                Ok(line.or_else(|| sim_shell::commands("exit", false).pop().filter(|_| is_inside)))
-            }
-        }
+    fn next(&self, source: &mut Source) -> Result<Option<EnteredCommand>, CallError> {
+        let terminal = match source {
+            Source::Notes(lines) => return Ok(lines.pop_front()),
+            Source::Terminal(terminal) => terminal,
+        };
+        let (place, prompt) = (self.history.place(), self.history.terminal().prompt());
+        let line = match place {
+            None => return terminal.read(&prompt),
+            Some("") => terminal.read(&prompt)?,
+            Some(place) => terminal.read(&format!("[{place}] {prompt}"))?,
+        };
+        // Ctrl-D in a container only leaves the container.
+        Ok(line.or_else(|| sim_shell::commands("exit", false).pop()))
     }
 
     /// Runs lines until the source or the session ends.
@@ -199,11 +180,9 @@ impl Session {
                         self.exit = Exit::Unexpected;
                     }
                     self.last_lines = shown.lines;
-                    if shown.is_end && !source.is_notes() {
-                        break;
-                    }
                     if shown.is_end {
-                        self.end_block(out, block);
+                        let Source::Notes(pending) = source else { break };
+                        Self::end_block(out, pending, block);
                     }
                 }
             }
@@ -213,16 +192,13 @@ impl Session {
     }
 
     /// Leaves out the rest of a code block after `exit`. A script, whose only block is the first, ends without a word.
-    fn end_block(&mut self, out: &mut Output, block: usize) {
-        let is_one_of_several = block > 0 || self.pending.iter().any(|line| line.block() != block);
-        let first = self
-            .pending
-            .iter()
-            .find(|line| line.block() == block && !line.is_remark());
+    fn end_block(out: &mut Output, pending: &mut VecDeque<EnteredCommand>, block: usize) {
+        let is_one_of_several = block > 0 || pending.iter().any(|line| line.block() != block);
+        let first = pending.iter().find(|line| line.block() == block && !line.is_remark());
         if let Some(line) = first.filter(|_| is_one_of_several) {
             out.verbatim(format!("# exit ends the code block before line {}\n", line.line()));
         }
-        self.pending.retain(|line| line.block() != block);
+        pending.retain(|line| line.block() != block);
     }
 
     /// Prints a command of a file, or of several that were pasted together.
@@ -267,10 +243,4 @@ fn hint_lines<'l>(out: &mut Output, mut lines: impl ExactSizeIterator<Item = &'l
 
 fn beginning(line: &str) -> String {
     line.trim().chars().take(40).collect()
-}
-
-/// Reads a file that a command names.
-pub fn file(name: &str) -> Option<String> {
-    let may_read = crate::confinement::command_may_read(Path::new(name));
-    may_read.then(|| input::text(name, Kind::Io, input::TABLE_BYTES_MAX).ok())?
 }
