@@ -191,14 +191,14 @@ pub fn faults(scenario: &mut Scenario, words: &[String]) -> Result<(), CallError
     Ok(())
 }
 
+/// Returns the kinds that `--faults` takes, with their descriptions.
+pub fn fault_kinds() -> impl Iterator<Item = (&'static str, &'static str)> {
+    let of_cluster = Fault::ALL.iter().map(|fault| (fault.name(), fault.about()));
+    of_cluster.chain(CONSUMER_FAULTS).chain([RACE])
+}
+
 fn fault(budget: &mut Faults, kind: &str, number: &str, word: &str) -> Result<(), CallError> {
-    let of_consumers = CONSUMER_FAULTS.iter().map(|(name, _)| *name);
-    let names: Vec<&str> = Fault::ALL
-        .iter()
-        .map(|fault| fault.name())
-        .chain(of_consumers)
-        .chain([RACE.0])
-        .collect();
+    let names: Vec<&str> = fault_kinds().map(|(name, _)| name).collect();
     let kind = kind.replace('_', "-");
     known("fault", "faults", &kind, &names)?;
     let left = match Fault::ALL.iter().find(|fault| fault.name() == kind) {

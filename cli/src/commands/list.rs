@@ -6,14 +6,13 @@ use models::consensus::{raft, zab};
 use models::levels::gates::follows;
 use models::rules::coordination;
 use models::rules::{Features, PRESETS, Preset};
-use models::terms::faults::Fault;
 use scenarios::bugs::{embedded_card, embedded_opening};
 use scenarios::builtin::{self, Builtin};
 use scenarios::findings::{self, Finding};
 use serde::Serialize;
 use serde_json::{Value, json};
+use sim_core::words::joined;
 use sim_diagnosis::known::{self, Known};
-use sim_formats::build::CONSUMER_FAULTS;
 use sim_formats::scenario::event_list::EVENTS;
 use sim_formats::scenario::settings::{SETTINGS, Setting, Support};
 
@@ -22,7 +21,7 @@ use crate::args::{Lang, List, ListKind};
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::process::output::Output;
 use crate::report::Report;
-use crate::{input, settings};
+use crate::{input, overrides, settings};
 use crate::{specs, trials};
 
 /// One item of a list.
@@ -36,8 +35,8 @@ struct Item {
 }
 
 /// The items of a list.
-struct Listing {
-    what: &'static str,
+struct Listing<'w> {
+    what: &'w str,
     items: Vec<Item>,
     form: Form,
 }
@@ -90,30 +89,24 @@ impl Item {
 /// Prints a list, or one item of it.
 pub fn run(call: &mut Call<'_>, args: &List) -> CommandResult {
     let Some(what) = args.what else { return overview(call) };
-    let (word, mut items) = items(call, what)?;
-    match &args.name {
-        None => print(call, word, items, Form::Rows),
-        Some(name) => {
-            if matches!(what, ListKind::Bugs | ListKind::Defects) {
-                let unlisted = findings::all().iter().filter(|finding| finding.unlisted.is_some());
-                items.extend(unlisted.map(|finding| Item::new(&finding.name, finding.account().title)));
-            }
-            let name = if what == ListKind::Bugs {
-                // Answers also call the findings known bugs. An entry of the catalogue with the same name comes first.
-                items.extend(known::all().iter().map(defect));
-                builtin::current_name(name)
-            } else {
-                name.as_str()
-            };
-            let names: Vec<&str> = items.iter().map(|item| item.name.as_str()).collect();
-            input::known(&singular(word), word, name, &names)?;
-            let item = items
-                .into_iter()
-                .find(|item| item.name == name)
-                .expect("its name was looked up");
-            print_item(call, what, word, item)
-        }
+    let word = &settings::name_of(what);
+    let mut items = items(call, what)?;
+    let Some(mut name) = args.name.as_deref() else {
+        return print(call, word, items, Form::Rows);
+    };
+    if matches!(what, ListKind::Bugs | ListKind::Defects) {
+        let unlisted = findings::all().iter().filter(|finding| finding.unlisted.is_some());
+        items.extend(unlisted.map(|finding| Item::new(&finding.name, finding.account().title)));
     }
+    if what == ListKind::Bugs {
+        // Answers also call the findings known bugs. An entry of the catalogue with the same name comes first.
+        items.extend(known::all().iter().map(defect));
+        name = builtin::current_name(name);
+    }
+    let names: Vec<&str> = items.iter().map(|item| item.name.as_str()).collect();
+    input::known(&singular(word), word, name, &names)?;
+    let item = items.into_iter().find(|item| item.name == name);
+    print_item(call, what, word, item.expect("its name was looked up"))
 }
 
 fn overview(call: &mut Call<'_>) -> CommandResult {
@@ -135,11 +128,11 @@ fn singular(list: &str) -> String {
     }
 }
 
-fn print(call: &mut Call<'_>, what: &'static str, items: Vec<Item>, form: Form) -> CommandResult {
+fn print(call: &mut Call<'_>, what: &str, items: Vec<Item>, form: Form) -> CommandResult {
     call.answer(&Listing { what, items, form }, Exit::Expected)
 }
 
-impl Report for Listing {
+impl Report for Listing<'_> {
     const SCHEMA: &'static str = "sim.list/1";
 
     fn text(&self, out: &mut Output) {
@@ -167,62 +160,33 @@ fn defect(known: &Known) -> Item {
     item.with("kind", known::kind_text(known)).with("page", page)
 }
 
-fn items(call: &Call<'_>, what: ListKind) -> Result<(&'static str, Vec<Item>), CallError> {
+fn items(call: &Call<'_>, what: ListKind) -> Result<Vec<Item>, CallError> {
     Ok(match what {
-        ListKind::Scenarios => ("scenarios", scenarios(call.settings.lang())),
-        ListKind::Recordings => (
-            "recordings",
-            builtin::recordings()
-                .iter()
-                .map(|recording| Item::new(recording.name, recording.about()))
-                .collect(),
-        ),
-        ListKind::Presets => ("presets", PRESETS.iter().map(preset_item).collect()),
-        ListKind::Switches => ("switches", switches(call)),
-        ListKind::Properties => ("properties", property_items(call.settings.lang())),
-        ListKind::Witnesses => (
-            "witnesses",
-            witness::ALL
-                .iter()
-                .map(|(name, about)| Item::new(*name, *about))
-                .collect(),
-        ),
-        ListKind::Faults => (
-            "faults",
-            Fault::ALL
-                .iter()
-                .map(|fault| (fault.name(), fault.about()))
-                .chain(CONSUMER_FAULTS)
-                .chain([sim_formats::scenario::RACE])
-                .map(|(name, about)| Item::new(name, about))
-                .collect(),
-        ),
-        ListKind::Events => (
-            "events",
-            EVENTS
-                .iter()
-                .map(|(name, example, about)| Item::new(*name, *about).with("example", *example))
-                .collect(),
-        ),
-        ListKind::Samplers => (
-            "samplers",
-            SAMPLERS
-                .iter()
-                .map(|(name, _, about)| Item::new(*name, *about))
-                .chain([Item::new(sim_explorer::NAME, sim_explorer::ABOUT)])
-                .collect(),
-        ),
-        ListKind::Settings => ("settings", settings_items(call)),
-        ListKind::Bugs => ("bugs", bugs()?),
-        ListKind::Defects => ("defects", known::all().iter().map(defect).collect()),
-        ListKind::Specs => (
-            "specs",
-            specs::all()
-                .into_iter()
-                .map(|(name, about)| Item::new(name, about))
-                .collect(),
-        ),
+        ListKind::Scenarios => scenarios(call.settings.lang()),
+        ListKind::Recordings => described(builtin::recordings().iter().map(|one| (one.name, one.about()))),
+        ListKind::Presets => PRESETS.iter().map(preset_item).collect(),
+        ListKind::Switches => switches(call),
+        ListKind::Properties => property_items(call.settings.lang()),
+        ListKind::Witnesses => described(witness::ALL.iter().copied()),
+        ListKind::Faults => described(overrides::fault_kinds()),
+        ListKind::Events => EVENTS
+            .iter()
+            .map(|(name, example, about)| Item::new(*name, *about).with("example", *example))
+            .collect(),
+        ListKind::Samplers => {
+            let samplers = SAMPLERS.iter().map(|(name, _, about)| (*name, *about));
+            described(samplers.chain([(sim_explorer::NAME, sim_explorer::ABOUT)]))
+        }
+        ListKind::Settings => settings_items(call),
+        ListKind::Bugs => bugs()?,
+        ListKind::Defects => known::all().iter().map(defect).collect(),
+        ListKind::Specs => described(specs::all()),
     })
+}
+
+/// Returns items that have only a name and a description.
+fn described(all: impl IntoIterator<Item = (&'static str, impl Into<String>)>) -> Vec<Item> {
+    all.into_iter().map(|(name, about)| Item::new(name, about)).collect()
 }
 
 /// Lists the bugs of the catalogue.
@@ -263,33 +227,28 @@ fn property_items(lang: Lang) -> Vec<Item> {
         Lang::Ko => about.korean,
         Lang::En | Lang::Auto => about.claim,
     };
-    properties::ALL
-        .iter()
-        .map(|about| Item::new(about.name, claim(about)))
-        .collect()
+    described(properties::ALL.iter().map(|about| (about.name, claim(about))))
 }
 
 /// Lists the switches of nodes, of a KRaft quorum, of ZooKeeper servers and of coordinators. With a preset, shows their values in that
 /// preset.
 fn switches(call: &Call<'_>) -> Vec<Item> {
     let preset = call.settings.preset().and_then(models::rules::preset);
+    let of_nodes = preset.map(|preset| preset.features.words());
     let of_quorum = preset.map(|preset| raft::Rules::of_preset(preset.name).words());
     let of_servers = preset.map(|_| zab::Rules::ALL_ON.words());
-    let mut items = Vec::new();
-    items.extend(rows(
-        Features::TABLE,
-        Features::values(),
-        preset.map(|preset| preset.features.words()),
-    ));
-    items.extend(rows(raft::Rules::TABLE, raft::Rules::values(), of_quorum));
-    items.extend(rows(zab::Rules::TABLE, zab::Rules::values(), of_servers));
     let of_coordinators = preset.map(|preset| coordination::Rules::of_preset(preset.name).words());
-    items.extend(rows(
-        coordination::Rules::TABLE,
-        coordination::Rules::values(),
-        of_coordinators,
-    ));
-    items
+    let tables = [
+        rows(Features::TABLE, Features::values(), of_nodes),
+        rows(raft::Rules::TABLE, raft::Rules::values(), of_quorum),
+        rows(zab::Rules::TABLE, zab::Rules::values(), of_servers),
+        rows(
+            coordination::Rules::TABLE,
+            coordination::Rules::values(),
+            of_coordinators,
+        ),
+    ];
+    tables.into_iter().flatten().collect()
 }
 
 type Words<T> = Vec<(&'static str, T)>;
@@ -344,7 +303,7 @@ fn kafka_setting(setting: &Setting, preset: &str) -> Option<Item> {
 }
 
 /// Prints all details of one item.
-fn print_item(call: &mut Call<'_>, what: ListKind, word: &'static str, item: Item) -> CommandResult {
+fn print_item(call: &mut Call<'_>, what: ListKind, word: &str, item: Item) -> CommandResult {
     if let (ListKind::Bugs | ListKind::Defects, Some(finding)) = (what, Finding::named(&item.name)) {
         let item = if what == ListKind::Bugs { with_story(item) } else { item };
         let item = with_finding(item, finding, call.settings.lang());
@@ -356,12 +315,8 @@ fn print_item(call: &mut Call<'_>, what: ListKind, word: &'static str, item: Ite
         ListKind::Bugs => return print(call, word, vec![with_story(item)], Form::Details),
         ListKind::Scenarios => {
             let text = builtin::find(&item.name).map_or("", |builtin| builtin.text);
-            return print(
-                call,
-                word,
-                vec![Item::new(item.name, item.about).with("text", text)],
-                Form::File,
-            );
+            let file = Item::new(item.name, item.about).with("text", text);
+            return print(call, word, vec![file], Form::File);
         }
         ListKind::Switches | ListKind::Witnesses | ListKind::Faults | ListKind::Events | ListKind::Samplers => None,
         ListKind::Settings | ListKind::Specs | ListKind::Defects | ListKind::Recordings => None,
@@ -426,11 +381,7 @@ fn preset_item(preset: &Preset) -> Item {
 
 fn preset(name: &str) -> Option<Item> {
     let preset = models::rules::preset(name)?;
-    let words = preset
-        .features
-        .words()
-        .into_iter()
-        .map(|(switch, value)| format!("{switch} = {value}"));
-    let words: Vec<String> = words.collect();
-    Some(preset_item(preset).with("switches", words.join("\n")))
+    let words = preset.features.words().into_iter();
+    let lines = words.map(|(switch, value)| format!("{switch} = {value}"));
+    Some(preset_item(preset).with("switches", joined(lines, "\n")))
 }
