@@ -3,6 +3,7 @@
 use std::fmt::Write;
 
 use scenarios::lab::{Lab, LabError, Plays, Question, See, Step};
+use sim_core::words::joined;
 use unicode_width::UnicodeWidthStr;
 
 use crate::args::Lang;
@@ -100,8 +101,7 @@ fn put_tables(out: &mut String, tables: &[See], plays: &Plays, lang: Lang) -> Re
 pub(super) fn put_results(step: &Step, plays: &Plays, lang: Lang) -> Result<String, LabError> {
     let (labels, mut out) = (labels(lang), String::new());
     put_tables(&mut out, &step.see, plays, lang)?;
-    out.push('\n');
-    prose(&mut out, &format!("   {}: ", labels.why), localized(&step.why, lang));
+    section(&mut out, "   ", labels.why, localized(&step.why, lang));
     Ok(out)
 }
 
@@ -113,82 +113,51 @@ pub(super) fn page(lab: &Lab, plays: &Plays, lang: Lang) -> Result<String, LabEr
     let labels = labels(lang);
     let mut out = head(lab, lang);
     for (at, step) in lab.steps.iter().enumerate() {
-        put_step(&mut out, at + 1, step, plays, lang)?;
+        out.push_str(&put_task(at + 1, step, plays, lang)?);
+        for question in &step.predict {
+            put_question(&mut out, question, lang);
+        }
+        out.push_str(&put_results(step, plays, lang)?);
     }
-    out.push('\n');
-    prose(
-        &mut out,
-        &format!("{}: ", labels.what_if),
-        localized(&lab.what_if, lang),
-    );
-    out.push('\n');
-    prose(
-        &mut out,
-        &format!("{}: ", labels.check),
-        localized(&lab.property.text, lang),
-    );
+    section(&mut out, "", labels.what_if, localized(&lab.what_if, lang));
+    section(&mut out, "", labels.check, localized(&lab.property.text, lang));
     let _ = writeln!(out, "  {}", lab.property.names.join(", "));
     for command in &lab.property.commands {
         let _ = writeln!(out, "  $ {command}");
     }
     if !lab.recorded.is_empty() {
-        out.push('\n');
-        prose(&mut out, &format!("{}: ", labels.recorded), &lab.recorded.join(", "));
+        section(&mut out, "", labels.recorded, &lab.recorded.join(", "));
     }
     Ok(out)
 }
 
-fn put_step(out: &mut String, number: usize, step: &Step, plays: &Plays, lang: Lang) -> Result<(), LabError> {
+/// Writes a question with its correct answer. A choice has all options, each with its mark and its explanation.
+fn put_question(out: &mut String, question: &Question, lang: Lang) {
     let labels = labels(lang);
-    out.push_str(&put_task(number, step, plays, lang)?);
-    for question in &step.predict {
-        let (ask, answer) = question_and_answer(question, lang);
-        out.push('\n');
-        prose(out, &format!("   {}: ", labels.predict), ask);
-        match answer {
-            Answer::Is(text) => prose(out, &format!("     {}: ", labels.answer), &text),
-            Answer::OneOf(options) => {
-                for (mark, text) in options {
-                    prose(out, &format!("     {mark} "), &text);
-                }
-            }
-        }
-    }
-    out.push_str(&put_results(step, plays, lang)?);
-    Ok(())
-}
-
-/// The correct answer to a question.
-enum Answer {
-    /// A single text.
-    Is(String),
-    /// All options, each with its mark and its explanation.
-    OneOf(Vec<(&'static str, String)>),
-}
-
-/// Returns the text of a question and its answer.
-fn question_and_answer(question: &Question, lang: Lang) -> (&str, Answer) {
-    match question {
-        Question::Cell { ask, answer, .. } => (localized(ask, lang), Answer::Is(answer.clone())),
-        Question::Number { ask, answer, .. } => (localized(ask, lang), Answer::Is(answer.to_string())),
-        Question::Set { ask, answer, .. } => (localized(ask, lang), Answer::Is(answer.join(", "))),
-        Question::Order { ask, answer } => {
-            let steps: Vec<&str> = answer.iter().map(|step| localized(step, lang)).collect();
-            (localized(ask, lang), Answer::Is(steps.join(" → ")))
-        }
+    let (ask, answer) = match question {
+        Question::Cell { ask, answer, .. } => (ask, answer.clone()),
+        Question::Number { ask, answer, .. } => (ask, answer.to_string()),
+        Question::Set { ask, answer, .. } => (ask, answer.join(", ")),
+        Question::Order { ask, answer } => (ask, joined(answer.iter().map(|step| localized(step, lang)), " → ")),
         Question::Choice { ask, options } => {
-            let lines = options.iter().map(|option| {
+            section(out, "   ", labels.predict, localized(ask, lang));
+            for option in options {
                 let mark = if option.right { "[x]" } else { "[ ]" };
-                let text = format!(
-                    "{}. {}",
-                    localized(&option.text, lang),
-                    localized(&option.because, lang)
-                );
-                (mark, text)
-            });
-            (localized(ask, lang), Answer::OneOf(lines.collect()))
+                let text = localized(&option.text, lang);
+                let because = localized(&option.because, lang);
+                prose(out, &format!("     {mark} "), &format!("{text}. {because}"));
+            }
+            return;
         }
-    }
+    };
+    section(out, "   ", labels.predict, localized(ask, lang));
+    prose(out, &format!("     {}: ", labels.answer), &answer);
+}
+
+/// Writes an empty line, and then prose behind a label.
+fn section(out: &mut String, indent: &str, label: &str, text: &str) {
+    out.push('\n');
+    prose(out, &format!("{indent}{label}: "), text);
 }
 
 /// Writes paragraphs after `head`, and wraps lines at [`WIDTH`]. Indents the following lines by the width of `head`.

@@ -1,7 +1,6 @@
 //! `sim lab play`: shows a lab step by step, and asks for a prediction before each result.
 
 use std::io::{self, BufRead, IsTerminal};
-use std::vec;
 
 use scenarios::lab::{Grade, Lab, LabError, Plays, Question, grade, items_as_shown};
 
@@ -59,11 +58,7 @@ pub fn play(call: &mut Call<'_>, lab: &Lab, plays: &Plays, answers: Answers, kee
         Lang::Ko => &KOREAN,
         Lang::En | Lang::Auto => &ENGLISH,
     };
-    let mut sheet = match answers {
-        Answers::Terminal => None,
-        Answers::Sheet(lines) => Some(lines.into_iter()),
-    };
-    let is_live = sheet.is_none();
+    let is_live = matches!(answers, Answers::Terminal);
     call.out.text(head(lab, lang));
     let count = lab.steps.len();
     let mut at = if keeps {
@@ -78,17 +73,14 @@ pub fn play(call: &mut Call<'_>, lab: &Lab, plays: &Plays, answers: Answers, kee
         call.out.text(put_task(at + 1, step, plays, lang)?);
         for question in &step.predict {
             call.out.text(self::question(question, lang));
-            let Some(given) = next_answer(call, sheet.as_mut()) else {
+            let Some(given) = answer(call, &answers, asked) else {
                 return Ok(Exit::Expected);
             };
             asked += 1;
             missing += usize::from(given.trim().is_empty());
-            right += usize::from(print_grade(
-                call,
-                labels,
-                given.trim(),
-                &grade(question, &given, language(lang)),
-            ));
+            let grade = grade(question, &given, language(lang));
+            right += usize::from(grade.is_right);
+            print_grade(call, labels, given.trim(), &grade);
         }
         call.out.text(put_results(step, plays, lang)?);
         at += 1;
@@ -112,19 +104,19 @@ pub fn play(call: &mut Call<'_>, lab: &Lab, plays: &Plays, answers: Answers, kee
     Ok(expected_if(is_live || right == asked))
 }
 
-/// Returns the next answer. An answer of a sheet is printed like a typed one; a line that it does not have is an empty answer.
-fn next_answer(call: &mut Call<'_>, sheet: Option<&mut vec::IntoIter<String>>) -> Option<String> {
+/// Returns the answer at a position. That of a sheet is printed like a typed one; a line that it does not have is an empty answer.
+fn answer(call: &mut Call<'_>, answers: &Answers, position: usize) -> Option<String> {
     const PROMPT: &str = "   > ";
-    let Some(sheet) = sheet else {
+    let Answers::Sheet(sheet) = answers else {
         return read(call, PROMPT);
     };
-    let given = sheet.next().unwrap_or_default();
+    let given = sheet.get(position).cloned().unwrap_or_default();
     call.out.line(format!("{PROMPT}{given}").trim_end());
     Some(given)
 }
 
-/// Prints whether an answer is right, and why. Returns whether it is.
-fn print_grade(call: &mut Call<'_>, labels: &Labels, given: &str, grade: &Grade) -> bool {
+/// Prints whether an answer is right, and why.
+fn print_grade(call: &mut Call<'_>, labels: &Labels, given: &str, grade: &Grade) {
     let with_reason = |verdict: String, reason: &Option<String>| match reason {
         Some(reason) => format!("{verdict}: {reason}"),
         None => verdict,
@@ -145,7 +137,6 @@ fn print_grade(call: &mut Call<'_>, labels: &Labels, given: &str, grade: &Grade)
     let tone = if grade.is_right { Tone::Good } else { Tone::Bad };
     let text = call.out.paint(tone, text.trim_end());
     call.out.line(text);
-    grade.is_right
 }
 
 /// Returns a question with its numbered options.
