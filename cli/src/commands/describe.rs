@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 use sim_cluster::play::{Entry, Options, Until, play};
 use sim_cluster::view::{Seen, View, dialect, quorum_text};
 use sim_core::Span;
+use sim_core::words::joined;
 use sim_formats::build::ClusterSetup;
 use sim_formats::scenario::schema::Scenario;
 use sim_text::input::diagnostic::{Diagnostic, Kind};
@@ -67,15 +68,13 @@ pub fn run(call: &mut Call<'_>, args: &Describe) -> CommandResult {
         (None, _) => Exit::Expected,
     };
     let partial = state.partial.as_ref();
-    let ended = call.answer(
-        &DescribeReport {
-            args,
-            shown,
-            partial,
-            changes,
-        },
-        exit,
-    );
+    let report = DescribeReport {
+        args,
+        shown,
+        partial,
+        changes,
+    };
+    let ended = call.answer(&report, exit);
     call.out
         .problems(partial.map(|partial| partial.problem.clone()).as_slice());
     ended
@@ -221,33 +220,23 @@ fn play_until(call: &mut Call<'_>, scenario: &Scenario, args: &Describe, at: Opt
     if let Some(sentence) = sim_diagnosis::answer::timed::text::cut_short(&played) {
         call.out.problems(&[Diagnostic::warning(Kind::Scenario, sentence)]);
     }
-    let Some(label) = label else {
-        return Ok(State {
-            values: played.values,
-            built: played.built,
-            given: played.given,
-            partial: None,
-        });
-    };
     let named = played.entries.iter().find_map(|entry| match entry {
         Entry::Label {
             name, values, given, ..
-        } if name == label => Some((values.clone(), given.clone())),
+        } if Some(name.as_str()) == label => Some((values.clone(), given.clone())),
         Entry::Label { .. } | Entry::Line { .. } => None,
     });
-    match named {
-        Some((values, given)) => Ok(State {
-            values,
-            built: played.built,
-            given,
-            partial: None,
-        }),
-        None => {
-            let labels: Vec<&str> = played.labels.keys().map(String::as_str).collect();
-            let refusal = CallError::usage(format!("the script has no label `{label}`"));
-            Err(refusal.help(format!("labels: {}", labels.join(", "))))
-        }
+    if let (Some(label), None) = (label, &named) {
+        let refusal = CallError::usage(format!("the script has no label `{label}`"));
+        return Err(refusal.help(format!("labels: {}", joined(played.labels.keys(), ", "))));
     }
+    let (values, given) = named.unwrap_or((played.values, played.given));
+    Ok(State {
+        values,
+        built: played.built,
+        given,
+        partial: None,
+    })
 }
 
 /// Warns about flags for the table of partitions that the logs and the quorum ignore.
@@ -295,10 +284,10 @@ fn text(args: &Describe, state: &State) -> Result<String, CallError> {
     let view = View::new(&state.built, &world, seen).with(state.given.as_ref());
     let mut topics = view.topics(dialect);
     if let Some(name) = &args.topic {
-        if !topics.iter().any(|topic| topic.name == *name) {
+        topics.retain(|topic| topic.name == *name);
+        if topics.is_empty() {
             return Err(CallError::usage(format!("there is no topic `{name}` at this place")));
         }
-        topics.retain(|topic| topic.name == *name);
     }
     Ok(describe(&topics, filter(args), &view.live_brokers(), dialect).stdout_text())
 }

@@ -8,7 +8,7 @@ use models::Kafka;
 use models::config::TimeModel;
 use sim_core::trace::Decision;
 use sim_core::{Action, Recorded, Scratch};
-use sim_formats::trace::{Run, TraceFile};
+use sim_formats::trace::{Run, TraceFile, what};
 use sim_text::input::quote::quoted;
 
 use super::Call;
@@ -41,65 +41,45 @@ pub fn run(call: &mut Call<'_>, args: &Branch) -> CommandResult {
     let world = replayed_trace.world_after(at);
     let mut offers = Vec::new();
     world.enabled(&mut offers);
-    let actions: Vec<Action<Kafka>> = offers.iter().map(|offer| offer.action.clone()).collect();
-    let texts: Vec<String> = actions
-        .iter()
-        .map(|action| sim_formats::trace::what(&world, action))
-        .collect();
+    let texts: Vec<String> = offers.iter().map(|offer| what(&world, &offer.action)).collect();
     let wanted = args.action.join(" ");
     if wanted.is_empty() {
         writeln!(call.out, "possible after step {at}, next in the trace marked with *\n");
         let next = replayed_trace.decisions().get(at).map(|decision| &decision.action);
-        for (number, (action, text)) in actions.iter().zip(&texts).enumerate() {
-            let mark = if next == Some(action) { "*" } else { " " };
+        for (number, (offer, text)) in offers.iter().zip(&texts).enumerate() {
+            let mark = if next == Some(&offer.action) { "*" } else { " " };
             writeln!(call.out, "{mark}{:>3}  {text}", number + 1);
         }
         let trace = quoted(&args.trace);
         writeln!(call.out, "\n  choose one  sim branch {trace} --at {at} 1");
         return Ok(Exit::Expected);
     }
-    let chosen = chosen_action(&wanted, &actions, &texts)?;
-    let branched = run_branch(&opened, &replayed_trace, at, chosen.as_ref());
+    let chosen = chosen_position(&wanted, &texts)?.map(|position| &offers[position].action);
+    let branched = run_branch(&opened, &replayed_trace, at, chosen);
     save(call, &opened, at, branched)
 }
 
-/// Returns the action with this number or text. Returns `None` for `nothing`.
-fn chosen_action(
-    wanted: &str,
-    actions: &[Action<Kafka>],
-    texts: &[String],
-) -> Result<Option<Action<Kafka>>, CallError> {
+/// Returns the position of the action with this number or text. Returns `None` for `nothing`.
+fn chosen_position(wanted: &str, texts: &[String]) -> Result<Option<usize>, CallError> {
     if wanted == NOTHING {
         return Ok(None);
     }
-    let numbered = wanted
-        .parse::<usize>()
-        .ok()
-        .and_then(|number| actions.get(number.checked_sub(1)?));
-    if let Some(action) = numbered {
-        return Ok(Some(action.clone()));
+    if let Ok(number) = wanted.parse::<usize>()
+        && (1..=texts.len()).contains(&number)
+    {
+        return Ok(Some(number - 1));
     }
     // `kill 2` means `kill broker 2`.
     let with_broker = wanted.split_once(' ').map(|(verb, id)| format!("{verb} broker {id}"));
-    let is_meant = |text: &&String| **text == wanted || with_broker.as_ref() == Some(*text);
-    let exact = texts.iter().position(|text| is_meant(&text));
-    let mut similar = texts
-        .iter()
-        .enumerate()
-        .filter(|(_, text)| text.contains(wanted))
-        .map(|(at, _)| at);
-    match (exact, similar.next(), similar.next()) {
-        (Some(at), ..) | (None, Some(at), None) => Ok(Some(actions[at].clone())),
-        (None, found, _) => {
-            let what = if found.is_some() {
-                "several actions match"
-            } else {
-                "no action matches"
-            };
-            let refusal = CallError::usage(format!("{what} `{wanted}` at this step"));
-            Err(refusal.help("the same command without an action lists all of them"))
-        }
-    }
+    let is_meant = |text: &String| text == wanted || with_broker.as_ref() == Some(text);
+    let mut similar = (0..texts.len()).filter(|at| texts[*at].contains(wanted));
+    let problem = match (texts.iter().position(is_meant), similar.next(), similar.next()) {
+        (Some(at), ..) | (None, Some(at), None) => return Ok(Some(at)),
+        (None, Some(_), Some(_)) => "several actions match",
+        (None, None, _) => "no action matches",
+    };
+    let refusal = CallError::usage(format!("{problem} `{wanted}` at this step"));
+    Err(refusal.help("the same command without an action lists all of them"))
 }
 
 /// The decisions of a branch, and its violation.
@@ -137,23 +117,19 @@ fn run_branch(
         decisions.push(Decision::performed(&decision.action, &scratch));
         violation = watch.after(&world, &scratch);
         if violation.is_some() {
-            return BranchRun {
-                decisions,
-                violation,
-                kept,
-            };
+            break;
         }
     }
     let mut offers = Vec::new();
     for _ in 0..QUIET_STEPS_MAX {
+        if violation.is_some() {
+            break;
+        }
         let Some(decision) = harmless_step(&mut world, &mut scratch, &mut offers) else {
             break;
         };
         decisions.push(decision);
         violation = watch.after(&world, &scratch);
-        if violation.is_some() {
-            break;
-        }
     }
     let violation = violation.or_else(|| watch.for_good(&world));
     BranchRun {

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use models::terms::ids::BrokerId;
+use sim_cluster::losses::{self, State};
 use sim_cluster::play::{Options, Played, Until, play};
 use sim_formats::scenario::event::{Disk, ElectionKind, Event, StopKind};
 use sim_formats::scenario::schema::Scenario;
@@ -30,28 +31,17 @@ pub fn run(call: &mut Call<'_>, opened: &LoadedTrace, label: &str, wanted: &str)
     }
     let (mut script, mut later) = (original.script[..=at].to_vec(), original.script[at + 1..].to_vec());
     for action in wanted.split(',') {
-        match action
-            .split_whitespace()
-            .filter(|word| *word != "broker")
-            .collect::<Vec<_>>()[..]
-        {
+        let words: Vec<&str> = action.split_whitespace().filter(|word| *word != "broker").collect();
+        if words == ["nothing"] {
             // The events up to the next `Settle` belong together.
-            ["nothing"] => drop(
-                later.drain(
-                    ..later
-                        .iter()
-                        .position(|event| matches!(event, Event::Settle { .. }))
-                        .unwrap_or(later.len().min(1)),
-                ),
-            ),
-            ref words => {
-                let refusal = || {
-                    CallError::usage(format!("no action matches `{}`", action.trim()))
-                        .help(format!("a script takes {ACTIONS}"))
-                };
-                script.extend(events(original, words).ok_or_else(refusal)?);
-                script.push(Event::Settle { label: None, at: None });
-            }
+            let settle = later.iter().position(|event| matches!(event, Event::Settle { .. }));
+            later.drain(..settle.unwrap_or(later.len().min(1)));
+        } else if let Some(events) = events(original, &words) {
+            script.extend(events);
+            script.push(Event::Settle { label: None, at: None });
+        } else {
+            let refusal = CallError::usage(format!("no action matches `{}`", action.trim()));
+            return Err(refusal.help(format!("a script takes {ACTIONS}")));
         }
     }
     let changed = Scenario {
@@ -93,22 +83,15 @@ fn events(scenario: &Scenario, words: &[&str]) -> Option<Vec<Event>> {
         ["elect", "preferred"] => elect(ElectionKind::Preferred),
         [verb, id] => {
             let broker = Some(BrokerId(id.parse().ok()?)).filter(|id| scenario.brokers.contains(id))?;
+            let stop = |how| Event::Stop { broker, how, at };
             vec![match *verb {
                 "start" => Event::Start {
                     broker,
                     disk: Disk::Kept,
                     at,
                 },
-                "stop" => Event::Stop {
-                    broker,
-                    how: StopKind::Clean,
-                    at,
-                },
-                "kill" => Event::Stop {
-                    broker,
-                    how: StopKind::Kill,
-                    at,
-                },
+                "stop" => stop(StopKind::Clean),
+                "kill" => stop(StopKind::Kill),
                 _ => return None,
             }]
         }
@@ -157,24 +140,16 @@ fn outcome(played: &Played) -> String {
         .partitions()
         .filter(|(_, state)| state.leader.is_none())
         .count();
-    let mut parts = vec![match leaderless {
+    let leaders = match leaderless {
         0 => "each partition has a leader".to_owned(),
         count => format!("{} without a leader", counted(count, "partition")),
-    }];
-    let gone = played
-        .losses
-        .iter()
-        .filter(|loss| loss.state == sim_cluster::losses::State::Gone);
-    let offsets: BTreeSet<u32> = gone
-        .flat_map(|loss| &loss.records)
-        .map(|record| record.offset)
-        .collect();
-    parts.push(match offsets.first().zip(offsets.last()) {
-        None => "no acknowledged record is lost".to_owned(),
-        Some((first, last)) => format!(
-            "{} lost, at offsets {first} to {last}",
-            counted(sim_cluster::losses::gone(&played.losses) as u64, "acknowledged record")
-        ),
-    });
-    parts.join(", ")
+    };
+    let gone = played.losses.iter().filter(|loss| loss.state == State::Gone);
+    let records = gone.flat_map(|loss| &loss.records);
+    let offsets: BTreeSet<u32> = records.map(|record| record.offset).collect();
+    let lost = counted(losses::gone(&played.losses), "acknowledged record");
+    match offsets.first().zip(offsets.last()) {
+        None => format!("{leaders}, no acknowledged record is lost"),
+        Some((first, last)) => format!("{leaders}, {lost} lost, at offsets {first} to {last}"),
+    }
 }
