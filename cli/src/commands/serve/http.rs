@@ -6,6 +6,7 @@ use std::sync::mpsc::Receiver;
 pub use sim_http::{HTML, JSON, PendingRequest, Request, Response};
 
 use super::plain;
+use crate::exit::CallError;
 
 /// The headers of each response. The page loads nothing, and asks only this server.
 const HEADERS: &str = "\
@@ -14,6 +15,15 @@ form-action 'self'; base-uri 'none';     frame-ancestors 'none'\r
 X-Content-Type-Options: nosniff\r
 Cache-Control: no-store\r
 ";
+
+/// Opens a port on this machine, and returns it with its number. Port 0 is any free one.
+pub(super) fn bind(wanted: u16) -> Result<(TcpListener, u16), CallError> {
+    let refusal =
+        |why| CallError::io(format!("cannot open port {wanted}: {why}")).help("choose another one with --port");
+    let listener = TcpListener::bind(("127.0.0.1", wanted)).map_err(refusal)?;
+    let port = listener.local_addr().map_err(refusal)?.port();
+    Ok((listener, port))
+}
 
 /// Accepts connections until the program ends, and returns their requests.
 pub(super) fn listen(listener: TcpListener) -> Receiver<PendingRequest> {

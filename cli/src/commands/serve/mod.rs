@@ -6,7 +6,6 @@ mod kafka;
 mod plain;
 mod simulated;
 
-use std::net::TcpListener;
 use std::sync::mpsc::RecvTimeoutError;
 
 use page::{Session, Simulator};
@@ -41,12 +40,7 @@ pub fn run(call: &mut Call<'_>, args: &Serve) -> CommandResult {
         lesson: (!has_own_cluster(call, args.scenario.is_some() || args.brokers.is_some())).then(first_lesson),
         lang: language(call),
     };
-    let refused = |why: std::io::Error| {
-        let refusal = CallError::io(format!("cannot open port {}: {why}", args.port));
-        refusal.help("choose another one with --port")
-    };
-    let listener = TcpListener::bind(("127.0.0.1", args.port)).map_err(refused)?;
-    let port = listener.local_addr().map_err(refused)?.port();
+    let (listener, port) = http::bind(args.port)?;
     writeln!(call.out, "http://127.0.0.1:{port}/");
     call.out.flush();
     if call.out.failure().is_some() {

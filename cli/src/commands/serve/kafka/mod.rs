@@ -91,11 +91,7 @@ pub fn run(call: &mut Call<'_>, args: &Serve, listeners: &str, scenario: Scenari
     } else {
         args.port
     };
-    let refused = |why: std::io::Error| {
-        CallError::io(format!("cannot open port {wanted}: {why}")).help("choose another one with --port")
-    };
-    let listener = TcpListener::bind(("127.0.0.1", wanted)).map_err(refused)?;
-    let port = listener.local_addr().map_err(refused)?.port();
+    let (listener, port) = http::bind(wanted)?;
     let cluster = Arc::new(
         Cluster::start_on(args.kafka.listen.unwrap_or(Ipv4Addr::LOCALHOST), options)
             .map_err(|why| CallError::io(why.0))?,
@@ -216,13 +212,8 @@ fn answer(
     let (kind, result) = match (method.as_str(), path.as_str()) {
         ("POST", "/ctl") if body.trim() == ".exit" => {
             ending.finish(cluster);
-            waiting.respond_and_wait(
-                TEXT,
-                Response {
-                    status: 200,
-                    body: String::new(),
-                },
-            );
+            let body = String::new();
+            waiting.respond_and_wait(TEXT, Response { status: 200, body });
             return drop(printer.send(PrinterMessage::End));
         }
         ("POST", "/ctl") => (TEXT, cluster.run(body)),
@@ -236,16 +227,11 @@ fn answer(
             return waiting.respond_and_wait(TEXT, Response { status: 404, body });
         }
     };
-    match result {
-        Ok(body) => waiting.respond_and_wait(kind, Response { status: 200, body }),
-        Err(why) => waiting.respond_and_wait(
-            TEXT,
-            Response {
-                status: 422,
-                body: format!("{}\n", why.0.trim_end()),
-            },
-        ),
-    }
+    let (kind, status, body) = match result {
+        Ok(body) => (kind, 200, body),
+        Err(why) => (TEXT, 422, format!("{}\n", why.0.trim_end())),
+    };
+    waiting.respond_and_wait(kind, Response { status, body });
 }
 
 fn json(value: impl Serialize) -> String {
