@@ -10,7 +10,7 @@ use sim_formats::scenario::schema::Scenario;
 use sim_formats::scenario::validate::needed_plane;
 use sim_formats::trace::TraceFile;
 use sim_steps::{Played, STEPS_MAX, Steps, Verdict};
-use sim_text::input::diagnostic::{Diagnostic, Kind};
+use sim_text::input::diagnostic::Kind;
 use sim_text::input::quote::quoted;
 
 use crate::args::Run;
@@ -59,10 +59,8 @@ pub fn cluster(
         input::follow_preset(&mut scenario, preset)?;
     }
     let scenario = input::apply_overrides(scenario, given, settings, change, out)?;
-    if let Some(release) = steps
-        .release
-        .as_ref()
-        .filter(|_| scenario.preset == steps.scenario.preset)
+    if let Some(release) = &steps.release
+        && scenario.preset == steps.scenario.preset
     {
         out.later_rules = out.later_rules.take().or_else(|| LaterRules::of(release, &scenario));
     }
@@ -114,18 +112,13 @@ pub fn in_heading(scenario: &Scenario) -> String {
 
 fn whole_run((steps, given): (&Steps, &str), scenario: &Scenario) -> Result<Played, CallError> {
     let played = play(steps, scenario)?;
-    match steps
-        .obstacle_of(&played)
-        .filter(|_| played.verdict != Verdict::AsExpected)
-    {
-        Some(problem) => Err(with_help(problem, given)),
-        None => Ok(played),
+    match steps.obstacle_of(&played) {
+        Some(problem) if played.verdict != Verdict::AsExpected => {
+            let help = format!("`sim run {}` shows the run up to that line", quoted(given));
+            Err(problem.help(help).into())
+        }
+        _ => Ok(played),
     }
-}
-
-fn with_help(problem: Diagnostic, given: &str) -> CallError {
-    let help = format!("`sim run {}` shows the run up to that line", quoted(given));
-    problem.help(help).into()
 }
 
 /// Returns the cluster under each release that has its control plane, the oldest first.

@@ -253,16 +253,11 @@ pub fn keep_scenario(
     name: &str,
     out: &mut Output,
 ) -> Result<String, CallError> {
-    let comment = match seed {
-        0 => String::new(),
-        seed => format!("// Run it with --seed {seed}.\n"),
+    let text = match seed {
+        0 => to_ron(scenario),
+        seed => format!("// Run it with --seed {seed}.\n{}", to_ron(scenario)),
     };
-    keep_text(
-        &(comment + &to_ron(scenario)),
-        folder,
-        (name, ".ron", "scenario"),
-        Some(out),
-    )
+    keep_text(&text, folder, (name, ".ron", "scenario"), Some(out))
 }
 
 /// Writes a session to a folder as [`keep`] writes a trace.
@@ -321,20 +316,16 @@ pub fn can_save_as(path: &str) -> Result<(), CallError> {
 
 /// Writes a trace to a path of the user's choice. Refuses to overwrite a file that has another content.
 pub fn save_as(trace: &TraceFile, path: &str) -> Result<(), CallError> {
+    has_folder(path)?;
     match std::fs::read_to_string(path) {
         Ok(there) if there == trace.to_text() => Ok(()),
         Ok(_) => Err(name_in_use(path)),
-        Err(_) => save(trace, path),
+        Err(_) => Ok(trace.save(Path::new(path))?),
     }
 }
 
 pub fn name_in_use(path: &str) -> CallError {
     CallError::io(format!("{path} already exists with different content")).help("choose another name")
-}
-
-fn save(trace: &TraceFile, path: &str) -> Result<(), CallError> {
-    has_folder(path)?;
-    trace.save(Path::new(path)).map_err(CallError::from)
 }
 
 /// Refuses a path whose folder does not exist.

@@ -34,26 +34,16 @@ impl SavedViolation {
         file: &str,
     ) -> Result<Self, CallError> {
         let trace = traces::record(&judged.case.scenario, seed, &judged.case.found)?;
-        let folder = call.settings.out().to_owned();
-        Ok(Self::at(
-            judged,
-            original,
-            traces::keep(&trace, &folder, file, call.out),
-        ))
-    }
-
-    /// Describes a violation whose trace is saved already.
-    pub fn at(judged: &Judged, original: &Scenario, trace: Result<String, CallError>) -> Self {
         let switches = judged.case.scenario.switches.iter();
         let added = switches.filter(|(name, value)| original.switches.get(*name) != Some(value));
-        Self {
+        Ok(Self {
             known: judged.known,
             property: judged.case.property(),
             reason: judged.case.found.violation.failure.reason.clone(),
             steps: judged.case.found.decisions.len(),
             fixes: added.map(|(name, value)| format!("{name}={value}")).collect(),
-            trace,
-        }
+            trace: traces::keep(&trace, call.settings.out(), file, call.out),
+        })
     }
 
     /// Prints it below a label. `extent` says how often it was met, and begins with a space or is empty.

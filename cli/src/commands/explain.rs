@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 
 use checker::causality::{AlternativeRules, Causality, Explanation, Judge, counterfactuals, paragraph, table, why};
 use checker::narrate::{Layout, ReplayedTrace, Step, entry, short};
-use models::config::Config;
 use models::terms::ids::{Node, RecordId};
 use serde_json::{Value, json};
 use sim_core::Action;
@@ -32,10 +31,7 @@ pub fn run(call: &mut Call<'_>, args: &Explain) -> CommandResult {
     let explains = (!asked || args.counterfactuals) && !args.dot;
     if explains && opened.reach.parting.is_some() {
         sections.push(("story", as_recorded(&opened, &replayed_trace)?));
-    } else if let Some(story) = explains
-        .then(|| of_clients(&opened, &replayed_trace, &causality))
-        .flatten()
-    {
+    } else if explains && let Some(story) = of_clients(&opened, &replayed_trace, &causality) {
         sections.push(("story", story));
         if args.counterfactuals {
             let help = "`sim shrink` finds the events that it needs";
@@ -48,10 +44,7 @@ pub fn run(call: &mut Call<'_>, args: &Explain) -> CommandResult {
         sections.extend(of_record(&opened, &replayed_trace, &causality, followed));
         let wants_table = args.counterfactuals && !opened.follows_no_promise();
         if let Some(explanation) = opened.explanation(&replayed_trace, &causality).filter(|_| wants_table) {
-            sections.push((
-                "counterfactuals",
-                counterfactual_table(&opened, &replayed_trace, &explanation)?,
-            ));
+            sections.push(counterfactual_section(&opened, &replayed_trace, &explanation)?);
         }
     } else if explains {
         let explanation = opened.explanation(&replayed_trace, &causality);
@@ -62,32 +55,25 @@ pub fn run(call: &mut Call<'_>, args: &Explain) -> CommandResult {
             None => nothing_to_explain(),
         })?;
         sections.push(("story", story(&replayed_trace, &explanation)));
-        let loss = explanation
-            .loss
-            .is_none()
-            .then(|| opened.explained_loss(&replayed_trace, &causality));
-        sections.extend(loss.flatten().map(|loss| ("lost", loss.text(&replayed_trace))));
+        if explanation.loss.is_none() {
+            let loss = opened.explained_loss(&replayed_trace, &causality);
+            sections.extend(loss.map(|loss| ("lost", loss.text(&replayed_trace))));
+        }
         printed = print_before_searches(call.out, args, &sections);
         diagnosis = diagnose(&opened.trace, &replayed_trace, &explanation, Effort::USUAL);
         sections.extend(diagnosis.as_ref().map(|diagnosis| ("cause", diagnosis.text())));
         if args.counterfactuals {
-            sections.push((
-                "counterfactuals",
-                counterfactual_table(&opened, &replayed_trace, &explanation)?,
-            ));
+            sections.push(counterfactual_section(&opened, &replayed_trace, &explanation)?);
         }
     }
-    let opened = &opened;
-    call.answer(
-        &ExplainReport {
-            args,
-            opened,
-            sections,
-            printed,
-            diagnosis,
-        },
-        opened.exit(),
-    )?;
+    let report = ExplainReport {
+        args,
+        opened: &opened,
+        sections,
+        printed,
+        diagnosis,
+    };
+    call.answer(&report, opened.exit())?;
     Ok(opened.end(call))
 }
 
@@ -263,20 +249,14 @@ fn nothing_to_explain() -> CallError {
 
 /// Describes a recorded violation that this build does not reproduce, with the steps about its subject.
 fn as_recorded(opened: &LoadedTrace, replayed_trace: &ReplayedTrace<'_>) -> Result<String, CallError> {
-    let Some(violated) = &opened.trace.header.violated else {
-        return Err(nothing_to_explain());
-    };
+    let violated = opened.trace.header.violated.as_ref().ok_or_else(nothing_to_explain)?;
     let about = &violated.about;
-    let partitions = opened.built.config.all_partitions();
-    let names: Vec<String> = partitions
-        .map(|known| opened.built.config.partition_name(known))
-        .collect();
-    let kind = if names.contains(about) { "partition" } else { "message" };
-    let steps = steps_about(
-        opened,
-        replayed_trace,
-        &StepFilter::parse(&[format!("{kind}:{about}")])?,
-    );
+    let config = &opened.built.config;
+    let mut names = config.all_partitions().map(|known| config.partition_name(known));
+    let is_partition = names.any(|name| name == *about);
+    let kind = if is_partition { "partition" } else { "message" };
+    let only = StepFilter::parse(&[format!("{kind}:{about}")])?;
+    let steps = steps_about(opened, replayed_trace, &only);
     let mut text = format!(
         "step {} violates {}: {}\n\nThis is the recorded verdict. Its causes are unknown, because this build does not reproduce it.\n",
         violated.step, violated.property, violated.reason
@@ -332,26 +312,18 @@ fn of_step(
 }
 
 /// Lists counterfactuals under the trace's own rules and under other rules.
-fn counterfactual_table(
+fn counterfactual_section(
     opened: &LoadedTrace,
     replayed_trace: &ReplayedTrace<'_>,
     explanation: &Explanation,
-) -> Result<String, CallError> {
+) -> Result<(&'static str, String), CallError> {
     let property = &explanation.finding.property;
     let judge = Judge::named(property).ok_or_else(|| CallError::usage(format!("there is no property `{property}`")))?;
     let configs = alternative_rules(opened);
-    let alternatives = with_initial_states(&configs);
-    Ok(table(
-        replayed_trace,
-        explanation,
-        &counterfactuals(replayed_trace, explanation, &alternatives, &judge),
-    ))
-}
-
-/// Returns other rules with their initial states.
-fn with_initial_states(configs: &[(String, Config)]) -> Vec<AlternativeRules<'_>> {
-    let alternatives = configs
+    let alternatives: Vec<_> = configs
         .iter()
-        .map(|(name, config)| AlternativeRules::settled(name, config));
-    alternatives.collect()
+        .map(|(name, config)| AlternativeRules::settled(name, config))
+        .collect();
+    let rows = counterfactuals(replayed_trace, explanation, &alternatives, &judge);
+    Ok(("counterfactuals", table(replayed_trace, explanation, &rows)))
 }

@@ -24,16 +24,18 @@ const NAMES_MAX: usize = 8;
 
 pub fn run(call: &mut Call<'_>, args: &Whence) -> CommandResult {
     let after_file = args.after.as_ref().unwrap_or(&args.before);
-    let (before, after) = (first_table(args)?, table(after_file)?);
-    pasted::topics(&args.before, &before.0)?;
+    let text = first_table(args)?;
+    let before = topics(&args.before, &text)?;
+    let after = topics(after_file, &read(after_file)?)?;
+    pasted::topics(&args.before, &text)?;
     let mut files = Files::default();
     if let Some(preset) = call.settings.preset() {
         files.set_preset(preset);
     }
-    files.add_topics(&before.0);
+    files.add_topics(&text);
     let imported = files.scenario("whence").map_err(CallError::io)?;
     let scenario = input::apply_overrides(imported.scenario, &args.before, &call.settings, |_| Ok(()), call.out)?;
-    let explained = explain(&scenario, &before.1, &after.1, usize::from(args.max_events))?;
+    let explained = explain(&scenario, &before, &after, usize::from(args.max_events))?;
     let exit = match (explained.sequences.is_empty(), explained.is_cut) {
         (false, _) => Exit::Expected,
         (true, true) => Exit::Inconclusive,
@@ -44,14 +46,12 @@ pub fn run(call: &mut Call<'_>, args: &Whence) -> CommandResult {
         None => ClusterEvidence::of(&args.before).autopsy,
         Some(_) => None,
     };
-    call.answer(
-        &Sequences {
-            args,
-            explained,
-            answer,
-        },
-        exit,
-    )
+    let report = Sequences {
+        args,
+        explained,
+        answer,
+    };
+    call.answer(&report, exit)
 }
 
 /// The shortest sequences of events between two tables.
@@ -142,23 +142,19 @@ fn words(events: &[Cause]) -> Vec<String> {
 }
 
 /// Reads the first table. Files of a cluster alone have both states.
-fn first_table(args: &Whence) -> Result<(String, Vec<TopicView>), CallError> {
+fn first_table(args: &Whence) -> Result<String, CallError> {
     if args.after.is_some() {
-        return table(&args.before);
+        return read(&args.before);
     }
     let refusal = || CallError::usage("the second table is missing").help("`sim whence before.txt after.txt`");
-    parsed(
-        &args.before,
-        evidence::topics(&args.before, Moment::Before)?.ok_or_else(refusal)?,
-    )
+    evidence::topics(&args.before, Moment::Before)?.ok_or_else(refusal)
 }
 
-/// Reads a table. Returns its text and its topics.
-fn table(file: &str) -> Result<(String, Vec<TopicView>), CallError> {
-    parsed(file, input::text(file, Kind::Layout, input::TABLE_BYTES_MAX)?)
+fn read(file: &str) -> Result<String, CallError> {
+    input::text(file, Kind::Layout, input::TABLE_BYTES_MAX)
 }
 
-fn parsed(file: &str, text: String) -> Result<(String, Vec<TopicView>), CallError> {
-    let read = pasted::wanted_topics(file, &text)?;
-    Ok((text, read.topics.into_iter().map(|topic| topic.view).collect()))
+fn topics(file: &str, text: &str) -> Result<Vec<TopicView>, CallError> {
+    let table = pasted::wanted_topics(file, text)?;
+    Ok(table.topics.into_iter().map(|topic| topic.view).collect())
 }

@@ -6,27 +6,15 @@ use std::sync::{Mutex, PoisonError};
 use crate::exit::Exit;
 use crate::process::output::to_stderr;
 
-/// The current work, for the crash report.
-#[derive(Clone, Debug, Default)]
-struct CurrentWork {
-    /// The command line as typed.
-    command: String,
-    /// The scenario with its rules, after it was loaded.
-    scenario: Option<String>,
-}
-
-static CURRENT_WORK: Mutex<CurrentWork> = Mutex::new(CurrentWork {
-    command: String::new(),
-    scenario: None,
-});
+/// The scenario with its rules, after it was loaded, for the crash report.
+static SCENARIO: Mutex<Option<String>> = Mutex::new(None);
 
 /// Installs a panic hook that prints a crash report. `command` is the command line as typed.
 ///
 /// `current_seed` returns the seed that the panicking thread runs. The process ends unless `is_caught` returns true.
 pub fn install(command: String, current_seed: fn() -> Option<u64>, is_caught: fn() -> bool) {
-    change(|under_way| under_way.command = command);
     std::panic::set_hook(Box::new(move |info| {
-        to_stderr(report(info, current_seed()));
+        to_stderr(report(info, &command, current_seed()));
         if !is_caught() {
             std::process::exit(i32::from(Exit::Defect.code()));
         }
@@ -35,18 +23,10 @@ pub fn install(command: String, current_seed: fn() -> Option<u64>, is_caught: fn
 
 /// Sets the scenario that a crash report names.
 pub fn working_on(scenario: String) {
-    change(|under_way| under_way.scenario = Some(scenario));
+    *SCENARIO.lock().unwrap_or_else(PoisonError::into_inner) = Some(scenario);
 }
 
-fn change(change: impl FnOnce(&mut CurrentWork)) {
-    change(&mut CURRENT_WORK.lock().unwrap_or_else(PoisonError::into_inner));
-}
-
-fn report(info: &PanicHookInfo<'_>, seed: Option<u64>) -> String {
-    let under_way = CURRENT_WORK
-        .try_lock()
-        .map(|under_way| under_way.clone())
-        .unwrap_or_default();
+fn report(info: &PanicHookInfo<'_>, command: &str, seed: Option<u64>) -> String {
     let payload = info.payload();
     let message = payload.downcast_ref::<&str>().copied();
     let message = message.or_else(|| payload.downcast_ref::<String>().map(String::as_str));
@@ -55,15 +35,11 @@ fn report(info: &PanicHookInfo<'_>, seed: Option<u64>) -> String {
     if let Some(place) = info.location() {
         text.push_str(&format!(" --> {}:{}:{}\n", place.file(), place.line(), place.column()));
     }
-    if let Some(scenario) = &under_way.scenario {
+    if let Ok(Some(scenario)) = SCENARIO.try_lock().as_deref() {
         text.push_str(&format!("  scenario        {scenario}\n"));
     }
     if let Some(seed) = seed {
         text.push_str(&format!("  seed            {seed}\n"));
     }
-    text + &format!(
-        "  please report   {}     (sim {})\n",
-        under_way.command,
-        env!("CARGO_PKG_VERSION")
-    )
+    text + &format!("  please report   {command}     (sim {})\n", env!("CARGO_PKG_VERSION"))
 }

@@ -24,8 +24,7 @@ const SESSION_MIN: Duration = Duration::from_secs(2);
 /// Prints the plan, or plays it.
 pub fn run(call: &mut Call<'_>, args: &Confirm) -> CommandResult {
     call.settings.flag("out", args.out.clone());
-    let session = args.session;
-    if session < SESSION_MIN || args.wait <= session {
+    if args.session < SESSION_MIN || args.wait <= args.session {
         return Err(CallError::usage(
             "--session must be at least 2s, and shorter than --wait",
         ));
@@ -42,40 +41,34 @@ pub fn run(call: &mut Call<'_>, args: &Confirm) -> CommandResult {
             return Ok(Exit::Expected);
         }
         (Ok(plan), Some(kafka)) => {
-            let patience = wait_limit(args.wait);
-            let played = runtime(call, kafka, patience).and_then(|runtime| {
+            let played = runtime(call, kafka, wait_limit(args.wait)).and_then(|runtime| {
                 report.kafka = Some(runtime.kafka().version().to_owned());
                 report.claim = Some(plan.claim.clone());
-                play_all(
-                    call,
-                    &runtime,
-                    (&plan, args.runs.into()),
-                    Timeouts { session, patience },
-                    &mut report,
-                )
+                play_all(call, args, &runtime, &plan, &mut report)
             });
             if !interrupt::is_requested() {
                 played?;
             }
         }
     }
-    call.answer(
-        &report,
-        if interrupt::is_requested() {
-            Exit::Interrupted
-        } else {
-            report.exit()
-        },
-    )
+    if interrupt::is_requested() {
+        return call.answer(&report, Exit::Interrupted);
+    }
+    call.answer(&report, report.exit())
 }
 
 fn play_all(
     call: &mut Call<'_>,
+    args: &Confirm,
     runtime: &Runtime,
-    (plan, runs): (&Plan, usize),
-    timeouts: Timeouts,
+    plan: &Plan,
     report: &mut ConfirmReport,
 ) -> Result<(), CallError> {
+    let runs = usize::from(args.runs);
+    let timeouts = Timeouts {
+        session: args.session,
+        patience: wait_limit(args.wait),
+    };
     while report.counted() < runs && report.runs.len() < runs + SPARE_RUNS {
         let number = report.runs.len() + 1;
         call.out.hint(format_args!(

@@ -20,15 +20,10 @@ pub fn run(call: &mut Call<'_>, args: &Export) -> CommandResult {
         Target::Steps => sim_steps::export::steps_of(&opened.trace, &scenarios::builtin::scenario)?,
         Target::RustTest => rust_test::text(&opened),
         Target::Svg => animated_svg(&opened, language(call).unwrap_or("en"))?,
-        Target::Csv | Target::Mermaid | Target::Shiviz | Target::Perfetto => {
-            let trace = diagram(&opened)?;
-            match args.to {
-                Target::Csv => export::csv(&trace),
-                Target::Mermaid => export::mermaid(&trace),
-                Target::Shiviz => export::shiviz(&trace),
-                _ => export::perfetto(&trace),
-            }
-        }
+        Target::Csv => export::csv(&diagram(&opened)?),
+        Target::Mermaid => export::mermaid(&diagram(&opened)?),
+        Target::Shiviz => export::shiviz(&diagram(&opened)?),
+        Target::Perfetto => export::perfetto(&diagram(&opened)?),
     };
     call.out.verbatim(text);
     Ok(opened.end(call))

@@ -23,35 +23,6 @@ use crate::report::{Report, each};
 /// Number of partitions that a line lists.
 const NAMES_MAX: usize = 3;
 
-/// The commands between two rounds.
-struct Commands {
-    /// Shows whether all replicas are in sync.
-    wait: String,
-    /// Returns leaders to the preferred replicas.
-    elect: String,
-}
-
-impl Commands {
-    /// Returns the commands of a release. Kafka 2.2 replaced `--zookeeper`, and 2.4 the tool for elections.
-    fn of(preset: &str) -> Self {
-        let (server, elect) = match release_named(preset) {
-            Some((_, version)) if version < (2, 2) => ("--zookeeper HOST:PORT", "kafka-preferred-replica-election.sh"),
-            Some((_, version)) if version < (2, 4) => {
-                ("--bootstrap-server HOST:PORT", "kafka-preferred-replica-election.sh")
-            }
-            _ => ("--bootstrap-server HOST:PORT", "kafka-leader-election.sh"),
-        };
-        let which = match elect {
-            "kafka-leader-election.sh" => " --election-type preferred --all-topic-partitions",
-            _ => "",
-        };
-        Self {
-            wait: format!("kafka-topics.sh {server} --describe --under-replicated-partitions"),
-            elect: format!("{elect} {server}{which}"),
-        }
-    }
-}
-
 /// A plan with everything that is said about it.
 struct RestartReport {
     layout: Layout,
@@ -229,7 +200,6 @@ fn print(out: &mut Output, planned: &RestartReport) {
         ]);
     }
     out.list(&rows);
-    let commands = Commands::of(&planned.preset);
     let until = match plan.left_out.is_empty() {
         true => "this prints nothing".to_owned(),
         false => format!(
@@ -238,9 +208,7 @@ fn print(out: &mut Output, planned: &RestartReport) {
         ),
     };
     writeln!(out, "\nAfter each round, wait until {until}:");
-    writeln!(out, "  {}", commands.wait);
-    out.line("Then move the leaders back to the preferred replicas:");
-    writeln!(out, "  {}", commands.elect);
+    print_commands(out, &planned.preset);
     out.line("");
     writeln!(out, "simulated  {}", proof(&planned.proof, layout.partitions.len()));
     for text in &planned.assumed {
@@ -249,6 +217,28 @@ fn print(out: &mut Output, planned: &RestartReport) {
     for text in &planned.warnings {
         writeln!(out, "warning    {text}");
     }
+}
+
+/// Prints the commands between two rounds: one shows whether all replicas are in sync, and one returns the leaders.
+/// Kafka 2.2 replaced `--zookeeper`, and 2.4 the tool for elections.
+fn print_commands(out: &mut Output, preset: &str) {
+    let is_before = |release| release_named(preset).is_some_and(|(_, version)| version < release);
+    let server = if is_before((2, 2)) {
+        "--zookeeper HOST:PORT"
+    } else {
+        "--bootstrap-server HOST:PORT"
+    };
+    let elect = if is_before((2, 4)) {
+        format!("kafka-preferred-replica-election.sh {server}")
+    } else {
+        format!("kafka-leader-election.sh {server} --election-type preferred --all-topic-partitions")
+    };
+    writeln!(
+        out,
+        "  kafka-topics.sh {server} --describe --under-replicated-partitions"
+    );
+    out.line("Then move the leaders back to the preferred replicas:");
+    writeln!(out, "  {elect}");
 }
 
 /// Prints the conditions for the first round.
@@ -300,9 +290,9 @@ fn proof(proof: &Proof, partitions: usize) -> String {
     if proof.partitions == 0 {
         return "nothing, because no partition stays writable".to_owned();
     }
-    let none = |count: u64, what: &str| match count {
-        0 => format!("none {what}"),
-        count => format!("{count} {what}"),
+    let refused = match proof.refused {
+        0 => "none".to_owned(),
+        count => count.to_string(),
     };
     let below = match proof.below.len() {
         0 => "no partition below its minimum".to_owned(),
@@ -316,11 +306,8 @@ fn proof(proof: &Proof, partitions: usize) -> String {
         ),
         false => String::new(),
     };
-    format!(
-        "{} acknowledged, {}; {below}{scope}",
-        counted(proof.acknowledged, "write"),
-        none(proof.refused, "refused")
-    )
+    let writes = counted(proof.acknowledged, "write");
+    format!("{writes} acknowledged, {refused} refused; {below}{scope}")
 }
 
 /// Prints the partitions that allow no order, with the changes to make first.
