@@ -1,5 +1,6 @@
 //! Resolves places in a trace: a step number, a label of the script, the end, or the violation.
 
+use sim_core::words::joined;
 use sim_formats::trace::TraceFile;
 
 use crate::exit::CallError;
@@ -9,18 +10,12 @@ pub fn of(trace: &TraceFile, flag: &str, word: &str) -> Result<usize, CallError>
     let last = trace.steps.len();
     let refuse = |message: String| Err(CallError::usage(message));
     if let Some(label) = word.strip_prefix("label:") {
-        return match trace.header.labels.get(label) {
+        let labels = &trace.header.labels;
+        let refusal = CallError::usage(format!("this trace has no label `{label}`"));
+        return match labels.get(label) {
             Some(step) => Ok(*step),
-            None => {
-                let names: Vec<&str> = trace.header.labels.keys().map(String::as_str).collect();
-                let refusal = CallError::usage(format!("this trace has no label `{label}`"));
-                let known = if names.is_empty() {
-                    "it has no labels".to_owned()
-                } else {
-                    format!("labels: {}", names.join(", "))
-                };
-                Err(refusal.help(known))
-            }
+            None if labels.is_empty() => Err(refusal.help("it has no labels")),
+            None => Err(refusal.help(format!("labels: {}", joined(labels.keys(), ", ")))),
         };
     }
     match (word, &trace.header.violated) {

@@ -5,6 +5,7 @@ use std::net::TcpStream;
 use std::thread;
 use std::time::Duration;
 
+use sim_core::words::joined;
 use sim_text::input::diagnostic::Kind;
 use sim_text::input::quote::quoted;
 
@@ -27,11 +28,7 @@ pub fn run(call: &mut Call<'_>, args: &Ctl) -> CommandResult {
     let lines = match &args.command[..] {
         [one] if one == "-" => input::text(one, Kind::Io, COMMANDS_BYTES_MAX)?,
         [one] => one.clone(),
-        words => words
-            .iter()
-            .map(|word| quoted(word).to_string())
-            .collect::<Vec<_>>()
-            .join(" "),
+        words => joined(words.iter().map(|word| quoted(word)), " "),
     };
     let refused = |why: &dyn std::fmt::Display| {
         let refusal = CallError::io(format!("no cluster for real clients at port {}: {why}", args.port));

@@ -1,12 +1,14 @@
 //! `sim selfcheck`: repeats the same seeds, also in reverse order and on several threads, and compares the digests.
 
 use checker::explore::{OnViolation, Plan, RunOutcome, Runner, SamplerKind};
+use models::Kafka;
 use models::config::TimeModel;
 use scenarios::builtin;
 use serde::Serialize;
 use serde_json::{Value, json};
 use sim_cluster::play::{Options, Until, play};
 use sim_core::digest::{Digest, content};
+use sim_core::trace::Decision;
 use sim_formats::build::build;
 use sim_formats::scenario::schema::Scenario;
 use sim_formats::trace::RULES_REVISION;
@@ -48,30 +50,25 @@ pub fn run(call: &mut Call<'_>, args: &Selfcheck) -> CommandResult {
         crash::working_on("selfcheck".to_owned());
         panic!("broken on purpose by --break-a-rule");
     }
+    let seeds = args.seeds;
     let mut progress = Progress::new(call.settings.verbosity);
     let mut rows = Vec::new();
     for set in builtin::tour() {
-        progress.tick(|_| format!("{}: {} seeds", set.name, args.seeds));
-        rows.push(check_sampled(call, set.name, &set.scenario, args.seeds)?);
+        progress.tick(|_| format!("{}: {seeds} seeds", set.name));
+        rows.push(check_sampled(call, set.name, &set.scenario, seeds)?);
     }
     for builtin in builtin::ALL {
         let scenario = builtin.scenario();
         if !scenario.script.is_empty() {
-            progress.tick(|_| format!("{}: {} seeds", scenario.name, args.seeds));
-            rows.push(check_script(&scenario, args.seeds)?);
+            progress.tick(|_| format!("{}: {seeds} seeds", scenario.name));
+            rows.push(check_script(&scenario, seeds)?);
         }
         if interrupt::is_requested() {
             return Ok(Exit::Interrupted);
         }
     }
     drop(progress);
-    call.answer(
-        &SelfcheckReport {
-            seeds: args.seeds,
-            rows,
-        },
-        Exit::Expected,
-    )
+    call.answer(&SelfcheckReport { seeds, rows }, Exit::Expected)
 }
 
 /// The results of all scenarios.
@@ -166,19 +163,16 @@ fn in_order(plan: &Plan<'_>, seeds: &[u64]) -> Vec<RunSummary> {
 fn summarize_run(outcome: &RunOutcome) -> RunSummary {
     let states: Vec<u64> = outcome.states.iter().flatten().copied().collect();
     let found = outcome.found.as_ref().map(|found| {
-        let decisions: Vec<String> = found
-            .decisions
-            .iter()
-            .map(|d| format!("{} {:?}", d.action, d.choices))
-            .collect();
-        (
-            found.violation.property,
-            found.violation.failure.reason.clone(),
-            decisions,
-        )
+        let violation = &found.violation;
+        (violation.property, &violation.failure.reason, texts(&found.decisions))
     });
     let all = (states, outcome.events, outcome.fired, outcome.reached.0, found);
     (content(&all, &mut Vec::new()), outcome.events)
+}
+
+fn texts(decisions: &[Decision<Kafka>]) -> Vec<String> {
+    let text = |decision: &Decision<Kafka>| format!("{} {:?}", decision.action, decision.choices);
+    decisions.iter().map(text).collect()
 }
 
 /// Plays a scripted scenario twice for each seed.
@@ -190,15 +184,8 @@ fn check_script(scenario: &Scenario, seeds: u64) -> Result<ScenarioCheck, CallEr
             until: Until::Quiet,
         };
         let played = play(scenario, &options, None)?;
-        let decisions: Vec<String> = played
-            .decisions
-            .iter()
-            .map(|decision| format!("{} {:?}", decision.action, decision.choices))
-            .collect();
-        Ok((
-            content(&(decisions, played.time.as_us()), &mut Vec::new()),
-            played.decisions.len() as u64,
-        ))
+        let digest = content(&(texts(&played.decisions), played.time.as_us()), &mut Vec::new());
+        Ok((digest, played.decisions.len() as u64))
     };
     let first: Vec<RunSummary> = (0..seeds).map(once).collect::<Result<_, _>>()?;
     let mut reversed: Vec<RunSummary> = (0..seeds).rev().map(once).collect::<Result<_, _>>()?;

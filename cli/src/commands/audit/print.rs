@@ -39,20 +39,12 @@ pub(super) fn print(out: &mut Output, audited: &AuditReport<'_>) {
     if single.names.is_empty() {
         return;
     }
-    let (topics, partitions) = (layout.topics.len() as u64, single.names.len() as u64);
-    writeln!(
-        out,
-        "\nlayout    {}, {}",
-        counted(topics, "topic"),
-        counted(partitions, "partition")
-    );
+    let topics = counted(layout.topics.len(), "topic");
+    let partitions = counted(single.names.len(), "partition");
+    writeln!(out, "\nlayout    {topics}, {partitions}");
     if !layout.implied.topics.is_empty() {
-        let names = layout.implied.topics.iter().map(|topic| &topic.name);
-        writeln!(
-            out,
-            "implied   {}: as the settings would create them",
-            listed(names, NAMES_MAX)
-        );
+        let names = listed(layout.implied.topics.iter().map(|topic| &topic.name), NAMES_MAX);
+        writeln!(out, "implied   {names}: as the settings would create them");
     }
     if single.brokers.len() > SIZE_MAX.0 || single.names.len() > SIZE_MAX.1 {
         out.line("reduced   of the partitions in the same condition, one is simulated on a cluster of its own");
@@ -90,16 +82,9 @@ pub(super) fn print(out: &mut Output, audited: &AuditReport<'_>) {
 
 /// Prints the feature levels of the input, or says that ELR is only assumed.
 fn print_levels(out: &mut Output, audited: &AuditReport<'_>) {
-    let Layout {
-        base,
-        topics,
-        is_pasted,
-        ..
-    } = &audited.layout;
-    let shows_elr = topics
-        .iter()
-        .flat_map(|topic| &topic.partitions)
-        .any(|partition| !partition.elr.is_empty());
+    let Layout { base, is_pasted, .. } = &audited.layout;
+    let mut partitions = audited.layout.topics.iter().flat_map(|topic| &topic.partitions);
+    let shows_elr = partitions.any(|partition| !partition.elr.is_empty());
     let is_known = shows_elr || audited.args.live.bootstrap_server.is_some() || base.switches.contains_key("elr");
     if base.has_own_levels() {
         writeln!(out, "features  {}", sim_advisor::plan::rollout::summary(&base.levels()));
@@ -157,14 +142,7 @@ fn print_bounds(out: &mut Output, args: &Audit, answered: &[GroupResult]) {
 
 /// Suggests a page for the first loss, or else for the first trace.
 fn suggest(out: &mut Output, answered: &[GroupResult], folder: &str) {
-    let of = |wanted: Question| {
-        let answers = answered
-            .iter()
-            .flat_map(|one| Question::WITH_STOPS.iter().zip(&one.answers));
-        answers
-            .filter(move |(question, _)| **question == wanted)
-            .find_map(|(_, (_, file))| file.as_ref())
-    };
+    let of = |question| answered.iter().find_map(|one| one.answer_to(question).1.as_ref());
     let files = [
         Question::Loss,
         Question::Leader,
@@ -189,11 +167,7 @@ fn topics_without_min_isr<'l>(layout: &'l Layout, args: &Audit) -> Vec<&'l str> 
 
 /// Prints the answers for the partitions in the same condition.
 fn print_group(out: &mut Output, audited: &AuditReport<'_>, answered: &GroupResult) {
-    let GroupResult {
-        group,
-        answers,
-        changes,
-    } = answered;
+    let GroupResult { group, changes, .. } = answered;
     let condition = &group.condition;
     writeln!(
         out,
@@ -208,17 +182,9 @@ fn print_group(out: &mut Output, audited: &AuditReport<'_>, answered: &GroupResu
             ""
         },
     );
-    let mut rows = vec![
-        ["  effect", "faults", "hard", "the fewest faults, in this order"]
-            .map(str::to_owned)
-            .to_vec(),
-    ];
+    let mut rows = Vec::new();
     for row in ROWS {
-        let answer = Question::WITH_STOPS
-            .iter()
-            .zip(answers)
-            .find(|(question, _)| **question == row);
-        let (_, (answer, _)) = answer.expect("each question has an answer");
+        let (answer, _) = answered.answer_to(row);
         let (hard, text) = match answer {
             Answer::Fewest(weakness) if weakness.faults.is_empty() => match weakness.returning.first() {
                 None => ("0".to_owned(), "already so".to_owned()),
@@ -231,7 +197,10 @@ fn print_group(out: &mut Output, audited: &AuditReport<'_>, answered: &GroupResu
         };
         rows.push(vec![format!("  {}", row.effect()), answer.figure(), hard, text]);
     }
-    out.columns(&rows);
+    out.table(
+        &["  effect", "faults", "hard", "the fewest faults, in this order"],
+        rows,
+    );
     if !changes.is_empty() {
         print_changes(out, audited, answered);
     }
@@ -253,13 +222,13 @@ fn in_sync(condition: &Condition) -> String {
 fn print_changes(out: &mut Output, audited: &AuditReport<'_>, answered: &GroupResult) {
     let head = ["  change", "writes", "leader", "loss (hard)", "loss during stops"];
     let as_it_is: Vec<&Answer> = answered.answers.iter().map(|(answer, _)| answer).collect();
-    let mut rows = vec![head.map(str::to_owned).to_vec(), change_row("as it is", &as_it_is)];
+    let mut rows = vec![change_row("as it is", &as_it_is)];
     rows.extend(answered.changes.iter().map(|changed| {
         let answers: Vec<&Answer> = changed.answers.iter().collect();
         change_row(&changed.change.name(), &answers)
     }));
     out.line("");
-    out.columns(&rows);
+    out.table(&head, rows);
     for changed in &answered.changes {
         print_effects(out, audited, changed);
     }

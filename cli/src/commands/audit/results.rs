@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use sim_advisor::audit::{Answer, Change, Effects, Group, Implied, NEW_TOPIC, Release, SingleFailures};
+use sim_advisor::audit::{Answer, Change, Effects, Group, Implied, NEW_TOPIC, Question, Release, SingleFailures};
 use sim_formats::scenario::schema::Scenario;
 use sim_tools::tools::view::TopicView;
 
@@ -28,6 +28,13 @@ pub(super) struct GroupResult {
     pub(super) answers: Vec<(Answer, Option<String>)>,
     /// The changes of `--fixes`, the best first.
     pub(super) changes: Vec<ChangeResult>,
+}
+
+impl GroupResult {
+    pub(super) fn answer_to(&self, question: Question) -> &(Answer, Option<String>) {
+        let position = Question::WITH_STOPS.iter().position(|other| *other == question);
+        &self.answers[position.expect("each question has an answer")]
+    }
 }
 
 /// The answers after a change.

@@ -96,9 +96,7 @@ impl SavedRuns {
         for (file, text) in parts.files {
             for (number, line) in text.lines().enumerate() {
                 let placed = run(line).and_then(|(rules, run)| Some((runs.get_mut(rules)?, run)));
-                let Some((runs, run)) = placed else {
-                    return Err(damaged(&file, number));
-                };
+                let (runs, run) = placed.ok_or_else(|| damaged(&file, number))?;
                 runs.push(run);
             }
         }

@@ -4,16 +4,8 @@ use crate::loaded::LoadedTrace;
 
 /// Returns the test with the whole trace in it.
 pub fn text(opened: &LoadedTrace) -> String {
-    let letters = opened.name.chars();
-    let name: String = letters
-        .map(|letter| {
-            if letter.is_ascii_alphanumeric() {
-                letter.to_ascii_lowercase()
-            } else {
-                '_'
-            }
-        })
-        .collect();
+    let name = opened.name.to_ascii_lowercase();
+    let name = name.replace(|letter: char| !letter.is_ascii_alphanumeric(), "_");
     let trace = opened.trace.to_text();
     // A raw text ends at a quote with as many signs as its beginning.
     let mut signs = "#".to_owned();

@@ -16,7 +16,7 @@ use super::default_search;
 use super::rule_tables;
 use crate::answers::pairs;
 use crate::process::output::Output;
-use crate::process::output::{Tone, grouped};
+use crate::process::output::grouped;
 use crate::report::{Report, each, sparse};
 use crate::settings::Timing;
 
@@ -65,12 +65,12 @@ impl Report for Trials<'_> {
         rule_tables::print_quorum(out, &self.quorum);
         rule_tables::print_guards(out, &self.guards);
         for row in rows {
-            let control = row.tried.control.as_ref();
-            if let Some(control) = control.filter(|control| !control.not_applicable.is_empty()) {
+            let Some(control) = &row.tried.control else { continue };
+            if !control.not_applicable.is_empty() {
                 let (name, summary) = (&row.bug.name, summary(&control.not_applicable));
                 writeln!(out, "{name}: {summary}.");
             }
-            if let Some(control) = row.tried.control.as_ref().filter(|control| !control.is_clean()) {
+            if !control.is_clean() {
                 print_control_violation(out, folder, row, control);
             }
         }
@@ -175,14 +175,9 @@ fn control(control: &ControlResult) -> String {
 }
 
 fn conclusion(out: &mut Output, counted: &[&Row<'_>]) {
-    let survivors: Vec<&&Row<'_>> = counted.iter().filter(|row| row.is_survivor()).collect();
-    let caught = format!("caught {} of {}", counted.len() - survivors.len(), counted.len());
-    let tone = if survivors.is_empty() { Tone::Good } else { Tone::Bad };
-    let names: Vec<String> = survivors
-        .iter()
-        .map(|row| format!("{} {}", row.bug.card.entry, row.bug.name))
-        .collect();
-    let painted = out.paint(tone, &caught);
+    let survivors = counted.iter().filter(|row| row.is_survivor()).map(|row| row.bug);
+    let names = Vec::from_iter(survivors.map(|bug| format!("{} {}", bug.card.entry, bug.name)));
+    let painted = rule_tables::caught_text(out, counted.len() - names.len(), counted.len());
     match names.len() {
         0 => out.line(painted),
         1 => writeln!(out, "{painted}; survivor: {} (found by neither)", names[0]),

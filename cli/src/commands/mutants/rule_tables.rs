@@ -38,7 +38,7 @@ pub fn print_quorum(out: &mut Output, trials: &[QuorumTrial]) {
     });
     out.table(&head, rows);
     let caught = trials.iter().filter(|trial| trial.is_as_expected()).count();
-    print_caught(out, caught, trials.len());
+    out.line(caught_text(out, caught, trials.len()));
 }
 
 /// Prints the table of the safeguards of small models.
@@ -70,7 +70,7 @@ pub fn print_guards(out: &mut Output, trials: &[GuardTrial]) {
     });
     out.table(&head, rows);
     let caught = trials.iter().filter(|trial| trial.is_as_expected()).count();
-    print_caught(out, caught, trials.len());
+    out.line(caught_text(out, caught, trials.len()));
 }
 
 pub fn quorum_json(trial: &QuorumTrial) -> Value {
@@ -99,10 +99,9 @@ pub fn guard_json(trial: &GuardTrial) -> Value {
     })
 }
 
-fn print_caught(out: &mut Output, caught: usize, total: usize) {
+pub fn caught_text(out: &Output, caught: usize, total: usize) -> String {
     let tone = if caught == total { Tone::Good } else { Tone::Bad };
-    let text = out.paint(tone, &format!("caught {caught} of {total}"));
-    out.line(text);
+    out.paint(tone, &format!("caught {caught} of {total}"))
 }
 
 fn steps_text(shortest_steps: Option<usize>) -> String {

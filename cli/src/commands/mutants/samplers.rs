@@ -54,18 +54,15 @@ impl Report for SamplerTable<'_> {
 
     fn text(&self, out: &mut Output) {
         let SamplerTable { rows, samplers, limits } = self;
-        let mut table = vec![vec!["entry".to_owned(), "bug".to_owned()]];
-        table[0].extend(samplers.iter().map(|(name, ..)| (*name).to_owned()));
-        table.extend(rows.iter().map(|(bug, cells)| {
-            let cells = cells
-                .iter()
-                .map(|cell| format!("{}/{} {}", cell.found, cell.seeds, report::events(cell)));
-            [bug.card.entry.to_string(), bug.name.clone()]
-                .into_iter()
-                .chain(cells)
-                .collect()
-        }));
-        out.columns(&table);
+        let mut head = vec!["entry", "bug"];
+        head.extend(samplers.iter().map(|(name, ..)| *name));
+        let text = |cell: &SamplingResult| format!("{}/{} {}", cell.found, cell.seeds, report::events(cell));
+        let rows = rows.iter().map(|(bug, cells)| {
+            let mut row = vec![bug.card.entry.to_string(), bug.name.clone()];
+            row.extend(cells.iter().map(text));
+            row
+        });
+        out.table(&head, rows);
         writeln!(
             out,
             "\nSeries that found it, and the median of their events; a series stops after {} events, and still counts.",

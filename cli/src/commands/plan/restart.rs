@@ -85,8 +85,7 @@ fn check_broker_id(layout: &Layout, flag: &str, ids: &[u32]) -> Result<(), CallE
         None => Ok(()),
         Some(unknown) => {
             let refusal = CallError::usage(format!("{flag}: no partition has a replica on broker {unknown}"));
-            let all: Vec<&u32> = layout.brokers.iter().collect();
-            Err(refusal.help(format!("the brokers are {}", listed(&all, usize::MAX))))
+            Err(refusal.help(format!("the brokers are {}", listed(&layout.brokers, usize::MAX))))
         }
     }
 }
@@ -107,10 +106,9 @@ fn assumptions(args: &Restart, given: &PlanInput, layout: &Layout) -> Vec<String
         assumed.push("the controllers are no brokers; `--controllers` names those that are".to_owned());
     }
     if !layout.down.is_empty() {
-        let down: Vec<&u32> = layout.down.iter().collect();
+        let down = listed(&layout.down, usize::MAX);
         assumed.push(format!(
-            "down, because they would lead or be in an ISR otherwise: {}",
-            listed(&down, usize::MAX)
+            "down, because they would lead or be in an ISR otherwise: {down}"
         ));
     }
     assumed
@@ -130,10 +128,8 @@ fn risks(layout: &Layout, plan: &Plan) -> Vec<String> {
              can be lost. `--keep 2` keeps two."
         ));
     }
-    let (largest, all) = (
-        plan.rounds.iter().map(|round| round.restart.len()).max(),
-        layout.brokers.len(),
-    );
+    let largest = plan.rounds.iter().map(|round| round.restart.len()).max();
+    let all = layout.brokers.len();
     if let Some(largest) = largest.filter(|largest| *largest > all.div_ceil(3)) {
         risks.push(format!(
             "Careful: {largest} of {all} brokers stop together, and the others take over their load. `--together N` limits \
