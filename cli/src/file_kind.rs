@@ -90,11 +90,9 @@ impl File {
         }
         let lines = || text.lines().take(LINES);
         let code = |line: &&str| !line.trim().is_empty() && !line.trim_start().starts_with("//");
-        if let Some(file) = text
-            .lines()
-            .find(code)
-            .filter(|line| line.trim_start().starts_with(['(', '{']))
-            .and_then(|_| of_fields(&outer_fields(text)))
+        let first = text.lines().find(code).unwrap_or_default();
+        if first.trim_start().starts_with(['(', '{'])
+            && let Some(file) = of_fields(&outer_fields(text))
         {
             return Some(file);
         }

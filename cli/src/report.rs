@@ -85,11 +85,9 @@ pub fn object<R: Report>(report: &R, exit: Option<Exit>) -> Value {
         unreachable!("the JSON of {} is an object", R::SCHEMA);
     };
     let mut object = Map::from_iter([("schema".to_owned(), R::SCHEMA.into())]);
-    object.extend(
-        report
-            .verdict()
-            .map(|verdict| ("answer".to_owned(), verdict.to_string().into())),
-    );
+    if let Some(verdict) = report.verdict() {
+        object.insert("answer".to_owned(), verdict.to_string().into());
+    }
     object.extend(keys);
     object.extend(exit.map(|exit| ("exit".to_owned(), exit.code().into())));
     object.into()

@@ -147,12 +147,10 @@ impl Host for SearchHost<'_> {
         if self.settings.verbosity == Verbosity::Quiet {
             return;
         }
-        let trace = loss
-            .case
-            .as_ref()
-            .and_then(|case| traces::record(&case.scenario, 0, &case.found).ok());
-        let path =
-            trace.and_then(|trace| traces::keep_quietly(&trace, self.settings.out(), &format!("{name}-so-far")).ok());
+        let path = loss.case.as_ref().and_then(|case| {
+            let trace = traces::record(&case.scenario, 0, &case.found).ok()?;
+            traces::keep_quietly(&trace, self.settings.out(), &format!("{name}-so-far")).ok()
+        });
         let mut screen = self.screen();
         screen.out.hint(format_args!("found so far: {}", loss.possibility()));
         if let Some(path) = &path {

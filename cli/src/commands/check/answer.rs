@@ -60,18 +60,12 @@ impl Files {
             .filter_map(|(judged, saved)| Some((&judged.case, saved.trace.as_deref().ok()?)))
             .collect();
         if let Some(loss) = &findings.details.unchecked_loss {
-            let kind = if loss.premise.is_some() {
-                "accepted-loss"
-            } else {
-                "loss"
+            let file = match loss.premise {
+                Some(_) => format!("{name}-accepted-loss"),
+                None => format!("{name}-loss"),
             };
             let trace = traces::record(&loss.case.scenario, 0, &loss.case.found)?;
-            let path = decisive.insert(traces::keep(
-                &trace,
-                call.settings.out(),
-                &format!("{name}-{kind}"),
-                call.out,
-            ));
+            let path = decisive.insert(traces::keep(&trace, call.settings.out(), &file, call.out));
             saved.extend(path.as_deref().ok().map(|path| (&loss.case, path)));
         }
         outcomes::save(call, answer, &saved, name, 0)?;

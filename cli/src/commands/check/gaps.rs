@@ -17,38 +17,28 @@ use crate::process::output::Output;
 /// Returns the limits that could change the answer.
 pub fn lines(searched: &CheckReport<'_>) -> Vec<Line> {
     let mut lines = Vec::from_iter(decided(searched));
-    let holds = searched.checked.outcome.report.verdict == SearchVerdict::Holds
-        && !searched.answer.outcomes.iter().any(Outcome::is_loss);
-    let scenario = &searched.subject.scenario;
-    let limits = [
-        (
-            searched.checked.outcome.reductions.contains(&"coarse"),
+    let outcome = &searched.checked.outcome;
+    let mut add = |label, text: &str| lines.push(Line::Prose(label, text.to_owned()));
+    if outcome.reductions.contains(&"coarse") {
+        add(
             "only",
             "runs in which a fetch and its immediate response are one step (--reduce coarse)",
-        ),
-        (
-            searched.question.exhaustive.kills_only_brokers,
-            "only",
-            "crashes of brokers, and none of a controller or of ZooKeeper",
-        ),
-        (
-            holds && scenario.properties.is_empty(),
-            "unchecked",
-            "other faults, and more brokers or records",
-        ),
-        (
-            holds && !scenario.properties.is_empty(),
-            "unchecked",
-            "other faults, and the other outcomes, which this scenario does not ask about",
-        ),
-        (
-            holds && matches!(searched.checked.outcome.accepted_loss, AcceptedLoss::Undecided),
-            "",
-            "losses that the settings allow: `--property no-acked-loss`",
-        ),
-    ];
-    let applying = limits.into_iter().filter(|(applies, ..)| *applies);
-    lines.extend(applying.map(|(_, label, text)| Line::Prose(label, text.to_owned())));
+        );
+    }
+    if searched.question.exhaustive.kills_only_brokers {
+        add("only", "crashes of brokers, and none of a controller or of ZooKeeper");
+    }
+    if outcome.report.verdict == SearchVerdict::Holds && !searched.answer.outcomes.iter().any(Outcome::is_loss) {
+        let others = if searched.subject.scenario.properties.is_empty() {
+            "more brokers or records"
+        } else {
+            "the other outcomes, which this scenario does not ask about"
+        };
+        add("unchecked", &format!("other faults, and {others}"));
+        if matches!(outcome.accepted_loss, AcceptedLoss::Undecided) {
+            add("", "losses that the settings allow: `--property no-acked-loss`");
+        }
+    }
     lines
 }
 
@@ -77,10 +67,8 @@ pub fn print_left_out(out: &mut Output, searched: &CheckReport<'_>) {
 
 /// Returns the largest fault budgets that an unfinished search has decided.
 fn decided(searched: &CheckReport<'_>) -> Option<Line> {
-    let (Some(symbolic), SearchVerdict::Inconclusive(_)) = (
-        &searched.checked.outcome.symbolic,
-        &searched.checked.outcome.report.verdict,
-    ) else {
+    let outcome = &searched.checked.outcome;
+    let (Some(symbolic), SearchVerdict::Inconclusive(_)) = (&outcome.symbolic, &outcome.report.verdict) else {
         return None;
     };
     let budgets: Vec<String> = symbolic.decided_faults.iter().map(|budget| words(budget)).collect();

@@ -42,11 +42,9 @@ use crate::report::{each, sparse};
 /// - `circle`: How many steps at the end of the trace can repeat for ever.
 /// - `known`: The search past known bugs.
 pub fn answer(searched: &CheckReport<'_>) -> Value {
-    let (answer, verdicts, found) = (
-        &searched.checked.outcome,
-        &searched.checked.verdicts,
-        searched.checked.counterexample(),
-    );
+    let answer = &searched.checked.outcome;
+    let verdicts = &searched.checked.verdicts;
+    let found = searched.checked.counterexample();
     let (report, symbolic, scenario) = (&answer.report, answer.symbolic.as_ref(), &searched.subject.scenario);
     let states = match symbolic {
         Some(symbolic) if symbolic.states > u64::MAX.into() => json!(symbolic.states as f64),
@@ -134,11 +132,8 @@ fn past_known(searched: &CheckReport<'_>) -> Value {
 }
 
 fn accepted_loss(searched: &CheckReport<'_>) -> Value {
-    let loss = searched
-        .checked
-        .unchecked_loss
-        .as_ref()
-        .filter(|loss| loss.premise.is_some());
+    let unchecked = searched.checked.unchecked_loss.as_ref();
+    let loss = unchecked.filter(|loss| loss.premise.is_some());
     let verdict = match searched.checked.outcome.accepted_loss {
         AcceptedLoss::NotInQuestion => return Value::Null,
         AcceptedLoss::Found(..) if loss.is_some() => "found",
@@ -155,11 +150,8 @@ fn accepted_loss(searched: &CheckReport<'_>) -> Value {
 }
 
 fn promised_loss(searched: &CheckReport<'_>) -> Option<Value> {
-    let loss = searched
-        .checked
-        .unchecked_loss
-        .as_ref()
-        .filter(|loss| loss.premise.is_none())?;
+    let unchecked = searched.checked.unchecked_loss.as_ref();
+    let loss = unchecked.filter(|loss| loss.premise.is_none())?;
     let found = &loss.case.found;
     Some(json!({
         "reason": found.violation.failure.reason,

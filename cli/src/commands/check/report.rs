@@ -122,10 +122,8 @@ fn print_symbolic_extent(out: &mut Output, searched: &CheckReport<'_>, symbolic:
         out,
         "explored   {extent} {states} states, symbolically, as a diagram of {nodes}"
     );
-    let (states, transitions) = (
-        counted(symbolic.breadth_first_states, "state"),
-        counted(report.transitions, "transition"),
-    );
+    let states = counted(symbolic.breadth_first_states, "state");
+    let transitions = counted(report.transitions, "transition");
     writeln!(
         out,
         "           breadth-first: {states}, {transitions}, depth {}",
@@ -228,19 +226,12 @@ fn remarks(searched: &CheckReport<'_>) -> Vec<Line> {
     }
     // That no violation was expected goes without saying.
     if searched.exit == Exit::Unexpected && searched.question.expected.expects_violation() {
-        lines.push(Line::Prose(
-            "expected",
-            format!("{}, and not this result", searched.question.expected.claim),
-        ));
+        let claim = &searched.question.expected.claim;
+        lines.push(Line::Prose("expected", format!("{claim}, and not this result")));
     }
-    lines.extend(
-        searched
-            .question
-            .expected
-            .threshold
-            .as_ref()
-            .and_then(|threshold| threshold.line(searched.answer)),
-    );
+    if let Some(threshold) = &searched.question.expected.threshold {
+        lines.extend(threshold.line(searched.answer));
+    }
     let is_smallest = searched.args.scenario.is_none() && searched.args.faults.is_empty();
     let has_old_rules = scenario
         .rules_in_force()
@@ -262,11 +253,10 @@ fn remarks(searched: &CheckReport<'_>) -> Vec<Line> {
 fn print_witnesses(out: &mut Output, searched: &CheckReport<'_>) {
     let never = &searched.checked.outcome.unreached;
     let all = witness::ALL.len();
-    let names = witness::ALL
-        .iter()
-        .map(|(name, _)| *name)
-        .filter(|name| !never.contains(name));
-    let names: Vec<String> = names.map(|name| format!("\"{}\"", name.replace('-', " "))).collect();
+    let reached = witness::ALL.iter().filter(|(name, _)| !never.contains(name));
+    let names: Vec<String> = reached
+        .map(|(name, _)| format!("\"{}\"", name.replace('-', " ")))
+        .collect();
     let list = if names.is_empty() {
         String::new()
     } else {
@@ -274,12 +264,9 @@ fn print_witnesses(out: &mut Output, searched: &CheckReport<'_>) {
     };
     let text = format!("{} of {all} witnesses{list}", all - never.len());
     print_wrapped(out, "reached    ", &text);
-    if !searched.checked.verdicts.missing.is_empty() {
-        writeln!(
-            out,
-            "           required, but not reached: {}",
-            searched.checked.verdicts.missing.join(", ")
-        );
+    let missing = &searched.checked.verdicts.missing;
+    if !missing.is_empty() {
+        writeln!(out, "           required, but not reached: {}", missing.join(", "));
     }
 }
 

@@ -41,12 +41,7 @@ pub fn processes(args: &Check, search: String) -> Result<Option<Processes>, Call
         addresses,
         own,
         search,
-        password: args
-            .password_file
-            .as_deref()
-            .map(password)
-            .transpose()?
-            .unwrap_or_default(),
+        password: args.password_file.as_deref().map_or(Ok(String::new()), password)?,
         patience: STARTUP_TIMEOUT,
         silence_max: SILENCE_MAX,
         shared_min: SHARED_MIN,

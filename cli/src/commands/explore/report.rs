@@ -151,38 +151,24 @@ fn remarks(report: &ExploreReport<'_>, row: &Row) -> Vec<Line> {
         let requests = trace
             .iter()
             .map(|trace| format!("sim replay {} --only {only}", quoted(trace)));
-        lines.extend(
-            run_command(play)
-                .into_iter()
-                .chain(requests)
-                .map(|command| Line::Whole("", command)),
-        );
+        let commands = run_command(play).into_iter().chain(requests);
+        lines.extend(commands.map(|command| Line::Whole("", command)));
     }
     if explored.notable.restless > 0 {
+        let runs = counted(explored.notable.restless, "run");
         lines.push(Line::Prose(
             "unsettled",
-            format!(
-                "the cluster did not settle in {}",
-                counted(explored.notable.restless, "run")
-            ),
+            format!("the cluster did not settle in {runs}"),
         ));
     }
-    if args.keep_going && row.explored.tried.failing > 0 {
-        lines.push(Line::Prose(
-            "seeds",
-            format!(
-                "{} of {} seeds have a violation",
-                grouped(row.explored.tried.failing),
-                grouped(row.explored.tried.runs)
-            ),
-        ));
+    if args.keep_going && explored.tried.failing > 0 {
+        let failing = grouped(explored.tried.failing);
+        let text = format!("{failing} of {} seeds have a violation", grouped(explored.tried.runs));
+        lines.push(Line::Prose("seeds", text));
     }
-    lines.extend(
-        explored
-            .small_world
-            .as_ref()
-            .map(|searched| Line::Prose("note", searched.to_string())),
-    );
+    if let Some(searched) = &explored.small_world {
+        lines.push(Line::Prose("note", searched.to_string()));
+    }
     if explored.first.is_none() && !row.answer.outcomes.iter().any(Outcome::is_loss) {
         lines.extend(strategy_note(report, row));
     }
@@ -193,13 +179,9 @@ fn remarks(report: &ExploreReport<'_>, row: &Row) -> Vec<Line> {
     if question.expected.expects_violation() {
         lines.extend(unmet_claim(row).map(|text| Line::Prose("expected", text)));
     }
-    lines.extend(
-        question
-            .expected
-            .threshold
-            .as_ref()
-            .and_then(|threshold| threshold.line(&row.answer)),
-    );
+    if let Some(threshold) = &question.expected.threshold {
+        lines.extend(threshold.line(&row.answer));
+    }
     lines.extend(suggest_exhaustive_search(args, row));
     lines
 }
@@ -254,12 +236,9 @@ fn again(settings: &Settings, args: &Explore, rows: &[Row]) -> Again {
 /// Prints the violated properties with their seeds and events.
 fn print_violations(out: &mut Output, row: &Row) {
     let label = &row.set.label;
-    let runs = counted(row.explored.tried.runs, row.set.question.sampling.strategy.unit());
-    writeln!(
-        out,
-        "{label}: {} in {runs}.",
-        counted(row.explored.tried.events, "event")
-    );
+    let tried = &row.explored.tried;
+    let runs = counted(tried.runs, row.set.question.sampling.strategy.unit());
+    writeln!(out, "{label}: {} in {runs}.", counted(tried.events, "event"));
     if let Some(lost) = &row.explored.first {
         let seed = lost.seed.map(|seed| format!(" with seed {seed}")).unwrap_or_default();
         let shrunk = if lost.minimal.is_some() {
@@ -278,11 +257,11 @@ fn print_violations(out: &mut Output, row: &Row) {
     }
     for (position, saved) in row.files.groups.iter().enumerate() {
         let seeds = grouped(row.explored.groups[position].places.len());
-        let all = counted(row.explored.tried.runs, "seed");
+        let all = counted(tried.runs, "seed");
         let extent = format!(" in {seeds} of {all}, first with seed {}", row.first_seed_of(position));
         saved.print(out, saved.label(), &extent);
     }
-    if let Some((losing, seed)) = row.explored.tried.losing {
+    if let Some((losing, seed)) = tried.losing {
         writeln!(
             out,
             "{label}: acknowledged records are gone in {} of {runs}, first with seed {seed}.",
@@ -295,26 +274,15 @@ fn print_violations(out: &mut Output, row: &Row) {
 }
 
 fn print_coverage(out: &mut Output, rows: &[Row]) {
-    let has = |fault: &Fault, fired: bool| {
-        let listed = |row: &Row| {
-            row.explored
-                .tried
-                .thoroughness
-                .faults
-                .iter()
-                .any(|(kind, did)| kind == fault && (*did || !fired))
-        };
-        rows.iter().any(listed)
-    };
-    let fired = Fault::ALL.iter().filter(|fault| has(fault, true)).count();
-    let budget = Fault::ALL.iter().filter(|fault| has(fault, false)).count();
-    let reads = rows
-        .iter()
-        .fold(0, |bits, row| bits | row.explored.tried.thoroughness.reads);
-    let switches = rows.first().map_or(0, |row| row.explored.tried.thoroughness.switches.0);
-    let reached = rows
-        .iter()
-        .fold(0, |bits, row| bits | row.explored.tried.thoroughness.reached.0);
+    let all = || rows.iter().map(|row| &row.explored.tried.thoroughness);
+    let faults: Vec<(Fault, bool)> = all().flat_map(|one| &one.faults).copied().collect();
+    let has_fired = |fault: &&Fault| faults.contains(&(**fault, true));
+    let is_allowed = |fault: &&Fault| faults.iter().any(|(kind, _)| kind == *fault);
+    let fired = Fault::ALL.iter().filter(has_fired).count();
+    let budget = Fault::ALL.iter().filter(is_allowed).count();
+    let reads = all().fold(0, |bits, one| bits | one.reads);
+    let switches = all().next().map_or(0, |one| one.switches.0);
+    let reached = all().fold(0, |bits, one| bits | one.reached.0);
     let longest = rows.iter().max_by_key(|row| row.explored.tried.runs);
     let new = longest.map_or(0, |row| row.explored.tried.thoroughness.new_states);
     let (reads, witnesses) = (reads.count_ones(), witness::Reached(reached).names().count());
@@ -333,12 +301,7 @@ fn print_coverage(out: &mut Output, rows: &[Row]) {
             grouped(new)
         ),
     });
-    let never: Vec<&str> = witness::ALL
-        .iter()
-        .enumerate()
-        .filter(|(at, _)| reached & (1 << at) == 0)
-        .map(|(_, (name, _))| *name)
-        .collect();
+    let never: Vec<&str> = witness::Reached(!reached).names().collect();
     out.note(format_args!(
         "witnesses never reached: {}",
         if never.is_empty() { "-".into() } else { never.join(", ") }
@@ -379,11 +342,7 @@ fn run_command(play: &SavedPlay) -> Option<String> {
 /// Suggests an exhaustive search if no run showed a bug of the catalogue.
 fn suggest_exhaustive_search(args: &Explore, row: &Row) -> Option<Line> {
     let name = args.scenario.as_ref()?;
-    let is_complete = row
-        .explored
-        .small_world
-        .as_ref()
-        .is_some_and(|searched| searched.is_complete);
+    let is_complete = matches!(&row.explored.small_world, Some(searched) if searched.is_complete);
     let is_open =
         row.exit == Exit::Inconclusive && !checks_nothing(row) && !is_complete && embedded_bug(name).is_some();
     is_open.then(|| Line::Whole("try", format!("sim check {} --small", quoted(name))))

@@ -113,11 +113,8 @@ impl Row {
         let trace = match &first.run {
             ViolatingRun::WithoutClock(run) => {
                 let case = &run.0;
-                if self
-                    .explored
-                    .groups
-                    .first()
-                    .is_some_and(|group| group.first.case.found.decisions == case.found.decisions)
+                if let Some(group) = self.explored.groups.first()
+                    && group.first.case.found.decisions == case.found.decisions
                 {
                     self.files.first = Some(self.files.groups[0].trace.clone());
                     return Ok(());
