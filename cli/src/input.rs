@@ -23,15 +23,12 @@ use sim_text::input::quote::quoted;
 use sim_text::input::text::Text;
 
 use crate::call::Call;
-use crate::evidence;
 use crate::exit::{CallError, not_found, refuse_any};
 pub use crate::exit::{known, reason};
 use crate::file_kind::{self, File};
-use crate::named_runs;
-use crate::overrides;
-use crate::placement;
 use crate::process::output::Output;
 use crate::settings::Settings;
+use crate::{evidence, named_runs, overrides, placement};
 
 /// The default scenario.
 pub const TOUR: &str = "tour";

@@ -3,9 +3,8 @@
 //! The file is the first `sim.ron` in the current folder or its parents, up to the root of the Git repository. Outside a repository
 //! only the current folder counts. An unknown name or a wrong value is an error: exit code 4 in the file, and 2 in a variable.
 
-use std::fmt;
-use std::fs;
 use std::path::{Path, PathBuf};
+use std::{fmt, fs};
 
 use clap::ValueEnum;
 use serde::Deserialize;
@@ -15,8 +14,7 @@ use sim_formats::scenario::ron_options;
 use sim_text::encoding;
 use sim_text::input::diagnostic::{Diagnostic, Kind, Place};
 
-use crate::args::parse;
-use crate::args::{Global, Lang, Reduce};
+use crate::args::{Global, Lang, Reduce, parse};
 use crate::exit::{CallError, known, reason};
 use crate::process::output::{Characters, ColorMode, Format, Verbosity};
 

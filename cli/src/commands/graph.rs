@@ -8,8 +8,7 @@ use super::Call;
 use crate::args::{Graph, GraphFormat};
 use crate::exit::{CommandResult, Exit};
 use crate::input;
-use crate::process::output::Output;
-use crate::process::output::{Format, counted};
+use crate::process::output::{Format, Output, counted};
 use crate::report::{Report, each};
 use crate::subject::{Subject, subject};
 

@@ -4,8 +4,7 @@ use checker::explore::SAMPLERS;
 use checker::{properties, witness};
 use models::consensus::{raft, zab};
 use models::levels::gates::follows;
-use models::rules::coordination;
-use models::rules::{Features, PRESETS, Preset};
+use models::rules::{Features, PRESETS, Preset, coordination};
 use scenarios::bugs::{embedded_card, embedded_opening};
 use scenarios::builtin::{self, Builtin};
 use scenarios::findings::{self, Finding};
@@ -21,8 +20,7 @@ use crate::args::{Lang, List, ListKind};
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::process::output::Output;
 use crate::report::Report;
-use crate::{input, overrides, settings};
-use crate::{specs, trials};
+use crate::{input, overrides, settings, specs, trials};
 
 /// One item of a list.
 #[derive(Serialize)]

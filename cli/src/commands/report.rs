@@ -22,8 +22,7 @@ use crate::answers::outcomes::label_and_text;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::loaded::{self, LoadedTrace, alternative_rules};
 use crate::pages::{can_write, refused, trace_input};
-use crate::process::output::Output;
-use crate::process::output::counted;
+use crate::process::output::{Output, counted};
 use crate::report::Report;
 use crate::{classes, labs, on_kafka, steps, traces};
 

@@ -14,8 +14,7 @@ use super::Call;
 use crate::args::Whence;
 use crate::evidence::ClusterEvidence;
 use crate::exit::{CallError, CommandResult, Exit};
-use crate::process::output::Output;
-use crate::process::output::counted;
+use crate::process::output::{Output, counted};
 use crate::report::{Report, each, sparse};
 use crate::{evidence, input, pasted};
 

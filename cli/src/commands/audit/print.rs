@@ -7,8 +7,7 @@ use sim_tools::tools::view::{MIN_INSYNC_REPLICAS, TopicView};
 
 use super::{AuditReport, ChangeResult, GroupResult, Layout};
 use crate::args::Audit;
-use crate::process::output::Output;
-use crate::process::output::counted;
+use crate::process::output::{Output, counted};
 
 /// Number of partitions that a heading lists.
 const NAMES_MAX: usize = 3;

@@ -23,11 +23,9 @@ use crate::answers::outcomes::{self, Again};
 use crate::answers::search_report::gap_json;
 use crate::args::Explore;
 use crate::exit::Exit;
-use crate::process::output::Output;
-use crate::process::output::{Verbosity, counted, grouped};
+use crate::process::output::{Output, Verbosity, counted, grouped};
 use crate::report::{Report, each, sparse};
-use crate::settings::Settings;
-use crate::settings::Timing;
+use crate::settings::{Settings, Timing};
 
 /// The results for all sets of rules.
 pub struct ExploreReport<'r> {

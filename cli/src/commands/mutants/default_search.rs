@@ -4,8 +4,7 @@ use scenarios::bugs::trial::TrialResult;
 use serde_json::{Value, json};
 
 use super::Row;
-use crate::process::output::Output;
-use crate::process::output::{Tone, grouped};
+use crate::process::output::{Output, Tone, grouped};
 
 /// Prints how many bugs both searches found, and the bugs that only one of them found.
 pub fn print(out: &mut Output, rows: &[Row<'_>]) {

@@ -11,12 +11,9 @@ use scenarios::bugs::trial::{ControlResult, SamplingResult, SearchResult, TrialL
 use serde_json::{Value, json};
 use sim_text::input::quote::quoted;
 
-use super::Row;
-use super::default_search;
-use super::rule_tables;
+use super::{Row, default_search, rule_tables};
 use crate::answers::pairs;
-use crate::process::output::Output;
-use crate::process::output::grouped;
+use crate::process::output::{Output, grouped};
 use crate::report::{Report, each, sparse};
 use crate::settings::Timing;
 

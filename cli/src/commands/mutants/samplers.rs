@@ -7,8 +7,7 @@ use serde_json::{Value, json};
 
 use super::{Call, report};
 use crate::exit::{CallError, CommandResult, Exit};
-use crate::process::output::Output;
-use crate::process::output::grouped;
+use crate::process::output::{Output, grouped};
 use crate::process::progress::Progress;
 use crate::process::{crash, interrupt};
 use crate::report::{Report, each};

@@ -12,11 +12,9 @@ use super::files::{check_name, refused, write_file};
 use crate::args::New;
 use crate::call::Call;
 use crate::exit::{CallError, CommandResult, Exit};
-use crate::process::output::Output;
-use crate::process::output::counted;
+use crate::process::output::{Output, counted};
 use crate::report::Report;
-use crate::traces;
-use crate::{loaded, trials};
+use crate::{loaded, traces, trials};
 
 /// The folder of the catalogue in a copy of this project.
 const CATALOGUE: &str = "scenarios/bugs";

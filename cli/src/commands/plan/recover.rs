@@ -17,8 +17,7 @@ use crate::commands::Call;
 use crate::evidence::ClusterEvidence;
 use crate::exit::{CallError, CommandResult, expected_if};
 use crate::file_kind::File;
-use crate::process::output::Output;
-use crate::process::output::{counted, grouped};
+use crate::process::output::{Output, counted, grouped};
 use crate::report::{Report, each};
 use crate::{input, live, pasted};
 

@@ -16,8 +16,7 @@ use crate::commands::Call;
 use crate::evidence::ClusterEvidence;
 use crate::exit::{CallError, CommandResult, expected_if};
 use crate::live;
-use crate::process::output::Output;
-use crate::process::output::{counted, grouped};
+use crate::process::output::{Output, counted, grouped};
 use crate::report::{Report, each};
 
 /// Number of partitions that a line lists.

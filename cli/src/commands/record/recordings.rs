@@ -7,8 +7,7 @@ use real::WaitLimit;
 use real::record::changes::{Comparison, compare};
 use real::record::repeat::{self, experiment};
 use scenarios::builtin;
-use serde_json::Value;
-use serde_json::json;
+use serde_json::{Value, json};
 use sim_formats::recording::Recording;
 
 use crate::call::Call;

@@ -17,8 +17,7 @@ use crate::pages::{first_lesson, first_session, has_own_cluster, language};
 use crate::process::interrupt;
 use crate::shell;
 use http::{foreign, refused};
-use simulated::PATIENCE;
-use simulated::SimulatedPage;
+use simulated::{PATIENCE, SimulatedPage};
 
 /// Serves the page until Ctrl-C.
 pub fn run(call: &mut Call<'_>, args: &Serve) -> CommandResult {
