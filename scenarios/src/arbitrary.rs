@@ -31,8 +31,7 @@ use proptest::prelude::{Just, Strategy};
 use proptest::sample::{select, subsequence};
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::schema::{
-    Acks, Bounds, Client, Control, Expectation, FORMAT_VERSION, Faults, NEWEST_PRESET, NodeId, PartitionIndex, Reset,
-    Scenario, Start, Topic, Wants,
+    Acks, Bounds, Client, Control, Faults, NEWEST_PRESET, NodeId, PartitionIndex, Scenario, Topic,
 };
 
 /// The topic of every scenario.
@@ -88,9 +87,7 @@ fn control(preset: &str) -> Control {
             session: None,
         };
     }
-    Control::Kraft {
-        controllers: vec![CONTROLLER],
-    }
+    Control::kraft([CONTROLLER.0])
 }
 
 /// Returns all presets, newest first.
@@ -126,48 +123,16 @@ pub fn scenarios(size: Size) -> impl Strategy<Value = Scenario> {
         (Just(brokers), Just(topic), workload(partitions, records.clone()))
     });
     (rest, faults, select_first(size.presets)).prop_map(|((brokers, topic, clients), faults, preset)| Scenario {
-        name: "arbitrary".to_owned(),
-        about: None,
         preset: preset.to_owned(),
-        control: control(preset),
-        brokers: (1..=brokers).map(NodeId).collect(),
         topics: vec![topic],
-        first_partition: Default::default(),
-        not_modelled: Default::default(),
-        grown: Vec::new(),
         clients,
-        script: Vec::new(),
-        meanwhile: Vec::new(),
         switches: fixes(preset, &faults),
         faults,
         bounds: Bounds {
             steps: Some(STEPS_MAX),
             ..Bounds::default()
         },
-        settings: Default::default(),
-        start: Start::Settled,
-        state: Default::default(),
-        clock: None,
-        broker_presets: Default::default(),
-        features: Default::default(),
-        controller_settings: Default::default(),
-        racks: Default::default(),
-        zookeeper_racks: Default::default(),
-        deployment: Vec::new(),
-        placement: Default::default(),
-        placement_order: Default::default(),
-        unclean_default: Default::default(),
-        initial_controllers: Vec::new(),
-        properties: Vec::new(),
-        omit: Vec::new(),
-        witnesses: Vec::new(),
-        expect: Expectation::Holds,
-        migration: None,
-        allow_invalid: false,
-        earlier_model: false,
-        fail_on: None,
-        version: FORMAT_VERSION,
-        prelude: None,
+        ..Scenario::new("arbitrary", control(preset), 1..=brokers)
     })
 }
 
@@ -187,13 +152,7 @@ pub fn workload(partitions: u32, records: RangeInclusive<u32>) -> impl Strategy<
             let batch = if share.is_multiple_of(batch) { batch } else { 1 };
             clients.push(producer(at, partition, share, batch));
         }
-        clients.extend(consumer.map(|()| Client::Consumer {
-            id: "reader".to_owned(),
-            topic: TOPIC.to_owned(),
-            reset: Reset::Earliest,
-            wants: Wants::Records,
-            rack: None,
-        }));
+        clients.extend(consumer.map(|()| Client::consumer("reader", TOPIC)));
         clients
     })
 }

@@ -182,22 +182,6 @@ pub(super) fn cluster_setup(scenario: &Scenario) -> Result<ClusterSetup, TrialEr
     build(scenario, Some(TimeModel::Free)).map_err(TrialError::Refused)
 }
 
-fn plan<'b>(built: &'b ClusterSetup, sampler: SamplerKind, steps: usize, jobs: usize) -> Plan<'b> {
-    Plan {
-        config: &built.config,
-        properties: &built.properties,
-        step_properties: &built.step_properties,
-        liveness: &built.liveness,
-        sampler,
-        first_seed: 0,
-        runs: 0,
-        steps_max: steps,
-        jobs,
-        on_violation: OnViolation::KeepGoing,
-        shard: (0, 1),
-    }
-}
-
 /// Returns the sampler of an entry. The card overrides the caller's choice.
 pub(super) fn sampler(bug: &Bug, limits: &TrialLimits) -> SamplerKind {
     let named = |name: &str| SAMPLERS.iter().find(|(known, ..)| *known == name);
@@ -225,7 +209,14 @@ fn sample_series(
     (count, events): (u64, u64),
     (what, on_progress): (&'static str, &mut ProgressCallback<'_>),
 ) -> Result<Vec<Series>, TrialError> {
-    let plan = plan(built, sampler, steps(bug, limits), limits.jobs);
+    let plan = Plan {
+        sampler,
+        runs: 0,
+        steps_max: steps(bug, limits),
+        jobs: limits.jobs,
+        on_violation: OnViolation::KeepGoing,
+        ..built.plan()
+    };
     let made = series(&plan, count, events, &mut |_, events| on_progress(what, events));
     if (made.len() as u64) < count {
         return Err(TrialError::Interrupted);
