@@ -40,11 +40,7 @@ pub fn validate_entry(bug: &Bug, budgets: &Budgets, card: &FileText, scenario: &
         .into_iter()
         .flatten()
         .map(|problem| scenario.placed(problem));
-    let budget = match budget(bug, budgets) {
-        Err(Mismatch::OnCard(problem)) => Some(card.placed(*problem)),
-        Err(Mismatch::InScenario(problem)) => Some(scenario.placed(*problem)),
-        Ok(()) => None,
-    };
+    let budget = budget(bug, budgets, card, scenario);
     on_card.chain(in_scenario).chain(budget).collect()
 }
 
@@ -125,7 +121,7 @@ fn check_search_budget(bug: &Bug) -> Option<Diagnostic> {
     bug.card.check.iter().find_map(|(word, number)| {
         let path = format!("check.{word}");
         let Some(fault) = fault(word) else {
-            return Some(unknown_fault(path, word));
+            return Some(unknown_fault(&path, word));
         };
         let all = bug.scenario.faults.number(fault);
         (*number > all).then(|| {
@@ -206,29 +202,25 @@ pub fn fault(word: &str) -> Option<Fault> {
     Fault::ALL.iter().copied().find(|fault| fault.name() == word)
 }
 
-fn unknown_fault(path: String, word: &str) -> Diagnostic {
+fn unknown_fault(path: &str, word: &str) -> Diagnostic {
     let known: Vec<&str> = Fault::ALL.iter().map(|fault| fault.name()).collect();
     let unknown = unknown_name("fault", Listing::Command("faults"), word, &known);
     let unknown = unknown.expect("a fault that was not found has no known name");
     card_error(path, unknown.message.to_string()).help(unknown.help)
 }
 
-/// The file that causes a mismatch between a scenario and its budget.
-enum Mismatch {
-    OnCard(Box<Diagnostic>),
-    InScenario(Box<Diagnostic>),
-}
-
 /// Checks that the scenario's faults equal the budget of its layer with the changes on the card.
-fn budget(bug: &Bug, budgets: &Budgets) -> Result<(), Mismatch> {
+fn budget(bug: &Bug, budgets: &Budgets, card: &FileText, scenario: &FileText) -> Option<Diagnostic> {
     let layer = bug.card.layer;
     let Some(published) = budgets.get(&layer) else {
         let problem = card_error("layer", format!("budgets.ron has no budget for {layer}"));
         let problem = problem.help("add one there: it is the same for all bugs of the layer");
-        return Err(Mismatch::OnCard(Box::new(problem)));
+        return Some(card.placed(problem));
     };
-    let wanted = with_beyond(published, &bug.card.beyond).map_err(Mismatch::OnCard)?;
-    let wanted = without(wanted, &bug.card.without).map_err(Mismatch::OnCard)?;
+    let wanted = match with_beyond(published, &bug.card.beyond).and_then(|more| without(more, &bug.card.without)) {
+        Ok(wanted) => wanted,
+        Err(problem) => return Some(card.placed(*problem)),
+    };
     let faults = &bug.scenario.faults;
     let commands = usize::from(bug.card.beyond.get(Fault::Admin.name()).copied().unwrap_or(0));
     let (shared, own) = faults.admin.split_at(published.admin.len().min(faults.admin.len()));
@@ -236,7 +228,7 @@ fn budget(bug: &Bug, budgets: &Budgets) -> Result<(), Mismatch> {
     let numbers = Fault::ALL.iter().filter(|fault| **fault != Fault::Admin);
     let mut differ = numbers.filter(|fault| faults.number(**fault) != wanted.number(**fault));
     let sentence = match (differ.next(), same_commands) {
-        (None, true) => return Ok(()),
+        (None, true) => return None,
         (Some(fault), _) => format!(
             "the scenario has {} of {fault}, but the budget of {layer} and the card come to {}",
             faults.number(*fault),
@@ -250,7 +242,7 @@ fn budget(bug: &Bug, budgets: &Budgets) -> Result<(), Mismatch> {
     let text = text.replace(',', ", ").replace(':', ": ");
     let problem = card_error("faults", sentence);
     let help = format!("write `faults: {text}`, or say on the card what it needs beyond the budget");
-    Err(Mismatch::InScenario(Box::new(problem.help(help))))
+    Some(scenario.placed(problem.help(help)))
 }
 
 /// Adds the card's additional faults to a budget. The scenario itself adds operator commands.
@@ -258,9 +250,7 @@ pub fn with_beyond(budget: &Faults, beyond: &BTreeMap<String, u8>) -> Result<Fau
     let mut wanted = budget.clone();
     for (word, more) in beyond {
         let path = format!("beyond.{word}");
-        let Some(fault) = fault(word) else {
-            return Err(Box::new(unknown_fault(path, word)));
-        };
+        let fault = fault(word).ok_or_else(|| unknown_fault(&path, word))?;
         if *more == 0 {
             let problem = card_error(path, "nothing more is nothing beyond the budget");
             return Err(Box::new(problem.help("leave it out")));
@@ -276,9 +266,7 @@ pub fn with_beyond(budget: &Faults, beyond: &BTreeMap<String, u8>) -> Result<Fau
 fn without(mut budget: Faults, left_out: &[String]) -> Result<Faults, Box<Diagnostic>> {
     for (place, word) in left_out.iter().enumerate() {
         let path = format!("without[{place}]");
-        let Some(fault) = fault(word) else {
-            return Err(Box::new(unknown_fault(path, word)));
-        };
+        let fault = fault(word).ok_or_else(|| unknown_fault(&path, word))?;
         match budget.number_mut(fault) {
             Some(number) if *number > 0 => *number = 0,
             _ => {
