@@ -6,6 +6,7 @@ use models::config::TimeModel;
 use sim_formats::build::{ClusterSetup, meets_need};
 use sim_formats::scenario::schema::Scenario;
 
+use crate::case::property_names;
 use crate::gaps::reached_by_prelude;
 
 /// The witness of an acknowledgement under `acks=all`.
@@ -24,10 +25,7 @@ pub fn required_witnesses(scenario: &Scenario, built: &ClusterSetup) -> Vec<Stri
 
 /// Whether a producer waits for `acks=all`, and a checked property is about records.
 fn needs_an_acknowledgement(scenario: &Scenario, built: &ClusterSetup) -> bool {
-    let names = built.properties.iter().map(|property| property.name);
-    let names = names.chain(built.step_properties.iter().map(|property| property.name));
-    let names = names.chain(built.liveness.iter().map(|property| property.name));
-    let entries = names.filter_map(properties::find);
+    let entries = property_names(built).into_iter().filter_map(properties::find);
     let mut needs = entries.flat_map(|entry| entry.needs);
     let is_about_records = |need: &Need| {
         matches!(

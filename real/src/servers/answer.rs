@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use sim_core::words::counted;
 use sim_diagnosis::answer::{self, Answer, Cause, Doubt, Exit, Expected, Extent, Harm, Origin, Verdict, Violation};
+use sim_diagnosis::survey::ALLOWABLE;
 use sim_formats::scenario::schema::{Expectation, FailOn, Scenario};
 
 use super::outcome::Outcome;
@@ -12,14 +13,6 @@ use super::setup::Setup;
 use crate::confirm::plan::Symptom;
 use crate::confirm::{Confirmation, Plan};
 
-/// The properties that ask for more than Kafka promises, so that an allowed outcome violates them.
-const STRICT: [&str; 5] = [
-    "no-acked-loss",
-    "no-sent-loss",
-    "no-read-loss",
-    "no-duplicate",
-    "order-per-key",
-];
 const NO_HARM: &str = "no record is lost, duplicated or reordered, and the cluster recovers";
 
 /// Decides which outcomes are violations.
@@ -48,7 +41,7 @@ impl<'s> Criteria<'s> {
             .scenario
             .properties
             .iter()
-            .filter(|name| STRICT.contains(&name.as_str()));
+            .filter(|name| ALLOWABLE.contains(&name.as_str()));
         strict.any(is_about_it) || matches!(&self.scenario.expect, Expectation::Violates(name) if is_about_it(name))
     }
 

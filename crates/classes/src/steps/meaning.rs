@@ -3,7 +3,8 @@
 use models::config::Config;
 use models::terms::disks::{DirectoryChange, DirectoryIndex, DiskEvent};
 use models::terms::{BrokerId, Node, Partition};
-use sim_formats::build::{ClusterSetup, commands};
+use sim_diagnosis::case::property_names;
+use sim_formats::build::commands;
 use sim_steps::Steps;
 use sim_steps::pattern::{
     self, ClassesEvent, Clause, Condition, Damage, Event, Happening, MessagePattern, Pattern, TierStep, Who,
@@ -60,7 +61,7 @@ pub fn check(steps: &Steps, setup: &Setup) -> Result<(), Box<Diagnostic>> {
         }
         // Otherwise the file would seem to show that its violation is gone.
         if let Pattern::Condition(Condition::IsViolated(name)) = clause.pattern
-            && !is_checked(setup.built(), name)
+            && !property_names(setup.built()).contains(&name)
         {
             return Err(Box::new(problem(format!("`{name}` does not apply to this cluster"))));
         }
@@ -95,13 +96,6 @@ pub(super) fn exception_of(clause: &Clause) -> Option<&str> {
         Pattern::Event(Event::OfClasses(ClassesEvent::Throws(class))) => Some(class),
         _ => None,
     }
-}
-
-pub(super) fn is_checked(built: &ClusterSetup, property: &str) -> bool {
-    let of_states = built.properties.iter().map(|own| own.name);
-    let of_steps = built.step_properties.iter().map(|own| own.name);
-    let of_ends = built.liveness.iter().map(|own| own.name);
-    of_states.chain(of_steps).chain(of_ends).any(|name| name == property)
 }
 
 /// Returns true for an event that is no step of its own, but that the step before it has to cause.

@@ -1,11 +1,12 @@
 //! Takes the lines of a file one by one, and inserts nothing between them.
 
+use sim_diagnosis::case::property_names;
 use sim_formats::build::{build, names};
 use sim_formats::scenario::schema::Scenario;
 use sim_steps::pattern::{Clause, Condition, Pattern};
 use sim_steps::{Mark, Obstacle, Steps, Verdict};
 
-use super::meaning::{Names, actions, exception_of, expects_endless_step, is_checked, is_effect, setting_of_brokers};
+use super::meaning::{Names, actions, exception_of, expects_endless_step, is_effect, setting_of_brokers};
 use crate::action::Action;
 use crate::exceptions::class_of;
 use crate::finding::Finding;
@@ -46,8 +47,8 @@ pub fn scenario_of(steps: &Steps, scenario: &Scenario) -> Scenario {
     let expected = steps.properties();
     scenario.omit.retain(|omission| !expected.contains(&omission.property));
     // Kafka does not promise each property, and the others are checked only if the scenario names them.
-    let has_all =
-        build(&for_model(&scenario), None).is_ok_and(|built| expected.iter().all(|name| is_checked(&built, name)));
+    let checked = build(&for_model(&scenario), None).map(|built| property_names(&built));
+    let has_all = checked.is_ok_and(|checked| expected.iter().all(|name| checked.contains(&name.as_str())));
     if !has_all && !expected.is_empty() {
         scenario.properties = expected;
     }

@@ -30,8 +30,8 @@ use crate::catalogue::Catalogue;
 use crate::judge::{Judge, Judged};
 use crate::remaining::{NO_PROMISED_LOSS, Remaining};
 
-/// The properties whose violation the settings can allow.
-const ALLOWABLE: [&str; 5] = [
+/// The properties that ask for more than Kafka promises, so that the settings can allow their violation.
+pub const ALLOWABLE: [&str; 5] = [
     "no-acked-loss",
     "no-sent-loss",
     "no-duplicate",
