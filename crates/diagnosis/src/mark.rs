@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use checker::explore::Found;
 use checker::losses::{CopyLossCause, Premise, Removal, premise};
+use checker::properties::shared;
 use checker::quiescence::{Alone, Order, let_alone};
 use models::client::{Client, Work};
 use models::config::{MessageFormat, TimeModel};
@@ -25,6 +26,7 @@ use models::terms::tiered::{TierChange, TierCommand, TierFact};
 use models::terms::{BrokerId, Choice, Code, Event, Fault, Lane, Node, Offset, Partition, Timer, UncleanElection};
 use models::{Kafka, World, authority};
 use serde::Deserialize;
+use sim_cluster::state::life;
 use sim_core::trace::perform;
 use sim_core::{Action, Op, Scratch};
 use sim_formats::build::ClusterSetup;
@@ -312,14 +314,8 @@ impl Marks {
     }
 
     fn note_skips(&mut self, before: &World<'_>, after: &World<'_>) {
-        let config = after.config();
-        for (id, partition) in config
-            .broker_ids()
-            .flat_map(|id| config.hosted(id).map(move |own| (id, own)))
-        {
-            let slot = Slot::Log(id, partition);
-            if after.has(slot)
-                && let (Value::Log(earlier), Value::Log(log)) = (before.get(slot), after.get(slot))
+        for (id, partition) in shared::replicas(after.config()) {
+            if let Some((earlier, log)) = log(before, id, partition).zip(log(after, id, partition))
                 && log.start() > earlier.end()
             {
                 self.skips.note((id, partition), log.start());
@@ -522,9 +518,7 @@ fn has_promised_leaders(world: &World<'_>) -> bool {
 fn running_nodes_support_upgrade(world: &World<'_>) -> bool {
     let (config, cluster) = (world.config(), authority(world));
     let mut members = cluster.members(config, config.releases.single_controller);
-    members
-        .brokers
-        .retain(|(id, _)| matches!(world.get(Slot::Life(*id)), Value::Life(life) if life.is_up()));
+    members.brokers.retain(|(id, _)| life(world, *id).is_up());
     for (node, id) in config.quorum.iter().flat_map(|roster| roster.controllers()) {
         if matches!(world.get(Slot::RaftManager(node)), Value::RaftManager(manager) if !manager.member.is_up()) {
             members.controllers.retain(|(other, _)| *other != id);
@@ -657,10 +651,7 @@ fn has_lossy_last_member(world: &World<'_>) -> bool {
 }
 
 fn ledger<'w>(world: &'w World<'_>) -> &'w Ledger {
-    match world.get(Slot::Ledger) {
-        Value::Ledger(ledger) => ledger,
-        other => panic!("the slot of the ledger holds {other:?}"),
-    }
+    shared::ledger(world.get(Slot::Ledger))
 }
 
 /// Whether a replica is in the ISR without a committed record, and is not its leader.

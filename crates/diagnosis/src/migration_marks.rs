@@ -5,6 +5,7 @@
 
 use std::collections::BTreeSet;
 
+use checker::properties::shared::replicas;
 use models::fact::Fact;
 use models::message::Msg;
 use models::message::migration::{DriverResponse, MigrationMsg};
@@ -15,8 +16,10 @@ use models::state::replica::Role;
 use models::state::slots::{Slot, Value};
 use models::state::zookeeper::ZooKeeper;
 use models::terms::{BrokerId, Lane, Node, Partition, PartitionEpoch};
+use models::world::migration::MigrationView;
 use models::{Kafka, World};
 use serde::Deserialize;
+use sim_cluster::state::{replica, tree};
 use sim_core::{Action, Op, Scratch};
 
 /// A kind of event in a migration.
@@ -94,9 +97,7 @@ impl MigrationMarks {
 
     /// Returns all marks, with those of the last world.
     pub(crate) fn finish(mut self, world: &World<'_>) -> BTreeSet<MigrationMark> {
-        let Value::ZooKeeper(tree) = world.get(Slot::ZooKeeper) else {
-            panic!("a cluster that can migrate has ZooKeeper");
-        };
+        let tree = tree(world).expect("a cluster that can migrate has ZooKeeper");
         let status = &self.before.status;
         let has_later_epoch = tree.written_by.iter().any(|epoch| *epoch > tree.controller_epoch);
         self.marks.extend(holding([
@@ -119,29 +120,18 @@ impl MigrationMarks {
 
 impl State {
     fn of(world: &World<'_>) -> Self {
-        let slots = [Slot::MigrationDriver, Slot::MigrationNodes, Slot::MigrationStatus];
-        let [
-            Value::MigrationDriver(driver),
-            Value::MigrationNodes(nodes),
-            Value::MigrationStatus(status),
-        ] = slots.map(|slot| world.get(slot))
-        else {
-            panic!("a cluster that can migrate has the slots of a migration");
-        };
+        let view = MigrationView::of(world).expect("only a cluster that migrates has these marks");
         let mut leaders = BTreeSet::new();
-        for id in world.config().broker_ids() {
-            for partition in world.config().hosted(id) {
-                if let Value::Replica(replica) = world.get(Slot::Replica(id, partition))
-                    && let Role::Leader(leading) = &replica.role
-                {
-                    leaders.insert((id, partition, replica.partition_epoch, leading.pending.is_some()));
-                }
+        for (id, partition) in replicas(world.config()) {
+            let replica = replica(world, id, partition);
+            if let Role::Leader(leading) = &replica.role {
+                leaders.insert((id, partition, replica.partition_epoch, leading.pending.is_some()));
             }
         }
         Self {
-            driver: (**driver).clone(),
-            nodes: (**nodes).clone(),
-            status: (**status).clone(),
+            driver: view.driver.clone(),
+            nodes: view.nodes.clone(),
+            status: view.status.clone(),
             leaders,
         }
     }

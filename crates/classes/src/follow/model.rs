@@ -8,7 +8,7 @@ use models::state::log::Log;
 use models::state::replica::{Leading, Replica, Role};
 use models::state::slots::{Slot, Value};
 use models::terms::{BrokerId, ClientId, Lane, Node, Partition};
-use models::{Kafka, World};
+use models::{Kafka, World, authority};
 use sim_core::{Action, Queue};
 
 /// A state of the model.
@@ -22,10 +22,7 @@ impl<'w> Model<'w> {
 
     /// Returns the controller's metadata.
     pub(super) fn metadata(self) -> &'w Cluster {
-        match self.0.get(Slot::Controller) {
-            Value::Controller(controller) => &controller.cluster,
-            _ => panic!("`Setup` admits only a single KRaft controller"),
-        }
+        authority(self.0)
     }
 
     pub(super) fn registration(self, id: BrokerId) -> Registration {

@@ -10,7 +10,7 @@ use checker::explore::Found;
 use checker::properties::isr_complete;
 use checker::shrink::LenientReplay;
 use checker::watch::Watch;
-use models::config::{ClientKind, Config, TimeModel};
+use models::config::{Config, TimeModel};
 use models::message::Command;
 use models::settle::settled;
 use models::state::slots::Slot;
@@ -95,10 +95,8 @@ fn simplified(scenario: &Scenario) -> Scenario {
     if let Control::ZooKeeper { protocol, .. } = &mut simple.control {
         *protocol = None;
     } else if has_quorum(scenario) {
-        let unused = (101..).map(NodeId).filter(|id| !scenario.brokers.contains(id));
-        simple.replace_control(Control::Kraft {
-            controllers: unused.take(1).collect(),
-        });
+        let unused = (101..).filter(|id| !scenario.brokers.contains(&NodeId(*id)));
+        simple.replace_control(Control::kraft(unused.take(1)));
     }
     if scenario.faults.admin.is_empty() && !scenario.clients.is_empty() {
         let has_client = |name: &str| scenario.clients.iter().any(|client| client.topic() == name);
@@ -140,16 +138,9 @@ fn has_parts_of(ours: &Config, theirs: &Config) -> bool {
         && (theirs.tiers.is_empty() || !ours.tiers.is_empty())
 }
 
-pub(super) fn partition_of(client: &ClientKind) -> Partition {
-    match client {
-        ClientKind::Producer(producer) => producer.partition,
-        ClientKind::Consumer(consumer) => consumer.partition,
-    }
-}
-
 /// Returns the first partition, and those with a client. Of those with the same topic and number of hosts, one is enough.
 fn written_partitions(config: &Config) -> Vec<Partition> {
-    let of_clients = config.clients.iter().map(|client| partition_of(&client.kind));
+    let of_clients = config.client_ids().map(|id| config.target(id));
     let mut kinds = BTreeMap::new();
     for partition in of_clients.chain(config.all_partitions().take(1)) {
         let placed = config.placed(partition);
@@ -212,18 +203,14 @@ impl Roles {
             clients: BTreeMap::new(),
             partition,
         };
-        for (their_id, their_client) in theirs.client_ids().zip(&theirs.clients) {
-            let wanted = (
-                discriminant(&their_client.kind),
-                roles.partition(partition_of(&their_client.kind)),
-            );
+        let kind = |config: &Config, id: ClientId| discriminant(&config.clients[usize::from(id.0)].kind);
+        for their_id in theirs.client_ids() {
+            let target = roles.partition(theirs.target(their_id));
             let mut candidates = ours
                 .client_ids()
-                .zip(&ours.clients)
-                .filter(|(id, _)| roles.clients.values().all(|taken| taken != id));
-            let same =
-                candidates.find(|(_, client)| (discriminant(&client.kind), partition_of(&client.kind)) == wanted);
-            roles.clients.extend(same.map(|(our_id, _)| (their_id, our_id)));
+                .filter(|id| roles.clients.values().all(|taken| taken != id));
+            let same = candidates.find(|id| kind(ours, *id) == kind(theirs, their_id) && ours.target(*id) == target);
+            roles.clients.extend(same.map(|our_id| (their_id, our_id)));
         }
         roles
     }

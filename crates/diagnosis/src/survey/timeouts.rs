@@ -14,7 +14,6 @@ use sim_core::trace::{Decision, perform};
 use sim_core::{Action, Candidate, Enabled, Scratch};
 use sim_explorer::Options;
 
-use super::known_steps::partition_of;
 use super::{ALLOWABLE, EVENTS, Survey};
 use crate::answer::{Harm, Outcome};
 use crate::gaps::CAUSES_OF_LAG;
@@ -174,7 +173,7 @@ fn begin_and_end(cause: Fault, world: &World<'_>, action: &Action<Kafka>) -> Opt
             Fault::SlowDisk,
             Action::Fire(Node::Client(client), Timer::Request | Timer::Batch(BatchTimer::Request, _)),
         ) => {
-            let partition = partition_of(&world.config().clients.get(usize::from(client.0))?.kind);
+            let partition = world.config().target(*client);
             authority(world).partition(partition)?.leader.map(stall)
         }
         (_, &Action::Fire(leader, Timer::Lag(_, follower))) => {
