@@ -5,7 +5,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use checker::losses::Premise;
 use checker::watch::Violation;
 use models::message::Command;
-use models::state::ledger::Excuse;
 use sim_diagnosis::mark::Mark;
 use sim_formats::build::commands;
 use sim_formats::scenario::schema::Faults;
@@ -78,13 +77,9 @@ impl History {
 
     /// Returns the mark by which the list of accepted risks names the excuse for its violation.
     pub(crate) fn accepted_risk(&self) -> Option<Mark> {
-        match self.premise {
-            _ if self.is_skipped_by_leader => Some(Mark::SkippedByLeader),
-            Some(Premise::NotCommitted) => Some(Mark::NotCommitted),
-            Some(Premise::Committed(Excuse::CopiesDestroyed { .. })) => Some(Mark::CopiesLost),
-            Some(Premise::Committed(Excuse::UncleanShutdowns { .. })) => Some(Mark::LostWithLastKnownLeader),
-            Some(Premise::Committed(Excuse::UncleanElection)) => Some(Mark::LostByUncleanElection),
-            _ => None,
+        if self.is_skipped_by_leader {
+            return Some(Mark::SkippedByLeader);
         }
+        Mark::of_premise(self.premise?)
     }
 }

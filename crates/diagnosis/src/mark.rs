@@ -32,7 +32,7 @@ use sim_core::{Action, Op, Scratch};
 use sim_formats::build::ClusterSetup;
 
 use crate::case::ends_in_a_cycle;
-use crate::migration_marks::{MigrationMark, MigrationMarks};
+use crate::migration_marks::{MigrationMark, MigrationMarks, holding};
 use crate::skips::{Skips, log};
 
 /// A kind of event in a trace.
@@ -178,9 +178,21 @@ impl Mark {
             effect => (effect.is_silent_damage() && !fact.records.is_empty()).then_some(Self::DamagedRecord),
         }
     }
+
+    /// Returns the mark of the accepted risk that excuses a loss.
+    pub fn of_premise(premise: Premise) -> Option<Self> {
+        match premise {
+            Premise::NotCommitted => Some(Self::NotCommitted),
+            Premise::Committed(Excuse::CopiesDestroyed { .. }) => Some(Self::CopiesLost),
+            Premise::Committed(Excuse::UncleanShutdowns { .. }) => Some(Self::LostWithLastKnownLeader),
+            Premise::Committed(Excuse::UncleanElection) => Some(Self::LostByUncleanElection),
+            _ => None,
+        }
+    }
 }
 
 /// Collects the marks of a run, step by step.
+#[derive(Default)]
 struct Marks {
     found: BTreeSet<Mark>,
     rebuilding: BTreeSet<(Node, Partition)>,
@@ -196,11 +208,8 @@ pub(crate) fn marks_in(built: &ClusterSetup, run: &Found) -> BTreeSet<Mark> {
     let (mut world, mut scratch) = (crate::case::first_world(built), Scratch::default());
     let mut marks = Marks {
         found: BTreeSet::from_iter(built.config.has_zookeeper().then_some(Mark::ZooKeeper)),
-        rebuilding: BTreeSet::new(),
-        damaged: BTreeSet::new(),
-        truncated_without_epochs: Vec::new(),
-        skips: Skips::default(),
         migration: MigrationMarks::of(&world),
+        ..Marks::default()
     };
     let mut before = world.clone();
     for decision in &run.decisions {
@@ -261,8 +270,7 @@ impl Marks {
                 self.found.contains(&Mark::WipedVoter) && is_quorum_broken(after),
             ),
         ];
-        self.found
-            .extend(conditions.into_iter().filter(|(_, holds)| *holds).map(|(mark, _)| mark));
+        self.found.extend(holding(conditions));
         self.found.extend(of_action(before, action));
         self.found
             .extend(scratch.ops.iter().filter_map(|(_, op)| of_effect(op)));
@@ -327,39 +335,24 @@ impl Marks {
     fn finish(mut self, world: &World<'_>, subject: &str) -> BTreeSet<Mark> {
         let of_migration = self.migration.into_iter().flat_map(|migration| migration.finish(world));
         self.found.extend(of_migration.map(Mark::Migration));
-        self.found
-            .extend((!self.rebuilding.is_empty()).then_some(Mark::UnfinishedRebuild));
-        self.found
-            .extend(has_failed_member(world, CoordinatorError::FencedInstanceId).then_some(Mark::InstanceFenced));
-        self.found
-            .extend(is_refused_for_own_instance(world).then_some(Mark::OwnInstanceUnreleased));
-        self.found
-            .extend(has_observer_ahead(world).then_some(Mark::ObserverAheadOfLeader));
-        self.found
-            .extend(awaits_unclean_election(world).then_some(Mark::UncleanElectionIsDue));
         let is_committed = |(partition, stored): &(Partition, Stored)| {
             ledger(world).promises(*partition).committed_at(stored.offset) == Some(stored)
         };
-        self.found.extend(
-            self.truncated_without_epochs
-                .iter()
-                .any(is_committed)
-                .then_some(Mark::TruncatedWithoutEpochs),
-        );
-        let is_skipped = self.skips.leader_has_skipped(world, subject);
-        self.found.extend(is_skipped.then_some(Mark::SkippedByLeader));
+        let has_truncated_commit = self.truncated_without_epochs.iter().any(is_committed);
+        let is_fenced = has_failed_member(world, CoordinatorError::FencedInstanceId);
+        self.found.extend(holding([
+            (Mark::UnfinishedRebuild, !self.rebuilding.is_empty()),
+            (Mark::InstanceFenced, is_fenced),
+            (Mark::OwnInstanceUnreleased, is_refused_for_own_instance(world)),
+            (Mark::ObserverAheadOfLeader, has_observer_ahead(world)),
+            (Mark::UncleanElectionIsDue, awaits_unclean_election(world)),
+            (Mark::TruncatedWithoutEpochs, has_truncated_commit),
+            (Mark::SkippedByLeader, self.skips.leader_has_skipped(world, subject)),
+            (Mark::BelowKeptLogStart, is_below_kept_log_start(world, subject)),
+            (Mark::DeletedInRemoteGap, is_in_remote_gap(world, subject)),
+        ]));
         self.found
-            .extend(is_below_kept_log_start(world, subject).then_some(Mark::BelowKeptLogStart));
-        self.found
-            .extend(is_in_remote_gap(world, subject).then_some(Mark::DeletedInRemoteGap));
-        self.found.extend(match premise(world, subject) {
-            Some(Premise::NotCommitted) => Some(Mark::NotCommitted),
-            Some(Premise::Committed(Excuse::CopiesDestroyed { .. })) => Some(Mark::CopiesLost),
-            Some(Premise::Committed(Excuse::UncleanShutdowns { .. })) => Some(Mark::LostWithLastKnownLeader),
-            Some(Premise::Committed(Excuse::UncleanElection)) => Some(Mark::LostByUncleanElection),
-            Some(_) => None,
-            None => Some(Mark::NoExcuse),
-        });
+            .extend(premise(world, subject).map_or(Some(Mark::NoExcuse), Mark::of_premise));
         self.found
     }
 }

@@ -137,7 +137,8 @@ impl State {
     }
 }
 
-fn holding<const N: usize>(marks: [(MigrationMark, bool); N]) -> Vec<MigrationMark> {
+/// Returns the marks whose conditions hold.
+pub(crate) fn holding<M, const N: usize>(marks: [(M, bool); N]) -> Vec<M> {
     marks
         .into_iter()
         .filter(|(_, holds)| *holds)
