@@ -28,6 +28,11 @@ pub struct Case {
 }
 
 impl Case {
+    pub fn new(scenario: &Scenario, found: Found) -> Self {
+        let scenario = scenario.clone();
+        Self { scenario, found }
+    }
+
     pub fn property(&self) -> &'static str {
         self.found.violation.property
     }
@@ -184,7 +189,7 @@ impl Case {
 
     /// Like [`repeated_in`](Self::repeated_in), with other steps in place of its own.
     pub(crate) fn repeated_with(&self, scenario: &Scenario, decisions: &[Decision<Kafka>]) -> Option<Case> {
-        let built = build(&with_only(scenario, self.property()), Some(TimeModel::Free)).ok()?;
+        let built = build(&checking(scenario, &[self.property()]), Some(TimeModel::Free)).ok()?;
         let world = settled(&built.config);
         let watch = built.watch(&world);
         let shrinker = Shrinker::new(&built.config, world.into_values(), &watch, 0);
@@ -192,10 +197,8 @@ impl Case {
             self.ends_in_a_cycle()
                 .then(|| self.repeated_in_a_cycle(&built, decisions))?
         };
-        Some(Case {
-            found: shrinker.attempt(decisions, &self.found).or_else(in_a_cycle)?,
-            scenario: scenario.clone(),
-        })
+        let found = shrinker.attempt(decisions, &self.found).or_else(in_a_cycle)?;
+        Some(Case::new(scenario, found))
     }
 
     /// Returns the violation if it lasts after these steps. Other rules often reach the same state, and then recover from it.
@@ -246,11 +249,6 @@ pub(crate) fn ends_in_a_cycle(built: &ClusterSetup, found: &Found) -> bool {
         replay.apply(decision);
     }
     replay.violation().is_none() && !is_at_rest(&replay.world)
-}
-
-/// Returns a scenario that checks only this property.
-pub(crate) fn with_only(scenario: &Scenario, property: &str) -> Scenario {
-    checking(scenario, &[property])
 }
 
 /// Returns a scenario that checks only these properties.

@@ -2,6 +2,7 @@
 
 use checker::explore::Found;
 use checker::shrink::Minimal;
+use sim_explorer::Options;
 use sim_formats::scenario::schema::Scenario;
 
 use crate::case::Case;
@@ -47,13 +48,24 @@ impl<'j> Judge<'j> {
         }
     }
 
+    /// Returns a judge with the same limits for another scenario.
+    pub(crate) fn for_scenario(self, original: &'j Scenario) -> Self {
+        Self { original, ..self }
+    }
+
+    /// Returns the options of an exploration that ends after this many events, or when this judge is stopped.
+    pub(crate) fn exploring(&self, events: u64) -> Options<'j> {
+        Options {
+            events: Some(events),
+            is_stopped: self.is_stopped,
+            ..Options::default()
+        }
+    }
+
     /// Judges a violation of the scenario `searched`. The case gets the original scenario if the trace does not need the fixes.
     pub fn judge(&self, found: Found, searched: &Scenario) -> Judged {
         let steps_before = found.decisions.len();
-        let mut case = Case {
-            scenario: searched.clone(),
-            found,
-        };
+        let mut case = Case::new(searched, found);
         let minimal = case.shrink(self.tries_max, self.is_stopped);
         let known = self.identify(&case);
         if searched.properties != self.original.properties {

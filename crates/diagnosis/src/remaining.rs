@@ -76,10 +76,7 @@ impl Remaining {
         let marks = marks_in(built, found);
         // Shrinking is too slow for each run, and is needed only if other faults have blurred the marks.
         candidates().any(|known| known.has_marks(&marks)) || {
-            let mut case = Case {
-                scenario: self.scenario.clone(),
-                found: found.clone(),
-            };
+            let mut case = Case::new(&self.scenario, found.clone());
             case.shrink(TRIES_MAX, &|| false);
             identify(&case).is_some_and(|known| self.unfixed.contains(&known))
         }

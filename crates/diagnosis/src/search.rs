@@ -4,7 +4,7 @@ use checker::explore::Found;
 
 use checker::witness::Reached;
 use models::config::TimeModel;
-use sim_explorer::{Exact, Options, search_exactly_until};
+use sim_explorer::{Exact, search_exactly_until};
 use sim_formats::build::{ClusterSetup, Refusal, build};
 use sim_formats::scenario::schema::Scenario;
 
@@ -116,11 +116,7 @@ fn search_once(
     judge: Judge<'_>,
     reads: &mut u128,
 ) -> Result<(Coverage, Exercise), Found> {
-    let options = Options {
-        events: Some(effort.events),
-        is_stopped: judge.is_stopped,
-        ..Options::default()
-    };
+    let options = judge.exploring(effort.events);
     let explored = remaining.explore(built, &built.plan(), effort.seed, options);
     *reads |= explored.reads;
     explored.found.map_or(Ok(()), Err)?;

@@ -2,7 +2,7 @@
 
 use checker::explore::Found;
 use models::config::TimeModel;
-use sim_explorer::{Exact, Options, explore_whole, search_exactly};
+use sim_explorer::{Exact, explore_whole, search_exactly};
 use sim_formats::build::{ClusterSetup, build};
 use sim_formats::scenario::schema::Scenario;
 
@@ -48,10 +48,7 @@ impl Budget {
             let Some(built) = built.filter(|built| built.question().property_count() > 0) else {
                 return Ok(Coverage::Events(0));
             };
-            let options = Options {
-                events: Some(events.min(self.left.events)),
-                ..Options::default()
-            };
+            let options = judge.exploring(events.min(self.left.events));
             let explored = remaining.explore(&built, &built.plan(), self.left.seed, options);
             self.left.events = self.left.events.saturating_sub(explored.events);
             let found = match explored

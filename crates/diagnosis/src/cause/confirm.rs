@@ -14,7 +14,7 @@ use sim_formats::scenario::schema::Scenario;
 use super::budget::Budget;
 use super::detour::with_detours;
 use super::rules::Changes;
-use crate::case::{Case, with_only};
+use crate::case::{Case, checking};
 use crate::judge::Judged;
 use crate::known::{Known, KnownKind};
 use crate::search::{Coverage, Effort};
@@ -111,7 +111,7 @@ impl SmallScenario {
         let at = self.candidates.len();
         self.candidates.push(Candidate {
             changes: changes.clone(),
-            scenario: with_only(&changed(&self.scenario, changes), self.case.property()),
+            scenario: checking(&changed(&self.scenario, changes), &[self.case.property()]),
             origin,
             stage: Stage::Screened,
             result: Ok(Coverage::Events(0)),
@@ -206,7 +206,8 @@ impl SmallScenario {
     /// Searches under the rules of the trace, on the first call.
     fn reach(&mut self, events: u64) -> Reach {
         *self.reach.get_or_insert_with(|| {
-            let Ok(built) = build(&with_only(&self.scenario, self.case.property()), Some(TimeModel::Free)) else {
+            let scenario = checking(&self.scenario, &[self.case.property()]);
+            let Ok(built) = build(&scenario, Some(TimeModel::Free)) else {
                 return Reach::Missed;
             };
             if let (needed, Some(_)) = self.budget.explore(&built, events) {
@@ -260,7 +261,7 @@ impl SmallScenario {
             return Ok(self.budget.left.events > 0);
         };
         let property = other.case.property();
-        let unchanged = build(&with_only(&promised, property), Some(TimeModel::Free));
+        let unchanged = build(&checking(&promised, &[property]), Some(TimeModel::Free));
         match unchanged
             .ok()
             .and_then(|built| self.budget.explore(&built, OTHER_EVENTS).1)

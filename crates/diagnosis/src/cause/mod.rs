@@ -30,7 +30,7 @@ use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::schema::Scenario;
 use sim_formats::trace::TraceFile;
 
-use crate::case::{Case, with_only};
+use crate::case::{Case, checking};
 use crate::known::{Known, KnownKind, has_fix, identify, newest_preset};
 use crate::search::{Coverage, Effort};
 
@@ -124,7 +124,7 @@ pub fn diagnose(
         return None;
     }
     let property = &explanation.finding.property;
-    let scenario = with_only(&trace.scenario, property);
+    let scenario = checking(&trace.scenario, &[property]);
     let decisions = replayed.decisions().get(..explanation.unfolding.last)?;
     let case = Case {
         found: build(&scenario, Some(TimeModel::Free)).ok()?.violation_of(decisions)?,

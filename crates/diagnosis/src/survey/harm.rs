@@ -46,14 +46,10 @@ impl Survey<'_> {
         attempts.find_map(|(properties, further)| {
             let mut scenario = checking(&case.scenario, properties);
             scenario.faults.kill = scenario.faults.kill.saturating_add(further);
+            let is_long = may_exceed && *properties == losses;
             let options = Options {
-                events: Some(if may_exceed && *properties == losses {
-                    EVENTS
-                } else {
-                    EVENTS_TO_HARM
-                }),
                 start: &case.found.decisions,
-                ..Options::default()
+                ..self.judge.exploring(if is_long { EVENTS } else { EVENTS_TO_HARM })
             };
             // With a larger budget, a step can have other choices, so the run may no longer be the same.
             let is_possible = !properties.is_empty() && case.is_possible_in(&scenario);
@@ -76,10 +72,6 @@ impl Survey<'_> {
 
     fn first_outcome(&self, scenario: &Scenario, options: Options<'_>) -> Option<Outcome> {
         let built = build(scenario, Some(TimeModel::Free)).ok()?;
-        let options = Options {
-            is_stopped: self.judge.is_stopped,
-            ..options
-        };
         let found = explore_with(&built.config, &built.plan(), self.seed, options).found?;
         Some(Outcome::of(&self.judged(found, scenario), self.catalogue))
     }
@@ -106,11 +98,7 @@ impl Survey<'_> {
             let mut scenario = checking(&case.scenario, &[case.property()]);
             scenario.faults = worst.faults.clone();
             *scenario.faults.number_mut(fault)? -= 1;
-            let options = Options {
-                events: Some(2 * EVENTS),
-                ..Options::default()
-            };
-            let fewer = self.first_outcome(&scenario, options)?;
+            let fewer = self.first_outcome(&scenario, self.judge.exploring(2 * EVENTS))?;
             let is_same = fewer.harm == worst.harm && fewer.cause.is_same_as(&worst.cause);
             (is_same && fewer.fault_count() < worst.fault_count()).then_some(Outcome {
                 is_asked: worst.is_asked,

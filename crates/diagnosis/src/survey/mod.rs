@@ -18,7 +18,6 @@ mod timeouts;
 use checker::explore::Found;
 use checker::properties::PROPERTIES;
 use models::config::TimeModel;
-use sim_explorer::Options;
 use sim_formats::build::{ClusterSetup, meets_need};
 use sim_formats::scenario::schema::Scenario;
 
@@ -156,10 +155,7 @@ impl<'s> Survey<'s> {
             switches: self.scenario().switches.clone(),
             ..checking(searched, &only)
         };
-        let judge = Judge {
-            original: &original,
-            ..self.judge
-        };
+        let judge = self.judge.for_scenario(&original);
         judge.judge(found, &checking(searched, &only))
     }
 
@@ -208,11 +204,7 @@ impl<'s> Survey<'s> {
     /// Runs a short search for these properties.
     fn search_for(&mut self, properties: Vec<&'static str>, events: u64) {
         let seed = self.seed;
-        let options = Options {
-            events: Some(events),
-            is_stopped: self.judge.is_stopped,
-            ..Options::default()
-        };
+        let options = self.judge.exploring(events);
         self.search_with(properties, &|remaining, built| {
             remaining.explore(built, &built.plan(), seed, options).found
         });
@@ -276,11 +268,7 @@ impl<'s> Survey<'s> {
             .chain(self.violations.iter().map(|judged| &judged.case))
             .filter_map(|case| {
                 let case = case.with_properties_of(self.scenario())?;
-                let judge = Judge {
-                    original: &case.scenario,
-
-                    ..self.judge
-                };
+                let judge = self.judge.for_scenario(&case.scenario);
                 Some(judge.judge(case.found.clone(), &case.scenario))
             })
     }

@@ -11,7 +11,6 @@ use super::{ALLOWABLE, EVENTS, Survey};
 use crate::answer::{Allowed, Cause, Harm, Outcome, Remedy};
 use crate::case::checking;
 use crate::gaps::CAUSES_OF_LAG;
-use crate::judge::Judge;
 
 const FLUSH: (&str, &str) = ("flush.messages", "1");
 const TWO_COPIES: (&str, &str) = ("min.insync.replicas", "2");
@@ -58,7 +57,7 @@ impl Survey<'_> {
 
     /// Returns whether the search was exhaustive, or `None` if the scenario has the harm.
     fn rules_out(&self, harm: Harm, scenario: &Scenario) -> Option<bool> {
-        let survey_of = |original| Survey::new(Judge { original, ..self.judge }, self.catalogue, self.seed);
+        let survey_of = |original| Survey::new(self.judge.for_scenario(original), self.catalogue, self.seed);
         let is_about_harm =
             |name: &str| Harm::of(name) == harm && (ALLOWABLE.contains(&name) || harm == Harm::Duplicated);
         let properties = survey_of(scenario).applicable(is_about_harm);

@@ -17,7 +17,6 @@ use sim_explorer::Options;
 use super::{ALLOWABLE, EVENTS, Survey};
 use crate::answer::{Harm, Outcome};
 use crate::gaps::CAUSES_OF_LAG;
-use crate::judge::Judge;
 
 /// With three replicas, the leader is then alone in the ISR.
 const TIMEOUTS_MAX: usize = 2;
@@ -46,10 +45,7 @@ impl Survey<'_> {
             *traded.faults.number_mut(*cause).expect("it is listed") -= 1;
             traded.faults.expiry = traded.faults.expiry.saturating_add(1);
         }
-        let judge = Judge {
-            original: &traded,
-            ..self.judge
-        };
+        let judge = self.judge.for_scenario(&traded);
         let mut survey = Survey::new(judge, self.catalogue, self.seed).asking(self.also_asked);
         survey.try_steps_of_bugs();
         let is_found = |harm| {
@@ -81,14 +77,12 @@ impl Survey<'_> {
     /// Runs a short search in which no session of a running broker times out. It begins after so many followers have lagged.
     fn watch_after_lags(&mut self, properties: Vec<&'static str>, lags: usize) {
         let seed = self.seed;
-        let is_stopped = self.judge.is_stopped;
+        let judge = self.judge;
         self.search_with(properties, &|remaining, built| {
             let options = Options {
-                events: Some(3 * EVENTS),
                 start: &steps_of_lags(&built.config, lags),
                 may_inject: |action| !matches!(action, Action::Fire(_, Timer::Session(_))),
-                is_stopped,
-                ..Options::default()
+                ..judge.exploring(3 * EVENTS)
             };
             remaining.explore(built, &built.plan(), seed, options).found
         });

@@ -48,10 +48,7 @@ impl PastKnown {
         };
         outcome.count_violation(found.violation.property);
         // The trace is the shortest one, or shrunk already.
-        let first = search.judge.judge_whole(&Case {
-            scenario: scenario.clone(),
-            found,
-        });
+        let first = search.judge.judge_whole(&Case::new(scenario, found));
         let mut remaining = Remaining::of(scenario);
         let mut past = Self {
             can_go_on: remaining.pass(&first),
