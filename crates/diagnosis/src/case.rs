@@ -265,6 +265,13 @@ pub fn checking(scenario: &Scenario, properties: &[&str]) -> Scenario {
     }
 }
 
+/// Returns the first violation of a trace without the steps that it does not need.
+pub fn shortened(built: &ClusterSetup, trace: &[Decision<Kafka>], tries_max: u64) -> Found {
+    let watch = built.watch(&settled(&built.config));
+    let found = checker::reduction::shortened(&built.config, &watch, trace, tries_max);
+    found.expect("a search replays its own trace to the violation")
+}
+
 /// Returns the names of the properties that a search of this cluster checks.
 pub fn property_names(built: &ClusterSetup) -> Vec<&'static str> {
     let of_states = built.properties.iter().map(|property| property.name);

@@ -4,10 +4,10 @@ use std::ops::ControlFlow;
 
 use checker::cluster::{self, in_a_circle};
 use checker::exact::{self, ExactOptions, ExactProgress};
-use checker::reduction::{FirstSteps, Steps, Uncovered, shortened};
+use checker::reduction::{FirstSteps, Steps, Uncovered};
 use models::Kafka;
-use models::settle::settled;
 use sim_core::trace::Decision;
+use sim_diagnosis::case::shortened;
 use sim_formats::build::ClusterSetup;
 use sim_search::engine::{BfsOptions, SearchError, SearchReport, SearchVerdict, Stopped};
 use sim_search::interned::Graph;
@@ -52,9 +52,7 @@ pub fn search(
     let (mut report, needs_shortening) = searched.map_err(TrialError::Trouble)?;
     match &mut report.verdict {
         SearchVerdict::Violated { property, trace } if needs_shortening => {
-            let properties = built.watch(&settled(&built.config));
-            let found = shortened(&built.config, &properties, trace, TRIES_MAX);
-            let found = found.expect("a search replays its own trace to the violation");
+            let found = shortened(built, trace, TRIES_MAX);
             (*property, *trace) = (found.violation.property, found.decisions);
         }
         SearchVerdict::Holds if !built.liveness.is_empty() => {

@@ -5,7 +5,6 @@ use std::ops::ControlFlow;
 use checker::exact::{self, ExactOptions};
 use checker::witness::{self, Reached};
 use models::Kafka;
-use models::settle::settled;
 use models::terms::Fault;
 use sim_core::trace::Decision;
 use sim_formats::build::ClusterSetup;
@@ -14,7 +13,7 @@ use sim_search::engine::SearchVerdict;
 use sim_search::symbolic::FairCycles;
 
 use super::Survey;
-use crate::case::checking;
+use crate::case::{checking, shortened};
 use crate::gaps::Exercise;
 use crate::judge::TRIES_MAX;
 use crate::remaining::Remaining;
@@ -140,8 +139,6 @@ impl Survey<'_> {
     /// If the run does not violate it.
     pub fn add_trace(&mut self, property: &str, trace: &[Decision<Kafka>]) {
         let built = Remaining::of(&checking(self.scenario(), &[property])).built();
-        let watch = built.watch(&settled(&built.config));
-        let found = checker::reduction::shortened(&built.config, &watch, trace, TRIES_MAX);
-        self.add_found(found.expect("a search replays its own trace to the violation"));
+        self.add_found(shortened(&built, trace, TRIES_MAX));
     }
 }

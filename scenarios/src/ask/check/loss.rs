@@ -6,12 +6,11 @@ use models::Kafka;
 use models::config::TimeModel;
 use sim_core::trace::Decision;
 use sim_core::{Registered, register};
-use sim_diagnosis::case::{Case, checking};
+use sim_diagnosis::case::{Case, checking, shortened};
 use sim_diagnosis::known::{Known, identify};
 use sim_formats::build::{build, left_out};
 use sim_formats::scenario::schema::Scenario;
 
-use super::outcome::shortened;
 use crate::ask::Question;
 
 /// A run that loses an acknowledged record, and violates no selected property.
@@ -43,7 +42,7 @@ impl UncheckedLoss {
     pub(super) fn of(question: &Question, property: &str, trace: &[Decision<Kafka>]) -> Self {
         let scenario = checking(&question.scenario, &[property]);
         let built = build(&scenario, Some(TimeModel::Free)).expect("the same cluster was built with other properties");
-        let found = shortened(question, &built, trace);
+        let found = shortened(&built, trace, question.tries_max);
         let case = Case { scenario, found };
         let premise = case.premise();
         let known = if premise.is_none() { identify(&case) } else { None };

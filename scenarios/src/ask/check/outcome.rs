@@ -2,16 +2,14 @@
 
 use checker::explore::Found;
 use models::Kafka;
-use models::settle::settled;
 use models::state::slots::Slot;
 use models::terms::faults::Fault;
 use sim_core::trace::Decision;
+use sim_diagnosis::case::shortened;
 use sim_diagnosis::gaps::Exercise;
-use sim_formats::build::ClusterSetup;
 use sim_search::engine::{Counted, SearchReport, SearchVerdict};
 use sim_search::search::Traces;
 
-use crate::ask::Question;
 use crate::ask::search::Search;
 
 /// The result of a search.
@@ -108,7 +106,7 @@ impl SearchOutcome {
             trace.clone_from(&found.decisions);
             return Some(found);
         }
-        let found = shortened(search.question, search.built, trace);
+        let found = shortened(search.built, trace, search.question.tries_max);
         trace.clone_from(&found.decisions);
         // The trace of a symbolic search can pass the violation of another property, and then ends there.
         if self.symbolic.is_some() {
@@ -156,11 +154,4 @@ impl SearchOutcome {
             max_states,
         }
     }
-}
-
-/// Returns the first violation of a trace without the steps that it does not need.
-pub(super) fn shortened(question: &Question, built: &ClusterSetup, decisions: &[Decision<Kafka>]) -> Found {
-    let watch = built.watch(&settled(&built.config));
-    let found = checker::reduction::shortened(&built.config, &watch, decisions, question.tries_max);
-    found.expect("a search replays its own trace to the violation")
 }

@@ -2,7 +2,7 @@
 
 use checker::explore::Found;
 use sim_diagnosis::answer::{Answer, Extent, Outcome};
-use sim_diagnosis::case::Case;
+use sim_diagnosis::case::{Case, shortened};
 use sim_diagnosis::gaps::Gap;
 use sim_diagnosis::judge::Judged;
 use sim_diagnosis::remaining::Remaining;
@@ -11,7 +11,6 @@ use sim_formats::build::Refusal;
 use sim_search::engine::SearchVerdict;
 use sim_search::search::Traces;
 
-use super::outcome::shortened;
 use super::{Cycles, SearchOutcome, symbolic};
 use crate::ask::search::Search;
 
@@ -111,7 +110,7 @@ fn search_all_states(search: &Search<'_>, remaining: &mut Remaining, searched: &
             (SearchVerdict::Violated { trace, .. }, Cycles::Found(_)) => {
                 built.violation_of(trace).expect("a search replays its own trace")
             }
-            (SearchVerdict::Violated { trace, .. }, _) => shortened(search.question, &built, trace),
+            (SearchVerdict::Violated { trace, .. }, _) => shortened(&built, trace, search.question.tries_max),
             (SearchVerdict::Inconclusive(_), _) | (_, Cycles::Undecided) => break,
             (SearchVerdict::Holds, _) => {
                 searched.coverage = Some(Coverage::AllStates(outcome.states()));
