@@ -74,6 +74,15 @@ impl Link {
             api,
         }
     }
+
+    /// Returns the connection on which a follower fetches from its leader.
+    pub fn fetch(follower: BrokerId, leader: BrokerId) -> Self {
+        Self {
+            from: Node::Broker(follower),
+            to: Node::Broker(leader),
+            api: Api::Fetch,
+        }
+    }
 }
 
 /// A new value for a dynamic setting that no property reads.
@@ -204,6 +213,14 @@ pub enum Action {
 }
 
 impl Action {
+    pub fn lag(leader: BrokerId, partition: Partition, follower: BrokerId) -> Self {
+        Self::Lag {
+            leader,
+            partition,
+            follower,
+        }
+    }
+
     /// Returns the command of a fault budget that it spends.
     pub(crate) fn command(&self) -> Option<Command> {
         match self {

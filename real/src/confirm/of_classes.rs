@@ -113,14 +113,6 @@ fn position(offset: Offset, epoch: LeaderEpoch) -> FetchPosition {
     }
 }
 
-fn fetch_link((follower, leader): Route) -> Link {
-    Link {
-        from: Node::Broker(follower),
-        to: Node::Broker(leader),
-        api: Api::Fetch,
-    }
-}
-
 impl<'p> Planner<'p> {
     fn new(run: &'p ObservedRun, acts: Vec<Act>) -> Self {
         let mut fetches = BTreeMap::new();
@@ -290,20 +282,13 @@ impl<'p> Planner<'p> {
         };
         let waits = |id: &BrokerId| {
             step.before
-                .oldest(fetch_link((*id, leader)), &[CallStage::Parked])
+                .oldest(Link::fetch(*id, leader), &[CallStage::Parked])
                 .is_some()
         };
         let removal = |id: BrokerId| {
             let later = self.run.steps().skip(step.number);
-            let mut silent = later.take_while(|later| *later.action != Action::Request(fetch_link((id, leader))));
-            silent.find(|later| {
-                *later.action
-                    == Action::Lag {
-                        leader,
-                        partition,
-                        follower: id,
-                    }
-            })
+            let mut silent = later.take_while(|later| *later.action != Action::Request(Link::fetch(id, leader)));
+            silent.find(|later| *later.action == Action::lag(leader, partition, id))
         };
         let waiting = leadership.maximal_isr.iter().copied().filter(waits);
         let (lagging, staying): (Vec<_>, Vec<_>) = waiting.partition(|id| removal(*id).is_some());

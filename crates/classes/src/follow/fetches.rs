@@ -14,7 +14,7 @@ use super::known::{has_other_follower_ends, lacks_offset};
 use super::mapping::{Mapping, ROUNDS_MAX};
 use super::model::Model;
 use super::{Bridge, Cause};
-use crate::action::{Action, Api, Link, Timer};
+use crate::action::{Action, Link, Timer};
 use crate::cluster::{Call, CallStage, FetchPosition, PendingId};
 
 /// A follower, and the broker from which it fetches.
@@ -384,11 +384,7 @@ impl Mapping<'_, '_> {
 }
 
 fn link((follower, leader): Pair) -> Link {
-    Link {
-        from: Node::Broker(follower),
-        to: Node::Broker(leader),
-        api: Api::Fetch,
-    }
+    Link::fetch(follower, leader)
 }
 
 fn has_session_error(call: &Call) -> bool {

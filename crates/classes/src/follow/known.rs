@@ -98,19 +98,11 @@ struct Suspect {
 
 impl Suspects {
     pub(super) fn add(&mut self, cause: Cause, broker: BrokerId, partition: Partition) {
-        self.0.insert(Suspect {
-            cause,
-            broker,
-            partition: Some(partition),
-        });
+        self.0.insert(Suspect::new(cause, broker, Some(partition)));
     }
 
     pub(super) fn add_for_broker(&mut self, cause: Cause, broker: BrokerId) {
-        self.0.insert(Suspect {
-            cause,
-            broker,
-            partition: None,
-        });
+        self.0.insert(Suspect::new(cause, broker, None));
     }
 
     /// Drops the suspects of a step without a difference, except those whose effect shows only later.
@@ -135,6 +127,14 @@ impl Suspects {
 }
 
 impl Suspect {
+    fn new(cause: Cause, broker: BrokerId, partition: Option<Partition>) -> Self {
+        Self {
+            cause,
+            broker,
+            partition,
+        }
+    }
+
     fn explains(self, mismatch: &Mismatch) -> bool {
         let is_of_broker = mismatch.broker.is_none_or(|id| id == self.broker);
         let is_of_partition = self.partition.is_none() || self.partition == mismatch.partition;
@@ -203,11 +203,7 @@ fn suspect_in_state(mismatch: &Mismatch, model: Model<'_>, kafka: &Cluster) -> O
         (cannot_append || cannot_truncate, Cause::ZeroedHeader),
     ];
     let (_, cause) = causes.into_iter().find(|(is_shown, _)| *is_shown)?;
-    Some(Suspect {
-        cause,
-        broker,
-        partition: Some(partition),
-    })
+    Some(Suspect::new(cause, broker, Some(partition)))
 }
 
 /// Returns a suspect for each broker if the model has elected a last known leader that is no replica. Kafka then drops the whole request.
@@ -217,9 +213,5 @@ fn suspects_of_removed_leader(model: Model<'_>, kafka: &Cluster) -> impl Iterato
         elected.is_some_and(|id| state.last_known_elr[..] == [id] && !state.replicas.contains(&id))
     });
     let brokers = kafka.brokers.keys().filter(move |_| is_elected);
-    brokers.map(|broker| Suspect {
-        cause: Cause::RemovedLastLeader,
-        broker: *broker,
-        partition: None,
-    })
+    brokers.map(|broker| Suspect::new(Cause::RemovedLastLeader, *broker, None))
 }

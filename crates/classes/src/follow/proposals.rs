@@ -32,11 +32,7 @@ impl Mapping<'_, '_> {
         if replica.is_some_and(|own| overdue_members(own).any(|member| member.id != follower)) {
             self.memory.suspects.add(Cause::SeveralLagging, leader, partition);
         }
-        self.kafka.take(&Action::Lag {
-            leader,
-            partition,
-            follower,
-        });
+        self.kafka.take(&Action::lag(leader, partition, follower));
     }
 
     /// Kafka's high watermark also waits for a follower outside the ISR that was caught up within `replica.lag.time.max.ms`. That
@@ -66,11 +62,7 @@ impl Mapping<'_, '_> {
                 if follower.end <= Some(replica.high_watermark) && self.is_ahead_in_metadata(leader) {
                     self.memory.suspects.add(Cause::AwaitedFollower, leader, partition);
                 }
-                lags.push(Action::Lag {
-                    leader,
-                    partition,
-                    follower: follower.id,
-                });
+                lags.push(Action::lag(leader, partition, follower.id));
             }
         }
         for lag in &lags {

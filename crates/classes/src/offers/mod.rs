@@ -246,11 +246,7 @@ impl Run<'_> {
             .leaders()
             .flat_map(|(leader, partition, replica, leadership)| {
                 let behind = leadership.followers.iter().filter(|own| own.end != Some(replica.end));
-                behind.map(move |follower| Action::Lag {
-                    leader,
-                    partition,
-                    follower: follower.id,
-                })
+                behind.map(move |follower| Action::lag(leader, partition, follower.id))
             })
     }
 

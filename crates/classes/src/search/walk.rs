@@ -176,11 +176,7 @@ impl<'w> Walk<'w> {
             let Some(&follower) = uncounted.filter(|_| state.leader_epoch == replica.leader_epoch) else {
                 continue;
             };
-            let fetch = Link {
-                from: Node::Broker(follower),
-                to: Node::Broker(leader),
-                api: Api::Fetch,
-            };
+            let fetch = Link::fetch(follower, leader);
             let held = Held::from([
                 Action::Request(fetch),
                 Action::Response(fetch),
@@ -191,11 +187,7 @@ impl<'w> Walk<'w> {
                 self.postponed = None;
                 self.moves_left = 0;
                 self.sequel = run.sends();
-                self.sequel.push(Action::Lag {
-                    leader,
-                    partition,
-                    follower,
-                });
+                self.sequel.push(Action::lag(leader, partition, follower));
             }
             return;
         }

@@ -284,11 +284,7 @@ impl<'n> Names<'n> {
             "lag timeout" => {
                 let lags = brokers.flat_map(|(leader, follower)| {
                     let partitions = self.config.all_partitions().filter(move |own| self.is_about(*own));
-                    partitions.map(move |partition| Action::Lag {
-                        leader,
-                        partition,
-                        follower,
-                    })
+                    partitions.map(move |partition| Action::lag(leader, partition, follower))
                 });
                 lags.collect()
             }

@@ -205,11 +205,7 @@ fn metadata_of(id: BrokerId) -> Action {
 
 /// Returns the delivery without which a follower gets no further record.
 fn records_for(follower: BrokerId, leader: BrokerId) -> Action {
-    Action::Response(Link {
-        from: Node::Broker(follower),
-        to: Node::Broker(leader),
-        api: Api::Fetch,
-    })
+    Action::Response(Link::fetch(follower, leader))
 }
 
 /// Returns the step in which the message of a call arrives.
