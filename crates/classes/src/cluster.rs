@@ -8,16 +8,8 @@ use models::metadata::{BrokerState, PartitionState};
 use models::terms::disks::{DiskEvent, FileFault, Position, TextFault};
 use models::terms::{BrokerId, Brokers, LeaderEpoch, Node, Offset, Partition, PartitionEpoch, TopicSettings};
 
-use crate::action::{Batches, Link, Timer};
+use crate::action::{Action, Batches, Link, Timer};
 use crate::disks::Disks;
-
-/// The stages in which a connection has something to lose.
-pub(crate) const BREAKABLE: [CallStage; 4] = [
-    CallStage::Request,
-    CallStage::Handled,
-    CallStage::Parked,
-    CallStage::Response,
-];
 
 /// The number by which an order names a call or a timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -159,6 +151,19 @@ pub struct Call {
     pub is_orphaned: bool,
 }
 
+impl Call {
+    /// Returns the step that brings it to its next stage.
+    pub(crate) fn next_step(&self) -> Option<Action> {
+        match self.stage {
+            CallStage::Request => Some(Action::Request(self.link)),
+            CallStage::Late => Some(Action::LateRequest(self.link)),
+            CallStage::Response | CallStage::Closed => Some(Action::Response(self.link)),
+            CallStage::Parked => Some(Action::Timeout(self.link)),
+            CallStage::Handled => None,
+        }
+    }
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum CallStage {
     Request,
@@ -273,6 +278,12 @@ impl Cluster {
         found.map(|(id, call)| (*id, call))
     }
 
+    /// Returns the call that an action is going to be about.
+    pub(crate) fn call_of(&self, action: &Action) -> Option<(PendingId, &Call)> {
+        let (link, stages) = link_and_stages(action)?;
+        self.oldest(link, stages)
+    }
+
     /// Returns the calls of a link, in the order in which they were sent.
     pub fn calls_of(&self, link: Link) -> impl DoubleEndedIterator<Item = (PendingId, &Call)> {
         let calls = self.calls.iter().filter(move |(_, call)| call.link == link);
@@ -380,11 +391,16 @@ impl Leadership {
     }
 }
 
-impl PartitionFields {
-    pub(crate) fn of(partition: Partition) -> Self {
-        Self {
-            partition,
-            ..Self::default()
-        }
+/// Returns the connection of a step, and the stages of the calls that the step can take.
+pub(crate) fn link_and_stages(action: &Action) -> Option<(Link, &'static [CallStage])> {
+    use CallStage::{Closed, Handled, Late, Parked, Request, Response};
+    match *action {
+        Action::Request(link) | Action::Late(link) => Some((link, &[Request])),
+        Action::LateRequest(link) => Some((link, &[Late])),
+        Action::Response(link) => Some((link, &[Response, Closed])),
+        Action::Timeout(link) => Some((link, &[Parked])),
+        // In these stages, a connection has something to lose.
+        Action::Reset(link) => Some((link, &[Request, Handled, Parked, Response])),
+        _ => None,
     }
 }

@@ -390,9 +390,10 @@ fn fetch_position(text: &str) -> Option<FetchPosition> {
 fn add_field(message: &mut Message, (name, value): (&str, &str)) -> Option<()> {
     let number = || value.parse::<u32>().ok();
     match (name, message.partitions.last_mut()) {
-        ("partition", _) => message
-            .partitions
-            .push(PartitionFields::of(Partition(value.parse().ok()?))),
+        ("partition", _) => message.partitions.push(PartitionFields {
+            partition: Partition(value.parse().ok()?),
+            ..PartitionFields::default()
+        }),
         ("error", None) => message.error = Some(value.to_owned()),
         ("offset", None) => message.offset = number().map(Offset),
         ("broker_epoch", None) => message.broker_epoch = number(),

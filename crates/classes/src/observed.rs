@@ -8,8 +8,8 @@ use models::terms::{BrokerId, ClientId, Node, Offset, Partition, RecordId, Recor
 use sim_formats::trace::Violated;
 
 use crate::Error;
-use crate::action::{Action, Api, Link};
-use crate::cluster::{BREAKABLE, Call, CallStage, Cluster, PendingId};
+use crate::action::{Action, Api};
+use crate::cluster::{Call, CallStage, Cluster, PendingId};
 use crate::event::Event;
 use crate::judge::describe;
 use crate::run::{Run, Step};
@@ -193,7 +193,7 @@ impl<'o> ObservedStep<'o> {
 
     /// Returns the call that the action is about, as it was before the step.
     pub fn call(self) -> Option<(PendingId, &'o Call)> {
-        call_of(self.action, self.before)
+        self.before.call_of(self.action)
     }
 
     /// Returns the records of the `Produce` that the action sends or is about.
@@ -296,17 +296,4 @@ impl<'o> ObservedStep<'o> {
             _ => None,
         })
     }
-}
-
-/// Returns the call that an action is going to be about.
-pub(crate) fn call_of<'c>(action: &Action, cluster: &'c Cluster) -> Option<(PendingId, &'c Call)> {
-    let (link, stages): (&Link, &[CallStage]) = match action {
-        Action::Request(link) | Action::Late(link) => (link, &[CallStage::Request]),
-        Action::LateRequest(link) => (link, &[CallStage::Late]),
-        Action::Response(link) => (link, &[CallStage::Response, CallStage::Closed]),
-        Action::Timeout(link) => (link, &[CallStage::Parked]),
-        Action::Reset(link) => (link, &BREAKABLE),
-        _ => return None,
-    };
-    cluster.oldest(*link, stages)
 }

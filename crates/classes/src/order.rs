@@ -5,13 +5,13 @@ use models::message::Command;
 use models::terms::{BrokerId, Election, Listed, Node, Offset, Partition, TopicIndex, UncleanElection};
 use sim_formats::build::{MIN_ISR, UNCLEAN};
 
-use crate::action::{Action, ControllerTask, Link, Setting, Timer};
-use crate::cluster::{BREAKABLE, CallStage, Cluster};
+use crate::action::{Action, ControllerTask, Setting, Timer};
+use crate::cluster::Cluster;
 
 /// Returns the orders for a step that is possible. A step that only holds messages back has none, and that of a client has its own.
 pub(crate) fn of(action: &Action, cluster: &Cluster, config: &Config) -> Vec<String> {
-    let call = |verb: &str, link: &Link, stages: &[CallStage]| {
-        let (id, _) = cluster.oldest(*link, stages).expect("the step is possible");
+    let call = |verb: &str| {
+        let (id, _) = cluster.call_of(action).expect("the step is possible");
         format!("{verb} {}", id.0)
     };
     let power = |id: BrokerId, records: &[u32]| {
@@ -20,12 +20,9 @@ pub(crate) fn of(action: &Action, cluster: &Cluster, config: &Config) -> Vec<Str
         kill.into_iter().chain([format!("power {id} {}", records.join(","))])
     };
     vec![match action {
-        Action::Request(link) => call("take", link, &[CallStage::Request]),
-        Action::LateRequest(link) => call("take", link, &[CallStage::Late]),
-        Action::Response(link) => call("take", link, &[CallStage::Response, CallStage::Closed]),
-        Action::Timeout(link) => call("take", link, &[CallStage::Parked]),
-        Action::Reset(link) => call("reset", link, &BREAKABLE),
-        Action::Late(link) => call("late", link, &[CallStage::Request]),
+        Action::Request(_) | Action::LateRequest(_) | Action::Response(_) | Action::Timeout(_) => call("take"),
+        Action::Reset(_) => call("reset"),
+        Action::Late(_) => call("late"),
         Action::Metadata(id, batches) => {
             let count = cluster.batches_of(*id, *batches).expect("the step is possible");
             format!("metadata {id} {count}")

@@ -11,7 +11,7 @@ use sim_steps::record_number;
 
 use crate::action::{Action, Api, Batches, ControllerTask, Link, Setting, Timer};
 use crate::cluster::{CallStage, Cluster};
-use crate::observed::{ObservedStep, call_of};
+use crate::observed::ObservedStep;
 
 /// Returns the line for an action in a state. `batch` has the records that a producer sends in it.
 pub fn sentence(action: &Action, config: &Config, cluster: &Cluster, batch: &[RecordId]) -> String {
@@ -27,9 +27,11 @@ pub fn sentence(action: &Action, config: &Config, cluster: &Cluster, batch: &[Re
         }
         Action::Response(Link { from, to, api }) => {
             let (from, to, api) = (node(from), node(to), api.name());
-            match call_of(action, cluster).is_some_and(|(_, call)| call.stage == CallStage::Closed) {
-                true => format!("{from} detects that its {api} connection to {to} is closed"),
-                false => format!("{from} receives the {api} response from {to}"),
+            let call = cluster.call_of(action);
+            if call.is_some_and(|(_, call)| call.stage == CallStage::Closed) {
+                format!("{from} detects that its {api} connection to {to} is closed")
+            } else {
+                format!("{from} receives the {api} response from {to}")
             }
         }
         Action::Timeout(link) => of_timeout(config, *link),

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::Bridge;
 use crate::Error;
 use crate::action::{Action, Link};
-use crate::cluster::{BREAKABLE, Call, CallStage, Cluster, PendingId};
+use crate::cluster::{Call, CallStage, Cluster, PendingId, link_and_stages};
 use crate::run::Run;
 
 /// A run whose steps return no error. After a failure of the JVM no step is possible, and [`Driver::check`] returns the failure.
@@ -90,13 +90,8 @@ impl<'r> Driver<'r> {
 
     /// Takes the next step of a call: its request or its response arrives, its wait ends, or its sender detects the disconnect.
     pub(super) fn advance(&mut self, id: PendingId) {
-        const ANSWERED: [CallStage; 2] = [CallStage::Response, CallStage::Closed];
-        match self.stage(id) {
-            Some(CallStage::Request) => self.take_for(id, Action::Request, &[CallStage::Request]),
-            Some(CallStage::Late) => self.take_for(id, Action::LateRequest, &[CallStage::Late]),
-            Some(CallStage::Parked) => self.take_for(id, Action::Timeout, &[CallStage::Parked]),
-            Some(CallStage::Response | CallStage::Closed) => self.take_for(id, Action::Response, &ANSWERED),
-            Some(CallStage::Handled) | None => {}
+        if let Some(step) = self.call(id).and_then(Call::next_step) {
+            self.take_for(id, &step);
         }
     }
 
@@ -108,34 +103,29 @@ impl<'r> Driver<'r> {
 
     /// Breaks the connection of a call, unless it is broken already.
     pub(super) fn reset(&mut self, id: PendingId) {
-        self.take_for(id, Action::Reset, &BREAKABLE);
+        if let Some(call) = self.call(id) {
+            self.take_for(id, &Action::Reset(call.link));
+        }
     }
 
     /// Breaks the connection of a request in flight. Returns the copy of the request that can still arrive.
     pub(super) fn delay(&mut self, id: PendingId) -> Option<PendingId> {
         let link = self.call(id).filter(|call| call.stage == CallStage::Request)?.link;
-        self.take_for(id, Action::Late, &[CallStage::Request]);
+        self.take_for(id, &Action::Late(link));
         let (newest, call) = self.cluster().calls_of(link).next_back()?;
         (call.stage == CallStage::Late).then_some(newest)
     }
 
-    /// Takes an action for one call, although the action is about the oldest call of its link in these stages.
-    fn take_for(&mut self, id: PendingId, action: fn(Link) -> Action, stages: &[CallStage]) {
-        let Some(link) = self
-            .call(id)
-            .filter(|call| stages.contains(&call.stage))
-            .map(|call| call.link)
-        else {
+    /// Takes an action for one call, although the action is about the oldest call of its link that it can take.
+    fn take_for(&mut self, id: PendingId, action: &Action) {
+        let (link, stages) = link_and_stages(action).expect("it is a step of a call");
+        if self.stage(id).is_none_or(|stage| !stages.contains(&stage)) {
             return;
-        };
-        if self
-            .cluster()
-            .oldest(link, stages)
-            .is_some_and(|(oldest, _)| oldest != id)
-        {
+        }
+        if self.cluster().call_of(action).is_some_and(|(oldest, _)| oldest != id) {
             let position = self.cluster().calls_of(link).take_while(|(own, _)| *own != id).count();
             self.take(&Action::Overtake(link, position));
         }
-        self.take(&action(link));
+        self.take(action);
     }
 }

@@ -7,7 +7,7 @@ use models::terms::disks::{DirectoryIndex, LogCommand};
 use models::terms::{BrokerId, ClientId, Fault, Node, Partition, UncleanElection};
 
 use crate::action::{Action, Api, Batches, ControllerTask, Cost, Link, Timer};
-use crate::cluster::{BREAKABLE, Broker, CallStage, Cluster, Race, Session, Stage};
+use crate::cluster::{Broker, Call, Cluster, Race, Session, Stage};
 use crate::run::Run;
 
 impl Run<'_> {
@@ -21,23 +21,21 @@ impl Run<'_> {
         let is_down = |id: &BrokerId| broker(id).is_some_and(|own| !own.is_up());
         let free = |is_possible: bool| is_possible.then_some(Cost::Free);
         let spends = |fault, is_possible: bool| is_possible.then_some(Cost::Fault(fault));
-        let has = |link: &Link, stages: &[CallStage]| cluster.oldest(*link, stages).is_some();
+        let call = cluster.call_of(action).map(|(_, call)| call);
+        let has_call = call.is_some();
         match action {
-            Action::Request(link) => free(has(link, &[CallStage::Request]) && cluster.arrives(link.from, link.to)),
-            Action::LateRequest(link) => free(has(link, &[CallStage::Late]) && cluster.arrives(link.from, link.to)),
-            Action::Response(link) => {
-                free(has(link, &[CallStage::Response, CallStage::Closed]) && cluster.arrives(link.to, link.from))
-            }
+            Action::Request(link) | Action::LateRequest(link) => free(has_call && cluster.arrives(link.from, link.to)),
+            Action::Response(link) => free(has_call && cluster.arrives(link.to, link.from)),
             Action::Timeout(link) => {
-                let is_possible = has(link, &[CallStage::Parked]) && !cluster.is_paused(link.to);
+                let is_possible = has_call && !cluster.is_paused(link.to);
                 match link.api {
                     Api::Fetch => free(is_possible),
                     _ => spends(Fault::Expiry, is_possible),
                 }
             }
-            Action::Reset(link) if cluster.oldest(*link, &BREAKABLE)?.1.is_orphaned => Some(Cost::Free),
+            Action::Reset(_) if call?.is_orphaned => Some(Cost::Free),
             Action::Reset(_) => Some(Cost::Fault(Fault::Reset)),
-            Action::Late(link) => spends(Fault::Late, has(link, &[CallStage::Request])),
+            Action::Late(_) => spends(Fault::Late, has_call),
             Action::Overtake(link, position) => free(cluster.calls_of(*link).nth(*position).is_some()),
             Action::Metadata(id, batches) => free(can_run(id) && cluster.batches_of(*id, *batches).is_some()),
             Action::Fire(id, timer) => {
@@ -85,13 +83,7 @@ impl Run<'_> {
     pub fn deliveries(&self) -> Vec<Action> {
         let cluster = self.cluster();
         let metadata = cluster.brokers.keys().map(|id| Action::Metadata(*id, Batches::All));
-        let calls = cluster.calls.values().filter_map(|call| match call.stage {
-            CallStage::Request => Some(Action::Request(call.link)),
-            CallStage::Late => Some(Action::LateRequest(call.link)),
-            CallStage::Response | CallStage::Closed => Some(Action::Response(call.link)),
-            CallStage::Parked => Some(Action::Timeout(call.link)),
-            CallStage::Handled => None,
-        });
+        let calls = cluster.calls.values().filter_map(Call::next_step);
         let timers = cluster.timers.values().filter(|armed| !armed.is_background);
         let timers = timers.map(|armed| Action::Fire(armed.broker, armed.timer.clone()));
         self.free(metadata.chain(calls).chain(timers))

@@ -10,7 +10,7 @@ use super::meaning::Names;
 use crate::action::Action;
 use crate::cluster::{CallStage, Message, PartitionFields};
 use crate::narrate::choice;
-use crate::observed::{ObservedRun, ObservedStep, Promise, call_of};
+use crate::observed::{ObservedRun, ObservedStep, Promise};
 use crate::run::Run;
 
 impl Names<'_> {
@@ -114,7 +114,7 @@ impl Names<'_> {
 
     /// Returns true if the message of a possible action is the one that an event describes.
     pub(super) fn is_message_of(self, event: &Event, action: &Action, run: &Run<'_>) -> bool {
-        let call = call_of(action, self.cluster).map(|(_, call)| call);
+        let call = self.cluster.call_of(action).map(|(_, call)| call);
         let batch = |node: Node| match node {
             Node::Client(id) => run.batch_of(id).unwrap_or_default(),
             _ => Default::default(),

@@ -17,7 +17,7 @@ use models::terms::{BrokerId, Node, Partition, TopicId};
 use rustc_hash::FxBuildHasher;
 
 use crate::action::{Action, Api, Batches, Link, Timer};
-use crate::cluster::{Call, CallStage, Cluster, Replica};
+use crate::cluster::{Call, Cluster, Replica};
 use crate::run::Run;
 
 /// What a feature is about. A search gives each subject the same share of its runs.
@@ -210,10 +210,5 @@ fn records_for(follower: BrokerId, leader: BrokerId) -> Action {
 
 /// Returns the step in which the message of a call arrives.
 fn arrival(call: &Call) -> Option<Action> {
-    match call.stage {
-        CallStage::Request => Some(Action::Request(call.link)),
-        CallStage::Late => Some(Action::LateRequest(call.link)),
-        CallStage::Response | CallStage::Closed => Some(Action::Response(call.link)),
-        CallStage::Handled | CallStage::Parked => None,
-    }
+    call.next_step().filter(|step| !step.is_timer())
 }
