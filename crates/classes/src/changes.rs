@@ -2,25 +2,15 @@
 
 use models::terms::{BrokerId, Node, Partition};
 
-use crate::cluster::{ArmedTimer, Call, CallStage, Cluster, Ending, PendingId, Replica, Session, Stage};
+use crate::cluster::{Call, CallStage, Cluster, Ending, PendingId, Replica, Session, Stage};
 use crate::event::Event;
 
 impl Cluster {
     pub(crate) fn apply(&mut self, event: &Event) {
         match event {
             Event::Call(id, call) => self.advance(*id, call),
-            Event::Timer {
-                id,
-                broker,
-                timer,
-                is_background,
-            } => {
-                let armed = ArmedTimer {
-                    broker: *broker,
-                    timer: timer.clone(),
-                    is_background: *is_background,
-                };
-                self.timers.insert(*id, armed);
+            Event::Timer(id, armed) => {
+                self.timers.insert(*id, armed.clone());
             }
             Event::Done(id) => {
                 self.calls.remove(id);

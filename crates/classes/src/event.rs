@@ -13,7 +13,8 @@ use models::terms::{
 use crate::Error;
 use crate::action::{Api, Link, Timer};
 use crate::cluster::{
-    Call, CallStage, Ending, FetchPosition, Follower, Leadership, Message, PartitionFields, PendingId, Replica, Stage,
+    ArmedTimer, Call, CallStage, Ending, FetchPosition, Follower, Leadership, Message, PartitionFields, PendingId,
+    Replica, Stage,
 };
 use crate::disks::Segment;
 
@@ -24,12 +25,7 @@ pub enum Event {
     /// `call ID STAGE FROM TO API FIELD=VALUE...`: a call has begun, or has reached another stage.
     Call(PendingId, Call),
     /// `timer ID BROKER KIND [DETAIL]`. A timer in the background only cleans up, or runs periodically.
-    Timer {
-        id: PendingId,
-        broker: BrokerId,
-        timer: Timer,
-        is_background: bool,
-    },
+    Timer(PendingId, ArmedTimer),
     /// `done ID`: a call or a timer is over.
     Done(PendingId),
     /// `process BROKER STAGE EPOCH APPLIED`, with the number of applied batches of metadata.
@@ -89,7 +85,7 @@ impl Event {
         !matches!(
             self,
             Self::Call(..)
-                | Self::Timer { .. }
+                | Self::Timer(..)
                 | Self::Done(_)
                 | Self::Defect(_)
                 | Self::Exception { .. }
@@ -237,12 +233,12 @@ impl<'l> Words<'l> {
             "task" | "background" => Timer::Task(self.word()?.into()),
             _ => return None,
         };
-        Some(Event::Timer {
-            id,
+        let armed = ArmedTimer {
             broker,
             timer,
             is_background: kind == "background",
-        })
+        };
+        Some(Event::Timer(id, armed))
     }
 
     fn replica(&mut self) -> Option<Event> {
