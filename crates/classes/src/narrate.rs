@@ -7,13 +7,14 @@ use models::fact::{DiskFact, Fact, Stored};
 use models::metadata::BrokerState;
 use models::terms::disks::DiskEffect;
 use models::terms::{Acks, BrokerId, Choice, Node, Partition};
+use sim_core::words::{joined, plural};
 use sim_steps::pattern::listed;
 
 use crate::action::{Action, Api};
 use crate::cluster::{Call, CallStage, Cluster, Ending, Message, Replica, Stage};
 use crate::event::Event;
 use crate::observed::{ObservedStep, Promise};
-use crate::sentence::{node, place, records};
+use crate::sentence::{node, place};
 
 /// Returns a step with its effects, its changes, its messages and its notes.
 pub fn entry(step: ObservedStep<'_>) -> Entry {
@@ -136,7 +137,7 @@ fn action(step: ObservedStep<'_>) -> String {
         .find(|(own, _)| *own == id)
         .map(|(_, own)| &own.response);
     let refusal = response.and_then(error_of);
-    let batch = records(step.records().iter().copied());
+    let batch = joined(step.records(), ", ");
     let is_acknowledged = step.promises().iter().any(|own| own.is_acknowledgement);
     let details = details(config, call);
     match (step.action, call.link.api, refusal) {
@@ -336,7 +337,8 @@ fn notes(step: ObservedStep<'_>) -> Vec<String> {
     for (actor, fact) in &step.effects.facts {
         match (actor, fact) {
             (_, Fact::Committed { records, .. }) => {
-                notes.push(format!("{} {} committed here", names(records), be(records.len())))
+                let verb = plural(records.len(), "is", "are");
+                notes.push(format!("{} {verb} committed here", names(records)));
             }
             (_, Fact::Acked { acks: Acks::All, .. }) => notes.push("and promised here".to_owned()),
             (_, Fact::Acked { .. }) => notes.push("acknowledged by the leader alone".to_owned()),
@@ -411,19 +413,17 @@ fn values(id: BrokerId, partition: Partition, cluster: &Cluster) -> [(&'static s
     let leadership = replica.and_then(|own| own.leadership.as_ref());
     let or_none = |value: Option<String>| value.unwrap_or_else(|| "none".to_owned());
     let log = cluster.records(id, partition).iter();
-    let log: Vec<String> = log
-        .map(|own| format!("{}@{} e{}", own.record, own.offset, own.epoch.0))
-        .collect();
+    let log = log.map(|own| format!("{}@{} e{}", own.record, own.offset, own.epoch.0));
     let fetched = leadership.map(|own| {
         let each = own
             .followers
             .iter()
             .filter_map(|own| Some(format!("{}@{}", own.id, own.end?)));
-        format!("[{}]", each.collect::<Vec<_>>().join(", "))
+        format!("[{}]", joined(each, ", "))
     });
     let proposal = leadership.filter(|own| !own.proposal.is_empty());
     [
-        ("log", format!("[{}]", log.join(", "))),
+        ("log", format!("[{}]", joined(log, ", "))),
         ("log start", or_none(replica.map(|own| own.start.to_string()))),
         ("HW", or_none(replica.map(|own| own.high_watermark.to_string()))),
         (
@@ -437,9 +437,5 @@ fn values(id: BrokerId, partition: Partition, cluster: &Cluster) -> [(&'static s
 }
 
 fn names(stored: &[Stored]) -> String {
-    records(stored.iter().map(|own| own.record))
-}
-
-fn be(count: usize) -> &'static str {
-    if count == 1 { "is" } else { "are" }
+    joined(stored.iter().map(|own| own.record), ", ")
 }

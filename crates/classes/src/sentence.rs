@@ -109,12 +109,6 @@ pub(crate) fn place(config: &Config, partition: Partition) -> String {
     }
 }
 
-/// Returns `m1, m2`.
-pub(crate) fn records(records: impl IntoIterator<Item = RecordId>) -> String {
-    let names: Vec<String> = records.into_iter().map(|record| record.to_string()).collect();
-    names.join(", ")
-}
-
 /// Returns the kind of the requests that a client sends.
 pub(crate) fn api_of(config: &Config, client: ClientId) -> Api {
     match &config.clients[usize::from(client.0)].kind {

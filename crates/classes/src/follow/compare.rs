@@ -6,6 +6,7 @@ use models::metadata::{PartitionState, Recovery};
 use models::state::log::Log;
 use models::state::replica::{Replica as ModelReplica, Role};
 use models::terms::{BrokerEpoch, BrokerId, Brokers, LeaderEpoch, Listed, Offset, Partition, RecordId};
+use sim_core::words::joined;
 
 use super::model::Model;
 use crate::cluster::{Cluster, Replica};
@@ -62,11 +63,8 @@ impl Mismatch {
     /// Returns the name of the value, such as `broker 2, p0: high watermark`.
     pub fn name(&self) -> String {
         let broker = self.broker.map(|id| format!("broker {id}"));
-        let places: Vec<String> = broker
-            .into_iter()
-            .chain(self.partition.map(|own| own.to_string()))
-            .collect();
-        format!("{}: {}", places.join(", "), self.aspect.name())
+        let places = broker.into_iter().chain(self.partition.map(|own| own.to_string()));
+        format!("{}: {}", joined(places, ", "), self.aspect.name())
     }
 }
 

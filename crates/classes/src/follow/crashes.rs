@@ -1,7 +1,6 @@
 //! Follows a crash, with the model's choices of what the disk keeps.
 
 use models::state::log::Log;
-use models::state::replica::Role;
 use models::terms::{BrokerId, Partition};
 
 use super::mapping::Mapping;
@@ -51,13 +50,8 @@ impl Mapping<'_, '_> {
             let Some((old, new)) = self.before.log(id, partition).zip(self.after.log(id, partition)) else {
                 continue;
             };
-            let is_loaded = |model: Model<'_>| {
-                model
-                    .replica(id, partition)
-                    .is_some_and(|own| own.role != Role::Offline)
-            };
-            let is_loading = !is_loaded(self.before) && is_loaded(self.after);
-            if is_loaded(self.before) && !is_loaded(self.after) {
+            let is_loading = !self.before.is_loaded(id, partition) && self.after.is_loaded(id, partition);
+            if self.before.is_loaded(id, partition) && !self.after.is_loaded(id, partition) {
                 // Kafka: `LogManager.asyncDelete`.
                 let with_deletions =
                     |other: &Partition| self.after.log(id, *other).is_some_and(|log| log.start().0 > 0);
@@ -141,10 +135,7 @@ impl Mapping<'_, '_> {
 /// Returns the partitions whose checkpoints the model has brought up to date at the end of a broker, and those that it has left outdated.
 pub(super) fn checkpoints(before: Model<'_>, after: Model<'_>, id: BrokerId) -> (Vec<Partition>, Vec<Partition>) {
     let is_due = |partition: &Partition| {
-        let is_loaded = before
-            .replica(id, *partition)
-            .is_some_and(|own| own.role != Role::Offline);
-        is_loaded && before.log(id, *partition).is_some_and(Log::checkpoint_is_due)
+        before.is_loaded(id, *partition) && before.log(id, *partition).is_some_and(Log::checkpoint_is_due)
     };
     let is_written = |partition: &Partition| {
         let logs = before.log(id, *partition).zip(after.log(id, *partition));

@@ -54,6 +54,11 @@ impl<'w> Model<'w> {
         }
     }
 
+    /// Returns true if the broker has this replica, and it is not offline.
+    pub(super) fn is_loaded(self, id: BrokerId, partition: Partition) -> bool {
+        self.replica(id, partition).is_some_and(|own| own.role != Role::Offline)
+    }
+
     pub(super) fn leading(self, id: BrokerId, partition: Partition) -> Option<&'w Leading> {
         match &self.replica(id, partition)?.role {
             Role::Leader(leading) => Some(leading),

@@ -195,8 +195,7 @@ fn fulfil(clause: &Clause, run: &mut Run<'_>, observed: &mut ObservedRun) -> Res
 /// Returns those actions of a clause that are possible now.
 fn possible<'p>(clause: &Clause, run: &'p Run<'_>) -> impl Iterator<Item = Action> + 'p {
     let meant = actions(clause, run.setup().config(), run.cluster()).unwrap_or_default();
-    let possible: Vec<Action> = meant.into_iter().filter(|action| run.cost(action).is_some()).collect();
-    possible.into_iter()
+    meant.into_iter().filter(|action| run.cost(action).is_some())
 }
 
 fn obstacle(clause: &Clause, run: &Run<'_>, observed: &ObservedRun) -> Obstacle {

@@ -115,10 +115,6 @@ enum Standing {
 }
 
 impl<'v> View<'v> {
-    fn add(&mut self, subject: Subject, relation: impl Hash) {
-        self.add_risk(subject, relation, &[], None);
-    }
-
     /// Adds a feature whose risk is the number of the first `dangers` that are true, because each one builds on those before it.
     fn add_risk(&mut self, subject: Subject, relation: impl Hash, dangers: &[bool], ending: Option<Action>) {
         let feature = Feature {

@@ -85,7 +85,8 @@ impl View<'_> {
             && *broker == id
         {
             let role = (replica.leadership.is_some(), self.epochs_behind(replica) > 0);
-            self.add(Subject::Race, (method, role, replica.high_watermark < replica.end));
+            let relation = (method, role, replica.high_watermark < replica.end);
+            self.add_risk(Subject::Race, relation, &[], None);
         }
     }
 
