@@ -9,17 +9,13 @@ use kafka_protocol::records::Record;
 use sim_formats::recording::{TopicPartition, shorten};
 
 use crate::Error;
+use crate::cache::entries;
 
 /// Returns the files of the segments in the folder of a replica, the oldest first.
 pub(super) fn segments(folder: &Path) -> Vec<PathBuf> {
-    let paths = fs::read_dir(folder)
-        .into_iter()
-        .flatten()
-        .flatten()
-        .map(|entry| entry.path());
-    let mut segments: Vec<PathBuf> = paths.filter(|path| path.extension() == Some("log".as_ref())).collect();
-    segments.sort();
-    segments
+    entries(folder)
+        .filter(|path| path.extension() == Some("log".as_ref()))
+        .collect()
 }
 
 /// Returns the records of a segment, batch by batch.

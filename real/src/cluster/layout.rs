@@ -1,7 +1,6 @@
 //! The addresses, folders and configuration files of the nodes of a cluster.
 
 use std::collections::BTreeMap;
-use std::fs;
 use std::net::{Ipv4Addr, SocketAddr, TcpListener};
 use std::ops::Range;
 use std::path::{Path, PathBuf};
@@ -15,6 +14,7 @@ use super::host::Host;
 use super::store::{self, Store};
 use super::text::list;
 use crate::Error;
+use crate::kafka::write_sources;
 
 /// These ports are below the range from which systems choose the ports of outgoing connections.
 const PORTS: Range<u16> = 21_000..32_768;
@@ -212,10 +212,8 @@ impl Layout {
 
     /// Writes a file in the folder of the cluster, and returns its name.
     pub fn write(&self, name: String, text: &str) -> Result<String, Error> {
-        let path = self.root().join(&name);
-        let folder = path.parent().expect("it is in the folder of the cluster");
-        let written = fs::create_dir_all(folder).and_then(|()| fs::write(&path, text));
-        written.map(|()| name).map_err(Error::at(&path))
+        write_sources(self.root(), &[(&name, text)])?;
+        Ok(name)
     }
 
     /// Whether a node has `process.roles`, and so needs a formatted disk.

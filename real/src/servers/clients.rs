@@ -4,8 +4,9 @@ use std::collections::BTreeMap;
 
 use serde::Serialize;
 use sim_core::rng::Stream;
+use sim_formats::build::model_acks;
 use sim_formats::scenario::event::Isolation;
-use sim_formats::scenario::schema::{Acks, Client, IN_FLIGHT_MAX, Reset, Scenario, TransactionEnd, Wants};
+use sim_formats::scenario::schema::{Client, IN_FLIGHT_MAX, Reset, Scenario, TransactionEnd, Wants};
 use sim_tools::groups::Protocol;
 
 /// In a scenario with a fault budget, the writes of a producer are spread over about this time, so that faults meet them.
@@ -147,7 +148,9 @@ impl Application {
                 ..
             } => {
                 let timeout_ms = timeout.map(|time| time.micros() / 1_000);
-                producer.set("acks", Some(acks_of(*acks))).set("retries", *retries);
+                producer
+                    .set("acks", Some(model_acks(*acks).text()))
+                    .set("retries", *retries);
                 producer
                     .set("enable.idempotence", idempotent.or(Some(false)))
                     .set(IN_FLIGHT, Some(1));
@@ -264,14 +267,6 @@ impl Application {
         consumer.set("group.protocol", (protocol == Protocol::Consumer).then_some("consumer"));
         self.source = Some(topic.clone());
         Ok(())
-    }
-}
-
-pub(super) fn acks_of(acks: Acks) -> &'static str {
-    match acks {
-        Acks::All => "all",
-        Acks::One => "1",
-        Acks::None => "0",
     }
 }
 

@@ -22,6 +22,7 @@ mod setup;
 
 use std::time::Duration;
 
+use sim_core::words::counted;
 use sim_formats::recording::{Head, Mode};
 
 pub use self::of_trace::scenario_of;
@@ -142,11 +143,8 @@ fn nodes(head: &Head) -> String {
         (head.controllers.len(), "controller"),
         (head.zookeepers as usize, "ZooKeeper server"),
     ];
-    counts
-        .into_iter()
-        .fold(mode.to_owned(), |text, (count, noun)| match count {
-            0 => text,
-            1 => format!("{text}, 1 {noun}"),
-            _ => format!("{text}, {count} {noun}s"),
-        })
+    let present = counts.into_iter().filter(|(count, _)| *count > 0);
+    present.fold(mode.to_owned(), |text, (count, noun)| {
+        text + ", " + &counted(count, noun)
+    })
 }

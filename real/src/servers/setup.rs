@@ -6,7 +6,7 @@ use models::config::TimeModel;
 use models::state::{Slot, Value};
 use models::terms::BrokerId;
 use sim_diagnosis::answer::Allowed;
-use sim_formats::build::{ClusterSetup, build};
+use sim_formats::build::{ClusterSetup, build, model_acks};
 use sim_formats::recording::{Head, Mode, NodeId, Process, TopicPartition};
 use sim_formats::scenario::event::{Disk, Event};
 use sim_formats::scenario::load::event_to_ron;
@@ -15,7 +15,7 @@ use sim_tools::command::client::{ClientCommand, Produce};
 use sim_tools::command::process::{ProcessChange, ProcessCommand};
 use sim_tools::command::{Command, Nodes, Words};
 
-use super::clients::{Application, acks_of, applications, assignor_class};
+use super::clients::{Application, applications, assignor_class};
 use super::outcome::{Happened, allowed_loss};
 use crate::cluster::{Runtime, application_request, check_mode, guard, unsupported_change, unsupported_tool};
 use crate::{Error, Kafka};
@@ -219,7 +219,7 @@ impl Setup {
                 let mut produce = Produce::new(TopicPartition::new(topic, *partition), None, vec![Some(value.clone())]);
                 // The producer of a scenario has Kafka's timeouts, and not the short ones of a recording.
                 let defaults = [
-                    ("acks", acks_of(*acks)),
+                    ("acks", model_acks(*acks).text()),
                     ("delivery.timeout.ms", "120000"),
                     ("request.timeout.ms", "30000"),
                 ];

@@ -15,7 +15,8 @@ use models::terms::faults::{Fault, FaultTarget};
 use models::{Kafka, World};
 use sim_core::Scratch;
 use sim_core::trace::{Decision, perform};
-use sim_diagnosis::cause::{Causes, causes};
+use sim_core::words::joined;
+use sim_diagnosis::cause::{Cause, Causes, causes};
 use sim_formats::build::{ClusterSetup, Refusal, build, is_hosted};
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::event::AdminCommand;
@@ -298,16 +299,9 @@ fn safeguard(causes: &Causes) -> (BTreeMap<String, ConfigValue>, Option<String>)
     match &causes.found[..] {
         [cause] => (cause.safeguard(), None),
         [cause, others @ ..] => {
-            let others: Vec<String> = others
-                .iter()
-                .map(|other| format!("{}={}", other.rule, other.safe))
-                .collect();
-            let doubt = format!(
-                "safeguard {}={}, but it may be {}",
-                cause.rule,
-                cause.safe,
-                others.join(" or ")
-            );
+            let setting = |cause: &Cause| format!("{}={}", cause.rule, cause.safe);
+            let others = joined(others.iter().map(setting), " or ");
+            let doubt = format!("safeguard {}, but it may be {others}", setting(cause));
             (cause.safeguard(), Some(doubt))
         }
         [] if causes.together => {
