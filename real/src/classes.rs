@@ -9,7 +9,7 @@ use sim_classes::harness::{Harness, Jvm};
 
 use crate::harness::{FIXES, Program, SOURCES};
 use crate::maven::{self, Artifact};
-use crate::programs::{NEEDS_JDK, class_path, collector, jdk};
+use crate::programs::{class_path, collector, jdk};
 use crate::supervisor::Supervisor;
 use crate::{Error, Kafka};
 
@@ -77,13 +77,9 @@ impl Classes {
             return Err(Error::new(message).help("`sim confirm` plays a trace on a real cluster of that release"));
         }
         let asm = crate::cache::cache()?.join(format!("asm-{ASM_VERSION}"));
-        maven::fetch(&format!("ASM {ASM_VERSION}"), &ASM, &asm, progress).map_err(|mut error| {
-            if let Some(help) = error.help.as_mut().filter(|help| *help != NEEDS_JDK) {
-                let jars = maven::main_jars(&ASM).join(", ");
-                *help += &format!(", or put these jars of org.ow2.asm into {}: {jars}", asm.display());
-            }
-            error
-        })?;
+        let jars = maven::main_jars(&ASM).join(", ");
+        let alternative = format!("put these jars of org.ow2.asm into {}: {jars}", asm.display());
+        maven::fetch(&format!("ASM {ASM_VERSION}"), &ASM, &asm, &alternative, progress)?;
         Ok(Self {
             kafka: kafka.clone(),
             compiled: BROKERS.compile(kafka, &[asm.join("*")])?,

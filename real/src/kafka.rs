@@ -15,7 +15,7 @@ pub use crate::cache::cache;
 use crate::cache::{is_whole, publish, remove_old, stamp, temp_dir_next_to};
 use crate::checkout::broker_version;
 use crate::maven::{self, Artifact};
-use crate::programs::{NEEDS_JDK, class_path, collector, finish, jdk, jdk_version};
+use crate::programs::{class_path, collector, finish, jdk, jdk_version};
 use crate::{Error, checkout};
 
 /// Flags with which a short-lived JVM needs the least CPU time.
@@ -189,12 +189,9 @@ impl Kafka {
 
     fn of_version(version: &str, progress: &mut dyn FnMut(&str)) -> Result<Self, Error> {
         let libs = cache()?.join(version).join("libs");
-        maven::fetch(&format!("Kafka {version}"), &artifacts(version), &libs, progress).map_err(|mut error| {
-            if let Some(help) = error.help.as_mut().filter(|help| *help != NEEDS_JDK) {
-                help.push_str(", or name an unpacked release: --kafka FOLDER");
-            }
-            error
-        })?;
+        let name = format!("Kafka {version}");
+        let alternative = "name an unpacked release: --kafka FOLDER";
+        maven::fetch(&name, &artifacts(version), &libs, alternative, progress)?;
         Self::in_folder(&libs)
     }
 }

@@ -12,10 +12,12 @@ use crate::programs::{finish, jdk, on_path};
 pub(crate) type Artifact<'a> = (&'a str, &'a str, &'a str);
 
 /// Fills a folder with the jars of some libraries and of their dependencies, unless it has them. `name` stands for them in messages.
+/// `alternative` tells the user how to do without Maven.
 pub(crate) fn fetch(
     name: &str,
     artifacts: &[Artifact<'_>],
     libs: &Path,
+    alternative: &str,
     progress: &mut dyn FnMut(&str),
 ) -> Result<(), Error> {
     if is_whole(libs).unwrap_or_else(|| has_jars(libs, artifacts)) {
@@ -23,8 +25,8 @@ pub(crate) fn fetch(
     }
     let java = jdk("java")?;
     let maven = on_path(if cfg!(windows) { "mvn.cmd" } else { "mvn" });
-    let maven = maven
-        .ok_or_else(|| Error::new(format!("{name} must be fetched, and there is no `mvn`")).help("install Maven"))?;
+    let missing = || Error::new(format!("{name} must be fetched, and there is no `mvn`"));
+    let maven = maven.ok_or_else(|| missing().help(format!("install Maven, or {alternative}")))?;
     progress(&format!("Maven fetches {name} into {}", libs.display()));
     let work = temp_dir_next_to(libs)?;
     let file = work.path().join("pom.xml");
@@ -45,7 +47,8 @@ pub(crate) fn fetch(
         let line = why.lines().next().unwrap_or_default();
         // Some builds of Maven begin with a colour code, even in batch mode.
         let first = line.split_once("[ERROR] ").map_or(line, |(_, message)| message);
-        return Err(Error::new(format!("Maven cannot fetch {name}: {first}")).help("check the version and the network"));
+        return Err(Error::new(format!("Maven cannot fetch {name}: {first}"))
+            .help(format!("check the version and the network, or {alternative}")));
     }
     publish(&work.path().join("libs"), libs)
 }
