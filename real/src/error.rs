@@ -31,6 +31,11 @@ impl Error {
     pub fn at(path: &Path) -> impl Fn(std::io::Error) -> Self {
         move |why| Self::new(format!("cannot use {}: {why}", path.display()))
     }
+
+    /// Fails if there is a reason for a refusal.
+    pub(crate) fn refuse_if(reason: Option<impl Into<String>>) -> Result<(), Self> {
+        reason.map_or(Ok(()), |why| Err(Self::new(why)))
+    }
 }
 
 impl fmt::Display for Error {

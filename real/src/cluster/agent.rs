@@ -40,10 +40,7 @@ impl Agent {
             .write_all(format!("{request}\n").as_bytes())
             .map_err(|_| ended())?;
         patience.until(|| match self.responses.try_recv() {
-            Ok(response) => match response["error"].as_str() {
-                Some(why) => Err(Error::new(why)),
-                None => Ok(Some(response)),
-            },
+            Ok(response) => Error::refuse_if(response["error"].as_str()).map(|()| Some(response)),
             Err(TryRecvError::Empty) => Ok(None),
             Err(TryRecvError::Disconnected) => Err(ended()),
         })

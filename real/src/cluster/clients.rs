@@ -58,9 +58,7 @@ impl Cluster {
 
     /// Sends records, and does not wait for their responses.
     pub(crate) fn send(&mut self, produce: &Produce) -> Result<(), Error> {
-        if let Some(why) = super::guard::of_settings(&produce.properties) {
-            return Err(Error::new(why));
-        }
+        Error::refuse_if(super::guard::of_settings(&produce.properties))?;
         let given = produce
             .properties
             .iter()

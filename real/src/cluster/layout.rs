@@ -81,9 +81,7 @@ impl Layout {
         if let Some(key) = reserved_setting(&head) {
             return Err(Error::new(format!("the cluster sets {key} itself")));
         }
-        if let Some(why) = super::guard::of_settings(&head.settings) {
-            return Err(Error::new(why));
-        }
+        Error::refuse_if(super::guard::of_settings(&head.settings))?;
         if Store::of(&head, Path::new("")).is_ok() && head.version.line() < store::SINCE {
             return Err(Error::new("tiered storage needs Kafka 3.6 or newer"));
         }

@@ -246,9 +246,7 @@ impl Cluster {
     /// # Errors
     /// If the command cannot be forced on a real cluster, or the user interrupts.
     pub fn execute(&mut self, command: &Command) -> Result<ToolOutput, Error> {
-        if let Some(why) = guard::of_command(command) {
-            return Err(Error::new(why));
-        }
+        Error::refuse_if(guard::of_command(command))?;
         match command {
             Command::Tool(call) => self.tool(&self.addressed(call)?),
             Command::Process(change) => self.change(change),
@@ -350,10 +348,8 @@ impl Cluster {
         if let Some(simulation) = self.host.simulation() {
             let response =
                 simulation.call(json!({"op": "client", "request": request, "ns": simulation::nanos(limit)}))?;
-            return match response["error"].as_str() {
-                Some(why) => Err(Error::new(why)),
-                None => Ok(Some(response).filter(|response| !response.is_null())),
-            };
+            Error::refuse_if(response["error"].as_str())?;
+            return Ok(Some(response).filter(|response| !response.is_null()));
         }
         let agent = self.agent.as_mut().expect("a real cluster has one");
         let response = agent.call(request, self.patience.of(limit))?;

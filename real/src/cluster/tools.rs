@@ -105,9 +105,7 @@ impl Cluster {
 
     /// Runs a tool whose addresses are those of a transcript.
     pub(crate) fn tool(&mut self, words: &Words) -> Result<ToolOutput, Error> {
-        if let Some(why) = unsupported(words) {
-            return Err(Error::new(why));
-        }
+        Error::refuse_if(unsupported(words))?;
         let (mut args, given) = without_address(&words.args);
         // Each argument is replaced once, or a second input called `input-0` would take the place of the checked one.
         let mut unchanged: Vec<&mut String> = args.iter_mut().collect();

@@ -296,9 +296,7 @@ impl Plan {
             )));
         }
         let racks = self.racks().unwrap_or_default();
-        if let Some(why) = guard::of_settings(&self.settings_of_nodes()).or_else(|| guard::of_racks(&racks)) {
-            return Err(Error::new(why));
-        }
+        Error::refuse_if(guard::of_settings(&self.settings_of_nodes()).or_else(|| guard::of_racks(&racks)))?;
         if self.zookeepers().is_some()
             && !self.has_migration()
             && matches!(self.symptom, Symptom::NoLeader | Symptom::Reassigning)
@@ -314,16 +312,11 @@ impl Plan {
                 }
             }
         }
-        let stranger = self.steps.iter().find_map(|step| {
-            let mut named = step.acts.iter().flat_map(Act::brokers);
-            Some((step.number, named.find(|id| !self.brokers.contains(id))?))
-        });
-        match stranger {
-            Some((step, id)) => Err(Error::new(format!(
-                "step {step} names broker {id}, which the plan does not have"
-            ))),
-            None => Ok(()),
-        }
+        Error::refuse_if(self.steps.iter().find_map(|Step { number, acts, .. }| {
+            let mut named = acts.iter().flat_map(Act::brokers);
+            let id = named.find(|id| !self.brokers.contains(id))?;
+            Some(format!("step {number} names broker {id}, which the plan does not have"))
+        }))
     }
 }
 

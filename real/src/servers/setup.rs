@@ -78,9 +78,8 @@ impl Setup {
             .applications
             .iter()
             .flat_map(|each| each.producer.0.clone().into_iter().chain(each.consumer.0.clone()));
-        guard::of_settings(&of_servers.chain(of_clients).collect::<Vec<_>>())
-            .or_else(|| guard::of_racks(&scenario.racks))
-            .map_or(Ok(()), |why| Err(Error::new(why)))?;
+        Error::refuse_if(guard::of_settings(&Vec::from_iter(of_servers.chain(of_clients))))?;
+        Error::refuse_if(guard::of_racks(&scenario.racks))?;
         let built = only_topics(scenario)?;
         setup.creations = creations(scenario, &built)?;
         setup.controller = has_zookeeper.then(|| first_controller(&built)).flatten();
