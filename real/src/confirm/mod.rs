@@ -181,12 +181,13 @@ pub struct Obstacle {
 }
 
 impl Obstacle {
+    fn new(step: usize, title: &str, why: String) -> Self {
+        let title = title.to_owned();
+        Self { step, title, why }
+    }
+
     fn before(why: impl Into<String>) -> Self {
-        Self {
-            step: 0,
-            title: "prepare the cluster".to_owned(),
-            why: why.into(),
-        }
+        Self::new(0, "prepare the cluster", why.into())
     }
 }
 
@@ -313,11 +314,7 @@ fn failure(
     if (patience.is_interrupted)() {
         return Err(Error::new("interrupted"));
     }
-    let obstacle = |why| Obstacle {
-        step,
-        title: title.to_owned(),
-        why,
-    };
+    let obstacle = |why| Obstacle::new(step, title, why);
     let disturbed = cluster.disturbance().map(obstacle).map(Confirmation::Disturbed);
     Ok(disturbed.or(error.map(|error| Confirmation::NotForced(obstacle(error.message)))))
 }

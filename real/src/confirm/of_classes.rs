@@ -71,13 +71,7 @@ impl Plan {
         let mut steps = vec![planner.finish(0, "prepare the topics")];
         for step in run.steps().take(violated.step) {
             let (number, title) = (step.number, entry(step).sentence);
-            if let Err(why) = planner.step(step) {
-                return Err(Obstacle {
-                    step: number,
-                    title,
-                    why,
-                });
-            }
+            planner.step(step).map_err(|why| Obstacle::new(number, &title, why))?;
             steps.extend((!planner.acts.is_empty()).then(|| planner.finish(number, &title)));
         }
         let last = run.cluster(violated.step);

@@ -97,11 +97,7 @@ impl Plan {
             let (number, title) = (step.number, || short(replayed, step));
             let model = ModelState { replayed, number };
             if let Err(why) = planner.step(model, step) {
-                obstacle.get_or_insert(Obstacle {
-                    step: number,
-                    title: title(),
-                    why,
-                });
+                obstacle.get_or_insert(Obstacle::new(number, &title(), why));
             }
             if !planner.acts.is_empty() {
                 steps.push(planner.finish(number, title()));

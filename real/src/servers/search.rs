@@ -178,16 +178,11 @@ impl Search<'_> {
             Fault::Expiry => TIMEOUT,
             _ => self.time_up_to(&LENGTHS_MS),
         };
+        let run_at = |command, time| timed(Event::Run { command, at: None }, time);
         self.recoveries
-            .extend((!end.is_empty()).then(|| timed(Event::Run { command: end, at: None }, due + length)));
+            .extend((!end.is_empty()).then(|| run_at(end, due + length)));
         self.recoveries.sort_by_key(|event| std::cmp::Reverse(event.at()));
-        self.player.play(&timed(
-            Event::Run {
-                command: begin,
-                at: None,
-            },
-            due,
-        ))
+        self.player.play(&run_at(begin, due))
     }
 
     /// Returns the time of the next fault. Most faults wait for a request, because windows are short.
