@@ -12,19 +12,18 @@ use sim_core::{Action, Span};
 use sim_formats::recording::TopicPartition;
 use sim_tools::command::Command;
 
-use super::exchanges::Link;
-use super::of_trace::{LAG_MS, ModelState, Planner};
+use super::of_trace::{LAG_MS, Link, ModelState, Planner};
 use super::plan::{Act, FetchPosition, Subject, state};
 use crate::cluster::relay::{Admission, Reply};
 
 impl Planner {
     /// Adds the act that delivers the message of a step.
     pub(super) fn deliver(&mut self, model: ModelState<'_, '_>, step: &Step) -> Result<(), String> {
-        self.acts.extend(self.exchanges.deliveries.remove(&step.number));
+        self.acts.extend(self.deliveries.remove(&step.number));
         match step.received() {
             Some((Node::Broker(to), Node::Client(client), message)) => {
                 for (partition, records, acks) in message.batches() {
-                    let is_retry = records.first().is_some_and(|first| !self.exchanges.sent.insert(*first));
+                    let is_retry = records.first().is_some_and(|first| !self.sent.insert(*first));
                     if is_retry && model.config().idempotent.contains(&client) {
                         return Err("a plan has no idempotent producer that could retry".to_owned());
                     }
@@ -46,8 +45,7 @@ impl Planner {
             Some((Node::Controller, Node::Broker(from), Msg::AlterPartition(_))) => {
                 let response = step.sent().find(|(_, message)| matches!(message, Msg::Altered(_)));
                 let delivery = response.and_then(|(queue, message)| delivery(model, queue, message));
-                self.exchanges
-                    .deliveries
+                self.deliveries
                     .extend(delivery.map(|later| (later.number, Act::Proposed(from))));
                 self.acts
                     .push(Act::Propose(from, delivery.map_or(Reply::Lose, |_| Reply::Hold)));
@@ -98,7 +96,7 @@ impl Planner {
             return;
         };
         let is_complete = |follower: &BrokerId| {
-            let place = self.exchanges.places.get(&(*follower, leader, partition));
+            let place = self.places.get(&(*follower, leader, partition));
             *follower != leader && place.map_or(0, |place| place.offset) == i64::from(log.end().0)
         };
         let lags = |follower: &BrokerId| {
@@ -108,7 +106,7 @@ impl Planner {
         };
         let (lagging, staying): (Vec<_>, Vec<_>) = state.isr.iter().copied().filter(is_complete).partition(lags);
         if !lagging.is_empty() && !staying.is_empty() {
-            self.acts.push(Act::Run(Command::Wait(Span::from_us(LAG_MS * 1_000))));
+            self.acts.push(wait(LAG_MS));
             for follower in staying {
                 self.pass(model, (follower, leader, partition), Reply::Deliver);
             }
@@ -116,7 +114,7 @@ impl Planner {
     }
 
     fn fetch(&mut self, model: ModelState<'_, '_>, step: &Step, link: Link, place: FetchPosition) {
-        let is_new = self.exchanges.places.insert(link, place) != Some(place);
+        let is_new = self.places.insert(link, place) != Some(place);
         let decides = step
             .facts()
             .any(|(_, fact)| matches!(fact, Fact::IsrProposed { .. } | Fact::Committed { .. }));
@@ -151,7 +149,7 @@ impl Planner {
             from: leader,
             to: follower,
         };
-        self.exchanges.deliveries.extend(later.map(|later| (later.number, act)));
+        self.deliveries.extend(later.map(|later| (later.number, act)));
         later.is_some()
     }
 
@@ -160,7 +158,7 @@ impl Planner {
             from: link.0,
             to: link.1,
             partition: model.name(link.2),
-            at: self.exchanges.places.get(&link).copied(),
+            at: self.places.get(&link).copied(),
             reply,
         });
     }
@@ -177,6 +175,10 @@ pub(super) fn produce(to: BrokerId, partition: TopicPartition, acks: Acks, recor
         },
         values: records.iter().map(ToString::to_string).collect(),
     }
+}
+
+pub(super) fn wait(milliseconds: u64) -> Act {
+    Act::Run(Command::Wait(Span::from_us(milliseconds * 1_000)))
 }
 
 fn is_fetch_of(step: &Step, (follower, _, partition): Link) -> bool {

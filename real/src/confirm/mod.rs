@@ -25,7 +25,6 @@
 //! - Its recording lacks the delays of messages, so expect differences from `sim conform`.
 
 mod disks;
-mod exchanges;
 mod levels;
 mod live;
 mod messages;

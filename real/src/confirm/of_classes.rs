@@ -12,13 +12,13 @@ use sim_classes::cluster::{Call, CallStage, Cluster, PendingId, Session, Stage};
 use sim_classes::event::Event;
 use sim_classes::narrate::{entry, is_quiet};
 use sim_classes::observed::{ObservedRun, ObservedStep};
-use sim_core::Span;
-use sim_tools::command::Command;
 use sim_tools::command::process::ProcessChange;
 
 use super::Obstacle;
-use super::messages::produce;
-use super::of_trace::{LAG_MS, name, operator_act, placement_of, preparation, process, settings, supported};
+use super::messages::{produce, wait};
+use super::of_trace::{
+    LAG_MS, await_commit, name, operator_act, placement_of, preparation, process, settings, start, supported,
+};
 use super::plan::{Act, FetchPosition, Plan, Step, Subject, Symptom, state};
 use crate::cluster::relay::{Admission, Reply};
 
@@ -93,10 +93,6 @@ impl Plan {
         plan.check().map_err(|why| Obstacle::before(why.message))?;
         Ok(plan)
     }
-}
-
-fn wait(milliseconds: u64) -> Act {
-    Act::Run(Command::Wait(Span::from_us(milliseconds * 1_000)))
 }
 
 fn position(offset: Offset, epoch: LeaderEpoch) -> FetchPosition {
@@ -205,11 +201,7 @@ impl<'p> Planner<'p> {
                 .extend([Act::Admit(*id, Admission::Nothing), process(ProcessChange::Stop, *id)]),
             Action::Start(id) => {
                 self.starting.insert(*id);
-                self.acts.extend([
-                    Act::Admit(*id, Admission::Nothing),
-                    Act::Open(*id),
-                    process(ProcessChange::Start, *id),
-                ]);
+                self.acts.extend(start(*id));
             }
             Action::Power(..) | Action::PowerAll(_) => {
                 let ended = self
@@ -447,19 +439,8 @@ impl<'p> Planner<'p> {
                 self.acts.extend(log);
             }
         }
-        for fact in &step.effects.facts {
-            if let (
-                Node::Broker(id),
-                Fact::Committed {
-                    partition,
-                    high_watermark,
-                    ..
-                },
-            ) = fact
-            {
-                let subject = Subject::HighWatermark(*id, name(self.config, *partition), high_watermark.0.into());
-                self.acts.push(Act::Await(subject, state::REACHED.to_owned()));
-            }
+        for (node, fact) in &step.effects.facts {
+            self.acts.extend(await_commit(self.config, *node, fact));
         }
     }
 

@@ -12,7 +12,7 @@ use models::state::log::Log;
 use models::state::slots::{Slot, Value};
 use models::terms::actions::{Event, Timer};
 use models::terms::disks::{DirectoryChange, DiskEvent};
-use models::terms::ids::{BrokerId, Node, Partition, TopicId, TopicIndex};
+use models::terms::ids::{BrokerId, Node, Partition, RecordId, TopicId, TopicIndex};
 use models::{authority_of, authority_slot};
 use sim_core::Action;
 use sim_formats::recording::TopicPartition;
@@ -21,8 +21,7 @@ use sim_formats::trace::TraceFile;
 use sim_tools::command::process::{ProcessChange, ProcessCommand};
 use sim_tools::command::{Command, Words};
 
-use super::exchanges::Exchanges;
-use super::plan::{Act, AdminRequest, Plan, Step, Subject, Symptom, state};
+use super::plan::{Act, AdminRequest, FetchPosition, Plan, Step, Subject, Symptom, state};
 use super::{Obstacle, disks, levels};
 use crate::cluster::Placement;
 use crate::cluster::relay::{Admission, Reply};
@@ -50,10 +49,19 @@ const SYMPTOMS: [(&str, Symptom, bool); 17] = [
 /// `replica.lag.time.max.ms` if a leader removes a follower in the trace.
 pub(super) const LAG_MS: u64 = 10_000;
 
+/// A follower, its leader, and their partition.
+pub(super) type Link = (BrokerId, BrokerId, Partition);
+
 /// The plan so far.
+#[derive(Default)]
 pub(super) struct Planner {
     pub acts: Vec<Act>,
-    pub exchanges: Exchanges,
+    /// The last fetch on each link.
+    pub places: BTreeMap<Link, FetchPosition>,
+    /// The steps that deliver a held response.
+    pub deliveries: BTreeMap<usize, Act>,
+    /// The first records of the batches that were sent.
+    pub sent: BTreeSet<RecordId>,
     /// The ids that each topic has had, in order.
     pub generations: BTreeMap<TopicIndex, Vec<TopicId>>,
     /// The number of registrations of each broker.
@@ -244,6 +252,30 @@ pub(super) fn process(change: ProcessChange, id: BrokerId) -> Act {
     Act::Run(Command::Process(ProcessCommand::change(change, id)))
 }
 
+/// Returns the acts that start a broker. It fetches metadata freely, but registers only when the plan admits that.
+pub(super) fn start(id: BrokerId) -> [Act; 3] {
+    [
+        Act::Admit(id, Admission::Nothing),
+        Act::Open(id),
+        process(ProcessChange::Start, id),
+    ]
+}
+
+/// Returns the act that waits for the high watermark of a commit.
+pub(super) fn await_commit(config: &Config, node: Node, fact: &Fact) -> Option<Act> {
+    let Node::Broker(id) = node else { return None };
+    let Fact::Committed {
+        partition,
+        high_watermark,
+        ..
+    } = fact
+    else {
+        return None;
+    };
+    let subject = Subject::HighWatermark(id, name(config, *partition), high_watermark.0.into());
+    Some(Act::Await(subject, state::REACHED.to_owned()))
+}
+
 /// Returns the command that changes settings of a topic, or without a topic the default of the cluster.
 fn alter(topic: Option<&str>, settings: String) -> Act {
     let (kind, entity) = match topic {
@@ -295,13 +327,8 @@ impl Planner {
     fn new(config: &Config, acts: Vec<Act>) -> Self {
         Self {
             acts,
-            exchanges: Exchanges::default(),
-            generations: BTreeMap::new(),
             starts: config.broker_ids().map(|id| (id, 1)).collect(),
-            starting: BTreeSet::new(),
-            damaged: BTreeSet::new(),
-            has_lag: false,
-            metadata: Vec::new(),
+            ..Self::default()
         }
     }
 
@@ -433,12 +460,7 @@ impl Planner {
         match event {
             Event::Start(id) => {
                 self.starting.insert(id);
-                let start = [
-                    Act::Admit(id, Admission::Nothing),
-                    Act::Open(id),
-                    process(ProcessChange::Start, id),
-                ];
-                self.acts.extend(losses.chain(start));
+                self.acts.extend(losses.chain(start(id)));
             }
             Event::Stop(id) => self
                 .acts
@@ -540,19 +562,8 @@ impl Planner {
                 _ => {}
             }
         }
-        for fact in step.facts() {
-            if let (
-                Node::Broker(id),
-                Fact::Committed {
-                    partition,
-                    high_watermark,
-                    ..
-                },
-            ) = fact
-            {
-                let subject = Subject::HighWatermark(id, model.name(*partition), high_watermark.0.into());
-                self.acts.push(Act::Await(subject, state::REACHED.to_owned()));
-            }
+        for (node, fact) in step.facts() {
+            self.acts.extend(await_commit(model.config(), node, fact));
         }
     }
 
