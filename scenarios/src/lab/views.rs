@@ -13,6 +13,7 @@ use sim_cluster::play::{AfterViolation, Entry, Options, Played, Table, Until, pl
 use sim_cluster::view::{Seen, View, controlled, dialect, edition, log, name, quorum_status};
 use sim_core::Scratch;
 use sim_core::trace::perform;
+use sim_core::words::joined;
 use sim_formats::expect::{ExpectationResult, Verdict, meets};
 use sim_formats::scenario::schema::Scenario;
 use sim_formats::trace::{KAFKA_ORDER_REVISION, UNCLEAN_DEFAULT_REVISION};
@@ -284,14 +285,9 @@ fn describe(
     let world = world(played, values);
     let view = View::new(&played.built, &world, seen).with(given);
     let dialect = dialect(&played.built);
-    match topic {
-        None => view.describe(Filter::None, dialect).stdout_text(),
-        Some(_) => {
-            let topics = view.topics(dialect).into_iter();
-            let wanted: Vec<_> = topics.filter(|known| topic == Some(known.name.as_str())).collect();
-            sim_tools::tools::describe::describe(&wanted, Filter::None, &view.live_brokers(), dialect).stdout_text()
-        }
-    }
+    let mut topics = view.topics(dialect);
+    topics.retain(|known| topic.is_none_or(|name| known.name == name));
+    sim_tools::tools::describe::describe(&topics, Filter::None, &view.live_brokers(), dialect).stdout_text()
 }
 
 /// `orders-0  leader 3  epoch 1  version 2  isr 3,1`
@@ -322,11 +318,10 @@ fn commits(offsets: &[i64], lags: &[i64], silent: i64) -> String {
     let commits: Vec<Commit> = (0..).zip(offsets.iter().zip(lags)).map(commit).collect();
     let now = commits.last().map_or(0, |last| last.at) + silent;
     let status = evaluate(&commits, lags.last().copied().unwrap_or(0), now);
-    let list = |numbers: &[i64]| numbers.iter().map(i64::to_string).collect::<Vec<_>>().join(",");
     format!(
         "committed  {}\nlag        {}\nsilent     {silent}s\npartition  {}\ngroup      {}\n",
-        list(offsets),
-        list(lags),
+        joined(offsets, ","),
+        joined(lags, ","),
         status.name(),
         status.of_group()
     )
