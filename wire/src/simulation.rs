@@ -17,7 +17,7 @@ use models::terms::ids::{BrokerId, LeaderEpoch, Partition, RecordId, TopicIndex}
 use sim_cluster::admin::{Admin, AdminError};
 use sim_cluster::external::{ExternalRequest, OFFSETS_TOPIC, RELAY, Reply, RequestNumber};
 use sim_cluster::timeline::Timeline;
-use sim_cluster::{Cluster, Entry};
+use sim_cluster::{Cluster, Entry, state};
 use sim_core::{Instant, Span};
 use sim_formats::scenario::schema::Scenario;
 use sim_stream::Stream;
@@ -391,10 +391,7 @@ impl Simulation {
 
     /// Returns the metadata that a broker has applied.
     pub(crate) fn image(&self, id: BrokerId) -> &Metadata {
-        match self.slot(Slot::Image(id)) {
-            Some(Value::Image(image)) => &image.0,
-            other => panic!("the slot of the metadata of broker {id} holds {other:?}"),
-        }
+        state::image(self.cluster.world(), id)
     }
 
     /// Returns the newest metadata. The image of a broker may lag behind it.
@@ -514,10 +511,7 @@ impl Simulation {
 
 /// Returns the process of a broker, if the cluster has it.
 pub(crate) fn life<'w>(world: &'w World<'_>, id: BrokerId) -> Option<&'w Life> {
-    match world.has(Slot::Life(id)).then(|| world.get(Slot::Life(id)))? {
-        Value::Life(life) => Some(life),
-        other => panic!("the slot of broker {id} holds {other:?}"),
-    }
+    world.has(Slot::Life(id)).then(|| state::life(world, id))
 }
 
 fn is_listening(life: &Life) -> bool {

@@ -6,12 +6,13 @@ use models::consensus::net::NodeId as Member;
 use models::control::zookeeper::ZooKeeper;
 use models::message::Msg;
 use models::metadata::Cluster;
-use models::replication::{Leadership, Replica};
+use models::replication::{Leadership, Leading, Replica, Role};
 use models::state::directories::LogDirectory;
 use models::state::log::Log;
 use models::state::migration::ControllerKind;
 use models::state::slots::{Links, Slot, Value};
 use models::terms::Disk;
+use models::terms::disks::DirectoryIndex;
 use models::terms::ids::{BrokerId, ClientId, Node, Offset, Partition};
 use models::world::migration::MigrationView;
 use models::{World, authority};
@@ -32,6 +33,11 @@ pub fn life<'w>(world: &'w World<'_>, id: BrokerId) -> &'w Life {
 pub(crate) fn has_lost_directories(life: &Life) -> bool {
     let directories = life.directories.as_deref();
     directories.is_some_and(|own| !own.all.iter().any(LogDirectory::is_online))
+}
+
+/// Returns the state of a log directory. `None` is one that has never had a fault.
+pub(crate) fn directory<'w>(world: &'w World<'_>, id: BrokerId, index: DirectoryIndex) -> Option<&'w LogDirectory> {
+    life(world, id).directories.as_ref()?.get(index)
 }
 
 /// Returns the metadata that a broker has applied.
@@ -155,6 +161,14 @@ pub fn serves(world: &World<'_>, id: BrokerId) -> bool {
 
 pub fn leadership(world: &World<'_>, (id, partition): Place) -> Option<Leadership> {
     Leadership::of(world, id, partition)
+}
+
+/// Returns the state of a replica as the leader, if it has that role.
+pub(crate) fn leading<'w>(world: &'w World<'_>, (id, partition): Place) -> Option<&'w Leading> {
+    match &replica(world, id, partition).role {
+        Role::Leader(leading) => Some(leading),
+        Role::Follower(_) | Role::Offline => None,
+    }
 }
 
 pub fn log_end(world: &World<'_>, (id, partition): Place) -> Offset {

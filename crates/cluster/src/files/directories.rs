@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 
-use models::state::directories::LogDirectory;
 use models::terms::disks::DirectoryIndex;
 use models::terms::ids::{BrokerId, Partition};
 use sim_formats::names::name;
@@ -14,7 +13,7 @@ use sim_tools::tools::{ToolOutput, TopicPartition, log_dirs};
 use super::folders::FolderKind;
 use super::segments::LogManager;
 use crate::metadata::replicas_of;
-use crate::state::{controlled, life, live, log, replica_log};
+use crate::state::{controlled, directory, life, live, log, replica_log};
 
 impl LogManager<'_, '_> {
     /// Returns the log directories of a broker with their paths, including those that have left `log.dirs`.
@@ -22,11 +21,6 @@ impl LogManager<'_, '_> {
         let paths = self.core.settings.directory_paths(id);
         let indexes = (0..self.core.world().config().disks.directories).map(DirectoryIndex);
         indexes.zip(paths).collect()
-    }
-
-    /// Returns the state of a directory. `None` stands for the only one of a broker, if it never had a fault.
-    pub(super) fn directory_state(&self, id: BrokerId, index: DirectoryIndex) -> Option<&LogDirectory> {
-        life(self.core.world(), id).directories.as_ref()?.get(index)
     }
 
     /// Returns the log directory that a path is in. Its last part suffices, as in `kafka-1/d2/t-0`.
@@ -93,7 +87,7 @@ impl LogManager<'_, '_> {
     fn describe_directories(&mut self, id: BrokerId, topics: &[String]) -> Vec<Directory> {
         let (world, mut described) = (self.core.world(), Vec::new());
         for (index, path) in self.directories(id) {
-            let state = self.directory_state(id, index);
+            let state = directory(world, id, index);
             if state.is_some_and(|own| !own.is_configured()) {
                 continue;
             }

@@ -17,7 +17,7 @@ use sim_tools::tools::{ControlPlane, ToolOutput, TopicId, TopicPartition};
 use super::folders::{Folder, FolderKind};
 use super::segments::LogManager;
 use crate::execution::NotModelled;
-use crate::state::{life, replica_log};
+use crate::state::{self, life, replica_log};
 use crate::view::CLUSTER_ID;
 
 /// The files of a log directory that belong to no partition.
@@ -113,7 +113,7 @@ impl LogManager<'_, '_> {
     /// Returns a text file of a log directory, if it exists. A path that names none of several gets the rows of all.
     fn directory_file(&mut self, id: BrokerId, path: &str, file: DataFile, is_formatted: bool) -> Option<Content> {
         let directory = self.directory_at(id, path);
-        let state = self.directory_state(id, directory.unwrap_or_default());
+        let state = state::directory(self.core.world(), id, directory.unwrap_or_default());
         let is_named = |checkpoint: &CheckpointFile| path.ends_with(checkpoint.name());
         if state.is_some_and(|own| own.id.is_none() || own.missing.iter().any(is_named)) {
             return None;
@@ -153,7 +153,7 @@ impl LogManager<'_, '_> {
     /// Returns the content of `.kafka_cleanshutdown`, if a directory has that file. It has the broker epoch since 3.7 (KIP-966).
     fn marker(&self, id: BrokerId, directory: DirectoryIndex) -> Option<String> {
         let life = life(self.core.world(), id);
-        let epoch = match self.directory_state(id, directory) {
+        let epoch = match state::directory(self.core.world(), id, directory) {
             Some(own) => own.marker,
             None => life.clean_marker.filter(|_| !life.is_up()),
         }?;
@@ -256,7 +256,7 @@ impl LogManager<'_, '_> {
             let directories = self.directories(id).into_iter();
             return directories.map(|(_, path)| File::folder(last_part(path))).collect();
         };
-        let state = self.directory_state(id, directory);
+        let state = state::directory(self.core.world(), id, directory);
         // A directory without `meta.properties` has been emptied.
         if state.is_some_and(|own| own.id.is_none()) {
             return Vec::new();

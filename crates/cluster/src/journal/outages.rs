@@ -5,13 +5,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use models::metadata::{Cluster, PartitionState};
-use models::replication::Role;
 use models::state::slots::Slot;
 use models::terms::ids::{BrokerId, Partition};
 use models::{World, authority_slot};
 use sim_core::Span;
 
-use crate::state::{controlled, life, replica};
+use crate::state::{controlled, leading, life};
 
 /// A time in which a partition lacks something: its leader, unless stated otherwise.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -26,7 +25,7 @@ pub struct Outage {
 impl Outage {
     /// Returns how long the outage has lasted at this time.
     pub(crate) fn lasted(&self, now: Span) -> Span {
-        Span::from_us(self.to.unwrap_or(now).as_us().saturating_sub(self.from.as_us()))
+        self.to.unwrap_or(now).saturating_sub(self.from)
     }
 }
 
@@ -160,7 +159,7 @@ fn serves(world: &World<'_>, id: BrokerId) -> bool {
 }
 
 fn leads(world: &World<'_>, id: BrokerId, partition: Partition) -> bool {
-    serves(world, id) && matches!(replica(world, id, partition).role, Role::Leader(_))
+    serves(world, id) && leading(world, (id, partition)).is_some()
 }
 
 /// Returns true if enough replicas are in sync for writes with `acks=all`.

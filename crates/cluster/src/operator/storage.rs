@@ -15,8 +15,8 @@ use sim_tools::tools::{ToolOutput, storage};
 
 use super::session::OperatorContext;
 use crate::execution::NotModelled;
-use crate::processes::{directories_of, directory, is_running};
-use crate::state::controlled;
+use crate::processes::{directories_of, is_running};
+use crate::state::{controlled, directory};
 use crate::view::CLUSTER_ID;
 
 /// `kafka-storage`

@@ -14,6 +14,7 @@ mod text;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use checker::properties::shared::ledger;
 use checker::watch::Violation;
 use checker::witness::Reached;
 use models::config::TimeModel;
@@ -150,9 +151,7 @@ impl Played {
     /// Returns the partitions that had an unclean election. Kafka allows that they lose records.
     pub fn unclean_elections(&self) -> Vec<String> {
         let world = self.world();
-        let Value::Ledger(ledger) = world.get(Slot::Ledger) else {
-            return Vec::new();
-        };
+        let ledger = ledger(world.get(Slot::Ledger));
         let config = &self.built.config;
         let is_unclean = |partition: &Partition| ledger.promises(*partition).unclean != Choice::Clean;
         let partitions = config.all_partitions().filter(is_unclean);

@@ -123,22 +123,14 @@ impl Played {
         if self.violation.is_some() || !excuses {
             return None;
         }
-        let mut world = World::new(&built.config);
-        world.set_values(self.values.clone());
+        let world = self.world();
         let all_losses = [register::<Kafka, no_acked_loss::NoAckedLoss>()];
         let lost = Watch::new(&world, &all_losses, &[]).of(&world)?.failure.about;
-        let Value::Ledger(ledger) = world.get(Slot::Ledger) else {
-            return None;
-        };
-        let all = || {
-            built
-                .config
-                .all_partitions()
-                .map(|partition| ledger.promises(partition))
-        };
+        let ledger = ledger(world.get(Slot::Ledger));
         let is_lost = |record: &RecordId| record.to_string() == lost;
-        let acked = all().flat_map(|promises| promises.acked.values());
-        let setting = match acked.into_iter().find(|promise| is_lost(&promise.record)) {
+        let partitions = built.config.all_partitions();
+        let mut acked = partitions.flat_map(|partition| ledger.promises(partition).acked.values());
+        let setting = match acked.find(|promise| is_lost(&promise.record)) {
             Some(promise) => format!("{MIN_ISR}={}", promise.copies.promised),
             None => "acks=1".to_owned(),
         };

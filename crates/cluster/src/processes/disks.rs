@@ -21,7 +21,7 @@ use super::events::{Process, is_ending};
 use crate::driver::Driver;
 use crate::execution::NotModelled;
 use crate::metadata::replicas_of;
-use crate::state::{life, replica, replica_log};
+use crate::state::{directory, life, replica, replica_log};
 
 /// The remark about a fault of a file that a broker has open.
 pub(crate) const DEFERRED: &str = "the broker has its files open, so this takes effect when its process ends";
@@ -102,11 +102,6 @@ pub(crate) fn directories_of(
             Ok((0..count).map(DirectoryIndex).filter(is_configured).collect())
         }
     }
-}
-
-/// Returns the state of a log directory. `None` is one that has never had a fault.
-pub(crate) fn directory<'w>(world: &'w World<'_>, id: BrokerId, index: DirectoryIndex) -> Option<&'w LogDirectory> {
-    life(world, id).directories.as_ref()?.get(index)
 }
 
 /// Says why a broker that has just started ends again, if its log directories are the reason.

@@ -8,10 +8,10 @@ use sim_tools::command::data_paths::{CLEANER_FILE, DataPath, EPOCH_FILE, MARKER_
 use sim_tools::tools::TopicPartition;
 
 use super::context::ProcessContext;
-use super::disks::{directories_of, directory, has_marker};
+use super::disks::{directories_of, has_marker};
 use crate::execution::NotModelled;
 use crate::files::{FolderKind, SegmentLayout};
-use crate::state::log;
+use crate::state::{directory, log};
 
 /// Something in the log directories of a broker.
 pub(super) enum Entry {

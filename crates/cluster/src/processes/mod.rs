@@ -24,7 +24,7 @@ mod upgrade;
 
 pub(crate) use commands::{change_process, change_processes};
 pub(crate) use context::ProcessContext;
-pub(crate) use disks::{DEFERRED, directories_of, directory, disk_steps, ending_owner};
+pub(crate) use disks::{DEFERRED, directories_of, disk_steps, ending_owner};
 pub(crate) use events::{Process, find_process, is_ending, is_running, process_state};
 pub(crate) use programs::disk_space;
 

@@ -15,11 +15,11 @@ use sim_tools::command::file_programs::{DISK_BYTES, FileCommand, Operation};
 use sim_tools::tools::ToolOutput;
 
 use super::context::ProcessContext;
-use super::disks::{directories_of, directory, disk_steps, perform_steps, refuse};
+use super::disks::{directories_of, disk_steps, perform_steps, refuse};
 use super::entries::{Entry, find};
 use crate::execution::NotModelled;
 use crate::files::{FolderKind, SegmentLayout};
-use crate::state::life;
+use crate::state::{directory, life};
 
 /// The bytes of a batch with its base offset, its leader epoch, and everything from its checksum on.
 const BASE_OFFSET: Range<u64> = 0..8;

@@ -7,13 +7,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use models::Kafka;
 use models::message::Command;
-use models::replication::Role;
 use models::state::slots::Slot;
 use models::terms::actions::{Event, Moment, Timer};
 use models::terms::ids::{BrokerId, Node, Partition};
 use sim_core::{Action, Instant, Op, Timed};
 
-use crate::state::replica;
+use crate::state::leading;
 
 /// The number of partitions up to which all periodic work is simulated.
 const SMALL: usize = 64;
@@ -95,9 +94,8 @@ impl SuspendedTimers {
         else {
             return;
         };
-        let role = &replica(&timed.world, leader, partition).role;
-        let is_in_sync =
-            matches!(role, Role::Leader(leading) if leading.pending.is_none() && leading.isr.contains(&follower));
+        let leading = leading(&timed.world, (leader, partition));
+        let is_in_sync = leading.is_some_and(|leading| leading.pending.is_none() && leading.isr.contains(&follower));
         let fetch = self.fetches.get_mut(&partition).and_then(|all| all.get_mut(&follower));
         if let Some(fetch) = fetch.filter(|_| is_in_sync) {
             *fetch = Fetch::Suspended(node);

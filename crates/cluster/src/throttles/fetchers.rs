@@ -22,16 +22,13 @@ use sim_core::{Action, Instant, Op, Span, Timed};
 
 use super::limits::{Side, Sizes};
 use super::rate::Rate;
-use super::slots::{copy_end, log, next_message, role};
+use crate::state::{Place, leading, life, log, next_message, replica};
 
 /// The tool moves all partitions with one request, and the model with one command each. Throttled fetches wait so long for the next one.
 const NEXT_COMMAND: Span = Span::from_ms(50);
 
 /// On a slow link, a backlog above this size is fetched in Kafka's portions.
 const SMALL_BACKLOG: u64 = 16 << 10;
-
-/// A broker, and a partition that it has a replica of.
-type Place = (BrokerId, Partition);
 
 /// Returns the bytes of the whole batches that a replica reads from an offset, up to a limit and to the end of that segment.
 pub type SegmentRead<'r> = dyn FnMut(Place, Offset, u64) -> u64 + 'r;
@@ -162,7 +159,9 @@ impl Fetchers {
     fn admit_copy(&mut self, timed: &Timed<'_, Kafka>, sizes: Sizes<'_>, (id, partition): Place) -> Admission {
         let (world, now) = (&timed.world, timed.now());
         let source = log(world, id, partition);
-        let backlog = copy_end(world, id, partition).map(|end| in_one_segment(source, source.read_from(end)));
+        let directories = life(world, id).directories.as_ref();
+        let moving = directories.and_then(|all| all.moves.get(&partition));
+        let backlog = moving.map(|moving| in_one_segment(source, source.read_from(moving.copy.end())));
         let portion = portion(sizes, backlog.unwrap_or_default(), sizes.partition_fetch_bytes());
         if let Some(bound) = sizes.move_rate(id).filter(|_| portion.batches > 0) {
             let windows = sizes.move_quota_windows();
@@ -436,8 +435,8 @@ impl Fetchers {
     fn end_copy(&mut self, timed: &Timed<'_, Kafka>, leader: BrokerId, place: Place) -> Option<String> {
         let (since, has_waited) = *self.copies.get(&place)?;
         let (follower, partition) = place;
-        let (role, _) = role(&timed.world, leader, partition);
-        if !matches!(role, Role::Leader(leading) if leading.maximal_isr().contains(&follower)) {
+        let leading = leading(&timed.world, (leader, partition))?;
+        if !leading.maximal_isr().contains(&follower) {
             return None;
         }
         self.copies.remove(&place);
@@ -450,10 +449,10 @@ impl Fetchers {
 
 /// Returns the batches that a leader has for a fetch. Returns none if it rejects the fetch for its role, its epoch or its offset.
 fn backlog<'w>(world: &'w World<'_>, route: Route, fetch: &Fetch) -> &'w [Batch] {
-    let (role, own_epoch) = role(world, route.leader, route.partition);
+    let leader = replica(world, route.leader, route.partition);
     let log = log(world, route.leader, route.partition);
-    let is_replica = matches!(role, Role::Leader(leading) if leading.peer(route.follower).is_some());
-    let is_current = fetch.epoch.is_none_or(|epoch| epoch == own_epoch);
+    let is_replica = matches!(&leader.role, Role::Leader(leading) if leading.peer(route.follower).is_some());
+    let is_current = fetch.epoch.is_none_or(|epoch| epoch == leader.leader_epoch);
     match is_replica && is_current && fetch.from >= log.start() {
         true => in_one_segment(log, log.read_from(fetch.from)),
         false => &[],
@@ -487,8 +486,7 @@ fn portion(sizes: Sizes<'_>, batches: &[Batch], limit: u64) -> Portion {
 }
 
 fn is_in_isr(world: &World<'_>, route: Route) -> bool {
-    let (role, _) = role(world, route.leader, route.partition);
-    matches!(role, Role::Leader(leading) if leading.isr.contains(&route.follower))
+    leading(world, route.place(Side::Leader)).is_some_and(|leading| leading.isr.contains(&route.follower))
 }
 
 /// Returns true if the follower is in sync with this leader in any partition.
@@ -499,8 +497,8 @@ fn has_partition_in_sync(world: &World<'_>, route: Route) -> bool {
 
 /// Returns true if a broker leads any partition with a follower in its ISR.
 fn has_follower_in_sync(world: &World<'_>, id: BrokerId) -> bool {
-    let mut roles = world.config().hosted(id).map(|partition| role(world, id, partition).0);
-    roles.any(|role| matches!(role, Role::Leader(leading) if leading.isr.len() > 1))
+    let mut hosted = world.config().hosted(id);
+    hosted.any(|partition| leading(world, (id, partition)).is_some_and(|leading| leading.isr.len() > 1))
 }
 
 /// Returns true if Kafka's response from this offset has more bytes than `segment.bytes`. A response ends with the leader's

@@ -8,7 +8,6 @@
 //! | `fetchers` | decides when a fetch is served, and how many batches it gets |
 //! | `limits` | reads the settings |
 //! | `rate` | measures a rate in Kafka's windows |
-//! | `slots` | reads the world |
 //!
 //! Differs from Kafka: only timed runs count bytes, and they use the uncompressed size of a batch before compaction.
 //! Disks and links have unlimited bandwidth, so only the size limits of a fetch and the replication throttles slow a
@@ -17,7 +16,6 @@
 mod fetchers;
 mod limits;
 mod rate;
-mod slots;
 
 pub use fetchers::{Admission, Fetchers};
 pub use limits::Sizes;

@@ -1,12 +1,11 @@
 //! Chooses the broker that a client asks for metadata.
 
-use models::client::{Client, Work};
+use models::client::Work;
 use models::library::producer::DRAW;
-use models::state::slots::{Slot, Value};
 use models::terms::choices::{METADATA_BROKER, UNFLUSHED_BATCHES_LOST};
 use models::terms::ids::{ClientId, Partition};
 use models::{World, authority};
-use sim_cluster::state::{image, is_working};
+use sim_cluster::state::{client_state, image, is_working};
 use sim_core::Chooser;
 use sim_formats::recording::NodeId;
 
@@ -45,11 +44,8 @@ impl Chooser for Answers {
 
 /// Returns the number of the partition with which the next draw of a producer begins.
 pub(super) fn next_partition(world: &World<'_>, producer: ClientId) -> u32 {
-    match world.get(Slot::Client(producer)) {
-        Value::Client(Client {
-            work: Work::Sender(own),
-            ..
-        }) => own.sticky.next,
+    match &client_state(world, producer).work {
+        Work::Sender(sender) => sender.sticky.next,
         _ => 0,
     }
 }

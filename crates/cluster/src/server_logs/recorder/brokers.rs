@@ -3,9 +3,7 @@
 use models::broker::{Life, Stage};
 use models::fact::Fact;
 use models::metadata::{Cluster, PartitionState, Recovery};
-use models::state::log::Log;
-use models::state::replica::{Leading, Replica, Role as ModelRole};
-use models::state::slots::{Slot, Value};
+use models::state::replica::{Replica, Role as ModelRole};
 use models::terms::actions::Event as Happening;
 use models::terms::disks::DirectoryIndex;
 use models::terms::ids::{BrokerId, Brokers, Offset, Partition};
@@ -13,9 +11,7 @@ use models::{World, authority};
 
 use super::state::{Recorder, Role};
 use crate::server_logs::event::{BrokerEvent, Event, ReplicaEvent, RoleChange, Shrink};
-use crate::state::has_lost_directories;
-
-type Place = (BrokerId, Partition);
+use crate::state::{Place, has_lost_directories, leading, log};
 
 /// Returns true for the facts that [`Recorder::on_fact`] logs.
 pub(super) fn is_logged(fact: &Fact) -> bool {
@@ -76,23 +72,6 @@ fn halt(cause: Option<&Happening>) -> Option<Halt> {
 /// Returns true if this ends a process without a last line.
 pub(super) fn is_abrupt(cause: Option<&Happening>) -> bool {
     halt(cause) == Some(Halt::Abrupt)
-}
-
-fn log_of<'w>(world: &'w World<'_>, (id, partition): Place) -> &'w Log {
-    match world.get(Slot::Log(id, partition)) {
-        Value::Log(log) => log,
-        other => panic!("the slot of a log holds {other:?}"),
-    }
-}
-
-fn leading<'w>(world: &'w World<'_>, (id, partition): Place) -> Option<&'w Leading> {
-    match world.get(Slot::Replica(id, partition)) {
-        Value::Replica(Replica {
-            role: ModelRole::Leader(leading),
-            ..
-        }) => Some(leading),
-        _ => None,
-    }
 }
 
 /// Returns the log end offset before the truncation in this step, if it has one.
@@ -165,7 +144,7 @@ impl Recorder {
             self.log(id, Event::Broker(BrokerEvent::Stopping));
         }
         for partition in open {
-            let end = log_of(world, (id, partition)).end();
+            let end = log(world, id, partition).end();
             if end > Offset::ZERO {
                 self.log(id, Event::Replica(partition, ReplicaEvent::Closed(end)));
             }
@@ -186,7 +165,7 @@ impl Recorder {
             let role = self.broker(id).replicas.get(&partition).and_then(Option::as_ref);
             if old != state && state.replicas.contains(&id) && role.is_some_and(|role| role.epoch == state.leader_epoch)
             {
-                let committed = (state.leader == Some(id)).then(|| log_of(world, (id, partition)).high_watermark());
+                let committed = (state.leader == Some(id)).then(|| log(world, id, partition).high_watermark());
                 let event = ReplicaEvent::RoleKept(Box::new(state.clone()), committed);
                 self.log(id, Event::Replica(partition, event));
             }
@@ -217,7 +196,7 @@ impl Recorder {
         {
             return self.on_isr(world, place, replica, old);
         }
-        let log = log_of(world, place);
+        let log = log(world, id, partition);
         let (start, end) = (log.start(), end_before(facts, place).unwrap_or(log.end()));
         match known {
             Some(Some(_)) => {}
@@ -290,7 +269,7 @@ fn progress(stage: Stage) -> usize {
 
 /// Returns the event of a proposal that removes replicas from the ISR.
 fn shrink(world: &World<'_>, place: Place, to: &Brokers) -> Option<ReplicaEvent> {
-    let (leading, log) = (leading(world, place)?, log_of(world, place));
+    let (leading, log) = (leading(world, place)?, log(world, place.0, place.1));
     let removed = leading.isr.iter().filter(|id| !to.contains(id));
     let shrink = Shrink {
         from: leading.isr.clone(),
