@@ -175,11 +175,7 @@ fn add_partitions_at(
     count: u32,
     rows: &[Vec<BrokerId>],
 ) -> Result<(), AdminError> {
-    let config = context.world().config();
-    let partitions = names::topic(config, name)
-        .into_iter()
-        .flat_map(|topic| config.partitions_of(topic));
-    let sizes: Vec<usize> = partitions
+    let sizes: Vec<usize> = names::partitions(context.world().config(), name)
         .filter_map(|one| Some(controlled(context.world()).partition(one)?.replicas.len()))
         .collect();
     if let Some(size) = sizes
@@ -195,10 +191,7 @@ fn add_partitions_at(
     growth::reserve_partitions(context, name, count)?;
     operator::add_partitions(context, name, count).map_err(|failure| admin_error(context.settings(), failure))?;
     let config = context.world().shared_config();
-    let partitions = names::topic(&config, name)
-        .into_iter()
-        .flat_map(|topic| config.partitions_of(topic));
-    let mut new = partitions.skip(sizes.len()).zip(rows);
+    let mut new = names::partitions(&config, name).skip(sizes.len()).zip(rows);
     new.try_for_each(|(partition, row)| administer(context, &Admin::Reassign(partition, Some(row.clone()))))
 }
 

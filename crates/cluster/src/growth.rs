@@ -138,9 +138,7 @@ pub(crate) fn reserve_internal_topic(context: &mut dyn Driver<'_>, name: &str) -
 ///
 /// Kafka: new partitions get as many replicas as the first partition has.
 pub(crate) fn reserve_partitions(context: &mut dyn Driver<'_>, name: &str, partitions: u32) -> Result<(), NotModelled> {
-    let config = context.world().config();
-    let planned = names::topic(config, name).into_iter();
-    let planned: Vec<Partition> = planned.flat_map(|topic| config.partitions_of(topic)).collect();
+    let planned: Vec<Partition> = names::partitions(context.world().config(), name).collect();
     let first = planned
         .first()
         .and_then(|first| controlled(context.world()).partition(*first));

@@ -4,11 +4,12 @@ use models::World;
 use models::library::consumer::Leader;
 use models::terms::ids::{BrokerId, Offset, Partition, TopicIndex};
 use sim_formats::internal_topics::GROUP_OFFSETS;
-use sim_formats::names::{partition, topic};
+use sim_formats::names::{partition, partitions, topic};
 use sim_tools::ids::TopicPartition;
 use sim_tools::tools;
 use sim_tools::tools::java_hash::string_hash;
 
+use crate::execution::NotModelled;
 use crate::state::{Place, controlled, has_ended, image, is_working, leadership, live, replica_log, serves};
 
 /// Returns true if the topic exists.
@@ -35,16 +36,18 @@ pub fn partitions_of_topic(world: &World<'_>, topic: &str) -> Vec<TopicPartition
 
 /// Returns the number of partitions of a topic.
 pub fn partition_count(world: &World<'_>, topic: &str) -> u32 {
-    let config = world.config();
-    let all = sim_formats::names::topic(config, topic)
-        .into_iter()
-        .flat_map(|topic| config.partitions_of(topic));
+    let all = partitions(world.config(), topic);
     let cluster = controlled(world);
     all.filter(|partition| cluster.partition(*partition).is_some()).count() as u32
 }
 
 pub fn has_partition(world: &World<'_>, name: &TopicPartition) -> bool {
     name.partition.0 < partition_count(world, &name.topic)
+}
+
+/// Returns the partition with this name, or the error for a command that names an unknown one.
+pub fn partition_named(world: &World<'_>, name: &TopicPartition) -> Result<Partition, NotModelled> {
+    partition(world.config(), name).ok_or_else(|| NotModelled(format!("there is no partition {name}")))
 }
 
 pub fn live_brokers(world: &World<'_>) -> Vec<tools::BrokerId> {
@@ -65,8 +68,7 @@ pub fn elected_leader(world: &World<'_>, partition: Partition) -> Option<BrokerI
 
 /// Returns the leader of a partition, if it works.
 pub fn working_leader(world: &World<'_>, partition: Partition) -> Option<BrokerId> {
-    let leader = controlled(world).partition(partition)?.leader?;
-    is_working(world, leader).then_some(leader)
+    elected_leader(world, partition).filter(|leader| is_working(world, *leader))
 }
 
 /// Returns the working leader of a partition with this name, and the partition.
@@ -84,8 +86,7 @@ pub fn lacks_a_leader(world: &World<'_>) -> bool {
 
 /// Returns true if the controller has not chosen this replica as the leader.
 pub fn is_deposed(world: &World<'_>, (id, partition): Place) -> bool {
-    let state = controlled(world).partition(partition);
-    state.and_then(|state| state.leader) != Some(id)
+    elected_leader(world, partition) != Some(id)
 }
 
 /// Returns true if the leader of a partition accepts writes, or will as soon as it learns of its role.

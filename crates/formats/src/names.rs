@@ -13,6 +13,12 @@ pub fn topic(config: &Config, name: &str) -> Option<TopicIndex> {
     Some(TopicIndex(at as u16))
 }
 
+/// Returns the partitions that are planned for the topic with this name. An unknown topic has none.
+pub fn partitions<'c>(config: &'c Config, name: &str) -> impl Iterator<Item = Partition> + use<'c> {
+    let index = topic(config, name);
+    index.into_iter().flat_map(|index| config.partitions_of(index))
+}
+
 /// Returns the partition with this name.
 pub fn partition(config: &Config, name: &TopicPartition) -> Option<Partition> {
     let mut all = config.partitions_of(topic(config, &name.topic)?);

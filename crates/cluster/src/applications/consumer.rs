@@ -157,8 +157,7 @@ impl Host for ConsumerHost<'_, '_> {
         let asked = broker_in_turn(self.context.world(), self.process.lookups);
         self.process.lookups += 1;
         let config = self.context.world().config();
-        let known = topics.iter().filter_map(|topic| names::topic(config, topic));
-        let partitions = known.flat_map(|topic| config.partitions_of(topic));
+        let partitions = topics.iter().flat_map(|topic| names::partitions(config, topic));
         let leader = |one| {
             Some((
                 config.topic_partition(one),

@@ -8,7 +8,6 @@ use models::terms::ids::Partition;
 use sim_core::{Instant, Span};
 use sim_formats::build::NEVER;
 use sim_formats::internal_topics::{TRANSACTION_STATE, TRANSACTIONS};
-use sim_formats::names;
 use sim_formats::names::requested;
 use sim_tools::groups::Library;
 use sim_tools::tools::TopicPartition;
@@ -20,7 +19,7 @@ use super::registry::ProducerProcess;
 use crate::coordinators::{Call, Produce, Reply, Retries, Sender, TIMEOUT};
 use crate::driver::Goal;
 use crate::execution::NotModelled;
-use crate::metadata::{partition_for, partition_of_group};
+use crate::metadata::{partition_for, partition_named, partition_of_group};
 use crate::records::Mark;
 use crate::{coordinators, growth};
 
@@ -215,8 +214,7 @@ pub(crate) fn produce_in_transaction(
     key: Option<&str>,
     value: &str,
 ) -> Result<Answer, NotModelled> {
-    let place = names::partition(context.world().config(), partition);
-    let place = place.ok_or_else(|| NotModelled(format!("there is no partition {partition}")))?;
+    let place = partition_named(context.world(), partition)?;
     let is_invalid = context
         .settings()
         .batch_error(&partition.topic, [(key, Some(value))])

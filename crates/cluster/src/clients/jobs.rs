@@ -23,7 +23,7 @@ use crate::applications;
 use crate::applications::{ApplicationContext, ConsumerSettings, Received};
 use crate::driver::Goal;
 use crate::execution::NotModelled;
-use crate::metadata::leader_of;
+use crate::metadata::{leader_of, partition_named};
 
 /// The shortest interval at which a job prints its new records.
 const POLL: Span = Span::from_ms(500);
@@ -304,8 +304,7 @@ pub(crate) fn print_partition(
     name: &TopicPartition,
     isolation: Isolation,
 ) -> Result<ToolOutput, NotModelled> {
-    let partition = sim_formats::names::partition(context.world().config(), name);
-    let partition = partition.ok_or_else(|| NotModelled(format!("there is no partition {name}")))?;
+    let partition = partition_named(context.world(), name)?;
     context.run(context.now() + LEADER_TIMEOUT, &Goal::Led(partition));
     let (records, corruption) = read_logs(
         context,

@@ -27,7 +27,7 @@ use crate::context::Core;
 use crate::driver::Goal;
 use crate::execution::NotModelled;
 use crate::growth;
-use crate::metadata::partition_count;
+use crate::metadata::{partition_count, partition_named};
 use crate::replies::Ticket;
 use crate::state::{client_state, controlled, live};
 
@@ -178,11 +178,6 @@ pub(crate) fn send_without_waiting(
         knowledge: InitialMetadata::Kept,
     };
     context.perform(&Action::Command(Node::Client(client), command))
-}
-
-fn partition_named(world: &World<'_>, name: &TopicPartition) -> Result<Partition, NotModelled> {
-    let partition = names::partition(world.config(), name);
-    partition.ok_or_else(|| NotModelled(format!("there is no partition {name}")))
 }
 
 /// Returns a new producer of a topic. With a name, it continues as the earlier producer with this name and these properties.

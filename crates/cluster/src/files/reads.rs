@@ -7,7 +7,7 @@ use models::replication::Reader;
 use models::state::log::{Batch, Log};
 use models::terms::disks::Damage;
 use models::terms::ids::{BrokerId, LeaderEpoch, Offset, Partition, RecordId};
-use sim_formats::names::{name, topic};
+use sim_formats::names::{name, partitions};
 use sim_formats::scenario::event::Isolation;
 use sim_tools::command::tools::admin::Position;
 use sim_tools::groups::Library;
@@ -27,10 +27,7 @@ impl Files {
         name_of_topic: &str,
     ) -> Vec<(TopicPartition, Offset, RecordId)> {
         let config = world.config();
-        let partitions = topic(config, name_of_topic)
-            .into_iter()
-            .flat_map(|topic| config.partitions_of(topic));
-        let records = partitions.flat_map(|place| {
+        let records = partitions(config, name_of_topic).flat_map(|place| {
             let leader = elected_leader(world, place);
             let records = leader.map(|leader| self.readable(world, leader, place, Offset::ZERO));
             let records = records.unwrap_or_default().into_iter();

@@ -94,11 +94,8 @@ pub(crate) fn read_znode(
 
 /// Returns the partitions of a topic that have a state.
 fn stored_partitions(world: &World<'_>, tree: &ZooKeeper, topic: &str) -> Vec<Partition> {
-    let config = world.config();
-    let all = names::topic(config, topic)
-        .into_iter()
-        .flat_map(|at| config.partitions_of(at));
-    all.filter(|partition| tree.cluster.partition(*partition).is_some())
+    names::partitions(world.config(), topic)
+        .filter(|partition| tree.cluster.partition(*partition).is_some())
         .collect()
 }
 

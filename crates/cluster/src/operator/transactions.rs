@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use models::coordinator::txn::{Marker, Producer, ProducerEntry};
 use models::decisions::producers::states;
 use models::terms::Header;
-use models::terms::ids::{BrokerId, Partition};
+use models::terms::ids::BrokerId;
 use sim_core::{Instant, Span};
 use sim_formats::internal_topics::TRANSACTION_STATE;
 use sim_formats::names;
@@ -185,8 +185,7 @@ fn hanging_transactions(
     let config = core.world().config();
     let now = millis(core.now());
     let mut hanging = Vec::new();
-    for (number, _) in config.partitions.iter().enumerate() {
-        let place = Partition(number as u16);
+    for place in config.all_partitions() {
         let state = controlled(core.world()).partition(place);
         let partition = names::name(config, place);
         if !state.is_some_and(|state| is_meant(&partition, &state.replicas)) {

@@ -98,10 +98,7 @@ impl RecordingGuide {
     /// Kafka: `AdminZkClient.addPartitions`.
     fn later_replicas(&mut self, world: &World<'_>, name: &str, count: u32) -> Vec<Brokers> {
         let config = world.config();
-        let have: Vec<_> = names::topic(config, name)
-            .into_iter()
-            .flat_map(|topic| config.partitions_of(topic))
-            .collect();
+        let have: Vec<_> = names::partitions(config, name).collect();
         let first = have.first().and_then(|first| controlled(world).partition(*first));
         let brokers: Vec<BrokerId> = config.broker_ids().collect();
         let Some(first) = first.filter(|_| config.has_zookeeper() && u64::from(count) <= PARTITIONS_MAX) else {

@@ -16,7 +16,7 @@ use sim_tools::tools::view::{ConfigEntry, PartitionView, TopicView};
 
 use super::{Refusal, refuse};
 use crate::internal_topics::{GROUP_OFFSETS, STATE_PARTITIONS, TRANSACTION_STATE};
-use crate::names::topic as topic_index;
+use crate::names;
 use crate::scenario::config_value::ConfigValue;
 use crate::scenario::event::{AdminCommand, ElectionKind, Event, Transacting};
 use crate::scenario::schema::{Client, Control, NodeId, PartitionIndex, Scenario, Topic};
@@ -473,11 +473,8 @@ fn flushes(scenario: &Scenario) -> Result<Flush, Refusal> {
 
 /// A partition of a topic, or all of them, in order.
 pub fn partitions(config: &Config, topic: &str, number: Option<PartitionIndex>) -> Vec<Partition> {
-    let Some(topic) = topic_index(config, topic) else {
-        return Vec::new();
-    };
     let wanted = |partition: &Partition| number.is_none_or(|number| config.placed(*partition).number == number.0);
-    config.partitions_of(topic).filter(wanted).collect()
+    names::partitions(config, topic).filter(wanted).collect()
 }
 
 /// The model's word for an election.
