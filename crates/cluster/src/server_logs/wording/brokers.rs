@@ -1,6 +1,6 @@
 //! The lines about the start and the end of a broker.
 
-use super::writer::{Writer, log};
+use super::writer::Writer;
 use crate::server_logs::event::BrokerEvent;
 
 const BROKER_SERVER: &str = "kafka.server.BrokerServer";
@@ -15,7 +15,7 @@ impl Writer<'_> {
         }
         match *event {
             BrokerEvent::Started { logs: 0, .. } => {
-                log!(self, INFO, manager, "No logs found to be loaded in {directory}");
+                self.info(manager, &format!("No logs found to be loaded in {directory}"));
             }
             BrokerEvent::Started { logs, was_clean } => {
                 let (verb, article) = if was_clean {
@@ -24,34 +24,21 @@ impl Writer<'_> {
                     ("Recovering", "no ")
                 };
                 let reason = format!("{article}clean shutdown file was found");
-                log!(
-                    self,
-                    INFO,
-                    manager,
-                    "{verb} {logs} logs from {directory} since {reason}"
-                );
+                self.info(manager, &format!("{verb} {logs} logs from {directory} since {reason}"));
             }
             BrokerEvent::DirectoryFailed => {
-                log!(self, WARN, manager, "Stopping serving logs in dir {directory}");
-                log!(
-                    self,
-                    ERROR,
-                    manager,
-                    "Shutdown broker because all log dirs in {directory} have failed"
-                );
+                self.warn(manager, &format!("Stopping serving logs in dir {directory}"));
+                let message = format!("Shutdown broker because all log dirs in {directory} have failed");
+                self.error(manager, &message);
             }
             BrokerEvent::DirectoryOffline(index) => {
                 let paths = (self.cluster.directories)(self.node);
                 let path = paths.get(usize::from(index.0)).unwrap_or(&directory);
-                log!(
-                    self,
-                    WARN,
-                    "kafka.server.ReplicaManager",
-                    "Stopping serving replicas in dir {path} because the log directory has failed."
-                );
+                let message = format!("Stopping serving replicas in dir {path} because the log directory has failed.");
+                self.warn("kafka.server.ReplicaManager", &message);
             }
             BrokerEvent::Halted => {
-                log!(self, ERROR, "kafka.Kafka$", "Exiting Kafka due to fatal exception");
+                self.error("kafka.Kafka$", "Exiting Kafka due to fatal exception");
             }
             BrokerEvent::Registered(_) | BrokerEvent::Serving | BrokerEvent::Stopping | BrokerEvent::Stopped => {}
         }
@@ -62,29 +49,21 @@ impl Writer<'_> {
         let ((major, minor), time) = (self.cluster.version, self.time);
         let new = "org.apache.kafka.common.utils.internals.AppInfoParser";
         let logger = self.since((4, 4), new, "org.apache.kafka.common.utils.AppInfoParser");
-        log!(self, INFO, logger, "Kafka version: {major}.{minor}.0");
-        log!(self, INFO, logger, "Kafka startTimeMs: {time}");
+        self.info(logger, &format!("Kafka version: {major}.{minor}.0"));
+        self.info(logger, &format!("Kafka startTimeMs: {time}"));
     }
 
     pub(super) fn raft_server_started(&mut self) {
         let id = self.node;
         self.release();
-        log!(
-            self,
-            INFO,
-            "kafka.server.KafkaRaftServer",
-            "[KafkaRaftServer nodeId={id}] Kafka Server started"
-        );
+        let message = format!("[KafkaRaftServer nodeId={id}] Kafka Server started");
+        self.info("kafka.server.KafkaRaftServer", &message);
     }
 
     fn transition(&mut self, from: &str, to: &str) {
         let id = self.node;
-        log!(
-            self,
-            INFO,
-            BROKER_SERVER,
-            "[BrokerServer id={id}] Transition from {from} to {to}"
-        );
+        let message = format!("[BrokerServer id={id}] Transition from {from} to {to}");
+        self.info(BROKER_SERVER, &message);
     }
 
     fn lifecycle_manager(&mut self, message: &str) {
@@ -93,7 +72,7 @@ impl Writer<'_> {
             self.node,
             self.since((4, 3), new, "kafka.server.BrokerLifecycleManager"),
         );
-        log!(self, INFO, logger, "[BrokerLifecycleManager id={id}] {message}");
+        self.info(logger, &format!("[BrokerLifecycleManager id={id}] {message}"));
     }
 
     fn lifecycle(&mut self, event: &BrokerEvent) {
@@ -114,50 +93,47 @@ impl Writer<'_> {
             }
             BrokerEvent::Stopping => {
                 self.transition("STARTED", "SHUTTING_DOWN");
-                log!(self, INFO, BROKER_SERVER, "[BrokerServer id={id}] shutting down");
+                self.info(BROKER_SERVER, &format!("[BrokerServer id={id}] shutting down"));
                 self.lifecycle_manager("Beginning controlled shutdown.");
             }
             BrokerEvent::Stopped => {
-                log!(self, INFO, BROKER_SERVER, "[BrokerServer id={id}] shut down completed");
+                self.info(BROKER_SERVER, &format!("[BrokerServer id={id}] shut down completed"));
                 self.transition("SHUTTING_DOWN", "SHUTDOWN");
             }
             BrokerEvent::DirectoryFailed | BrokerEvent::DirectoryOffline(_) | BrokerEvent::Halted => {}
         }
     }
 
+    fn kafka_server(&mut self, message: &str) {
+        self.info(KAFKA_SERVER, &format!("[KafkaServer id={}] {message}", self.node));
+    }
+
     fn lifecycle_with_zookeeper(&mut self, event: &BrokerEvent) {
         let id = self.node;
         match event {
             BrokerEvent::Started { .. } => {
-                log!(self, INFO, KAFKA_SERVER, "starting");
-                log!(self, INFO, KAFKA_SERVER, "Connecting to zookeeper on localhost:2181");
+                self.info(KAFKA_SERVER, "starting");
+                self.info(KAFKA_SERVER, "Connecting to zookeeper on localhost:2181");
             }
             BrokerEvent::Registered(epoch) => {
                 let (address, cluster) = ((self.cluster.address)(id), self.cluster.cluster_id);
-                log!(self, INFO, KAFKA_SERVER, "Cluster ID = {cluster}");
-                log!(
-                    self,
-                    INFO,
-                    "kafka.zk.KafkaZkClient",
+                self.info(KAFKA_SERVER, &format!("Cluster ID = {cluster}"));
+                let message = format!(
                     "Registered broker {id} at path /brokers/ids/{id} with addresses: PLAINTEXT://{address}, \
                      czxid (broker epoch): {}",
                     epoch.0
                 );
+                self.info("kafka.zk.KafkaZkClient", &message);
             }
             BrokerEvent::Serving => {
                 self.release();
-                log!(self, INFO, KAFKA_SERVER, "[KafkaServer id={id}] started");
+                self.kafka_server("started");
             }
             BrokerEvent::Stopping => {
-                log!(self, INFO, KAFKA_SERVER, "[KafkaServer id={id}] shutting down");
-                log!(
-                    self,
-                    INFO,
-                    KAFKA_SERVER,
-                    "[KafkaServer id={id}] Starting controlled shutdown"
-                );
+                self.kafka_server("shutting down");
+                self.kafka_server("Starting controlled shutdown");
             }
-            BrokerEvent::Stopped => log!(self, INFO, KAFKA_SERVER, "[KafkaServer id={id}] shut down completed"),
+            BrokerEvent::Stopped => self.kafka_server("shut down completed"),
             BrokerEvent::DirectoryFailed | BrokerEvent::DirectoryOffline(_) | BrokerEvent::Halted => {}
         }
     }

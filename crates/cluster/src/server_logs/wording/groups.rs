@@ -2,7 +2,7 @@
 
 use models::terms::ids::Partition;
 
-use super::writer::{Writer, log};
+use super::writer::Writer;
 use crate::server_logs::event::{GroupEvent, MemberChange};
 
 impl Writer<'_> {
@@ -34,19 +34,12 @@ impl Writer<'_> {
             GroupEvent::Bumped(epoch) => format!("[GroupId {name}] Bumped group epoch to {epoch}"),
         };
         let (id, number) = (self.node, self.cluster.config.placed(home).number);
-        match self.is_from(4, 0) {
-            true => log!(
-                self,
-                INFO,
-                "org.apache.kafka.coordinator.group.GroupMetadataManager",
-                "[GroupCoordinator id={id} topic=__consumer_offsets partition={number}] {message}."
-            ),
-            false => log!(
-                self,
-                INFO,
-                "kafka.coordinator.group.GroupCoordinator",
-                "[GroupCoordinator {id}]: {message}"
-            ),
+        if self.is_from(4, 0) {
+            let line = format!("[GroupCoordinator id={id} topic=__consumer_offsets partition={number}] {message}.");
+            self.info("org.apache.kafka.coordinator.group.GroupMetadataManager", &line);
+        } else {
+            let line = format!("[GroupCoordinator {id}]: {message}");
+            self.info("kafka.coordinator.group.GroupCoordinator", &line);
         }
     }
 }

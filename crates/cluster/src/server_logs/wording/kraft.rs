@@ -4,10 +4,9 @@ use models::metadata::{BrokerState, PartitionState, Recovery};
 use models::terms::ids::{BrokerEpoch, BrokerId, Partition, TopicIndex};
 use models::terms::{TopicSettings, UncleanElection};
 
-use super::writer::{Writer, array, incarnation, leader_id, log, recovery, registration, topic_id};
+use super::writer::{Writer, array, incarnation, leader_id, recovery, registration, topic_id};
 use crate::server_logs::event::KraftEvent;
 
-const CONTROLLER_SERVER: &str = "kafka.server.ControllerServer";
 const QUORUM: &str = "QuorumController";
 const REPLICATION: &str = "ReplicationControlManager";
 const HEARTBEATS: &str = "BrokerHeartbeatManager";
@@ -17,21 +16,18 @@ impl Writer<'_> {
     /// Adds a line of a class of the controller.
     fn controller(&mut self, class: &str, message: &str) {
         let logger = format!("org.apache.kafka.controller.{class}");
-        log!(self, INFO, &logger, "[QuorumController id={}] {message}", self.node);
+        self.info(&logger, &format!("[QuorumController id={}] {message}", self.node));
+    }
+
+    fn controller_server(&mut self, message: &str) {
+        let line = format!("[ControllerServer id={}] {message}", self.node);
+        self.info("kafka.server.ControllerServer", &line);
     }
 
     pub(super) fn kraft(&mut self, event: &KraftEvent) {
-        let id = self.node;
         let (class, message) = match event {
             KraftEvent::Started => return self.controller_started(),
-            KraftEvent::Stopped => {
-                return log!(
-                    self,
-                    INFO,
-                    CONTROLLER_SERVER,
-                    "[ControllerServer id={id}] shutting down"
-                );
-            }
+            KraftEvent::Stopped => return self.controller_server("shutting down"),
             KraftEvent::Quorum { epoch, leader } => return self.quorum_state(*epoch, *leader),
             KraftEvent::Activated(epoch) => (QUORUM, format!("Becoming the active controller at epoch {epoch}.")),
             KraftEvent::Renounced(epoch) => (QUORUM, format!("Renouncing the leadership at epoch {epoch}.")),
@@ -82,12 +78,7 @@ impl Writer<'_> {
 
     fn controller_started(&mut self) {
         let (id, cluster) = (self.node, self.cluster.cluster_id);
-        log!(
-            self,
-            INFO,
-            CONTROLLER_SERVER,
-            "[ControllerServer id={id}] Starting controller"
-        );
+        self.controller_server("Starting controller");
         self.controller(
             QUORUM,
             &format!("Creating new QuorumController with clusterId {cluster}"),
@@ -105,12 +96,8 @@ impl Writer<'_> {
             Some(leader) => format!("FollowerState(epoch={epoch}, leader={leader})"),
             None => format!("{}(epoch={epoch})", self.since((4, 0), "UnattachedState", "Unattached")),
         };
-        log!(
-            self,
-            INFO,
-            "org.apache.kafka.raft.QuorumState",
-            "[RaftManager id={id}] Completed transition to {state}"
-        );
+        let message = format!("[RaftManager id={id}] Completed transition to {state}");
+        self.info("org.apache.kafka.raft.QuorumState", &message);
     }
 
     fn registered(&self, broker: BrokerId, epoch: BrokerEpoch, is_first: bool) -> String {
@@ -174,14 +161,12 @@ impl Writer<'_> {
         {
             let is_unclean = new.recovery == Recovery::Recovering;
             if is_unclean || old.elr.contains(&leader) {
-                log!(
-                    self,
-                    INFO,
-                    "org.apache.kafka.controller.PartitionChangeBuilder",
+                let message = format!(
                     "Setting new leader for topicId {topic}, partition {number} to {leader} using {}. Previous partition: {}",
                     if is_unclean { "an unclean election" } else { "ELR" },
                     registration(old)
                 );
+                self.info("org.apache.kafka.controller.PartitionChangeBuilder", &message);
             }
             if is_unclean {
                 let (name, difference) = (self.name(partition), difference(old, new));

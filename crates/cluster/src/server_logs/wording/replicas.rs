@@ -4,7 +4,7 @@ use models::metadata::{PartitionState, Recovery};
 use models::terms::disks::DiskEffect;
 use models::terms::ids::{BrokerId, Offset, Partition};
 
-use super::writer::{STATE_CHANGES, Writer, array, leader_id, log, registration, tight};
+use super::writer::{STATE_CHANGES, Writer, array, leader_id, registration, tight};
 use crate::server_logs::event::{ReplicaEvent, RoleChange, Shrink};
 
 const PARTITION: &str = "kafka.cluster.Partition";
@@ -20,7 +20,7 @@ impl Writer<'_> {
         let (id, name) = (self.node, self.name(partition));
         let (manager, folder) = (self.log_manager(), format!("{}/{name}", self.directory()));
         match event {
-            ReplicaEvent::Created => log!(self, INFO, manager, "Created log for partition {name} in {folder}"),
+            ReplicaEvent::Created => self.info(manager, &format!("Created log for partition {name} in {folder}")),
             ReplicaEvent::Loaded { start, end } => self.loaded(partition, &folder, *start, *end),
             ReplicaEvent::RoleTaken(change) => self.role_taken(partition, change),
             ReplicaEvent::RoleKept(state, high_watermark) => self.role_kept(partition, state, *high_watermark),
@@ -36,12 +36,8 @@ impl Writer<'_> {
                     true => format!("{isr} {warning} and version updated to {version}"),
                     false => format!("[{isr}] and zkVersion updated to [{version}]"),
                 };
-                log!(
-                    self,
-                    INFO,
-                    PARTITION,
-                    "[Partition {name} broker={id}] ISR updated to {change}"
-                );
+                let message = format!("[Partition {name} broker={id}] ISR updated to {change}");
+                self.info(PARTITION, &message);
             }
             ReplicaEvent::Truncated {
                 leader,
@@ -51,32 +47,21 @@ impl Writer<'_> {
             ReplicaEvent::Purged(start) => {
                 let (prefix, logger) = self.of_log(&name);
                 let reason = "client delete records request";
-                log!(
-                    self,
-                    INFO,
-                    logger,
-                    "{prefix} Incremented log start offset to {start} due to {reason}"
-                );
+                let message = format!("{prefix} Incremented log start offset to {start} due to {reason}");
+                self.info(logger, &message);
             }
             ReplicaEvent::Closed(end) => {
                 let new = "org.apache.kafka.storage.internals.log.ProducerStateManager";
                 let logger = self.since((3, 5), new, "kafka.log.ProducerStateManager");
-                log!(
-                    self,
-                    INFO,
-                    logger,
-                    "[ProducerStateManager partition={name}] Wrote producer snapshot at offset {end}"
-                );
+                let message =
+                    format!("[ProducerStateManager partition={name}] Wrote producer snapshot at offset {end}");
+                self.info(logger, &message);
             }
             ReplicaEvent::Disk(effect, first_lost) => self.disk(&name, *effect, *first_lost),
             ReplicaEvent::Deleted => {
                 let renamed = format!("{folder}.{:032x}-delete", self.topic_id(partition).0);
-                log!(
-                    self,
-                    INFO,
-                    manager,
-                    "Log for partition {name} is renamed to {renamed} and is scheduled for deletion"
-                );
+                let message = format!("Log for partition {name} is renamed to {renamed} and is scheduled for deletion");
+                self.info(manager, &message);
             }
         }
     }
@@ -94,28 +79,17 @@ impl Writer<'_> {
                 let end = first_lost
                     .map(|offset| format!(", truncating to offset {offset}"))
                     .unwrap_or_default();
-                log!(
-                    self,
-                    WARN,
-                    loader,
-                    "[LogLoader partition={name}, dir={directory}] Corruption found in a segment{end}"
-                );
+                let message =
+                    format!("[LogLoader partition={name}, dir={directory}] Corruption found in a segment{end}");
+                self.warn(loader, &message);
             }
             (DiskEffect::SetAside, _) => {
-                log!(
-                    self,
-                    WARN,
-                    manager,
-                    "Log in {directory}/{name} marked stray and renamed"
-                );
+                self.warn(manager, &format!("Log in {directory}/{name} marked stray and renamed"));
             }
             (DiskEffect::Moved(_), _) => {
-                log!(
-                    self,
-                    INFO,
-                    manager,
-                    "The current replica is successfully replaced with the future replica for {name}"
-                );
+                let message =
+                    format!("The current replica is successfully replaced with the future replica for {name}");
+                self.info(manager, &message);
             }
             _ => {}
         }
@@ -135,53 +109,45 @@ impl Writer<'_> {
         let config = self.cluster.config;
         let (topic, number) = (&config.topic_of(partition).name, config.placed(partition).number);
         let topic_id = self.since((2, 8), format!("topicId={}, ", self.topic_id(partition)), String::new());
-        log!(
-            self,
-            INFO,
-            self.log_manager(),
+        let message = format!(
             "Completed load of Log(dir={folder}, {topic_id}topic={topic}, partition={number}, highWatermark={start}, \
              lastStableOffset={start}, logStartOffset={start}, logEndOffset={end})"
         );
+        self.info(self.log_manager(), &message);
+    }
+
+    fn state_change(&mut self, message: &str) {
+        self.info(STATE_CHANGES, &format!("[Broker id={}] {message}", self.node));
     }
 
     fn role_taken(&mut self, partition: Partition, change: &RoleChange) {
         let (id, name, topic_id) = (self.node, self.name(partition), self.topic_id(partition));
         if change.previous.is_none() && !self.cluster.config.has_zookeeper() {
-            log!(
-                self,
-                INFO,
-                STATE_CHANGES,
-                "[Broker id={id}] Creating new partition {name} with topic id {topic_id}."
-            );
+            self.state_change(&format!("Creating new partition {name} with topic id {topic_id}."));
         }
         if change.state.recovery == Recovery::Recovering {
-            log!(
-                self,
-                INFO,
-                STATE_CHANGES,
-                "[Broker id={id}] The topic partition {name} was marked as RECOVERING. \
+            let message = format!(
+                "The topic partition {name} was marked as RECOVERING. \
                  Marking the topic partition as RECOVERED."
             );
+            self.state_change(&message);
         }
         let role = match self.is_from(3, 3) {
             true => self.role(partition, change),
             false => self.role_of_old_release(&name, change),
         };
-        log!(self, INFO, STATE_CHANGES, "[Broker id={id}] {role}");
+        self.state_change(&role);
         if let Some(leader) = change.state.leader.filter(|leader| *leader != id) {
             let (host, port) = self.host_and_port(leader);
             let new = format!("[id={leader}, host={host}, port={port}]");
             let endpoint = self.since((4, 0), new, format!("(id={leader}, host={host}:{port})"));
             let topic_id = self.since((3, 1), format!("Some({topic_id}),"), String::new());
-            log!(
-                self,
-                INFO,
-                "kafka.server.ReplicaFetcherManager",
+            let message = format!(
                 "[ReplicaFetcherManager on broker {id}] Added fetcher to broker {leader} for partitions \
                  HashMap({name} -> InitialFetchState({topic_id}BrokerEndPoint{endpoint},{},{}))",
-                change.state.leader_epoch.0,
-                change.end
+                change.state.leader_epoch.0, change.end
             );
+            self.info("kafka.server.ReplicaFetcherManager", &message);
         }
     }
 
@@ -233,7 +199,8 @@ impl Writer<'_> {
     }
 
     fn role_kept(&mut self, partition: Partition, state: &PartitionState, high_watermark: Option<Offset>) {
-        let (id, name, epoch) = (self.node, self.name(partition), state.leader_epoch.0);
+        let name = self.name(partition);
+        let epoch = state.leader_epoch.0;
         let described = match self.is_from(4, 0) {
             true => format!(", partition registration {} and isNew=false", registration(state)),
             false => format!(" and partition state {}", self.leader_and_isr_state(partition, state)),
@@ -248,14 +215,12 @@ impl Writer<'_> {
             ),
             None => ("follower", format!("a follower with leader epoch {epoch}")),
         };
-        log!(
-            self,
-            INFO,
-            STATE_CHANGES,
-            "[Broker id={id}] Skipped the become-{role} state change for {name} with topic id Some({}){described} \
+        let message = format!(
+            "Skipped the become-{role} state change for {name} with topic id Some({}){described} \
              since it is already {reason}.",
             self.topic_id(partition)
         );
+        self.state_change(&message);
     }
 
     fn leader_and_isr_state(&self, partition: Partition, state: &PartitionState) -> String {
@@ -284,10 +249,7 @@ impl Writer<'_> {
             )
         };
         let lagging: Vec<String> = shrink.lagging.iter().map(replica).collect();
-        log!(
-            self,
-            INFO,
-            PARTITION,
+        let message = format!(
             "[Partition {name} broker={}] Shrinking ISR from {} to {}. Leader: (highWatermark: {}, endOffset: {}). \
              Out of sync replicas: {}.",
             self.node,
@@ -297,28 +259,23 @@ impl Writer<'_> {
             shrink.end,
             lagging.join(" ")
         );
+        self.info(PARTITION, &message);
     }
 
     fn truncated(&mut self, name: &str, leader: Option<BrokerId>, to: Offset, high_watermark: Offset) {
         let (prefix, logger) = self.of_log(name);
         if let Some(leader) = leader.filter(|_| self.is_from(2, 7)) {
-            log!(
-                self,
-                INFO,
-                "kafka.server.ReplicaFetcherThread",
+            let message = format!(
                 "[ReplicaFetcher replicaId={}, leaderId={leader}, fetcherId=0] Truncating partition {name} with \
                  TruncationState(offset={to}, completed=true) due to leader epoch and offset",
                 self.node
             );
+            self.info("kafka.server.ReplicaFetcherThread", &message);
         }
         if to < high_watermark {
-            log!(
-                self,
-                WARN,
-                logger,
-                "{prefix} Truncating {name} to offset {to} below high watermark {high_watermark}"
-            );
+            let message = format!("{prefix} Truncating {name} to offset {to} below high watermark {high_watermark}");
+            self.warn(logger, &message);
         }
-        log!(self, INFO, logger, "{prefix} Truncating to offset {to}");
+        self.info(logger, &format!("{prefix} Truncating to offset {to}"));
     }
 }

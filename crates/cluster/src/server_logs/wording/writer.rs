@@ -1,7 +1,5 @@
 //! Collects the lines of one event in the layout of log4j, and names what they mention.
 
-use std::fmt::Arguments;
-
 use models::config::Config;
 use models::metadata::{PartitionState, Recovery};
 use models::terms::ids::{BrokerId, Partition, TopicIndex};
@@ -33,25 +31,30 @@ pub(super) struct Writer<'w> {
     pub(super) lines: Vec<String>,
 }
 
-/// Adds a line with a level and a logger.
-macro_rules! log {
-    ($writer:expr, $level:ident, $logger:expr, $($message:tt)+) => {{
-        let line = $writer.line(stringify!($level), $logger, format_args!($($message)+));
-        $writer.lines.extend(line);
-    }};
-}
-pub(super) use log;
-
 impl Writer<'_> {
-    /// Returns a line, unless it belongs to another file. Kafka: `config/log4j2.yaml`.
-    pub(super) fn line(&self, level: &str, logger: &str, message: Arguments<'_>) -> Option<String> {
+    pub(super) fn info(&mut self, logger: &str, message: &str) {
+        self.log("INFO", logger, message);
+    }
+
+    pub(super) fn warn(&mut self, logger: &str, message: &str) {
+        self.log("WARN", logger, message);
+    }
+
+    pub(super) fn error(&mut self, logger: &str, message: &str) {
+        self.log("ERROR", logger, message);
+    }
+
+    /// Adds a line with a level and a logger, unless it belongs to another file. Kafka: `config/log4j2.yaml`.
+    fn log(&mut self, level: &str, logger: &str, message: &str) {
         let file = match logger {
             STATE_CHANGES => LogName::StateChange,
             _ if logger.contains("kafka.controller.") => LogName::Controller,
             _ => LogName::Server,
         };
-        let is_wanted = self.file.is_none_or(|wanted| wanted == file);
-        is_wanted.then(|| format!("[{}] {level} {message} ({logger})", calendar_time(self.time, ' ', ',')))
+        if self.file.is_none_or(|wanted| wanted == file) {
+            let time = calendar_time(self.time, ' ', ',');
+            self.lines.push(format!("[{time}] {level} {message} ({logger})"));
+        }
     }
 
     pub(super) fn is_from(&self, major: u32, minor: u32) -> bool {

@@ -4,7 +4,7 @@ use models::metadata::PartitionState;
 use models::terms::ids::{BrokerId, Partition};
 use sim_core::words::joined;
 
-use super::writer::{STATE_CHANGES, Writer, leader_id, log, recovery, tight};
+use super::writer::{STATE_CHANGES, Writer, leader_id, recovery, tight};
 use crate::server_logs::event::ZooKeeperEvent;
 
 const CONTROLLER: &str = "kafka.controller.KafkaController";
@@ -13,48 +13,40 @@ impl Writer<'_> {
     pub(super) fn zookeeper(&mut self, epoch: u16, event: &ZooKeeperEvent) {
         let id = self.node;
         match event {
-            ZooKeeperEvent::Elected => log!(
-                self,
-                INFO,
-                CONTROLLER,
-                "[Controller id={id}] {id} successfully elected as the controller. \
+            ZooKeeperEvent::Elected => self.kafka_controller(&format!(
+                "{id} successfully elected as the controller. \
                  Epoch incremented to {epoch} and epoch zk version is now {epoch}"
-            ),
-            ZooKeeperEvent::Resigned => log!(self, INFO, CONTROLLER, "[Controller id={id}] Resigned"),
+            )),
+            ZooKeeperEvent::Resigned => self.kafka_controller("Resigned"),
             ZooKeeperEvent::BrokersChanged { added, deleted, live } => {
                 let [added, deleted, live] = [added, deleted, live].map(|ids| tight(ids));
-                log!(
-                    self,
-                    INFO,
-                    CONTROLLER,
-                    "[Controller id={id}] Newly added brokers: {added}, deleted brokers: {deleted}, bounced brokers: , \
+                let message = format!(
+                    "Newly added brokers: {added}, deleted brokers: {deleted}, bounced brokers: , \
                      all live brokers: {live}"
                 );
+                self.kafka_controller(&message);
                 for (callback, ids) in [("New broker startup", added), ("Broker failure", deleted)] {
                     if !ids.is_empty() {
-                        log!(
-                            self,
-                            INFO,
-                            CONTROLLER,
-                            "[Controller id={id}] {callback} callback for {ids}"
-                        );
+                        self.kafka_controller(&format!("{callback} callback for {ids}"));
                     }
                 }
             }
             ZooKeeperEvent::PartitionCreated(partition, state) => {
-                log!(
-                    self,
-                    INFO,
-                    STATE_CHANGES,
+                let message = format!(
                     "[Controller id={id} epoch={epoch}] Changed partition {} state from NonExistentPartition to \
                      NewPartition with assigned replicas {}",
                     self.name(*partition),
                     tight(&state.replicas)
                 );
+                self.info(STATE_CHANGES, &message);
                 self.online(epoch, *partition, "NewPartition", state);
             }
             ZooKeeperEvent::PartitionChanged(partition, states) => self.changed(epoch, *partition, states),
         }
+    }
+
+    fn kafka_controller(&mut self, message: &str) {
+        self.info(CONTROLLER, &format!("[Controller id={}] {message}", self.node));
     }
 
     fn changed(&mut self, epoch: u16, partition: Partition, [old, new]: &[PartitionState; 2]) {
@@ -68,10 +60,7 @@ impl Writer<'_> {
             };
             return self.online(epoch, partition, from, new);
         };
-        log!(
-            self,
-            INFO,
-            STATE_CHANGES,
+        let message = format!(
             "[Controller id={} epoch={epoch}] Partition {} state changed to (Leader:{},ISR:{},{}LeaderEpoch:{},\
              ZkVersion:{},ControllerEpoch:{epoch}) after removing replica {removed} from the ISR as part of transition \
              to OfflineReplica",
@@ -83,6 +72,7 @@ impl Writer<'_> {
             new.leader_epoch.0,
             new.partition_epoch.0
         );
+        self.info(STATE_CHANGES, &message);
     }
 
     fn online(&mut self, epoch: u16, partition: Partition, from: &str, state: &PartitionState) {
@@ -96,10 +86,7 @@ impl Writer<'_> {
             true => format!("leaderRecoveryState={}, partitionEpoch", recovery(state)),
             false => "zkVersion".to_owned(),
         };
-        log!(
-            self,
-            INFO,
-            STATE_CHANGES,
+        let message = format!(
             "[Controller id={} epoch={epoch}] Changed partition {} from {from} to OnlinePartition with state \
              LeaderAndIsr(leader={}, leaderEpoch={}, {isr}, {version}={})",
             self.node,
@@ -108,5 +95,6 @@ impl Writer<'_> {
             state.leader_epoch.0,
             state.partition_epoch.0
         );
+        self.info(STATE_CHANGES, &message);
     }
 }
