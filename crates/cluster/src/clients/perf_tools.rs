@@ -13,6 +13,7 @@ use sim_tools::tools::records::produce_exception;
 use sim_tools::tools::{ToolOutput, TopicPartition};
 
 use super::context::{ClientContext, create_for_client};
+use super::libraries::with_defaults;
 use super::producers::ProducerContext;
 use super::sending::{KeyAndValue, Producer, open_producer, send_with};
 use crate::execution::NotModelled;
@@ -25,7 +26,7 @@ const POLL: Span = Span::from_ms(50);
 #[derive(Clone, Debug)]
 pub(crate) struct ProducerTest {
     flags: ProducerPerfTest,
-    producer: Producer<'static>,
+    producer: Producer,
     begin: Instant,
     sent: u64,
     /// The records without a result, each with its time and its size.
@@ -44,9 +45,8 @@ impl ProducerTest {
         let warning = create_for_client(context, "Producer clientId=perf-producer-client", &flags.topic);
         // Another tool could take a producer without a name between two records.
         let name = is_background.then(|| format!("perf-producer-{}", context.world().config().clients.len()));
-        let defaults = [("library".to_owned(), "java".to_owned())].into_iter();
-        let properties = defaults.chain(flags.properties()).collect();
-        let producer = open_producer(context, &flags.topic, name.as_deref(), &properties)?.with_topic("");
+        let properties = with_defaults(&[("library", "java")], &flags.properties());
+        let producer = open_producer(context, &flags.topic, name.as_deref(), &properties)?;
         flags.shortened().iter().for_each(|note| context.notes_mut().note(note));
         context.notes_mut().note_once(MEANING);
         let mut stats = ProducerStats::default();
@@ -81,13 +81,7 @@ impl ProducerTest {
             self.sent = numbers.end;
             let records: Vec<KeyAndValue> = numbers.map(|number| (None, Some(self.flags.value(number)))).collect();
             let then = if self.sent == count { Then::Close } else { Then::Wait };
-            let sent = send_with(
-                context,
-                &self.producer.with_topic(&self.flags.topic),
-                None,
-                &records,
-                then,
-            );
+            let sent = send_with(context, &self.producer, None, &records, then);
             let sizes = records
                 .iter()
                 .flat_map(|(_, value)| value)

@@ -72,7 +72,7 @@ pub(crate) fn run_console_producer<'l>(
             output.stderr.extend(
                 exception
                     .iter()
-                    .flat_map(|exception| not_sent(producer.topic, record, exception)),
+                    .flat_map(|exception| not_sent(&producer.topic, record, exception)),
             );
         }
     }

@@ -36,8 +36,8 @@ pub(crate) type KeyAndValue = (Option<String>, Option<String>);
 
 /// A producer of one topic.
 #[derive(Clone, Debug)]
-pub(super) struct Producer<'t> {
-    pub(super) topic: &'t str,
+pub(super) struct Producer {
+    pub(super) topic: String,
     pub(super) settings: Settings,
     client: ClientId,
     keys: Option<KeyHash>,
@@ -51,20 +51,7 @@ pub struct SentRecords {
     pub timeout: Span,
 }
 
-impl Producer<'_> {
-    /// Returns the same producer with another borrow of its topic.
-    pub(super) fn with_topic<'t>(&self, topic: &'t str) -> Producer<'t> {
-        let Self {
-            settings, client, keys, ..
-        } = self.clone();
-        Producer {
-            topic,
-            settings,
-            client,
-            keys,
-        }
-    }
-
+impl Producer {
     /// Returns the hash that selects the partition of a record.
     pub(super) fn hash(&self, (key, _): &KeyAndValue) -> Option<u32> {
         self.keys?.of(key.as_deref()?)
@@ -181,12 +168,12 @@ pub(crate) fn send_without_waiting(
 }
 
 /// Returns a new producer of a topic. With a name, it continues as the earlier producer with this name and these properties.
-pub(super) fn open_producer<'t>(
+pub(super) fn open_producer(
     context: &mut dyn ProducerContext<'_>,
-    topic: &'t str,
+    topic: &str,
     name: Option<&str>,
     set: &Properties,
-) -> Result<Producer<'t>, NotModelled> {
+) -> Result<Producer, NotModelled> {
     let index = names::topic(context.world().config(), topic);
     let missing = || format!("there is no topic {topic}, so a producer would wait for its metadata: create it first");
     let index = index.ok_or_else(|| NotModelled(missing()))?;
@@ -238,7 +225,7 @@ pub(super) fn open_producer<'t>(
         ));
     }
     Ok(Producer {
-        topic,
+        topic: topic.to_owned(),
         settings,
         client,
         keys,
@@ -282,7 +269,7 @@ fn producer_id(context: &mut dyn ProducerContext<'_>, named: Option<(String, Pro
 /// first, so its early batches are smaller.
 pub(super) fn send_with(
     context: &mut dyn ProducerContext<'_>,
-    producer: &Producer<'_>,
+    producer: &Producer,
     partition: Option<Partition>,
     records: &[KeyAndValue],
     then: Then,
@@ -321,12 +308,12 @@ pub(super) fn send_with(
 /// batch.
 fn refusals(
     core: &Core<'_>,
-    producer: &Producer<'_>,
+    producer: &Producer,
     partition: Option<Partition>,
     records: &[KeyAndValue],
 ) -> BTreeMap<usize, &'static str> {
     let settings = &producer.settings;
-    let count = partition_count(core.world(), producer.topic).max(1);
+    let count = partition_count(core.world(), &producer.topic).max(1);
     let mut batches: BTreeMap<Option<u32>, Vec<(u64, Vec<usize>)>> = BTreeMap::new();
     for (at, record @ (key, value)) in records.iter().enumerate() {
         let by_key = producer.hash(record).filter(|_| partition.is_none());
@@ -348,7 +335,7 @@ fn refusals(
         let texts = places
             .iter()
             .map(|at| (records[*at].0.as_deref(), records[*at].1.as_deref()));
-        if let Some(error) = core.settings.batch_error(producer.topic, texts) {
+        if let Some(error) = core.settings.batch_error(&producer.topic, texts) {
             errors.extend(places.into_iter().map(|at| (at, error)));
         }
     }
