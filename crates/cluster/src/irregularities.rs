@@ -1,7 +1,7 @@
 //! Records that a log has twice, out of order, or in place of the leader's, with the reason in words.
 
 use serde::Serialize;
-use sim_core::words::{counted, labelled_list, plural};
+use sim_core::words::{counted, labelled_list, plural, truncated_list};
 
 /// Maximum number of records that a sentence names.
 const NAMES_MAX: usize = 5;
@@ -79,8 +79,7 @@ impl Irregularity {
         };
         let name =
             |record: &IrregularRecord| format!("{} ({})", record.value, labelled_list("offset", &record.offsets));
-        let mut names: Vec<String> = self.records.iter().take(NAMES_MAX).map(name).collect();
-        names.extend((count > NAMES_MAX).then(|| "...".to_owned()));
-        [format!("{what}: {}", names.join(", ")), self.reason.to_owned()]
+        let names = truncated_list(self.records.iter().take(NAMES_MAX + 1).map(name), NAMES_MAX);
+        [format!("{what}: {names}"), self.reason.to_owned()]
     }
 }

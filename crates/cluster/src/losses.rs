@@ -276,14 +276,11 @@ pub fn gone(losses: &[Loss]) -> usize {
 impl Loss {
     /// Describes the records, then the reason and the fate of their copies.
     pub fn sentences(&self) -> [String; 2] {
-        let records = match self.records.len() {
-            1 => "1 acknowledged record",
-            count => &format!("{count} acknowledged records"),
-        };
-        let fate = match (self.state, self.records.len()) {
-            (State::Gone, 1) => "is gone",
-            (State::Gone, _) => "are gone",
-            (State::Unreadable, _) => "cannot be read now",
+        let count = self.records.len();
+        let records = plural(count, "record", "records");
+        let fate = match self.state {
+            State::Gone => plural(count, "is gone", "are gone"),
+            State::Unreadable => "cannot be read now",
         };
         let reason = match (self.state, self.promised) {
             (State::Unreadable, _) => self.reason.clone(),
@@ -292,7 +289,7 @@ impl Loss {
         };
         let clauses: Vec<String> = [reason].into_iter().chain(copy_clauses(&self.copies)).collect();
         [
-            format!("{records} {fate}: {}", names(&self.records)),
+            format!("{count} acknowledged {records} {fate}: {}", names(&self.records)),
             clauses.join("; "),
         ]
     }

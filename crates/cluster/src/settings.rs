@@ -63,18 +63,6 @@ fn rules_of((major, minor): (u32, u32)) -> Rules {
     }
 }
 
-fn coordination(rules: Rules) -> Coordination {
-    Coordination {
-        rules,
-        groups: Vec::new(),
-        transactions: Vec::new(),
-        members: Default::default(),
-        producers: Default::default(),
-        first_epochs: Default::default(),
-        ids_expire: Default::default(),
-    }
-}
-
 impl ClusterSettings {
     /// Returns settings whose brokers have the release of their tools. `log_directories` returns the directory of each broker.
     pub fn new(configs: ClusterConfigs, release: KafkaRelease, log_directories: fn(BrokerId) -> String) -> Self {
@@ -82,7 +70,7 @@ impl ClusterSettings {
             configs,
             release,
             version: release.release().version(),
-            coordination: coordination(rules_of(release.release().version())),
+            coordination: Coordination::new(rules_of(release.release().version())),
             has_external_clients: false,
             log_directories,
             changes: 0,
@@ -98,7 +86,7 @@ impl ClusterSettings {
         let rules = with_switches(rules_of(version), scenario).unwrap_or_else(|_| rules_of(version));
         Self {
             version,
-            coordination: coordination(rules),
+            coordination: Coordination::new(rules),
             nodes: Arc::new(Nodes::of(scenario)),
             ..self
         }
@@ -266,14 +254,8 @@ impl ClusterSettings {
     pub(crate) fn log_settings(&self, topic: &str) -> LogSettings {
         // Kafka: `KafkaConfig.logRetentionTimeMillis`, `logRollTimeMillis`. The finest unit wins.
         let in_ms = |name: &str, unit: i64| {
-            Some(
-                self.configs()
-                    .of_file(name)?
-                    .parse::<i64>()
-                    .ok()?
-                    .saturating_mul(unit)
-                    .to_string(),
-            )
+            let count: i64 = self.configs().of_file(name)?.parse().ok()?;
+            Some(count.saturating_mul(unit).to_string())
         };
         let retention = in_ms("log.retention.minutes", 60_000).or_else(|| in_ms("log.retention.hours", 3_600_000));
         let roll = in_ms("log.roll.hours", 3_600_000);
@@ -329,11 +311,6 @@ impl ClusterSettings {
             limits_all: !self.has_external_clients,
             batch_bytes,
         }
-    }
-
-    /// Returns `max.message.bytes` of a topic.
-    pub(crate) fn message_bytes(&self, topic: &str) -> u64 {
-        self.log_settings(topic).message_bytes
     }
 
     /// Returns the error with which a leader refuses a batch because of its size or a missing key.

@@ -8,7 +8,7 @@ use sim_tools::tools::transactions::{Answer, TxnResult};
 use sim_tools::tools::{ToolOutput, TopicPartition};
 
 use super::context::ApplicationContext;
-use super::producer::{add_offset, end_transaction, init_transactions_of, produce_in_transaction};
+use super::producer::{add_offset, end_transaction, init_transactions, produce_in_transaction};
 use crate::execution::NotModelled;
 
 /// `transaction.timeout.ms`
@@ -39,7 +39,7 @@ pub(crate) fn transact(
     match does {
         Transacting::Init { id, timeout } => {
             let timeout = timeout.map_or(TRANSACTION_TIMEOUT, |time| Span::from_us(time.micros()));
-            init_transactions_of(context, library, client, id, timeout)
+            init_transactions(context, library, client, id, timeout)
         }
         Transacting::Write {
             topic,

@@ -8,6 +8,7 @@ use models::library::consumer::{Consumer, Delivery, Found, Host, Leader, Notice,
 use models::message::Code;
 use models::terms::ids::{Offset, RecordId};
 use sim_core::Instant;
+use sim_core::words::{joined, plural};
 use sim_formats::names;
 use sim_formats::names::responded;
 use sim_tools::command::tools::admin::Position;
@@ -46,13 +47,10 @@ impl ConsumerHost<'_, '_> {
         for record in &self.process.received[known..] {
             *counts.entry(&record.partition).or_default() += 1;
         }
-        let count = |(partition, count): (&&TopicPartition, &usize)| match count {
-            1 => format!("1 record of {partition}"),
-            _ => format!("{count} records of {partition}"),
-        };
-        let counts: Vec<String> = counts.iter().map(count).collect();
         if !counts.is_empty() {
-            self.log(&format!("{READS} {}", counts.join(", ")));
+            let text = |(partition, count)| format!("{count} {} of {partition}", plural(count, "record", "records"));
+            let line = format!("reads {}", joined(counts.into_iter().map(text), ", "));
+            self.log(&line);
         }
     }
 
@@ -194,10 +192,7 @@ impl Host for ConsumerHost<'_, '_> {
     fn notice(&mut self, notice: Notice) {
         self.context.ledger_mut().noticed(&self.process.settings.group, &notice);
         match notice {
-            Notice::Listener(verb, partitions) => {
-                let partitions: Vec<String> = partitions.iter().map(ToString::to_string).collect();
-                self.call_back(format!("{verb} {}", partitions.join(" ")));
-            }
+            Notice::Listener(verb, partitions) => self.call_back(format!("{verb} {}", joined(partitions, " "))),
             Notice::SessionOver => self.log("loses its partitions, because its session is over without a coordinator"),
             Notice::PollOver => self.log("leaves, because it has not polled in time"),
             Notice::Reset { partition, from, to } => {

@@ -151,19 +151,9 @@ impl Host for ProducerHost<'_, '_> {
     }
 }
 
-/// `initTransactions` of the Java client: gives it the next epoch of its `transactional.id`. Aborts a transaction that an older
-/// client has left open.
+/// `initTransactions`: gives a client of this library the next epoch of its `transactional.id`. Aborts a transaction that an
+/// older client has left open.
 pub(crate) fn init_transactions(
-    context: &mut dyn ApplicationContext<'_>,
-    client: &str,
-    id: &str,
-    timeout: Span,
-) -> Result<Answer, NotModelled> {
-    init_transactions_of(context, Library::Java, client, id, timeout)
-}
-
-/// Like [`init_transactions`], for a client of this library.
-pub(crate) fn init_transactions_of(
     context: &mut dyn ApplicationContext<'_>,
     library: Library,
     client: &str,
@@ -175,11 +165,7 @@ pub(crate) fn init_transactions_of(
     if growth::find_or_add_producer(context, TRANSACTIONS, true).is_err() || !create_state_topic(context) {
         return Err(NotModelled("this cluster has no transactions".to_owned()));
     }
-    let newest = if context.settings().transaction_version() == Version::Two {
-        Version::Two
-    } else {
-        Version::One
-    };
+    let newest = context.settings().transaction_version();
     let mut process = ProducerProcess {
         number: context.client_runtime().new_client(client, id),
         id: id.to_owned(),

@@ -126,12 +126,9 @@ pub(crate) fn run_console_consumer(
     } else {
         flags.timeout_ms.map(Span::from_ms)
     };
-    job.at_timeout.extend(
-        flags
-            .timeout_ms
-            .iter()
-            .flat_map(|_| consumer_timeout(context.settings().release())),
-    );
+    if flags.timeout_ms.is_some() {
+        job.at_timeout.extend(consumer_timeout(context.settings().release()));
+    }
     job.output.stderr.extend(notice.into_iter().chain(warning));
     run_job(context, job, is_background)
 }

@@ -68,12 +68,9 @@ pub(crate) fn run_console_producer<'l>(
         let count = partition_count(context.world(), &flags.topic).max(1);
         for (record, result) in part.iter().zip(await_results(context, &sent)) {
             let name = TopicPartition::new(&flags.topic, producer.hash(record).unwrap_or(0) % count);
-            let exception = produce_exception(&result, &name);
-            output.stderr.extend(
-                exception
-                    .iter()
-                    .flat_map(|exception| not_sent(&producer.topic, record, exception)),
-            );
+            if let Some(exception) = produce_exception(&result, &name) {
+                output.stderr.extend(not_sent(&producer.topic, record, &exception));
+            }
         }
     }
     if flags.sync {

@@ -200,7 +200,7 @@ pub(super) fn open_producer(
         .collect();
     // Differs from Kafka: the producer of a tool keeps its batches within `max.message.bytes` of the topic. The Java
     // client splits a batch only after the broker has refused it.
-    let accepted = context.settings().message_bytes(topic);
+    let accepted = context.settings().log_settings(topic).message_bytes;
     if accepted < u64::from(settings.batch_bytes) {
         settings.batch_bytes = accepted as u32;
         properties.push(("batch.size".to_owned(), accepted.to_string()));
@@ -375,11 +375,9 @@ pub(crate) fn start_producing(
     };
     let plain = [("acks", "all"), ("retries", "255"), ("enable.idempotence", "false")];
     let mut set = with_defaults(if sets(&["library"]) { &[] } else { &plain }, &produce.properties);
-    set.extend(
-        produce
-            .batches_of
-            .map(|count| ("batch.num.messages".to_owned(), count.max(1).to_string())),
-    );
+    if let Some(count) = produce.batches_of {
+        set.push(("batch.num.messages".to_owned(), count.max(1).to_string()));
+    }
     let producer = open_producer(context, &produce.topic, produce.client.as_deref(), &set)?;
     let then = match produce.client {
         _ if sets(&["linger.ms", "queue.buffering.max.ms"]) => Then::Wait,

@@ -4,13 +4,13 @@ use std::collections::BTreeSet;
 
 use models::coordinator::group::Config;
 use models::coordinator::{TxnResult, txn};
-use models::message::{Acks, Command};
+use models::message::Acks;
 use models::replication::segments::LogSettings;
 use models::terms::actions::{Event, Moment};
 use models::terms::disks::LogCommand;
 use models::terms::ids::{ClientId, Node, Partition};
 use models::{Kafka, World};
-use sim_core::{Action, Instant, Span, Timed};
+use sim_core::{Instant, Span, Timed};
 use sim_formats::scenario::event::{ConsumerChange, Transacting};
 use sim_formats::scenario::extension::Extension;
 use sim_formats::scenario::schema::NodeId;
@@ -31,7 +31,7 @@ use crate::clients::{JobContext, KeyAndValue, SentRecords};
 use crate::context::Context;
 use crate::driver::Driver;
 use crate::execution::NotModelled;
-use crate::files::LogManager;
+use crate::files::{LogManager, log_command};
 use crate::guide::{Choices, Observer};
 use crate::metadata::partition_count;
 use crate::processes::{ProcessContext, ProcessState, Processes};
@@ -254,7 +254,7 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
     /// # Errors
     /// If the cluster has no client for transactions, or its release has no transactions.
     pub fn init_transactions(&mut self, client: &str, id: &str, timeout: Span) -> Result<Answer, NotModelled> {
-        applications::init_transactions(self, client, id, timeout)
+        self.init_transactions_of(Library::Java, client, id, timeout)
     }
 
     /// Like [`Self::init_transactions`], for a client of this library.
@@ -268,7 +268,7 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
         id: &str,
         timeout: Span,
     ) -> Result<Answer, NotModelled> {
-        applications::init_transactions_of(self, library, client, id, timeout)
+        applications::init_transactions(self, library, client, id, timeout)
     }
 
     /// `beginTransaction`: sends no request.
@@ -365,8 +365,7 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
 
     /// Gives a broker a command for the log of one replica. Returns false if it is not possible.
     pub fn command_log(&mut self, broker: NodeId, partition: Partition, command: LogCommand) -> bool {
-        let command = Command::Log(partition, command);
-        Driver::perform(self, &Action::Command(Node::Broker(broker), command))
+        Driver::perform(self, &log_command((broker, partition), command))
     }
 
     /// Adds latency to the messages between two nodes. Zero makes the link as fast as before.

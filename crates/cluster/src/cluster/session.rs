@@ -12,6 +12,7 @@ use sim_formats::scenario::schema::{Control, Scenario, Start};
 use sim_formats::scenario::settings::{Release, node_setting};
 use sim_formats::trace::what;
 use sim_stream::{Selection, Stream};
+use sim_text::input::numbers::seconds;
 use sim_tools::command::ProduceResult;
 use sim_tools::tools::configs::ClusterConfigs;
 use sim_tools::tools::release::KafkaRelease;
@@ -351,15 +352,8 @@ impl<'c> Cluster<'c> {
         let before = self.world().clone();
         let limit = self.now() + STEP_TIMEOUT;
         let action = self.simulation.advance(&mut self.coordinators, limit)?;
-        let seconds = self.now().as_us() / 1_000;
-        let line = format!(
-            "{}.{:03}s  {}",
-            seconds / 1_000,
-            seconds % 1_000,
-            what(&before, &action)
-        );
-
-        Some(line)
+        let time = seconds(self.now().saturating_since(Instant::ZERO));
+        Some(format!("{time}  {}", what(&before, &action)))
     }
 
     /// Waits until only periodic work happens. Returns false if the cluster does not settle.

@@ -73,12 +73,11 @@ impl LogManager<'_, '_> {
     /// `kafka-log-dirs --describe`. Without brokers or topics, it lists all of them.
     pub(crate) fn describe_log_dirs(&mut self, nodes: &[NodeId], topics: &[String]) -> ToolOutput {
         let known: Vec<BrokerId> = live(controlled(self.core.world())).collect();
-        let asked: Vec<BrokerId> = nodes.to_vec();
-        let unknown: Vec<_> = asked.iter().filter(|id| !known.contains(id)).copied().collect();
+        let unknown: Vec<_> = nodes.iter().filter(|id| !known.contains(id)).copied().collect();
         if !unknown.is_empty() {
             return log_dirs::unknown_brokers(&unknown, &known);
         }
-        let asked = if asked.is_empty() { known } else { asked };
+        let asked = if nodes.is_empty() { known } else { nodes.to_vec() };
         let brokers = asked.into_iter().map(|id| (id, self.describe_directories(id, topics)));
         log_dirs::describe(&brokers.collect::<Vec<_>>())
     }

@@ -166,9 +166,7 @@ impl Changes {
         }
         lines
     }
-}
 
-impl Changes {
     /// Returns true if a broker is fenced again after a clean shutdown. Since 4.0 the controller does that when its session expires.
     fn is_repeated(&self, fact: &Fact) -> bool {
         let Fact::Wrote(record) = fact else {

@@ -148,15 +148,9 @@ fn hidden_topics(built: &ClusterSetup, scenario: &Scenario) -> Vec<TopicIndex> {
         Event::CreateTopic { topic, .. } => Some(topic),
         _ => None,
     });
-    let named: Vec<&str> = scenario
-        .topics
-        .iter()
-        .chain(created)
-        .map(|topic| topic.name.as_str())
-        .collect();
-    let internal = [GROUP_OFFSETS, TRANSACTION_STATE]
-        .into_iter()
-        .filter(|name| !named.contains(name));
+    let named = scenario.topics.iter().chain(created);
+    let is_unnamed = |name: &&str| named.clone().all(|topic| topic.name != *name);
+    let internal = [GROUP_OFFSETS, TRANSACTION_STATE].into_iter().filter(is_unnamed);
     internal.filter_map(|name| built.topic(name)).collect()
 }
 

@@ -32,20 +32,12 @@ pub(crate) fn run_storage(
         .choices()
         .setup()
         .is_some_and(|(built, _)| built.start == Start::Settled);
-    let version = flags
-        .release_version
-        .as_deref()
-        .map(|text| metadata_version::parse(text).ok_or(text))
-        .transpose();
-    let version = match version {
-        Ok(version) => version,
-        Err(text) => {
-            return Ok(ToolOutput::failure(
-                Vec::new(),
-                vec![format!("Unknown metadata.version '{text}'.")],
-            ));
-        }
-    };
+    let given = flags.release_version.as_deref();
+    let version = given.and_then(metadata_version::parse);
+    if let (Some(text), None) = (given, version) {
+        let error = format!("Unknown metadata.version '{text}'.");
+        return Ok(ToolOutput::failure(Vec::new(), vec![error]));
+    }
     if !has_run && version.is_some_and(|level| level != config.releases.levels.get(Feature::Metadata)) {
         let help = "write the metadata.version of a new cluster into `features` of its scenario";
         return Err(NotModelled(format!("this --release-version is not modelled: {help}")));
@@ -79,10 +71,8 @@ fn format_emptied(
     id: NodeId,
     already: AlreadyFormatted,
 ) -> Option<Vec<LogDirectory>> {
-    let (indexes, paths) = (
-        directories_of(context.world(), id, None).ok()?,
-        context.settings().directory_paths(id),
-    );
+    let indexes = directories_of(context.world(), id, None).ok()?;
+    let paths = context.settings().directory_paths(id);
     let is_empty = |index: &DirectoryIndex| directory(context.world(), id, *index).is_some_and(|own| own.id.is_none());
     let empty: Vec<DirectoryIndex> = indexes.iter().copied().filter(is_empty).collect();
     let with_metadata = indexes

@@ -11,12 +11,12 @@ use sim_formats::internal_topics::TRANSACTION_STATE;
 use sim_formats::names;
 use sim_formats::names::{requested, responded};
 use sim_tools::command::tools::groups::TransactionVerb;
+use sim_tools::groups::Library;
 use sim_tools::tools::transactions::{HangingTransaction, ProducerState, TransactionDescription, TxnResult};
 use sim_tools::tools::{ToolOutput, TopicPartition, transactions};
 
 use super::calls::SOME_TIME;
-use crate::applications;
-use crate::applications::ApplicationContext;
+use crate::applications::{ApplicationContext, init_transactions};
 use crate::context::Core;
 use crate::coordinators::{Call, Coordinators, Retries, Sender, TIMEOUT};
 use crate::driver::Goal;
@@ -92,7 +92,8 @@ pub(crate) fn run_transactions(context: &mut dyn ApplicationContext<'_>, verb: &
         } => abort_at(context, &TopicPartition::new(topic, *partition), *start_offset),
         // Kafka: `Admin.forceTerminateTransaction` registers the id as a new producer does, with its request timeout.
         TransactionVerb::ForceTerminate { transactional_id } => {
-            match applications::init_transactions(context, "kafka-transactions", transactional_id, Span::from_s(30))? {
+            let timeout = Span::from_s(30);
+            match init_transactions(context, Library::Java, "kafka-transactions", transactional_id, timeout)? {
                 transactions::Answer::Done => ToolOutput::default(),
                 _ => return Err(NoOutput::Unanswered),
             }

@@ -189,13 +189,9 @@ impl<'c, 'w> Player<'c, 'w> {
         }
         let config = &self.built.config;
         let controllers = config.quorum.iter().flat_map(Roster::separate);
-        let controllers = controllers.map(|(_, id)| Process::Controller(id));
-        let brokers = config.broker_ids().map(Process::Broker);
-        for process in controllers.chain(brokers) {
-            let id = match process {
-                Process::Controller(id) => id.0,
-                Process::Broker(id) => id.0,
-            };
+        let controllers = controllers.map(|(_, id)| (id.0, Process::Controller(id)));
+        let brokers = config.broker_ids().map(|id| (id.0, Process::Broker(id)));
+        for (id, process) in controllers.chain(brokers) {
             let starts = |event: &Event| matches!(event, Event::Start { broker, .. } if broker.0 == id);
             if !self.scenario.script.iter().any(starts) {
                 self.cluster.inject(process.event(ProcessChange::Start));
@@ -272,18 +268,13 @@ impl<'c, 'w> Player<'c, 'w> {
                 knowledge,
             },
         );
-        let who = &self.built.config.clients[usize::from(writer.0)].name;
-        let what = format!(
-            "{who} writes {} to {}",
-            self.built.record(record),
-            name(&self.built, partition)
-        );
-        let sentence = format!("{what} (acks={})", acks.text());
+        let who = self.built.config.clients[usize::from(writer.0)].name.clone();
+        let place = name(&self.built, partition);
+        let value = self.built.record(record);
+        let sentence = format!("{who} writes {value} to {place} (acks={})", acks.text());
         let is_unknown = self.is_unknown(writer, partition);
         self.announce(sentence, |cluster| cluster.perform(&action));
         if is_unknown {
-            let place = name(&self.built, partition);
-            let who = &self.built.config.clients[usize::from(writer.0)].name;
             self.add_line(format!(
                 "{who}: UNKNOWN_PRODUCER_ID, because {place} has deleted all its records; it starts again at sequence 0"
             ));

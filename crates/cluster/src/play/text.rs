@@ -11,6 +11,7 @@ use models::terms::ids::RecordId;
 use models::{Kafka, World};
 use sim_core::{Span, register};
 use sim_formats::build::{MIN_ISR, sentence};
+use sim_text::input::numbers::seconds;
 use sim_tools::tools::configs::ClusterConfigs;
 use sim_tools::tools::describe::Filter;
 use sim_tools::tools::groups::{GroupTable, GroupView, describe};
@@ -262,12 +263,6 @@ fn line(entry: &Entry) -> String {
         Entry::Line { step, time, text, .. } => format!("{step:>5}  {:>8}  {text}\n", seconds(*time)),
         Entry::Label { step, time, name, .. } => format!("{step:>5}  {:>8}  -- {name}\n", seconds(*time)),
     }
-}
-
-/// Formats a time as `4.004s`, rounded down.
-fn seconds(time: Span) -> String {
-    let ms = time.as_us() / 1_000;
-    format!("{}.{:03}s", ms / 1_000, ms % 1_000)
 }
 
 /// Returns the table of each group.

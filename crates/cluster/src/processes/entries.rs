@@ -84,11 +84,9 @@ pub(super) fn find(
         let files = files.filter(|name| is_formatted && is_match(first, name));
         found.extend(files.map(|name| Entry::Shared(index, name)));
         let filler = context.processes_mut().fillers.get(&(id, index));
-        found.extend(
-            filler
-                .filter(|name| is_full && is_match(first, name))
-                .map(|_| Entry::Filler(index)),
-        );
+        if is_full && filler.is_some_and(|name| is_match(first, name)) {
+            found.push(Entry::Filler(index));
+        }
     }
     Ok(found)
 }

@@ -240,12 +240,7 @@ fn all_link_events(world: &World<'_>, change: LinkChange, node: Node) -> Vec<Eve
 /// Returns the event that starts or ends a server of ZooKeeper. Number 0 ends the leader, or starts the first one that is down.
 fn server_event(world: &World<'_>, change: ProcessChange, number: u32) -> Option<Event> {
     let starts = change == ProcessChange::Start;
-    if !starts
-        && !matches!(
-            change,
-            ProcessChange::Stop | ProcessChange::Kill | ProcessChange::PowerLoss
-        )
-    {
+    if [ProcessChange::Pause, ProcessChange::Resume, ProcessChange::Wipe].contains(&change) {
         return None;
     }
     if world.config().ensemble.is_none() {

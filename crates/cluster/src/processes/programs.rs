@@ -267,15 +267,14 @@ pub(crate) fn disk_space(
     paths: &[DataPath],
     is_human: bool,
 ) -> Result<ToolOutput, NotModelled> {
-    let all = context
-        .world()
-        .config()
-        .broker_ids()
-        .filter(|_| paths.is_empty())
-        .map(|id| (id, None));
-    let asked: Vec<_> = all
-        .chain(paths.iter().filter_map(|path| Some((path.broker?, path.directory))))
-        .collect();
+    let asked: Vec<_> = if paths.is_empty() {
+        context.world().config().broker_ids().map(|id| (id, None)).collect()
+    } else {
+        paths
+            .iter()
+            .filter_map(|path| Some((path.broker?, path.directory)))
+            .collect()
+    };
     let row = |[name, size, used, free, share, path]: [&str; 6]| {
         format!("{name:<16} {size:>9} {used:>9} {free:>9} {share:>4} {path}")
     };

@@ -14,7 +14,6 @@ use models::{Kafka, World, authority_slot};
 use sim_core::{Action, Op};
 use sim_formats::internal_topics::{GROUP_OFFSETS, TRANSACTION_STATE};
 use sim_stream::availability::{self, Obstacle, Writes};
-use sim_tools::tools::transactions::TxnResult;
 
 use super::{
     Election, Gone, Group, LOGS_MAX, Link, LogEnd, NodeState, PartitionFilm, PartitionState, Process, RECORDS_MAX,
@@ -355,8 +354,7 @@ impl Recorder {
 /// Returns the shortened value of a record, or the word of a transaction's marker.
 pub(crate) fn record_name(context: &dyn Context<'_>, record: RecordId) -> String {
     match context.records().marked(record) {
-        Some(Mark::Ended(_, TxnResult::Commit, ..)) => "COMMIT".to_owned(),
-        Some(Mark::Ended(..)) => "ABORT".to_owned(),
+        Some(Mark::Ended(_, outcome, ..)) => outcome.marker().to_owned(),
         Some(Mark::Written(..)) | None => shortened(&context.record_value(record)),
     }
 }

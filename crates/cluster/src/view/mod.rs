@@ -359,12 +359,7 @@ impl<'v, 'm> View<'v, 'm> {
     fn configs(&self, topic: usize, now: &TopicSettings, dialect: Dialect) -> Vec<ConfigEntry> {
         let mut named = self.first_settings[topic].clone();
         let first = &self.config.topics[topic].settings;
-        if now.min_isr != first.min_isr || dialect == Dialect::Kraft4_3 {
-            named
-                .entry(MIN_ISR.to_owned())
-                .or_insert_with(|| now.min_isr.to_string());
-        }
-        if now.min_isr != first.min_isr {
+        if now.min_isr != first.min_isr || dialect == Dialect::Kraft4_3 && !named.contains_key(MIN_ISR) {
             named.insert(MIN_ISR.to_owned(), now.min_isr.to_string());
         }
         if now.unclean != first.unclean {
@@ -384,17 +379,13 @@ impl<'v, 'm> View<'v, 'm> {
         let moved = self.reassignments.unwrap_or(self.cluster()).partition(partition);
         Some(PartitionView {
             partition: PartitionIndex(number),
-            leader: state.leader.filter(|leader| self.is_alive(*leader)),
+            leader: state.leader.filter(|leader| self.cluster().is_live(*leader)),
             replicas: brokers(&state.replicas),
             isr: brokers(&state.isr),
             reassignment: moved.and_then(moving),
             elr: brokers(&state.elr),
             last_known_elr: brokers(&state.last_known_elr),
         })
-    }
-
-    fn is_alive(&self, id: BrokerId) -> bool {
-        self.cluster().is_live(id)
     }
 
     /// Returns all existing partitions with their states.

@@ -3,6 +3,7 @@
 use models::metadata::{BrokerState, PartitionState, Recovery};
 use models::terms::ids::{BrokerEpoch, BrokerId, Partition, TopicIndex};
 use models::terms::{TopicSettings, UncleanElection};
+use sim_core::words::joined;
 
 use super::writer::{Writer, array, incarnation, leader_id, recovery, registration, topic_id};
 use crate::server_logs::event::KraftEvent;
@@ -219,8 +220,6 @@ fn difference(old: &PartitionState, new: &PartitionState) -> String {
         ]
     };
     let changed = fields(old).into_iter().zip(fields(new)).filter(|(old, new)| old != new);
-    let parts: Vec<String> = changed
-        .map(|((name, old), (_, new))| format!("{name}: {old} -> {new}"))
-        .collect();
-    parts.join(", ")
+    let parts = changed.map(|((name, old), (_, new))| format!("{name}: {old} -> {new}"));
+    joined(parts, ", ")
 }
