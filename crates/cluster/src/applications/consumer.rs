@@ -173,7 +173,7 @@ impl Host for ConsumerHost<'_, '_> {
         let place = (question.broker, partition);
         let (core, mut is_empty) = (self.context.core(), false);
         if let (Query::Records(from), true) = (question.query, serves(core.world(), question.broker)) {
-            match coordinators::serve_read(core, self.context.files(), place, question, (isolation, library)) {
+            match coordinators::serve_read(self.context, place, question, (isolation, library)) {
                 Found::Records(records) => is_empty = records.is_empty(),
                 Found::Error(Code::CorruptMessage, _) => {
                     self.process.corruption = Some(corruption_error(core.world(), place, from, library));

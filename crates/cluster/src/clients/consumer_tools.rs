@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 
-use models::World;
 use sim_core::Span;
 use sim_tools::command::client::Properties;
 use sim_tools::command::tools::admin::Position;
@@ -20,7 +19,6 @@ use crate::applications;
 use crate::applications::ConsumerSettings;
 use crate::context::Context;
 use crate::execution::NotModelled;
-use crate::files::Files;
 use crate::metadata::{partitions_of_topic, topic_names};
 
 /// The number in the name of the first group of a console consumer. Kafka draws a number below 100,000.
@@ -103,22 +101,13 @@ pub(crate) fn run_console_consumer(
     };
     let first = flags.offset.unwrap_or(First::At(edge));
     let reads_once = is_alone && !is_background && first != First::At(Position::End);
-    let source = match reads_once || flags.partition.is_some() {
-        true => Source::Logs(
-            first_positions(
-                context.world(),
-                context.files(),
-                &settings.topics,
-                flags.partition,
-                first,
-            ),
-            settings.isolation,
-        ),
-        false => {
-            context.jobs_mut().private_groups += u32::from(is_alone);
-            settings.auto_commit = settings.auto_commit.filter(|_| !is_alone);
-            Source::Group(Box::new(settings))
-        }
+    let source = if reads_once || flags.partition.is_some() {
+        let positions = first_positions(context, &settings.topics, flags.partition, first);
+        Source::Logs(positions, settings.isolation)
+    } else {
+        context.jobs_mut().private_groups += u32::from(is_alone);
+        settings.auto_commit = settings.auto_commit.filter(|_| !is_alone);
+        Source::Group(Box::new(settings))
     };
     let mut job = Job::new(source, Printer::Console(form), flags.max_messages, context.now());
     job.timeout = if reads_once {
@@ -135,18 +124,18 @@ pub(crate) fn run_console_consumer(
 
 /// Returns the first offsets to read of all partitions of these topics, or of one partition.
 fn first_positions(
-    world: &World<'_>,
-    files: &Files,
+    context: &dyn JobContext<'_>,
     topics: &[String],
     only: Option<u32>,
     first: First,
 ) -> BTreeMap<TopicPartition, i64> {
+    let world = context.world();
     let all = topics.iter().flat_map(|topic| partitions_of_topic(world, topic));
     let wanted = all.filter(|name| only.is_none_or(|number| name.partition.0 == number));
     let position = |name: TopicPartition| match first {
         First::Offset(offset) => (name, i64::from(offset)),
         First::At(edge) => {
-            let offset = files.offset_at(world, &name, edge).unwrap_or(0);
+            let offset = context.files().offset_at(world, &name, edge).unwrap_or(0);
             (name, offset)
         }
     };

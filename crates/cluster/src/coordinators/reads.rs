@@ -7,18 +7,19 @@ use sim_formats::scenario::event::Isolation;
 use sim_tools::command::tools::admin::Position;
 use sim_tools::groups::Library;
 
-use crate::context::Core;
-use crate::files::{Files, fetch_as};
+use super::context::CoordinatorContext;
+use crate::files::fetch_as;
 use crate::state::Place;
 
 /// Returns the response of a replica.
 pub(crate) fn serve_read(
-    core: &Core<'_>,
-    files: &Files,
+    context: &dyn CoordinatorContext<'_>,
     place: Place,
     question: Question,
     (isolation, library): (Isolation, Library),
 ) -> Found {
+    let core = context.core();
+    let files = context.files();
     let Some(reader) = Reader::of(core.world(), place.0, place.1) else {
         return Found::Error(Code::NotLeaderOrFollower, None);
     };

@@ -45,13 +45,7 @@ impl Coordinators {
             Call::Verify(asked) => {
                 self.serve_transaction(context, place, id, asked.write.transaction().0, asked.request)
             }
-            Call::Read(_, question, consumer) => Some(Reply::Read(serve_read(
-                context.core(),
-                context.files(),
-                place,
-                question,
-                consumer,
-            ))),
+            Call::Read(_, question, consumer) => Some(Reply::Read(serve_read(context, place, question, consumer))),
             Call::Produce(batch) => self.serve_batch(context, place, id, batch),
             Call::CommitOffsets(offsets) => self.serve_offsets(context, place, id, offsets),
             Call::Mark(..) if image(context.world(), place.0).partition(place.1).is_none() => {

@@ -274,14 +274,12 @@ impl LogManager<'_, '_> {
 
     /// Returns the dump of a file of a replica, if it exists.
     fn dump_file(&mut self, segment: &SegmentPath, with_data: bool) -> Option<ToolOutput> {
-        let node = segment.broker;
-        let of = &segment.partition;
         let path = segment.path.as_str();
         let file = segment.file;
-        let place = partition(self.core.world().config(), of)?;
+        let place = partition(self.core.world().config(), &segment.partition)?;
         let names_file = self.core.settings.release().release() >= Release::V4_3;
         let has_horizons = self.core.settings.version() >= (3, 2);
-        let folder = self.folder_at(node, place, path)?;
+        let folder = self.folder_at(segment.broker, place, path)?;
         let segments = folder.files.segments();
         let at = segments.iter().position(|segment| segment.base() == file.base)?;
         let layout = &folder.layouts[at];

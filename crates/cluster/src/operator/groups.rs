@@ -34,8 +34,9 @@ const STATES: [&str; 7] = [
 
 /// `kafka-consumer-groups`
 pub(crate) fn run_consumer_groups(context: &mut dyn ApplicationContext<'_>, flags: &ConsumerGroups) -> Executed {
-    if let Some(sentence) = flags.misuse(context.settings().release().release()) {
-        return Ok(misused(context.settings().release(), CONSUMER_GROUPS, sentence));
+    let release = context.settings().release();
+    if let Some(sentence) = flags.misuse(release.release()) {
+        return Ok(misused(release, CONSUMER_GROUPS, sentence));
     }
     if flags.list {
         return Ok(list_groups(context, flags));
@@ -69,11 +70,7 @@ pub(crate) fn run_consumer_groups(context: &mut dyn ApplicationContext<'_>, flag
                 context.coordinators().group(context, context.files(), name),
             )
         });
-        Ok(describe_all(
-            context.settings().release(),
-            &views.collect(),
-            flags.table(),
-        ))
+        Ok(describe_all(release, &views.collect(), flags.table()))
     }
 }
 

@@ -66,12 +66,10 @@ impl Target {
                     .collect::<Option<_>>()
                     .ok_or(ResetOffsetsError::File)?,
             )
-        } else if flags.to_earliest || flags.to_latest {
-            Self::At(if flags.to_earliest {
-                Position::Start
-            } else {
-                Position::End
-            })
+        } else if flags.to_earliest {
+            Self::At(Position::Start)
+        } else if flags.to_latest {
+            Self::At(Position::End)
         } else {
             let moved = flags.shift_by.map(Self::Shift);
             flags.to_offset.map(Self::Offset).or(moved).unwrap_or(Self::Current)
@@ -276,11 +274,8 @@ pub(super) fn delete_offsets(context: &mut dyn ApplicationContext<'_>, group: &s
 
 /// Returns true if a member of a group reads a topic.
 fn is_subscribed(context: &dyn ApplicationContext<'_>, group: &str, topic: &str) -> bool {
-    let members = context
-        .coordinators()
-        .group(context, context.files(), group)
-        .map(|known| known.members)
-        .unwrap_or_default();
-    let mut owned = members.iter().flat_map(|member| &member.partitions);
+    let known = context.coordinators().group(context, context.files(), group);
+    let members = known.iter().flat_map(|known| &known.members);
+    let mut owned = members.flat_map(|member| &member.partitions);
     context.applications().has_subscriber(group, topic) || owned.any(|partition| partition.topic == topic)
 }

@@ -86,11 +86,8 @@ pub(crate) fn run_topics(
     asked: BrokerId,
 ) -> Executed {
     if flags.list {
-        return Ok(list_view(
-            context.core(),
-            flags,
-            broker_view(context.core(), asked, asked),
-        ));
+        let core = context.core();
+        return Ok(list_view(core, flags, broker_view(core, asked, asked)));
     }
     if flags.describe {
         return Ok(describe_topics(context, flags, line, asked));
@@ -168,10 +165,9 @@ pub(crate) fn add_partitions(context: &mut dyn Driver<'_>, name: &str, requested
     let states: Vec<_> = of_topic.filter_map(|id| cluster.partition(id)).collect();
     let current = states.len() as u32;
     let moves = config.has_zookeeper() && states.iter().any(|state| moving(state).is_some());
-    let code = match context.request_controller(Command::AddPartitions(index, requested)) {
-        Some(Ok(())) => return Ok(()),
-        Some(Err(code)) => code,
-        None => return Err(AdminFailure::Unanswered),
+    let response = context.request_controller(Command::AddPartitions(index, requested));
+    let Err(code) = response.ok_or(AdminFailure::Unanswered)? else {
+        return Ok(());
     };
     Err(match code {
         Code::UnknownTopicOrPartition => unknown(),

@@ -77,13 +77,7 @@ pub(crate) fn run_transactions(context: &mut dyn ApplicationContext<'_>, verb: &
                     && topic.as_ref().is_none_or(|topic| *topic == name.topic)
                     && partition.is_none_or(|number| number == name.partition.0)
             };
-            hanging_transactions(
-                context.core(),
-                context.coordinators(),
-                is_meant,
-                Span::from_s(60) * *minutes,
-                first_time,
-            )
+            hanging_transactions(context, is_meant, Span::from_s(60) * *minutes, first_time)
         }
         TransactionVerb::Abort {
             topic,
@@ -177,12 +171,13 @@ fn unexpired_producers(core: &Core<'_>, partition: &TopicPartition) -> Vec<Produ
 
 /// `find-hanging`: the old open transactions on a broker that no coordinator has open.
 fn hanging_transactions(
-    core: &Core<'_>,
-    coordinators: &Coordinators,
+    context: &dyn ApplicationContext<'_>,
     is_meant: impl Fn(&TopicPartition, &[BrokerId]) -> bool,
     longest: Span,
     first_time: i64,
 ) -> ToolOutput {
+    let core = context.core();
+    let coordinators = context.coordinators();
     let config = core.world().config();
     let now = millis(core.now());
     let mut hanging = Vec::new();
