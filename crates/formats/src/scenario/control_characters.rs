@@ -1,13 +1,12 @@
 //! Finds control characters, such as terminal escape codes, in the names that every answer prints.
 
-use sim_text::input::diagnostic::Severity;
 use sim_text::input::messages as say;
 use sim_text::input::path::Path;
 use sim_text::input::text::Text;
 
 use crate::scenario::event::Event;
 use crate::scenario::schema::Scenario;
-use crate::scenario::validate::{Finding, Point};
+use crate::scenario::validate::{Finding, error};
 
 /// Returns the names and the values of settings with a control character.
 pub(super) fn control_characters(scenario: &Scenario) -> Vec<Finding> {
@@ -63,13 +62,5 @@ pub(crate) fn control_character(what: &str, text: &str) -> Option<Text> {
 }
 
 fn finding((path, what, name): (Path, &str, &str)) -> Option<Finding> {
-    Some(Finding {
-        severity: Severity::Error,
-        path,
-        point: Point::Value,
-        message: control_character(what, name)?,
-        help: Some((&say::HELP_CONTROL).into()),
-        notes: Vec::new(),
-        declared: None,
-    })
+    Some(error(path, control_character(what, name)?).help(&say::HELP_CONTROL))
 }

@@ -349,13 +349,7 @@ const fn topic(
     meaning: &'static str,
 ) -> Setting {
     Setting {
-        name,
         broker_name,
-        scope: Topic,
-        unit,
-        max: i64::MAX,
-        defaults,
-        support: support(Topic, name),
-        meaning,
+        ..own(Topic, name, unit, defaults, meaning)
     }
 }

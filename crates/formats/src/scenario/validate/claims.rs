@@ -12,13 +12,7 @@ pub(super) fn check(judge: &Judge<'_>, findings: &mut Vec<Finding>) {
     let (scenario, names) = (judge.scenario, judge.names);
     for (index, property) in scenario.properties.iter().enumerate() {
         let path = judge.element("properties", index);
-        findings.extend(judge.name(
-            "property",
-            Listing::Command("properties"),
-            property,
-            names.properties,
-            path.clone(),
-        ));
+        findings.extend(unknown_property(judge, property, path.clone()));
         findings.extend(listed_twice(&scenario.properties, index, path));
     }
     for (index, witness) in scenario.witnesses.iter().enumerate() {
@@ -37,6 +31,11 @@ pub(super) fn check(judge: &Judge<'_>, findings: &mut Vec<Finding>) {
     findings.extend(bounds(judge));
 }
 
+fn unknown_property(judge: &Judge<'_>, name: &str, path: Path) -> Option<Finding> {
+    let listing = Listing::Command("properties");
+    judge.name("property", listing, name, judge.names.properties, path)
+}
+
 fn listed_twice(words: &[String], index: usize, path: Path) -> Option<Finding> {
     let word = &words[index];
     words[..index]
@@ -50,13 +49,7 @@ fn omissions(judge: &Judge<'_>, findings: &mut Vec<Finding>) {
         let path = judge.element("omit", index);
         let property = &omission.property;
         let name_path = path.child("property");
-        findings.extend(judge.name(
-            "property",
-            Listing::Command("properties"),
-            property,
-            judge.names.properties,
-            name_path.clone(),
-        ));
+        findings.extend(unknown_property(judge, property, name_path.clone()));
         if omission.reason.trim().is_empty() {
             findings.push(error(
                 path.child("reason"),
@@ -86,13 +79,7 @@ fn expectation(judge: &Judge<'_>) -> Option<Finding> {
         .filter(|meant| first_letter(meant) == first_letter(property))?;
     let path = Path::field("expect").index(0);
     let properties = &judge.scenario.properties;
-    let unknown = judge.name(
-        "property",
-        Listing::Command("properties"),
-        property,
-        judge.names.properties,
-        path.clone(),
-    );
+    let unknown = unknown_property(judge, property, path.clone());
     if unknown.is_some() || properties.is_empty() || properties.contains(property) {
         return unknown;
     }

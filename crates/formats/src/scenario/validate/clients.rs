@@ -28,23 +28,22 @@ pub(super) fn check(judge: &Judge<'_>, findings: &mut Vec<Finding>) {
 }
 
 fn check_client(judge: &Judge<'_>, client: &Client, path: &Path, findings: &mut Vec<Finding>) {
+    let verb = if client.writes().is_some() {
+        "writes to"
+    } else {
+        "reads"
+    };
+    let what = format!("{path} {verb}");
+    let unknown = topics::reference(judge, &what, client.topic(), client.partition(), path);
+    findings.extend(unknown);
     match client {
         Client::Producer {
-            topic,
-            partition,
             acks,
             idempotent,
             retries,
             batch,
             ..
         } => {
-            findings.extend(topics::reference(
-                judge,
-                &format!("{path} writes to"),
-                topic,
-                *partition,
-                path,
-            ));
             if *idempotent == Some(true) {
                 findings.extend(idempotence(*acks, *retries, path));
             }
@@ -52,37 +51,15 @@ fn check_client(judge: &Judge<'_>, client: &Client, path: &Path, findings: &mut 
                 findings.push(error(path.child("batch"), &say::BATCH_NONE));
             }
         }
-        Client::Consumer { topic, rack, .. } => {
-            findings.extend(topics::reference(judge, &format!("{path} reads"), topic, None, path));
-            findings.extend(rack.as_ref().and_then(|rack| near(judge, rack, path.child("rack"))));
+        Client::Consumer { rack: Some(rack), .. } => findings.extend(near(judge, rack, path.child("rack"))),
+        Client::Transactional {
+            reads: Some(source), ..
+        } => {
+            let what = format!("{path} reads");
+            let unknown = topics::reference(judge, &what, &source.topic, None, &path.child("reads"));
+            findings.extend(unknown);
         }
-        Client::Group { topic, .. } | Client::Member { topic, .. } => {
-            findings.extend(topics::reference(judge, &format!("{path} reads"), topic, None, path));
-        }
-        Client::KafkaProducer { topic, partition, .. }
-        | Client::Idempotent { topic, partition, .. }
-        | Client::Transactional { topic, partition, .. } => {
-            findings.extend(topics::reference(
-                judge,
-                &format!("{path} writes to"),
-                topic,
-                *partition,
-                path,
-            ));
-        }
-    }
-    if let Client::Transactional {
-        reads: Some(source), ..
-    } = client
-    {
-        let what = format!("{path} reads");
-        findings.extend(topics::reference(
-            judge,
-            &what,
-            &source.topic,
-            None,
-            &path.child("reads"),
-        ));
+        _ => {}
     }
     findings.extend(workload(client, path));
     findings.extend(properties(&judge.scenario.preset, client, path));

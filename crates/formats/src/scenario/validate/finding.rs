@@ -32,7 +32,7 @@ pub enum Point {
 }
 
 impl Finding {
-    pub(super) fn help(mut self, help: impl Into<Text>) -> Finding {
+    pub(crate) fn help(mut self, help: impl Into<Text>) -> Finding {
         self.help = Some(help.into());
         self
     }
@@ -75,7 +75,7 @@ pub(super) fn finding(severity: Severity, path: Path, message: Text) -> Finding 
     }
 }
 
-pub(super) fn error(path: Path, message: impl Into<Text>) -> Finding {
+pub(crate) fn error(path: Path, message: impl Into<Text>) -> Finding {
     finding(Severity::Error, path, message.into())
 }
 

@@ -23,8 +23,9 @@ use crate::scenario::names::Names;
 use crate::scenario::schema::Scenario;
 
 pub use cluster::needed_plane;
+pub(super) use finding::error;
+use finding::warning;
 pub use finding::{Finding, Point};
-use finding::{error, warning};
 use judge::{Judge, meant, name_list, node_list};
 pub use limits::{BROKERS_MAX, CONTROLLERS_MAX, ELEMENTS_MAX, EVENTS_MAX, PARTITIONS_MAX, RECORDS_MAX, REPLICAS_MAX};
 pub use topics::is_topic_name;

@@ -234,22 +234,16 @@ fn growth(
         return;
     };
     // Release 0.1 ignored `num.partitions` here, and its files still open.
-    let (have, severity) = (
-        size.first,
-        if size.is_default {
-            Severity::Warning
-        } else {
-            Severity::Error
-        },
-    );
+    let have = size.first;
+    let severity = if size.is_default {
+        Severity::Warning
+    } else {
+        Severity::Error
+    };
     let new = u64::from(count).saturating_sub(have);
     if new == 0 {
-        let args: [(&str, &dyn std::fmt::Display); 3] = [("topic", &topic), ("have", &have), ("count", &count)];
-        findings.push(finding(
-            severity,
-            path.child("partitions"),
-            say::PARTITIONS_NO_INCREASE.with(&args),
-        ));
+        let message = say::PARTITIONS_NO_INCREASE.with(&[("topic", &topic), ("have", &have), ("count", &count)]);
+        findings.push(finding(severity, path.child("partitions"), message));
     }
     let Some(rows) = rows else { return };
     if new > 0 && rows.len() as u64 != new {
@@ -269,15 +263,9 @@ fn growth(
 }
 
 fn pair(judge: &Judge<'_>, verb: &str, between: (NodeId, NodeId), path: &Path, findings: &mut Vec<Finding>) {
-    let ends = [between.0, between.1];
     let list = path.child("between");
-    two_nodes(
-        judge,
-        verb,
-        [(ends[0], list.index(0)), (ends[1], list.index(1))],
-        path,
-        findings,
-    );
+    let ends = [(between.0, list.index(0)), (between.1, list.index(1))];
+    two_nodes(judge, verb, ends, path, findings);
 }
 
 fn two_nodes(judge: &Judge<'_>, verb: &str, ends: [(NodeId, Path); 2], path: &Path, findings: &mut Vec<Finding>) {
@@ -327,21 +315,11 @@ fn produce(judge: &Judge<'_>, event: &Event, path: &Path, findings: &mut Vec<Fin
     else {
         return;
     };
-    let what = format!("{path} writes");
-    findings.extend(topics::reference(
-        judge,
-        &format!("{what} to"),
-        topic,
-        Some(*partition),
-        path,
-    ));
+    let what = format!("{path} writes to");
+    findings.extend(topics::reference(judge, &what, topic, Some(*partition), path));
     let Some(id) = client else { return };
-    findings.extend(clients::producer(
-        judge,
-        &format!("{what} with"),
-        id,
-        path.child("client"),
-    ));
+    let what = format!("{path} writes with");
+    findings.extend(clients::producer(judge, &what, id, path.child("client")));
     let owner = judge.scenario.clients.iter().find_map(|other| match other {
         Client::Producer { id: other, acks, .. } if other == id => Some(*acks),
         _ => None,
