@@ -26,14 +26,20 @@ pub const RELAY: &str = "outside";
 
 /// Returns the client [`COORDINATOR`] or [`TRANSACTIONS`].
 pub fn writer(name: &str, partition: Partition) -> ClientConfig {
+    let retries = if name == TRANSACTIONS { u8::MAX } else { 0 };
+    plain_producer(name, partition, 0, retries)
+}
+
+/// Returns a producer with `acks=all`, whose workload has one record in each batch.
+pub(crate) fn plain_producer(name: &str, partition: Partition, batches: u32, retries: u8) -> ClientConfig {
     ClientConfig {
         name: name.to_owned(),
         kind: ClientKind::Producer(ProducerConfig {
             partition,
             acks: Acks::All,
-            batches: 0,
+            batches,
             batch_records: 1,
-            retries: if name == TRANSACTIONS { u8::MAX } else { 0 },
+            retries,
         }),
     }
 }

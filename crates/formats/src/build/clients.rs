@@ -11,7 +11,7 @@ use models::terms::ids::{BrokerId, Brokers, ClientId, Partition, RecordId};
 use super::coordination::{Applications, is_hosted, model_reset, rules};
 use super::topics::{Placed, placed_partitions, uses_transactions};
 use super::{Refusal, byte, refuse};
-use crate::internal_topics::{COORDINATOR, GROUP_OFFSETS, TRANSACTIONS, writer};
+use crate::internal_topics::{COORDINATOR, GROUP_OFFSETS, TRANSACTIONS, plain_producer, writer};
 use crate::scenario::event::Event;
 use crate::scenario::producer::configured;
 use crate::scenario::schema::{self, Client, Scenario};
@@ -76,16 +76,8 @@ impl Roster {
 
     /// Returns the clients of the idempotent producers. Transactional producers are idempotent.
     pub(super) fn idempotent(&self, scenario: &Scenario) -> BTreeSet<ClientId> {
-        let is_idempotent = |client: &&Client| {
-            matches!(
-                client,
-                Client::Producer {
-                    idempotent: Some(true),
-                    ..
-                } | Client::Idempotent { .. }
-            )
-        };
-        let names: Vec<&str> = scenario.clients.iter().filter(is_idempotent).map(Client::id).collect();
+        let idempotent = scenario.clients.iter().filter(|client| client.is_idempotent());
+        let names: Vec<&str> = idempotent.map(Client::id).collect();
         let members = self.members.iter().enumerate();
         let own = members.filter(|(_, member)| {
             let is_named = |id: &str| names.contains(&id) || id == TRANSACTIONS;
@@ -234,17 +226,7 @@ pub(super) fn enlist(
     // A scenario declares the fresh client to give it retries or idempotence.
     let is_declared = members.iter().any(|member| member.config.name == FRESH);
     if let Some(partition) = first_fresh(scenario, placed).filter(|_| !is_declared) {
-        let fresh = ProducerConfig {
-            partition,
-            acks: Acks::All,
-            batches: 0,
-            batch_records: 1,
-            retries: retries_default(pace),
-        };
-        let config = ClientConfig {
-            name: FRESH.to_owned(),
-            kind: ClientKind::Producer(fresh),
-        };
+        let config = plain_producer(FRESH, partition, 0, retries_default(pace));
         members.push(Member::new(None, config));
     }
     if let Some(partition) = placed_partitions(placed, GROUP_OFFSETS, None)

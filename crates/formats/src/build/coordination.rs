@@ -4,12 +4,11 @@ use std::borrow::Cow;
 use std::collections::BTreeSet;
 
 use models::config::coordination::{Coordinated, MemberConfig, NumberingConfig, Stop, Workload};
-use models::config::{ClientConfig, ClientKind, ConsumerConfig, Coordination, ProducerConfig, TimeModel, Wants};
+use models::config::{ClientConfig, ClientKind, ConsumerConfig, Coordination, TimeModel, Wants};
 use models::coordinator::TxnResult;
 use models::coordinator::group::assignor::Assignor;
 use models::coordinator::group::member::Strategy;
 use models::levels::Feature;
-use models::message::Acks;
 use models::rules::Switch;
 use models::rules::coordination::Rules;
 use models::terms::ids::{Brokers, ClientId, GroupIndex, Partition, TransactionIndex};
@@ -20,7 +19,7 @@ use sim_tools::tools::java_hash::string_hash;
 
 use super::topics::{Placed, internal_topic, placed_partitions, uses_groups, uses_transactions};
 use super::{Refusal, byte, refuse};
-use crate::internal_topics::{GROUP_OFFSETS, TRANSACTION_STATE};
+use crate::internal_topics::{GROUP_OFFSETS, TRANSACTION_STATE, plain_producer};
 use crate::scenario::names::switch_value;
 use crate::scenario::schema::{Client, IN_FLIGHT_MAX, MemberStop, Reset, Scenario, Source, TransactionEnd};
 
@@ -172,7 +171,7 @@ impl<'p> Applications<'p> {
                 in_flight,
                 ..
             } => {
-                added.push(producer(name, all[0], *records));
+                added.push(plain_producer(name, all[0], *records, u8::MAX));
                 self.numbering(id(0), all, in_flight.unwrap_or(IN_FLIGHT_MAX) as u8, None);
             }
             Client::Transactional {
@@ -187,7 +186,7 @@ impl<'p> Applications<'p> {
                 let workload = self.workload(transactional_id.as_ref().unwrap_or(name), *records, ends, path)?;
                 self.first_epoch(workload.id, *epoch, path)?;
                 reads.iter().try_for_each(|source| self.source(id(0), source, path))?;
-                added.push(producer(name, all[0], records * ends.len() as u32));
+                added.push(plain_producer(name, all[0], records * ends.len() as u32, u8::MAX));
                 self.numbering(id(0), all, 1, Some(workload));
             }
         }
@@ -368,18 +367,6 @@ fn consumer(name: String, partition: Partition, reset: Reset) -> ClientConfig {
         wants: Wants::Records,
         nearby: Brokers::new(),
     });
-    ClientConfig { name, kind }
-}
-
-fn producer(name: &str, partition: Partition, records: u32) -> ClientConfig {
-    let kind = ClientKind::Producer(ProducerConfig {
-        partition,
-        acks: Acks::All,
-        batches: records,
-        batch_records: 1,
-        retries: u8::MAX,
-    });
-    let name = name.to_owned();
     ClientConfig { name, kind }
 }
 

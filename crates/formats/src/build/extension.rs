@@ -1,17 +1,14 @@
 //! Appends room to the configuration of a cluster. Everything in the configuration keeps its number.
 
-use models::config::{
-    BrokerConfig, ClientConfig, ClientKind, Config, Creation, Flush, PartitionConfig, Placement, ProducerConfig,
-    ProducerTimes,
-};
+use models::config::{BrokerConfig, Config, Creation, Flush, PartitionConfig, Placement, ProducerTimes};
 use models::control::kraft::quorum::roster::MEMBERS_MAX;
-use models::message::Acks;
 use models::terms::ids::{BrokerId, Brokers, ClientId, Partition, TopicIndex};
 use sim_text::input::diagnostic::Severity;
 
 use super::times::span;
 use super::topics::{self, Placed};
 use super::{ClusterSetup, Refusal, clients, names, refuse};
+use crate::internal_topics::plain_producer;
 use crate::scenario::event::Event;
 use crate::scenario::extension::Extension;
 use crate::scenario::load::check;
@@ -179,16 +176,7 @@ impl ClusterSetup {
         }
         let id = u16::try_from(self.config.clients.len()).map(ClientId);
         let id = id.map_err(|_| refuse(FIELD, "at most 65,536 clients can be simulated"))?;
-        let client = ClientConfig {
-            name: name.to_owned(),
-            kind: ClientKind::Producer(ProducerConfig {
-                partition: Partition(0),
-                acks: Acks::All,
-                batches: 0,
-                batch_records: 1,
-                retries: u8::MAX,
-            }),
-        };
+        let client = plain_producer(name, Partition(0), 0, u8::MAX);
         self.roster.add(client.clone());
         self.config.clients.push(client);
         self.config.idempotent.extend(is_idempotent.then_some(id));

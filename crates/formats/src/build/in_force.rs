@@ -2,6 +2,7 @@
 
 use checker::properties::{Losses, PROPERTIES, no_acked_loss};
 
+use super::clients::model_acks;
 use super::names::is_requested;
 use super::topics::{MIN_ISR, settings};
 use crate::scenario::event::{Disk, Event, StopKind};
@@ -27,7 +28,9 @@ pub fn corrected(text: &str, scenario: &Scenario) -> String {
 /// The value of a setting; the values of all topics or producers where they differ: `1/2`.
 fn in_force(scenario: &Scenario, key: &str) -> Option<String> {
     let mut values: Vec<String> = match key {
-        "acks" => producers(scenario).map(|acks| acks_word(acks).to_owned()).collect(),
+        "acks" => producers(scenario)
+            .map(|acks| model_acks(acks).text().to_owned())
+            .collect(),
         MIN_ISR => {
             let topics = scenario.topics.iter();
             topics
@@ -49,14 +52,6 @@ fn in_force(scenario: &Scenario, key: &str) -> Option<String> {
 
 fn producers(scenario: &Scenario) -> impl Iterator<Item = Acks> + '_ {
     scenario.clients.iter().filter_map(|client| Some(client.writes()?.0))
-}
-
-fn acks_word(acks: Acks) -> &'static str {
-    match acks {
-        Acks::All => "all",
-        Acks::One => "1",
-        Acks::None => "0",
-    }
 }
 
 /// Returns the note `losses that min.insync.replicas=1 allows are not counted: ...`. Returns `None` if such losses are

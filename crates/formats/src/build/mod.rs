@@ -343,8 +343,7 @@ impl ClusterSetup {
 
     /// The broker of the model that stands for a node of the scenario, if the node is a broker.
     pub fn broker(&self, node: NodeId) -> Option<BrokerId> {
-        let id = BrokerId(node.0);
-        self.config.broker_ids().find(|other| *other == id)
+        self.config.broker_ids().find(|id| *id == node)
     }
 
     /// The controller of the model that stands for a node of the scenario, if the node is one and no broker. One controller

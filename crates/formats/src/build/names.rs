@@ -21,7 +21,7 @@ use crate::build::coordination::is_hosted;
 use crate::build::ensemble::has_servers;
 use crate::build::topics::uses_transactions;
 use crate::internal_topics::has_relay;
-use crate::scenario::event::{AdminCommand, Event, StopKind, Transacting};
+use crate::scenario::event::{AdminCommand, Event, Transacting};
 use crate::scenario::names::{Names, SwitchName};
 use crate::scenario::nodes::has_quorum;
 use crate::scenario::producer::configured;
@@ -220,20 +220,9 @@ pub fn meets_need(scenario: &Scenario, pace: TimeModel, need: Need) -> bool {
             let possible = |command: &AdminCommand| matches!(command, AdminCommand::Reassign { .. });
             scenario.script.iter().any(ordered) || scenario.faults.admin.iter().any(possible)
         }
-        Need::Shutdown => {
-            let how = |event: &Event| {
-                matches!(
-                    event,
-                    Event::Stop {
-                        how: StopKind::Clean,
-                        ..
-                    }
-                )
-            };
-            scenario.events().any(how) || scenario.faults.stop > 0 || scenario.migration.is_some()
-        }
-        Need::Idempotent => scenario.clients.iter().any(is_idempotent) || has_numbering(scenario),
-        Need::Order => has_client(is_idempotent) || has_client(|client| client.properties().is_some()),
+        Need::Shutdown => scenario.has_clean_stop() || scenario.migration.is_some(),
+        Need::Idempotent => has_client(Client::is_idempotent) || has_numbering(scenario),
+        Need::Order => has_client(Client::is_idempotent) || has_client(|client| client.properties().is_some()),
         Need::NoClock => pace == TimeModel::Free,
         Need::Clock => pace == TimeModel::Clock,
         Need::Groups => has_groups(scenario),
@@ -298,21 +287,10 @@ fn has_groups(scenario: &Scenario) -> bool {
     scenario.events().any(consumes) || scenario.clients.iter().any(is_group)
 }
 
-/// Whether a client is an idempotent producer.
-fn is_idempotent(client: &Client) -> bool {
-    matches!(
-        client,
-        Client::Producer {
-            idempotent: Some(true),
-            ..
-        } | Client::Idempotent { .. }
-    )
-}
-
 fn lacks_idempotence(scenario: &Scenario, client: &Client) -> bool {
     match client.properties() {
         Some(set) => configured(&scenario.preset, &set).is_ok_and(|producer| !producer.settings.idempotent),
-        None => matches!(client, Client::Producer { .. }) && !is_idempotent(client),
+        None => matches!(client, Client::Producer { .. }) && !client.is_idempotent(),
     }
 }
 
@@ -337,14 +315,7 @@ fn reads(client: &Client) -> bool {
 }
 
 fn reads_records(client: &Client) -> bool {
-    reads(client)
-        && !matches!(
-            client,
-            Client::Consumer {
-                wants: Wants::EndOffset,
-                ..
-            }
-        )
+    matches!(client, Client::Consumer { wants, .. } if *wants != Wants::EndOffset)
 }
 
 /// Whether a partition has more than one replica, at first or later.

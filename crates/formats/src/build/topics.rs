@@ -69,14 +69,9 @@ pub(super) fn place(scenario: &Scenario) -> Result<Placed, Refusal> {
             &mut placed,
         )?;
     }
-    for topic in scenario.created_topics() {
-        if placed.topics.iter().all(|known| known.name != topic.name) {
-            add(scenario, topic, "script", Existence::Later, &mut placed)?;
-        }
-    }
     let offsets = uses_groups(scenario).then(|| offsets_topic(scenario, scenario.brokers.len()));
     let states = uses_transactions(scenario).then(|| state_topic(scenario, scenario.brokers.len()));
-    for topic in offsets.iter().chain(&states) {
+    for topic in scenario.created_topics().chain(&offsets).chain(&states) {
         if placed.topics.iter().all(|known| known.name != topic.name) {
             add(scenario, topic, "script", Existence::Later, &mut placed)?;
         }
@@ -398,7 +393,7 @@ pub fn altered(mut settings: TopicSettings, key: &str, value: &ConfigValue) -> T
     match key {
         // More than any replication factor is as good as the largest number.
         MIN_ISR => settings.min_isr = value.parse::<u64>().map_or(u8::MAX, |min| min.min(255) as u8),
-        UNCLEAN if flag(&value) => settings.unclean = UncleanElection::Allowed,
+        UNCLEAN if value == "true" => settings.unclean = UncleanElection::Allowed,
         UNCLEAN => settings.unclean = UncleanElection::Refused,
         _ => {}
     }
@@ -483,11 +478,6 @@ pub(crate) fn election(kind: ElectionKind) -> Election {
         ElectionKind::Preferred => Election::Preferred,
         ElectionKind::Unclean => Election::Unclean,
     }
-}
-
-/// Whether logs are flushed after every append, and whether leaders return by themselves, as settings say it.
-pub(super) fn flag(value: &str) -> bool {
-    value == "true"
 }
 
 /// Converts `flush.messages`.

@@ -120,16 +120,7 @@ impl Scenario {
 
     /// Returns the gaps of the defaults that the script or the fault budget depends on.
     fn gaps_of_defaults(&self) -> impl Iterator<Item = Gap> {
-        let is_stop = |event: &Event| {
-            matches!(
-                event,
-                Event::Stop {
-                    how: StopKind::Clean,
-                    ..
-                }
-            )
-        };
-        let stops = self.faults.stop > 0 || self.events().any(is_stop);
+        let stops = self.has_clean_stop();
         let deletes = self
             .admin_commands()
             .any(|command| matches!(command, AdminCommand::DeleteTopic { .. }));
@@ -138,6 +129,12 @@ impl Scenario {
             .into_iter()
             .flatten()
             .filter_map(|name| self.gap_of_default(name))
+    }
+
+    /// Returns true if an event or the fault budget can shut a node down cleanly.
+    pub(crate) fn has_clean_stop(&self) -> bool {
+        let is_clean_stop = |event: &Event| matches!(event, Event::Stop { how, .. } if *how == StopKind::Clean);
+        self.faults.stop > 0 || self.events().any(is_clean_stop)
     }
 
     /// Turns off the release's default for unclean elections.

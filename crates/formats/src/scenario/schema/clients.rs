@@ -334,6 +334,11 @@ impl Client {
     pub fn is_pipelined(&self) -> bool {
         matches!(self, Client::Idempotent { .. })
     }
+
+    /// Returns true if the kind or the field `idempotent` makes this producer idempotent. Properties are not read.
+    pub(crate) fn is_idempotent(&self) -> bool {
+        self.is_pipelined() || matches!(self, Client::Producer { idempotent, .. } if *idempotent == Some(true))
+    }
 }
 
 /// The data that a consumer requests.
