@@ -34,13 +34,12 @@ fn distance(expected: &Row, got: &Row) -> Option<usize> {
 /// Pairs two lists, both in order, so that as few cells as possible differ. Of equals the first in order is taken.
 pub(crate) fn align(expected: &[Row], got: &[Row]) -> Vec<Pair> {
     let (rows, columns) = (expected.len(), got.len());
+    let distance_at = |i: usize, j: usize| distance(expected.get(i)?, got.get(j)?);
     // `cost[i][j]`: differences of what follows the first i rows of the recording and the first j of the model.
     let mut cost = vec![vec![0_usize; columns + 1]; rows + 1];
     for i in (0..=rows).rev() {
         for j in (0..=columns).rev() {
-            let both = (i < rows && j < columns)
-                .then(|| distance(&expected[i], &got[j]))
-                .flatten();
+            let both = distance_at(i, j);
             let ways = [
                 both.map(|d| d + cost[i + 1][j + 1]),
                 (i < rows).then(|| expected[i].cells.len().max(1) + cost[i + 1][j]),
@@ -51,9 +50,7 @@ pub(crate) fn align(expected: &[Row], got: &[Row]) -> Vec<Pair> {
     }
     let (mut pairs, mut i, mut j) = (Vec::new(), 0, 0);
     while i < rows || j < columns {
-        let both = (i < rows && j < columns)
-            .then(|| distance(&expected[i], &got[j]))
-            .flatten();
+        let both = distance_at(i, j);
         if both.is_some_and(|d| d + cost[i + 1][j + 1] == cost[i][j]) {
             pairs.push(Pair::Both(i, j));
             (i, j) = (i + 1, j + 1);

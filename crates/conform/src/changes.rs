@@ -8,7 +8,8 @@ use std::collections::BTreeSet;
 
 use sim_formats::recording::{PartitionState, TopicPartition};
 
-use super::cells::{Kind, Row, Thing};
+use super::cells::Kind;
+use super::disk_rows::partition_row;
 use super::tally::{NOTHING, Tally};
 
 /// The recorded states of one partition.
@@ -43,8 +44,7 @@ enum Step {
 
 /// Compares the recorded changes of a partition with every state that the model sent to its brokers.
 pub(crate) fn compare(tally: &mut Tally, seen: &Seen<'_>, model: &[PartitionState]) {
-    let about = [Thing::Topic(seen.partition.topic.clone())];
-    let row = |line: usize| Row::new(line, Kind::Change, seen.partition.to_string(), &about);
+    let row = |line: usize| partition_row(line, Kind::Change, seen.partition, "");
     let start = model
         .iter()
         .position(|state| *state == seen.initial)
@@ -63,20 +63,13 @@ pub(crate) fn compare(tally: &mut Tally, seen: &Seen<'_>, model: &[PartitionStat
                     Step::Unwritten | Step::Extra | Step::Missing => None,
                 };
                 let row = row(line);
-                let value = |of: fn(&PartitionState) -> String| got.map_or_else(|| NOTHING.to_owned(), of);
-                tally.cell(
-                    &row,
-                    "leader",
-                    &expected.leader.to_string(),
-                    &value(|s| s.leader.to_string()),
-                );
-                tally.cell(
-                    &row,
-                    "epoch",
-                    &expected.epoch.to_string(),
-                    &value(|s| s.epoch.to_string()),
-                );
-                tally.cell(&row, "isr", &expected.isr_text(), &value(PartitionState::isr_text));
+                let mut compare_field = |field, text_of: fn(&PartitionState) -> String| {
+                    let found = got.map_or_else(|| NOTHING.to_owned(), text_of);
+                    tally.cell(&row, field, &text_of(expected), &found);
+                };
+                compare_field("leader", |state| state.leader.to_string());
+                compare_field("epoch", |state| state.epoch.to_string());
+                compare_field("isr", PartitionState::isr_text);
                 (i, j) = (i + 1, j + usize::from(step == Step::Same));
             }
             Step::Extra => {

@@ -19,7 +19,6 @@ use sim_tools::tools::reassign::Row as Target;
 
 use super::cells::Thing;
 use super::history::{History, history, records};
-use super::output_rows::{Output, output_rows};
 use outputs::{PartitionRow, ends, listed, outcome, partition_rows, proposed, refused_connections};
 
 /// The random choices of a recording, in order. The model asks for each one when it has to choose.
@@ -316,14 +315,8 @@ impl Hints {
 
     /// Reads placements from the first table with a topic, if the metadata log does not have them.
     fn read_table(&mut self, command: &ToolRun) {
-        let output = Output {
-            stdout: command.stdout.clone(),
-            stderr: Vec::new(),
-            exit: command.exit,
-        };
-        let rows = output_rows(0, command, &output, &[]);
         let known: Vec<String> = self.placements.keys().cloned().collect();
-        for row in rows {
+        for row in outputs::printed(command) {
             let [Thing::Topic(topic)] = &row.about[..] else {
                 continue;
             };

@@ -227,14 +227,8 @@ fn group_row(line: usize, text: &str, columns: &mut Vec<(usize, String)>, about:
     let row = Row::new(line, Kind::Table, name, about);
     let cells = cells.into_iter();
     // Some recordings name the host of the consumers.
-    let value = |value: &str| {
-        if value == "/localhost" {
-            "/127.0.0.1".to_owned()
-        } else {
-            value.to_owned()
-        }
-    };
-    Some(cells.fold(row, |row, (name, text)| row.with(name, compared(name, &value(text)))))
+    let value = |value| if value == "/localhost" { "/127.0.0.1" } else { value };
+    Some(cells.fold(row, |row, (name, text)| row.with(name, compared(name, value(text)))))
 }
 
 /// Where the columns of a head line begin: at its start, and behind two spaces or a single one before a capital or `#`.

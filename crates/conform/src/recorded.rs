@@ -9,7 +9,7 @@ use sim_formats::recording::{
 
 use super::cells::{Kind, Row, Thing};
 use super::changes::Seen;
-use super::disk_rows::disk_rows;
+use super::disk_rows::{disk_rows, partition_row};
 use super::history::{history, records};
 use super::output_rows::{Output, output_rows};
 use super::request;
@@ -110,12 +110,7 @@ pub(crate) fn change_row(block: &Block) -> Option<Row> {
     let Content::Observed(Observed::Change { partition, new, .. }) = &block.content else {
         return None;
     };
-    let row = Row::new(
-        block.line,
-        Kind::Change,
-        partition.to_string(),
-        &[Thing::Topic(partition.topic.clone())],
-    );
+    let row = partition_row(block.line, Kind::Change, partition, "");
     Some(
         row.with("leader", new.leader)
             .with("epoch", new.epoch)

@@ -1,7 +1,5 @@
 //! The report of `sim conform` on each file, as text and as JSON.
 
-use std::fmt::Write;
-
 use serde::Serialize;
 use sim_text::input::quote::quoted;
 
@@ -158,7 +156,7 @@ impl Report {
         };
         let (file, preset) = (width(&|f| f.file.clone()), width(&|f| f.preset.clone()));
         let (cells, equal) = (width(&|f| f.cells.to_string()), width(&|f| f.equal.to_string()));
-        let mut out = String::new();
+        let mut lines = Vec::new();
         for f in &self.files {
             let counts = format!(
                 "cells {:>cells$}   equal {:>equal$}   choices {}{}",
@@ -167,32 +165,23 @@ impl Report {
                 f.choices,
                 further_counts([f].into_iter())
             );
-            line(
-                &mut out,
-                &format!("{:<file$}   {:<preset$}   {counts}", f.file, f.preset),
-            );
+            lines.push(format!("{:<file$}   {:<preset$}   {counts}", f.file, f.preset));
             if let Some(note) = &f.note {
-                line(&mut out, &format!("  note  {note}"));
+                lines.push(format!("  note  {note}"));
             }
-            differences(&mut out, f);
+            lines.extend(differences(f));
         }
-        line(
-            &mut out,
-            &format!(
-                "total   files {}   cells {}   equal {}{}",
-                self.files.len(),
-                self.cells(),
-                self.equal(),
-                further_counts(self.files.iter())
-            ),
-        );
+        lines.push(format!(
+            "total   files {}   cells {}   equal {}{}",
+            self.files.len(),
+            self.cells(),
+            self.equal(),
+            further_counts(self.files.iter())
+        ));
         if let Some(f) = self.files.iter().find(|f| !f.conforms()) {
-            line(
-                &mut out,
-                &format!("  look closer   sim conform --explain {}", quoted(&f.file)),
-            );
+            lines.push(format!("  look closer   sim conform --explain {}", quoted(&f.file)));
         }
-        out
+        lines.iter().flat_map(|line| [line.trim_end(), "\n"]).collect()
     }
 
     /// The report as one line of JSON, schema `sim.conform/1`.
@@ -209,7 +198,7 @@ impl Report {
 }
 
 /// The lines under a file: what was not understood, and every difference that is not part of it.
-fn differences(out: &mut String, file: &FileReport) {
+fn differences(file: &FileReport) -> Vec<String> {
     let told: Vec<&Difference> = file.differ.iter().filter(|d| d.got.is_some()).collect();
     let lines = told
         .iter()
@@ -245,13 +234,8 @@ fn differences(out: &mut String, file: &FileReport) {
         ));
     }
     rows.sort_by_key(|(line, _)| *line);
-    for (at, text) in rows {
-        line(out, &format!("  line {at:>number$}  {text}"));
-    }
-}
-
-fn line(out: &mut String, text: &str) {
-    writeln!(out, "{}", text.trim_end()).expect("writing to a text cannot fail");
+    let numbered = |(at, text)| format!("  line {at:>number$}  {text}");
+    rows.into_iter().map(numbered).collect()
 }
 
 #[cfg(test)]

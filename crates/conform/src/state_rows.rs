@@ -2,8 +2,10 @@
 
 use serde_json::Value;
 use sim_formats::recording::{Batch, EpochEntry, Fields, MetadataRecord, NodeId, Offset, RecordKey, TopicPartition};
+use sim_tools::tools::output::comma_list;
 
 use super::cells::{Kind, Row, Thing};
+use super::disk_rows::partition_row;
 use super::output_rows::scalar;
 use super::plain::masked;
 
@@ -34,6 +36,15 @@ fn replica(node: NodeId, partition: &TopicPartition) -> [Thing; 2] {
     [Thing::Topic(partition.topic.clone()), Thing::Node(node)]
 }
 
+/// Returns a copy of `row` for each item of a list, or one that says that the list is empty.
+fn list_rows(row: Row, items: &[impl ToString]) -> Vec<Row> {
+    if items.is_empty() {
+        return vec![row.with("", EMPTY)];
+    }
+    let with_item = |text| row.clone().with("", text);
+    items.iter().map(ToString::to_string).map(with_item).collect()
+}
+
 /// Batches of a segment: a cell for each.
 pub(crate) fn log_rows(
     line: usize,
@@ -46,35 +57,20 @@ pub(crate) fn log_rows(
         Offset(0) => format!("node {node} {partition} batch"),
         Offset(base) => format!("node {node} {partition} segment {base} batch"),
     };
-    let row = |text: String| Row::new(line, Kind::Log, name.clone(), &replica(node, partition)).with("", text);
-    if batches.is_empty() {
-        return vec![row(EMPTY.to_owned())];
-    }
-    batches.iter().map(|batch| row(batch.to_string())).collect()
+    list_rows(Row::new(line, Kind::Log, name, &replica(node, partition)), batches)
 }
 
 /// Entries of a leader-epoch-checkpoint: a cell for each.
 pub(crate) fn epoch_rows(line: usize, node: NodeId, partition: &TopicPartition, entries: &[EpochEntry]) -> Vec<Row> {
     let name = format!("node {node} {partition} leader-epoch");
-    let row = |text: String| Row::new(line, Kind::Log, name.clone(), &replica(node, partition)).with("", text);
-    if entries.is_empty() {
-        return vec![row(EMPTY.to_owned())];
-    }
-    entries.iter().map(|entry| row(entry.to_string())).collect()
+    list_rows(Row::new(line, Kind::Log, name, &replica(node, partition)), entries)
 }
 
 /// Files of a replica with their sizes: a cell for each.
 pub(crate) fn file_rows(line: usize, node: NodeId, partition: &TopicPartition, files: &[(String, u64)]) -> Vec<Row> {
-    let row = |(name, size): &(String, u64)| {
-        Row::new(
-            line,
-            Kind::Log,
-            format!("node {node} {partition} {name}"),
-            &replica(node, partition),
-        )
-        .with("", size)
-    };
-    files.iter().map(row).collect()
+    let about = replica(node, partition);
+    let row = |name| Row::new(line, Kind::Log, format!("node {node} {partition} {name}"), &about);
+    files.iter().map(|(name, size)| row(name).with("", size)).collect()
 }
 
 /// A metadata record: a cell for each field.
@@ -111,46 +107,29 @@ pub(crate) fn quorum_row(line: usize, node: NodeId, fields: &Fields) -> Row {
     with_fields(row, fields)
 }
 
+fn member_row(line: usize, member: &str, name: String) -> Row {
+    Row::new(line, Kind::Group, name, &[Thing::Client(member.to_owned())])
+}
+
 /// Returns the assignment of a group member, with a cell for each partition.
 pub(crate) fn assignment_rows(line: usize, member: &str, partitions: &[TopicPartition]) -> Vec<Row> {
-    let row = |text: String| Row::new(line, Kind::Group, member, &[Thing::Client(member.to_owned())]).with("", text);
-    if partitions.is_empty() {
-        return vec![row(EMPTY.to_owned())];
-    }
-    partitions.iter().map(|partition| row(partition.to_string())).collect()
+    list_rows(member_row(line, member, member.to_owned()), partitions)
 }
 
 /// Records that a member has read: a cell for each run of offsets.
 pub(crate) fn read_rows(line: usize, member: &str, offsets: &[String]) -> Vec<Row> {
-    let name = format!("{member} reads");
-    let row = |text: &str| Row::new(line, Kind::Group, &name, &[Thing::Client(member.to_owned())]).with("", text);
-    match offsets.is_empty() {
-        true => vec![row(EMPTY)],
-        false => offsets.iter().map(|text| row(text)).collect(),
-    }
+    list_rows(member_row(line, member, format!("{member} reads")), offsets)
 }
 
 /// A call of a member's rebalance listener, or its error.
 pub(crate) fn call_row(line: usize, member: &str, call: &str) -> Row {
-    Row::new(
-        line,
-        Kind::Group,
-        format!("{member} calls"),
-        &[Thing::Client(member.to_owned())],
-    )
-    .with("", call)
+    member_row(line, member, format!("{member} calls")).with("", call)
 }
 
 /// Replicas of a new topic: a cell for each partition.
 pub(crate) fn placement_rows(line: usize, topic: &str, replicas: &[Vec<NodeId>]) -> Vec<Row> {
     let row = |(i, nodes): (usize, &Vec<NodeId>)| {
-        Row::new(
-            line,
-            Kind::Table,
-            format!("{topic}-{i}"),
-            &[Thing::Topic(topic.to_owned())],
-        )
-        .with("Replicas", sim_tools::tools::output::comma_list(nodes))
+        partition_row(line, Kind::Table, &TopicPartition::new(topic, i as u32), "").with("Replicas", comma_list(nodes))
     };
     replicas.iter().enumerate().map(row).collect()
 }

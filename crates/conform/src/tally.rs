@@ -129,13 +129,7 @@ impl Tally {
         if let Some(entry) = spoilt {
             self.not_understood[entry].later += 1;
         }
-        let got = spoilt.is_none().then(|| got.to_owned());
-        self.differ.push(Difference {
-            line: row.line,
-            what: row.what(field),
-            expected: expected.to_owned(),
-            got,
-        });
+        self.add_difference(row.line, row.what(field), expected, spoilt.is_none().then_some(got));
     }
 
     /// Notes a line or a field that the comparison cannot see.
@@ -149,13 +143,7 @@ impl Tally {
     pub(crate) fn extra(&mut self, line: usize, row: &Row, field: &str, got: &str) {
         if self.only.contains(row.kind) && self.spoilt_by(&row.about, line).is_none() {
             self.cells += 1;
-            let (what, expected) = (row.what(field), NOTHING.to_owned());
-            self.differ.push(Difference {
-                line,
-                what,
-                expected,
-                got: Some(got.to_owned()),
-            });
+            self.add_difference(line, row.what(field), NOTHING, Some(got));
         }
     }
 
@@ -173,13 +161,7 @@ impl Tally {
         self.cells += cells;
         for row in &rows {
             for (field, value) in row.counted() {
-                let (what, expected) = (row.what(field), value.clone());
-                self.differ.push(Difference {
-                    line: row.line,
-                    what,
-                    expected,
-                    got: None,
-                });
+                self.add_difference(row.line, row.what(field), value, None);
             }
         }
         match touched {
@@ -191,6 +173,15 @@ impl Tally {
                 }
             }
         }
+    }
+
+    fn add_difference(&mut self, line: usize, what: String, expected: &str, got: Option<&str>) {
+        self.differ.push(Difference {
+            line,
+            what,
+            expected: expected.to_owned(),
+            got: got.map(str::to_owned),
+        });
     }
 
     /// The entry of `not_understood` that spoils cells of this line about these things.

@@ -78,7 +78,7 @@ pub(super) fn ends(command: &ToolRun) -> Vec<(TopicPartition, Offset)> {
 }
 
 /// Returns the output of a command as rows.
-fn printed(command: &ToolRun) -> Vec<Row> {
+pub(super) fn printed(command: &ToolRun) -> Vec<Row> {
     let output = Output {
         stdout: command.stdout.clone(),
         stderr: Vec::new(),
