@@ -12,7 +12,7 @@ mod tools;
 
 use std::collections::BTreeMap;
 
-use sim_cluster::{NotModelled, Reply, SentRecords, Ticket};
+use sim_cluster::{Goal, NotModelled, Reply, SentRecords, Ticket};
 use sim_core::Span;
 use sim_formats::preset::Preset;
 use sim_formats::recording::{
@@ -24,7 +24,7 @@ use super::cells::{Kind, Kinds, Thing};
 use super::disk_rows::has_disk_lines;
 use super::recorded::{all_rows, outlast_next_step};
 use super::report::{Difference, FileReport, NotCompared};
-use super::simulated::{RecordedCluster, SimulatedCluster, Until};
+use super::simulated::{RecordedCluster, SimulatedCluster};
 use super::tally::{Tally, Touched};
 
 /// The time after which a tool is killed.
@@ -221,10 +221,12 @@ impl<'a> Run<'a, '_, '_> {
             match what {
                 Awaited::Up(processes) => {
                     let limit = (due + START_PATIENCE).min(begun + START_TIMEOUT);
-                    self.cluster.run_until(&Until::Up(processes), limit);
+                    let brokers = self.cluster.brokers_among(&processes);
+                    self.cluster.run_until(&Goal::Up(brokers), limit);
                 }
                 Awaited::Ended(processes) => {
-                    self.cluster.run_until(&Until::Ended(processes), begun + STOP_PATIENCE);
+                    let brokers = self.cluster.brokers_among(&processes);
+                    self.cluster.run_until(&Goal::Down(brokers), begun + STOP_PATIENCE);
                 }
                 Awaited::Command { command, ticket } => {
                     let patience = if command.exit == Exit::Timeout {
@@ -247,7 +249,7 @@ impl<'a> Run<'a, '_, '_> {
 
     /// Waits for a response, at most until `limit`.
     fn reply(&mut self, ticket: Ticket, limit: Span) -> Option<Reply> {
-        self.cluster.run_until(&Until::Answered(ticket), limit);
+        self.cluster.run_until(&Goal::Replied(ticket), limit);
         self.cluster.replies().get(ticket).cloned()
     }
 

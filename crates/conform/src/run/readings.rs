@@ -18,11 +18,6 @@ use crate::tally::Touched;
 impl Run<'_, '_, '_> {
     /// Compares a reading of disks, of ZooKeeper, or of group members.
     pub(super) fn reading(&mut self, group: &[Block], disk: &Disk) {
-        let assigned = match disk {
-            Disk::Assignment { member, .. } => self.assignment(member),
-            Disk::Read { member, .. } => self.reads(member),
-            _ => Vec::new(),
-        };
         let cluster = &mut self.cluster;
         let got = match disk {
             Disk::Checkpoint { node, .. } => {
@@ -65,7 +60,8 @@ impl Run<'_, '_, '_> {
                 let files = cluster.files(*node, partition).unwrap_or_default();
                 Ok(file_rows(0, *node, partition, &files))
             }
-            Disk::Assignment { .. } | Disk::Read { .. } => Ok(assigned),
+            Disk::Assignment { member, .. } => Ok(self.assignment(member)),
+            Disk::Read { member, .. } => Ok(self.reads(member)),
         };
         self.compare_reading(group, got);
     }

@@ -123,19 +123,10 @@ impl ShownLogs {
             Content::Disk(Disk::Log { batches, .. }) => Some(batches),
             _ => None,
         });
-        let (mut any, mut shown) = (
-            false,
-            Self {
-                values: false,
-                epochs: true,
-            },
-        );
-        for batch in batches.flatten() {
-            any = true;
-            shown.values |= !batch.records.is_empty();
-            shown.epochs &= batch.epoch.0 >= 0;
+        let batches: Vec<_> = batches.flatten().collect();
+        Self {
+            values: batches.is_empty() || batches.iter().any(|batch| !batch.records.is_empty()),
+            epochs: batches.iter().all(|batch| batch.epoch.0 >= 0),
         }
-        shown.values |= !any;
-        shown
     }
 }

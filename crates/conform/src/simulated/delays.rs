@@ -113,10 +113,8 @@ impl Delays {
                 self.lags_later(at, *leader, *partition, *follower)
             }
             Action::Fire(Node::Broker(leader), Timer::IsrCheck) => {
-                let hosted = at.blueprint.config().hosted(*leader);
-                hosted
-                    .into_iter()
-                    .any(|partition| self.leave_later(at, *leader, partition))
+                let mut hosted = at.blueprint.config().hosted(*leader);
+                hosted.any(|partition| self.leave_later(at, *leader, partition))
             }
             _ => false,
         };
@@ -320,9 +318,8 @@ impl Delays {
         let Some(next) = self.hints.next_state(&at.blueprint.name(partition)) else {
             return false;
         };
-        let joining: Vec<BrokerId> = next.isr.to_vec();
         let can_join = |id: &BrokerId| !leading.isr.contains(id) && *id != leader && is_working(at.world(), *id);
-        !joining.contains(&follower) && joining.iter().any(can_join)
+        !next.isr.contains(&follower) && next.isr.iter().any(can_join)
     }
 
     /// Returns true if a follower outside the ISR replicates a long log faster than in the recording.

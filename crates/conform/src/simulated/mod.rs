@@ -26,8 +26,7 @@ use models::terms::ids::{BrokerId, ClientId, Node, RecordId};
 use models::world::clock;
 use models::{Kafka, World, latency};
 use sim_cluster::{
-    Admit, Choices, Cluster, ClusterSettings, ClusterTemplate, Goal, NotModelled, Observer, SettingsWait, Ticket,
-    Timeouts,
+    Admit, Choices, Cluster, ClusterSettings, ClusterTemplate, Goal, NotModelled, Observer, SettingsWait, Timeouts,
 };
 use sim_core::{Action, Instant, Offer, Op, Span, Timed};
 use sim_formats::build::ClusterSetup;
@@ -66,17 +65,6 @@ impl DerefMut for RecordedCluster<'_, '_> {
     fn deref_mut(&mut self) -> &mut Self::Target {
         self.0
     }
-}
-
-/// A condition of the script of a recording.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Until {
-    /// These processes serve, or have ended.
-    Up(Vec<Process>),
-    /// These processes have ended.
-    Ended(Vec<Process>),
-    /// The request has a response.
-    Answered(Ticket),
 }
 
 /// Makes the random choices as a recording shows them, and notes everything that is compared with it.
@@ -333,20 +321,17 @@ impl RecordedCluster<'_, '_> {
     }
 
     /// Runs until the condition holds, but not beyond `limit`.
-    pub(super) fn run_until(&mut self, until: &Until, limit: Span) {
-        let brokers = |processes: &[Process]| {
-            let one = |process: &Process| match process {
-                Process::Node(id) if self.is_broker(*id) => Some(*id),
-                Process::Node(_) | Process::ZooKeeper(_) => None,
-            };
-            processes.iter().filter_map(one).collect()
+    pub(super) fn run_until(&mut self, goal: &Goal, limit: Span) {
+        self.run(Instant::ZERO + limit, goal);
+    }
+
+    /// Returns the brokers among these processes.
+    pub(super) fn brokers_among(&self, processes: &[Process]) -> Vec<BrokerId> {
+        let broker = |process: &Process| match process {
+            Process::Node(id) if self.is_broker(*id) => Some(*id),
+            Process::Node(_) | Process::ZooKeeper(_) => None,
         };
-        let goal = match until {
-            Until::Answered(ticket) => Goal::Replied(*ticket),
-            Until::Up(processes) => Goal::Up(brokers(processes)),
-            Until::Ended(processes) => Goal::Down(brokers(processes)),
-        };
-        self.run(Instant::ZERO + limit, &goal);
+        processes.iter().filter_map(broker).collect()
     }
 
     fn is_broker(&self, id: NodeId) -> bool {

@@ -23,7 +23,7 @@ use super::{StateChange, metadata_records};
 use crate::recorded::CLEAR_ELR_RECORD;
 
 /// The events that are compared with a recording.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub(super) struct Observations {
     /// Each new value of leader, epoch and ISR.
     pub(super) changes: Vec<StateChange>,
@@ -58,17 +58,8 @@ impl Observations {
             metadata.push(metadata_records::config(None, MIN_ISR, "1"));
         }
         Self {
-            changes: Vec::new(),
             metadata,
-            configured: 0,
-            truncations: Vec::new(),
-            ends: BTreeMap::new(),
-            controller_ends: BTreeMap::new(),
-            read: 0,
-            states: BTreeMap::new(),
-            now: Span::ZERO,
-            updates: MetadataUpdates::default(),
-            hybrid: Vec::new(),
+            ..Self::default()
         }
     }
 

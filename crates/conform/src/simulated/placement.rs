@@ -21,7 +21,6 @@ impl RecordedCluster<'_, '_> {
     pub(crate) fn placement(&mut self, topic: &str) -> Result<Vec<Vec<NodeId>>, NotModelled> {
         let hint = self.guide_mut().delays.hints.placement(topic);
         let recorded = hint.ok_or_else(|| NotModelled(format!("the size of {topic} is not recorded")))?;
-        let recorded: Vec<Vec<BrokerId>> = recorded.iter().map(|row| row.to_vec()).collect();
         let cluster = models::authority(self.world());
         let registered = cluster.brokers().iter().map(|(id, _)| *id);
         let brokers: Vec<BrokerId> = registered.filter(|id| cluster.is_active(*id)).collect();
@@ -123,8 +122,7 @@ impl RecordingGuide {
 
 /// Converts replicas to those of a recording.
 fn nodes(rows: &[Brokers]) -> Vec<Vec<NodeId>> {
-    let row = |row: &Brokers| row.iter().copied().collect();
-    rows.iter().map(row).collect()
+    rows.iter().map(|row| row.to_vec()).collect()
 }
 
 /// Returns the placement of a topic with ZooKeeper.

@@ -45,10 +45,8 @@ impl RecordedCluster<'_, '_> {
 
     /// Returns the batches of each segment of a replica's log. `None` if the replica does not exist.
     pub(crate) fn batches(&mut self, node: NodeId, partition: &TopicPartition) -> Option<Vec<(Offset, Vec<Batch>)>> {
-        let (shown, place) = (
-            self.guide().blueprint.logs,
-            self.guide().blueprint.partition(partition)?,
-        );
+        let shown = self.guide().blueprint.logs;
+        let place = self.guide().blueprint.partition(partition)?;
         let mut segments = self.log_manager().recorded_segments(node, place)?;
         for batch in segments.iter_mut().flat_map(|(_, batches)| batches) {
             batch.records.retain(|_| shown.values);

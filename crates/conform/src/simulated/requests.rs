@@ -75,12 +75,7 @@ impl RecordedCluster<'_, '_> {
         self.prepare_tool(&call.tool)?;
         let ticket = self.replies_mut().new_ticket();
         let world = self.world();
-        let first = self
-            .guide()
-            .blueprint
-            .config()
-            .broker_ids()
-            .find(|id| is_working(world, *id));
+        let first = world.config().broker_ids().find(|id| is_working(world, *id));
         let first = first.ok_or_else(|| NotModelled("no broker takes the order".to_owned()))?;
         let answer = match &call.tool {
             Tool::LeaderElection(flags) => {
@@ -95,15 +90,8 @@ impl RecordedCluster<'_, '_> {
                 })
             }
             _ => {
-                let output = self
-                    .apply_tool(
-                        call,
-                        Origin {
-                            line,
-                            asked: Some(first),
-                        },
-                    )
-                    .ok();
+                let asked = Some(first);
+                let output = self.apply_tool(call, Origin { line, asked }).ok();
                 output.map(|output| if output.exit_code == 0 { "ok" } else { "refused" })
             }
         };

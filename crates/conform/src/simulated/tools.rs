@@ -2,7 +2,7 @@
 
 use models::World;
 use models::terms::ids::BrokerId;
-use sim_cluster::state::{has_metadata, image, is_working, life, live};
+use sim_cluster::state::{has_ended, image, is_working, live};
 use sim_cluster::view::View;
 use sim_formats::preset::edition;
 use sim_formats::recording::{NodeId, TopicPartition};
@@ -77,7 +77,7 @@ impl RecordingGuide {
     /// Returns the warnings about brokers that `asked` considers alive, and that refused the connection of the tool.
     pub(super) fn refused_connections(&mut self, world: &World<'_>, line: usize, asked: BrokerId) -> Vec<String> {
         let alive = live(image(world, asked));
-        let gone: Vec<NodeId> = alive.filter(|id| !has_metadata(life(world, *id).stage)).collect();
+        let gone: Vec<NodeId> = alive.filter(|id| has_ended(world, *id)).collect();
         let tried = self.delays.hints.refused_connections(line, &gone);
         let warning = |id: NodeId| connection_warning(id, &self.blueprint.head.address_of(id));
         tried.into_iter().map(warning).collect()
@@ -86,7 +86,6 @@ impl RecordingGuide {
     /// Returns the choices of `--generate` for one topic that lead to the recorded proposal.
     pub(super) fn recorded_placement(&mut self, line: usize, topic: &str, usable: &[BrokerId]) -> Vec<usize> {
         let recorded = self.delays.hints.proposal(line, topic);
-        let recorded = recorded.iter().map(|row| row.to_vec());
-        proposed_as(edition(&self.blueprint.head), usable, &recorded.collect::<Vec<_>>())
+        proposed_as(edition(&self.blueprint.head), usable, &recorded)
     }
 }
