@@ -72,11 +72,7 @@ impl History {
             match (slot, op) {
                 (Slot::Queue(from, to, _), Op::Push(msg)) if Requests::keeps(msg) => {
                     let value = |_| String::new();
-                    let names = newest_names(Scope {
-                        world,
-                        partitions: &[],
-                        value: &value,
-                    });
+                    let names = newest_names(Scope::new(world, &[], &value));
                     let api = names.content(*from, *to, msg).api;
                     next.get_or_insert_with(|| self.clone()).requests.note(*from, *to, api);
                 }
@@ -207,11 +203,7 @@ impl<'v, 'c> View<'v, 'c> {
     }
 
     fn scope(&self) -> Scope<'v, 'c> {
-        Scope {
-            world: self.world,
-            partitions: self.partitions,
-            value: self.value,
-        }
+        Scope::new(self.world, self.partitions, self.value)
     }
 }
 

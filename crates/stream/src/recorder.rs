@@ -79,12 +79,7 @@ impl Recorder {
         };
         let mut start = recorder.next_step(clock, Cause::Start);
         recorder.adopt_slots(world, value, &mut start);
-        let partitions = &recorder.partitions;
-        start.facts = Facts::earlier(Scope {
-            world,
-            partitions,
-            value,
-        });
+        start.facts = Facts::earlier(Scope::new(world, &recorder.partitions, value));
         if let Some(clock) = clock {
             let armed = clock.timed.deadlines().map(|(node, timer, _)| (node, timer));
             start.timers = recorder.timers(clock, armed, value);
@@ -127,11 +122,7 @@ impl Recorder {
     ) {
         self.actions += 1;
         let mut step = self.next_step(clock, Cause::Network);
-        let scope = Scope {
-            world,
-            partitions: &self.partitions,
-            value,
-        };
+        let scope = Scope::new(world, &self.partitions, value);
         let names = names(&self.selection, scope);
         step.cause = cause(scope, action);
         for (slot, op) in &scratch.ops {
@@ -171,11 +162,7 @@ impl Recorder {
         let wanted = self.selection.partition.as_deref();
         let is_wanted = |partition: &Partition| wanted.is_none_or(|name| name == config.partition_name(*partition));
         self.partitions = config.all_partitions().filter(is_wanted).collect();
-        let scope = Scope {
-            world,
-            partitions: &self.partitions,
-            value,
-        };
+        let scope = Scope::new(world, &self.partitions, value);
         let new_slots = &world.slots()[self.slot_count..];
         for slot in new_slots {
             self.flights.adopt(&names(&self.selection, scope), *slot, step);
@@ -191,11 +178,7 @@ impl Recorder {
         armed: impl Iterator<Item = (Node, ModelTimer)>,
         value: &dyn Fn(RecordId) -> String,
     ) -> Vec<Timer> {
-        let scope = Scope {
-            world: &clock.timed.world,
-            partitions: &self.partitions,
-            value,
-        };
+        let scope = Scope::new(&clock.timed.world, &self.partitions, value);
         for (node, timer) in armed.filter(|(_, timer)| subject(scope, *timer).is_some()) {
             self.deadlines.entry((node, timer)).or_default();
         }

@@ -16,7 +16,19 @@ pub(crate) struct Scope<'s, 'c> {
     pub(crate) value: &'s dyn Fn(RecordId) -> String,
 }
 
-impl Scope<'_, '_> {
+impl<'s, 'c> Scope<'s, 'c> {
+    pub(crate) fn new(
+        world: &'s World<'c>,
+        partitions: &'s [Partition],
+        value: &'s dyn Fn(RecordId) -> String,
+    ) -> Self {
+        Self {
+            world,
+            partitions,
+            value,
+        }
+    }
+
     pub(crate) fn config(&self) -> &Config {
         self.world.config()
     }

@@ -78,31 +78,26 @@ impl States {
 
     fn of_slot(&mut self, scope: Scope<'_, '_>, broker: BrokerId, slot: Slot) -> Option<Change> {
         let after = SlotState::of(scope.world.get(slot), RECORDS_MAX as u32)?;
-        let (partition, state) = match (self.slots.insert(slot, after.clone()), after) {
-            (None, SlotState::Process(process)) => (None, State::Process(process)),
-            (None, SlotState::Replica(replica)) => (partition_of(slot), State::Replica(replica)),
-            (None, SlotState::Log(log)) => (partition_of(slot), log_state(scope, &LogState::default(), &log)),
+        let state = match (self.slots.insert(slot, after.clone()), after) {
+            (None, SlotState::Process(process)) => State::Process(process),
+            (None, SlotState::Replica(replica)) => State::Replica(replica),
+            (None, SlotState::Log(log)) => State::Log(log_since(scope, &LogState::default(), &log)),
             (Some(before), after) => match steps::Change::between(slot, before, after)? {
-                steps::Change::Process { after, .. } => (None, State::Process(after)),
-                steps::Change::Replica { partition, after, .. } => (Some(partition), State::Replica(after)),
-                steps::Change::Log {
-                    partition,
-                    mut before,
-                    after,
-                    ..
-                } => {
+                steps::Change::Process { after, .. } => State::Process(after),
+                steps::Change::Replica { after, .. } => State::Replica(after),
+                steps::Change::Log { mut before, after, .. } => {
                     // The stream does not report the checkpoint file.
                     before.checkpoint = after.checkpoint;
-                    (
-                        Some(partition),
-                        (before != after).then(|| log_state(scope, &before, &after))?,
-                    )
+                    if before == after {
+                        return None;
+                    }
+                    State::Log(log_since(scope, &before, &after))
                 }
             },
         };
         Some(Change {
             node: Party::Broker(broker),
-            partition: partition.map(|partition| scope.name(partition)),
+            partition: partition_of(slot).map(|partition| scope.name(partition)),
             state,
         })
     }
@@ -159,10 +154,6 @@ fn partition_of(slot: Slot) -> Option<Partition> {
         Slot::Replica(_, partition) | Slot::Log(_, partition) => Some(partition),
         _ => None,
     }
-}
-
-fn log_state(scope: Scope<'_, '_>, before: &LogState, after: &LogState) -> State {
-    State::Log(log_since(scope, before, after))
 }
 
 pub(crate) fn log_since(scope: Scope<'_, '_>, before: &LogState, after: &LogState) -> Log {
