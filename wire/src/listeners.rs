@@ -12,6 +12,7 @@ use std::collections::BTreeMap;
 use std::net::Ipv4Addr;
 
 use models::terms::ids::BrokerId;
+use sim_core::words::joined;
 
 /// The default address of all ports.
 pub(crate) const HOST: &str = "127.0.0.1";
@@ -214,10 +215,8 @@ impl Endpoints {
     /// Returns the addresses of all brokers on a listener, for `bootstrap.servers`.
     pub(crate) fn addresses_of(&self, listener: &str) -> String {
         let of_listener = self.0.iter().filter(|endpoint| endpoint.listener == listener);
-        let addresses: Vec<String> = of_listener
-            .map(|endpoint| format!("{}:{}", self.host(), endpoint.port))
-            .collect();
-        addresses.join(",")
+        let addresses = of_listener.map(|endpoint| format!("{}:{}", self.host(), endpoint.port));
+        joined(addresses, ",")
     }
 
     /// Explains each advertised address of a listener that will not work for a client.

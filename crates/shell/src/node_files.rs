@@ -1,8 +1,8 @@
 //! The files of nodes as a shell sees them: the current folder, relative paths, and patterns in `ls`.
 
-use sim_tools::command::Words;
 use sim_tools::command::inspect::DataFile;
 use sim_tools::command::logs::LogName;
+use sim_tools::command::{Words, data_paths};
 use sim_tools::tools::ToolOutput;
 
 use super::budget::STEP;
@@ -54,8 +54,7 @@ fn split(path: &str) -> (&str, &str) {
 
 /// Returns true for a name such as `00000000000000000000.index`.
 fn is_segment_file(path: &str) -> bool {
-    let base = split(path).1.split_once('.').map_or("", |(base, _)| base);
-    base.len() == 20 && base.bytes().all(|letter| letter.is_ascii_digit())
+    data_paths::is_segment_file(split(path).1)
 }
 
 pub(super) fn is_text_file(path: &str) -> bool {

@@ -45,12 +45,7 @@ pub fn alter(entity: &Entity, result: Result<(), ConfigRefusal>) -> ToolOutput {
 /// Returns the output of `--describe` for a topic that does not exist. The tool prints the heading before the response
 /// arrives. `arguments` are those of the command, joined by spaces.
 pub fn unknown_topic(name: &str, arguments: &str) -> ToolOutput {
-    let error = "org.apache.kafka.common.errors.UnknownTopicOrPartitionException: ";
-    let lines = vec![
-        format!("Error while executing config command with args '{arguments}'"),
-        format!("java.util.concurrent.ExecutionException: {error}"),
-        format!("Caused by: {error}"),
-    ];
+    let lines = exception("UnknownTopicOrPartitionException", "", arguments);
     ToolOutput::failure(vec![format!("Dynamic configs for topic {name} are:")], lines)
 }
 

@@ -1,5 +1,7 @@
 //! The output of `docker ps` and `docker inspect`.
 
+use sim_core::words::joined;
+
 use super::ToolOutput;
 use crate::deployment::Instance;
 
@@ -54,10 +56,7 @@ impl Container {
     /// Returns the published ports. A container that has exited has none.
     fn ports(&self) -> String {
         let open = self.row.ports.iter().filter(|_| self.state != ContainerState::Exited);
-        let ports: Vec<String> = open
-            .map(|(outer, inner)| format!("0.0.0.0:{outer}->{inner}/tcp"))
-            .collect();
-        ports.join(", ")
+        joined(open.map(|(outer, inner)| format!("0.0.0.0:{outer}->{inner}/tcp")), ", ")
     }
 
     /// Fills a template. Returns the line of the headings and the line of the values.

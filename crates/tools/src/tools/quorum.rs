@@ -2,6 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use sim_core::words::joined;
+
 use crate::ids::DirectoryId;
 use crate::tools::output::ToolOutput;
 use crate::tools::release::{KafkaRelease, Release};
@@ -202,12 +204,9 @@ impl Quorum {
         result: Result<(), VoterChangeError>,
     ) -> ToolOutput {
         let key = |id: i32, directory: &str| format!("ReplicaKey(id={id}, directoryId={directory})");
-        let voters: Vec<String> = self
-            .voters
-            .iter()
-            .map(|voter| key(voter.id, &voter.directory().to_string()))
-            .collect();
-        let (me, voters) = (key(id, directory), voters.join(", "));
+        let voter_key = |voter: &Member| key(voter.id, &voter.directory().to_string());
+        let voters = joined(self.voters.iter().map(voter_key), ", ");
+        let me = key(id, directory);
         let (class, message) = match (result, change) {
             (Ok(()), VoterChange::Add) => {
                 let line = format!(
