@@ -51,10 +51,7 @@ pub(super) fn read(
     };
     let mut compose = Compose {
         readers,
-        project: values
-            .get("COMPOSE_PROJECT_NAME")
-            .cloned()
-            .or(file.text(&["name"]).map(|name| name.text)),
+        project: values.get("COMPOSE_PROJECT_NAME").cloned().or(file.string(&["name"])),
         values,
         missing: Vec::new(),
     };
@@ -131,7 +128,6 @@ impl Compose<'_> {
 
     /// Adds the names, the ports and the volumes of a service.
     fn add_placement(&self, service: &Yaml, container: &mut Container) {
-        let list = |key: &str| service.get(key).map_or(&[][..], |list| list.list());
         // Variables that are missing here change no setting.
         let fill = |given: Given| variables::interpolate(&given.text, &self.values).text;
         let pair = |item: &Yaml, first: &str| {
@@ -144,26 +140,18 @@ impl Compose<'_> {
             };
             item.given().map(fill).or_else(long)
         };
-        container
-            .ports
-            .extend(list("ports").iter().filter_map(|item| pair(item, "published")));
-        let volumes = list("volumes").iter().filter_map(|item| pair(item, "source"));
+        let ports = service.list_at(&["ports"]).iter();
+        container.ports.extend(ports.filter_map(|item| pair(item, "published")));
+        let mounts = service.list_at(&["volumes"]);
+        let volumes = mounts.iter().filter_map(|item| pair(item, "source"));
         container.volumes.extend(volumes.map(|text| volume(&text)));
-        container.shares_host_network |= service.text(&["network_mode"]).is_some_and(|mode| mode.text == "host");
+        container.shares_host_network |= service.has("network_mode", "host");
         container.shown_name = service
             .text(&["container_name"])
             .map(fill)
             .or(container.shown_name.take());
-        for (_, network) in service
-            .get("networks")
-            .into_iter()
-            .flat_map(|networks| networks.entries())
-        {
-            let aliases = network
-                .at(&["aliases"])
-                .map_or(&[][..], Yaml::list)
-                .iter()
-                .filter_map(|alias| alias.given());
+        for (_, network) in service.entries_at(&["networks"]) {
+            let aliases = network.list_at(&["aliases"]).iter().filter_map(|alias| alias.given());
             container
                 .hosts
                 .extend(aliases.chain(network.text(&["ipv4_address"])).map(fill));
@@ -193,21 +181,17 @@ impl Compose<'_> {
             if let Some(image) = part.text(&["image"]) {
                 container.image = Some(self.interpolate(&image).text);
             }
-            let words = |key| part.get(key).map(|yaml| yaml.words().join(" "));
-            let command: Vec<String> = ["entrypoint", "command"].into_iter().filter_map(words).collect();
-            if !command.is_empty() {
+            if let Some(command) = part.command(["entrypoint", "command"]) {
                 // Compose files write `$$` for a `$` of the command.
-                container.command = command.join(" ").replace("$$", "$");
+                container.command = command.replace("$$", "$");
             }
-            for volume in part.get("volumes").map_or(&[][..], |volumes| volumes.list()) {
+            for volume in part.list_at(&["volumes"]) {
                 self.read_mounted_file(volume, &mut container, found)?;
             }
             self.add_placement(part, &mut container);
             self.env_files(part, &mut container)?;
             if let Some(environment) = part.get("environment") {
-                for (name, given) in self.environment(environment)? {
-                    container.variables.push((name, given));
-                }
+                container.variables.extend(self.environment(environment)?);
             }
         }
         Ok(container)
@@ -263,9 +247,7 @@ impl Compose<'_> {
             let Some(path) = file.given().or(file.text(&["path"])) else {
                 continue;
             };
-            let is_optional = file
-                .text(&["required"])
-                .is_some_and(|required| required.text == "false");
+            let is_optional = file.has("required", "false");
             let variables = match environment::of_named_file(&self.interpolate(&path), self.readers.env_files) {
                 Ok(variables) => variables,
                 Err(_) if is_optional => continue,
@@ -296,10 +278,7 @@ impl Compose<'_> {
         let short = volume.given().map(|short| self.interpolate(&short).text);
         let pair = match &short {
             Some(short) => short.split_once(':').map(|(from, to)| (from.to_owned(), to.to_owned())),
-            None => volume
-                .text(&["source"])
-                .zip(volume.text(&["target"]))
-                .map(|(from, to)| (from.text, to.text)),
+            None => volume.string(&["source"]).zip(volume.string(&["target"])),
         };
         let Some((source, target)) = pair else { return Ok(()) };
         let target = target.split(':').next().unwrap_or_default().trim_end_matches('/');

@@ -14,8 +14,7 @@ use super::deployment::Other;
 use super::inventory::Inventory;
 use super::nodes::Numbering;
 use super::racks::{required_labels, zone};
-use super::resource::kind;
-use super::resource::{name, number, texts};
+use super::resource::{kind, name, number, replicas};
 use super::strimzi::Pool;
 use super::variables;
 use super::yaml::Yaml;
@@ -34,16 +33,11 @@ pub(super) fn read(documents: &[Rc<Yaml>], found: &mut Inventory) -> Result<(), 
         .for_each(|document| items(document, LISTS_MAX, &mut resources));
     let mut maps = ConfigMaps::new();
     for map in resources.iter().filter(|one| kind(one) == "ConfigMap") {
-        let data = map.get("data").map(|data| texts(data)).unwrap_or_default();
-        maps.insert(name(map), data);
+        maps.insert(name(map), map.texts(&["data"]));
     }
     let mut has_node = false;
     for resource in &resources {
-        let is_of = |group: &str| {
-            resource
-                .text(&["apiVersion"])
-                .is_some_and(|version| version.text.starts_with(group))
-        };
+        let api_version = resource.string(&["apiVersion"]).unwrap_or_default();
         has_node |= matches!(kind(resource).as_str(), "Kafka" | "KafkaNodePool" | "KRaftController");
         let pods = [
             &["spec", "template", "spec"][..],
@@ -54,7 +48,7 @@ pub(super) fn read(documents: &[Rc<Yaml>], found: &mut Inventory) -> Result<(), 
         let bound = pods.iter().find_map(|path| zone(&required_labels(resource.at(path)?)));
         found.zones.extend(bound.map(|zone| (name(resource), zone)));
         match kind(resource).as_str() {
-            "Kafka" if is_of("platform.confluent.io") => confluent(resource, "broker", found)?,
+            "Kafka" if api_version.starts_with("platform.confluent.io") => confluent(resource, "broker", found)?,
             "KRaftController" => confluent(resource, "controller", found)?,
             "Kafka" => {
                 found.strimzi.add_cluster(resource, &mut found.assumed)?;
@@ -67,14 +61,10 @@ pub(super) fn read(documents: &[Rc<Yaml>], found: &mut Inventory) -> Result<(), 
             }
             "KafkaNodePool" => found.strimzi.pools.push(Pool::of(resource)?),
             "KafkaTopic" => topic(resource, found)?,
-            "Pod" => has_node |= containers(&name(resource), resource.get("spec"), None, &maps, found)?,
+            "Pod" => has_node |= containers(&name(resource), resource.at(&["spec"]), None, &maps, found)?,
             "StatefulSet" | "Deployment" | "ReplicaSet" | "DaemonSet" | "Job" => {
-                let replicas = resource.text(&["spec", "replicas"]);
-                let replicas = replicas.map(|given| number(&given)).transpose()?.unwrap_or(1);
-                let replicas = super::nodes::node_count(resource, replicas)?;
-                let spec = resource
-                    .at(&["spec", "template"])
-                    .and_then(|template| template.get("spec"));
+                let replicas = replicas(resource, &["spec", "replicas"])?.unwrap_or(1);
+                let spec = resource.at(&["spec", "template", "spec"]);
                 has_node |= containers(&name(resource), spec, Some(replicas), &maps, found)?;
             }
             _ => {}
@@ -110,34 +100,27 @@ fn items(document: &Rc<Yaml>, depth: usize, resources: &mut Vec<Rc<Yaml>>) {
 /// Adds the containers of a pod. Returns true if one of them is a node.
 fn containers(
     name: &str,
-    spec: Option<&Rc<Yaml>>,
+    spec: Option<&Yaml>,
     replicas: Option<u32>,
     maps: &ConfigMaps,
     found: &mut Inventory,
 ) -> Result<bool, Box<Diagnostic>> {
     let Some(spec) = spec else { return Ok(false) };
     let mut mounted = Vec::new();
-    for volume in spec.get("volumes").map_or(&[][..], |volumes| volumes.list()) {
-        let map = volume
-            .text(&["configMap", "name"])
-            .and_then(|name| maps.get(&name.text));
+    for volume in spec.list_at(&["volumes"]) {
+        let map = volume.string(&["configMap", "name"]).and_then(|name| maps.get(&name));
         mounted.extend(map.map(|data| settings(data)).transpose()?.unwrap_or_default());
     }
     let mut has_node = false;
-    let all = spec.get("containers").map_or(&[][..], |containers| containers.list());
+    let all = spec.list_at(&["containers"]);
     // A second container is a sidecar, and shares the name of its pod.
     let is_single = all.len() == 1;
     for yaml in all {
-        let words = |key| yaml.get(key).map(|yaml| yaml.words().join(" "));
         let mut container = Container {
             name: name.to_owned(),
             hosts: vec![name.to_owned()],
-            image: yaml.text(&["image"]).map(|image| image.text),
-            command: ["command", "args"]
-                .into_iter()
-                .filter_map(words)
-                .collect::<Vec<_>>()
-                .join(" "),
+            image: yaml.string(&["image"]),
+            command: yaml.command(["command", "args"]).unwrap_or_default(),
             ..Container::default()
         };
         container.volumes = lasting_mounts(yaml, spec);
@@ -173,16 +156,14 @@ fn lasting_mounts(container: &Yaml, pod: &Yaml) -> Vec<(String, String)> {
         "projected",
         "downwardAPI",
     ];
-    let volumes = pod.at(&["volumes"]).map_or(&[][..], Yaml::list);
+    let volumes = pod.list_at(&["volumes"]);
     let lasting = |mount: &Rc<Yaml>| {
-        let (name, path) = (mount.text(&["name"])?.text, mount.text(&["mountPath"])?.text);
-        let mut own = volumes
-            .iter()
-            .filter(|volume| volume.text(&["name"]).is_some_and(|own| own.text == name));
+        let (name, path) = (mount.string(&["name"])?, mount.string(&["mountPath"])?);
+        let mut own = volumes.iter().filter(|volume| volume.has("name", &name));
         let ends_with_pod = own.any(|volume| OF_POD.iter().any(|kind| volume.get(kind).is_some()));
         (!ends_with_pod).then_some((name, path))
     };
-    let mounts = container.at(&["volumeMounts"]).map_or(&[][..], Yaml::list);
+    let mounts = container.list_at(&["volumeMounts"]);
     mounts.iter().filter_map(lasting).collect()
 }
 
@@ -199,7 +180,7 @@ fn pods(workload: &Other, replicas: Option<u32>) -> Vec<Other> {
 /// Gives the pods of nodes the names of the services that select them.
 fn add_services(resources: &[Rc<Yaml>], found: &mut Inventory) {
     let pairs = |map: Option<&Yaml>| -> Vec<(String, String)> {
-        let texts = map.map(texts).unwrap_or_default().into_iter();
+        let texts = map.map(|map| map.texts(&[])).unwrap_or_default().into_iter();
         texts.map(|(name, value)| (name, value.text)).collect()
     };
     for service in resources.iter().filter(|one| kind(one) == "Service") {
@@ -222,13 +203,12 @@ fn add_services(resources: &[Rc<Yaml>], found: &mut Inventory) {
 
 /// Adds `env` and `envFrom` of a container.
 fn environment(yaml: &Yaml, maps: &ConfigMaps, container: &mut Container, found: &mut Inventory) {
-    let list = |key: &str| yaml.get(key).map_or(&[][..], |list| list.list()).iter();
     let mut missing = Vec::new();
-    for source in list("envFrom") {
+    for source in yaml.list_at(&["envFrom"]) {
         let Some(map) = source.text(&["configMapRef", "name"]) else {
             continue;
         };
-        let prefix = source.text(&["prefix"]).map(|prefix| prefix.text).unwrap_or_default();
+        let prefix = source.string(&["prefix"]).unwrap_or_default();
         match maps.get(&map.text) {
             Some(data) => {
                 let data = data
@@ -239,15 +219,11 @@ fn environment(yaml: &Yaml, maps: &ConfigMaps, container: &mut Container, found:
             None => missing.push(format!("config map {}", map.text)),
         }
     }
-    for variable in list("env") {
-        let Some(name) = variable.text(&["name"]).map(|name| name.text) else {
+    for variable in yaml.list_at(&["env"]) {
+        let Some(name) = variable.string(&["name"]) else {
             continue;
         };
-        let source = |key: &str| {
-            variable
-                .text(&["valueFrom", "configMapKeyRef", key])
-                .map(|given| given.text)
-        };
+        let source = |key: &str| variable.string(&["valueFrom", "configMapKeyRef", key]);
         if let Some(value) = variable.text(&["value"]) {
             container.variables.push((name, value));
         } else if let Some((map, key)) = source("name").zip(source("key")) {
@@ -305,7 +281,7 @@ fn topic(resource: &Yaml, found: &mut Inventory) -> Result<(), Box<Diagnostic>> 
         count(["replicas", "replicas"])?,
     );
     let configs = ["config", "configs"].iter().find_map(|key| resource.at(&["spec", key]));
-    let configs = configs.map(texts).unwrap_or_default();
+    let configs = configs.map(|map| map.texts(&[])).unwrap_or_default();
     let pairs = configs.iter().map(|(name, given)| (name.as_str(), given.text.as_str()));
     add_configs(&mut topic, pairs);
     found.topics.push(topic);
@@ -314,21 +290,14 @@ fn topic(resource: &Yaml, found: &mut Inventory) -> Result<(), Box<Diagnostic>> 
 
 /// Adds the nodes of a `Kafka` or `KRaftController` of Confluent for Kubernetes.
 fn confluent(resource: &Yaml, role: &str, found: &mut Inventory) -> Result<(), Box<Diagnostic>> {
-    let replicas = resource
-        .text(&["spec", "replicas"])
-        .map(|given| number(&given))
-        .transpose()?
-        .unwrap_or(3);
-    let replicas = super::nodes::node_count(resource, replicas)?;
+    let replicas = replicas(resource, &["spec", "replicas"])?.unwrap_or(3);
     let mut container = Container {
         name: name(resource),
         hosts: vec![name(resource)],
-        image: resource.text(&["spec", "image", "application"]).map(|image| image.text),
+        image: resource.string(&["spec", "image", "application"]),
         ..Container::default()
     };
-    let overrides = resource
-        .at(&["spec", "configOverrides", "server"])
-        .map_or(&[][..], Yaml::list);
+    let overrides = resource.list_at(&["spec", "configOverrides", "server"]);
     for given in overrides.iter().filter_map(|item| item.given()) {
         if let Some((name, value)) = given.text.split_once('=') {
             container

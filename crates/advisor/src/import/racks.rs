@@ -12,28 +12,19 @@ pub(super) type Zones = BTreeMap<String, String>;
 
 /// Returns the labels that the machine of a pod must have, each with its only allowed value.
 pub(super) fn required_labels(pod: &Yaml) -> BTreeMap<String, String> {
-    let selector = pod
-        .get("nodeSelector")
-        .into_iter()
-        .flat_map(|selector| selector.entries());
-    let mut labels: BTreeMap<_, _> = selector
-        .filter_map(|(name, value)| Some((name.text, value.given()?.text)))
-        .collect();
+    let selector = pod.texts(&["nodeSelector"]).into_iter();
+    let mut labels: BTreeMap<_, _> = selector.map(|(name, value)| (name, value.text)).collect();
     let required = "requiredDuringSchedulingIgnoredDuringExecution";
     let terms = pod.at(&["affinity", "nodeAffinity", required, "nodeSelectorTerms"]);
     // Several terms are alternatives.
     let Some([term]) = terms.map(Yaml::list) else {
         return labels;
     };
-    for rule in term.at(&["matchExpressions"]).map_or(&[][..], Yaml::list) {
+    for rule in term.list_at(&["matchExpressions"]) {
         if let Some([value]) = rule.at(&["values"]).map(Yaml::list)
-            && rule.text(&["operator"]).is_some_and(|operator| operator.text == "In")
+            && rule.has("operator", "In")
         {
-            labels.extend(
-                rule.text(&["key"])
-                    .zip(value.given())
-                    .map(|(name, value)| (name.text, value.text)),
-            );
+            labels.extend(rule.string(&["key"]).zip(value.given().map(|value| value.text)));
         }
     }
     labels
@@ -41,9 +32,7 @@ pub(super) fn required_labels(pod: &Yaml) -> BTreeMap<String, String> {
 
 /// Returns the labels in the constraints of a compose service, such as `node.labels.zone == a`.
 pub(super) fn constraints(service: &Yaml) -> BTreeMap<String, String> {
-    let constraints = service
-        .at(&["deploy", "placement", "constraints"])
-        .map_or(&[][..], Yaml::list);
+    let constraints = service.list_at(&["deploy", "placement", "constraints"]);
     let label = |text: String| {
         let (name, value) = text.split_once("==")?;
         Some((name.trim().to_owned(), value.trim().to_owned()))

@@ -3,6 +3,7 @@
 use sim_text::input::diagnostic::Diagnostic;
 use sim_text::input::given::Given;
 
+use super::nodes::node_count;
 use super::yaml::Yaml;
 
 pub(super) fn name(resource: &Yaml) -> String {
@@ -10,11 +11,10 @@ pub(super) fn name(resource: &Yaml) -> String {
     name.map_or_else(|| kind(resource).to_lowercase(), |name| name.text)
 }
 
-/// Returns the texts of a map.
-pub(super) fn texts(map: &Yaml) -> Vec<(String, Given)> {
-    map.entries()
-        .filter_map(|(name, value)| Some((name.text, value.given()?)))
-        .collect()
+/// Returns the number of nodes below a list of keys.
+pub(super) fn replicas(resource: &Yaml, keys: &[&str]) -> Result<Option<u32>, Box<Diagnostic>> {
+    let count = |given: Given| node_count(resource, number(&given)?);
+    resource.text(keys).map(count).transpose()
 }
 
 pub(super) fn number(given: &Given) -> Result<u32, Box<Diagnostic>> {
@@ -23,5 +23,5 @@ pub(super) fn number(given: &Given) -> Result<u32, Box<Diagnostic>> {
 }
 
 pub(super) fn kind(resource: &Yaml) -> String {
-    resource.text(&["kind"]).map(|kind| kind.text).unwrap_or_default()
+    resource.string(&["kind"]).unwrap_or_default()
 }

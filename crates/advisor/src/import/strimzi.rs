@@ -10,7 +10,7 @@ use super::deployment::Other;
 use super::nodes::{Node, Numbering, REPLICAS_MAX};
 use super::racks::required_labels;
 use super::release::{Release, of_version};
-use super::resource::{name, number, texts};
+use super::resource::{name, number, replicas};
 use super::yaml::Yaml;
 
 /// Marks a node pool with the name of its cluster.
@@ -57,7 +57,7 @@ impl Pool {
             .text(&["spec", "replicas"])
             .map(|given| number(&given))
             .transpose()?;
-        let roles = resource.at(&["spec", "roles"]).map_or(&[][..], Yaml::list);
+        let roles = resource.list_at(&["spec", "roles"]);
         let roles: Vec<Given> = roles.iter().filter_map(|role| role.given()).collect();
         if let Some(role) = roles
             .iter()
@@ -66,13 +66,12 @@ impl Pool {
             return Err(role.refuse(format!("`{}` is no role: expected `broker` or `controller`", role.text)));
         }
         // `kubectl get -o yaml` shows the ids of running nodes.
-        let status = resource.at(&["status", "nodeIds"]).map_or(&[][..], Yaml::list);
+        let status = resource.list_at(&["status", "nodeIds"]);
         let running = status
             .iter()
             .filter_map(|id| id.given()?.text.parse().ok())
             .collect::<Vec<u32>>();
         let wanted = resource.text(&["metadata", "annotations", NEXT_IDS]);
-        let cluster = resource.text(&["metadata", "labels", CLUSTER]);
         Ok(Pool {
             name: name(resource),
             storage: storage(resource.at(&["spec", "storage"])),
@@ -80,7 +79,7 @@ impl Pool {
                 .at(&["spec", "template", "pod"])
                 .map(required_labels)
                 .unwrap_or_default(),
-            cluster: cluster.map(|cluster| cluster.text).unwrap_or_default(),
+            cluster: resource.string(&["metadata", "labels", CLUSTER]).unwrap_or_default(),
             replicas: super::nodes::node_count(resource, replicas.unwrap_or(0))?,
             roles: roles.into_iter().map(|role| role.text).collect(),
             ids: if running.is_empty() {
@@ -94,10 +93,8 @@ impl Pool {
 
 /// Returns the place of the data. A pod that is replaced loses each volume of the type `ephemeral`.
 fn storage(storage: Option<&Yaml>) -> Storage {
-    let is_ephemeral = |volume: &Yaml| volume.text(&["type"]).is_some_and(|kind| kind.text == "ephemeral");
-    let volumes = storage
-        .and_then(|storage| storage.at(&["volumes"]))
-        .map_or(&[][..], Yaml::list);
+    let is_ephemeral = |volume: &Yaml| volume.has("type", "ephemeral");
+    let volumes = storage.map_or(&[][..], |storage| storage.list_at(&["volumes"]));
     match storage.is_some_and(is_ephemeral) || volumes.iter().any(|volume| is_ephemeral(volume)) {
         true => Storage::Container,
         false => Storage::Volume(String::new()),
@@ -133,9 +130,8 @@ impl Strimzi {
             let problem = resource.refuse(format!("a second cluster, {cluster}: {} is the first one", other.name));
             return Err(Box::new(problem.help("leave one cluster in the files")));
         }
-        let kafka = ["spec", "kafka"];
-        let below = |key: &'static str| [kafka[0], kafka[1], key];
-        let config = resource.at(&below("config")).map(texts).unwrap_or_default();
+        let below = |key: &'static str| ["spec", "kafka", key];
+        let config = resource.texts(&below("config"));
         let mut node = Node::new(&cluster, config, assumed)?;
         let version = resource
             .text(&below("version"))
@@ -146,13 +142,10 @@ impl Strimzi {
                 source: format!("version {} of {cluster}", version.text),
             })
         });
-        let listeners = resource.at(&below("listeners")).map_or(&[][..], Yaml::list).iter();
+        let listeners = resource.list_at(&below("listeners")).iter();
         let listener = |one: &std::rc::Rc<Yaml>| {
-            Some(format!(
-                "{}://:{}",
-                one.text(&["name"])?.text.to_uppercase(),
-                one.text(&["port"])?.text
-            ))
+            let name = one.string(&["name"])?.to_uppercase();
+            Some(format!("{name}://:{}", one.string(&["port"])?))
         };
         node.row = Some(Instance {
             names: ["bootstrap", "brokers"]
@@ -162,20 +155,14 @@ impl Strimzi {
             storage: storage(resource.at(&below("storage"))),
             ..Instance::default()
         });
-        let rack_label = resource
-            .text(&["spec", "kafka", "rack", "topologyKey"])
-            .map(|label| label.text);
-        let count = |path: &[&str]| {
-            let given = resource.text(path).map(|given| number(&given)).transpose()?;
-            given.map(|count| super::nodes::node_count(resource, count)).transpose()
-        };
+        let rack_label = resource.string(&["spec", "kafka", "rack", "topologyKey"]);
         self.cluster = Some(Cluster {
             name: cluster,
             node,
             rack_label,
             zookeeper_storage: storage(resource.at(&["spec", "zookeeper", "storage"])),
-            replicas: count(&below("replicas"))?.unwrap_or(0),
-            zookeeper: count(&["spec", "zookeeper", "replicas"])?,
+            replicas: replicas(resource, &below("replicas"))?.unwrap_or(0),
+            zookeeper: replicas(resource, &["spec", "zookeeper", "replicas"])?,
         });
         Ok(())
     }

@@ -54,6 +54,39 @@ impl Yaml {
         self.at(keys)?.given()
     }
 
+    /// Like [`Self::text`], without the position.
+    pub(super) fn string(&self, keys: &[&str]) -> Option<String> {
+        Some(self.text(keys)?.text)
+    }
+
+    /// Returns true if a key has this text as its value.
+    pub(super) fn has(&self, key: &str, text: &str) -> bool {
+        self.get(key).is_some_and(|value| value.is(text))
+    }
+
+    /// Returns the elements of the list below a list of keys.
+    pub(super) fn list_at(&self, keys: &[&str]) -> &[Rc<Yaml>] {
+        self.at(keys).map_or(&[], Yaml::list)
+    }
+
+    /// Returns the entries of the map below a list of keys.
+    pub(super) fn entries_at(&self, keys: &[&str]) -> impl Iterator<Item = (Given, &Rc<Yaml>)> + use<'_> {
+        self.at(keys).into_iter().flat_map(Yaml::entries)
+    }
+
+    /// Returns the texts of the map below a list of keys.
+    pub(super) fn texts(&self, keys: &[&str]) -> Vec<(String, Given)> {
+        self.entries_at(keys)
+            .filter_map(|(name, value)| Some((name.text, value.given()?)))
+            .collect()
+    }
+
+    /// Joins the program of a container and its arguments. Returns `None` if both keys are missing.
+    pub(super) fn command(&self, keys: [&str; 2]) -> Option<String> {
+        let parts = keys.iter().filter_map(|key| Some(self.get(key)?.words().join(" ")));
+        parts.reduce(|program, arguments| format!("{program} {arguments}"))
+    }
+
     /// Returns a text with its position.
     pub(super) fn given(&self) -> Option<Given> {
         let Value::Text(text) = &self.value else { return None };
@@ -285,16 +318,8 @@ impl Tree {
                         "the merge keys of this file add more than {MERGED_MAX} entries"
                     )));
                 }
-                let is_new = |key: &Yaml| matches!(&key.value, Value::Text(name) if names.insert(name.clone()));
-                entries.extend(
-                    others
-                        .iter()
-                        .filter({
-                            let mut is_new = is_new;
-                            move |(key, _)| is_new(key)
-                        })
-                        .cloned(),
-                );
+                let mut is_new = |key: &Yaml| matches!(&key.value, Value::Text(name) if names.insert(name.clone()));
+                entries.extend(others.iter().filter(|(key, _)| is_new(key)).cloned());
             }
         }
         Ok(entries)
@@ -326,7 +351,7 @@ mod tests {
             "x-a: &a {A: 1, B: 2}\nx-b: &b\n  B: 3 # three\n  C: \"4\"\ns:\n  <<: [*a, *b]\n  A: '5'\n---\nsecond: ~\n";
         let documents = read(text).expect("it is valid");
         assert_eq!(documents.len(), 2);
-        let value = |key| documents[0].text(&["s", key]).map(|given| given.text);
+        let value = |key| documents[0].string(&["s", key]);
         assert_eq!(
             ["A", "B", "C", "D"].map(value),
             [Some("5".into()), Some("2".into()), Some("4".into()), None]
