@@ -11,5 +11,6 @@
 pub mod audit;
 pub mod import;
 pub mod infer;
+mod lines;
 pub mod plan;
 pub mod rules;

@@ -2,11 +2,12 @@
 
 use std::rc::Rc;
 
-use sim_text::input::diagnostic::{Diagnostic, Place};
+use sim_text::input::diagnostic::Diagnostic;
 use sim_text::input::given::{Document, Given};
 
 use super::inventory::Inventory;
 use super::nodes::Node;
+use crate::lines::given_in_line;
 
 /// The subject of a heading such as `Dynamic configs for broker 1 are:`.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -40,14 +41,7 @@ pub(super) fn is_described(text: &str) -> bool {
 pub(super) fn read(document: &Rc<Document>, found: &mut Inventory) -> Result<(), Box<Diagnostic>> {
     let mut sections: Vec<(Subject, Vec<(String, Given)>)> = Vec::new();
     for (line, number) in document.text.lines().zip(1..) {
-        let given = |value: &str| Given {
-            text: value.to_owned(),
-            place: Place {
-                line: number,
-                column: 1,
-            },
-            document: Rc::clone(document),
-        };
+        let given = |value: &str| given_in_line(document, number, value);
         if let Some((subject, rest)) = heading(line) {
             let pairs = rest.split(',').filter_map(|pair| pair.split_once('='));
             let pairs = pairs.map(|(name, value)| (name.trim().to_owned(), given(value)));

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use sim_text::input::diagnostic::{Diagnostic, Place};
+use sim_text::input::diagnostic::Diagnostic;
 use sim_text::input::given::{Document, Given};
 use sim_tools::coverage::{Class, Owner, has_class};
 
@@ -12,6 +12,7 @@ use super::container::Container;
 use super::inventory::{Inventory, ReadRelativeFile};
 use super::shell_words::{Token, tokenize};
 use super::variables;
+use crate::lines::given_in_line;
 
 /// Parses an environment file: `NAME=value` lines, also with `export`, quotes and comments.
 pub(super) fn lines(document: &Rc<Document>) -> Vec<(String, Given)> {
@@ -73,14 +74,8 @@ fn variable(document: &Rc<Document>, line: &str, number: u32) -> Option<(String,
         return None;
     }
     let column = line.chars().count() - start.chars().count() + 1;
-    let given = Given {
-        text: value_of(value.trim()),
-        place: Place {
-            line: number,
-            column: u32::try_from(column).unwrap_or(u32::MAX),
-        },
-        document: Rc::clone(document),
-    };
+    let mut given = given_in_line(document, number, &value_of(value.trim()));
+    given.place.column = u32::try_from(column).unwrap_or(u32::MAX);
     Some((name.to_owned(), given))
 }
 
@@ -134,14 +129,6 @@ pub(super) fn dockerfile(document: &Rc<Document>, found: &mut Inventory) -> Resu
             }
         }
         let (instruction, rest) = whole.split_once(char::is_whitespace).unwrap_or((&whole, ""));
-        let given = |text: String| Given {
-            text,
-            place: Place {
-                line: number,
-                column: 1,
-            },
-            document: Rc::clone(document),
-        };
         let interpolate = |text: &str| variables::interpolate(text, &arguments).text;
         match instruction.to_ascii_uppercase().as_str() {
             "FROM" => {
@@ -159,7 +146,8 @@ pub(super) fn dockerfile(document: &Rc<Document>, found: &mut Inventory) -> Resu
             "ENV" => {
                 for (name, value) in pairs(&interpolate(rest)) {
                     arguments.insert(name.clone(), value.clone());
-                    container.variables.push((name, given(value)));
+                    let given = given_in_line(document, number, &value);
+                    container.variables.push((name, given));
                 }
             }
             _ => {}
@@ -202,11 +190,7 @@ pub(super) fn script(
         };
         let words = &words[run + 2..];
         let name = option(words, "--name").unwrap_or(&document.name);
-        let given = |text: &str| Given {
-            text: text.to_owned(),
-            place: Place { line, column: 1 },
-            document: Rc::clone(document),
-        };
+        let given = |text: &str| given_in_line(document, line, text);
         // The network often has the name `kafka`, too.
         let is_image = |word: &&String| word.contains(['/', ':']) && super::release::is_kafka(word);
         let mut container = Container {
@@ -233,13 +217,7 @@ pub(super) fn script(
         }
         for pair in options(words, &["-e", "--env"]) {
             if let Some((name, value)) = pair.split_once('=') {
-                container.variables.push((
-                    name.to_owned(),
-                    Given {
-                        text: value.to_owned(),
-                        ..given(pair)
-                    },
-                ));
+                container.variables.push((name.to_owned(), given(value)));
             }
         }
         found.add_container(&container)?;

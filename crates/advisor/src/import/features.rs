@@ -6,8 +6,10 @@ use models::levels::{Feature, Levels, Release};
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::schema::Scenario;
 use sim_text::encoding::plain;
-use sim_text::input::diagnostic::{Diagnostic, Kind, Place};
+use sim_text::input::diagnostic::{Diagnostic, Kind};
 use sim_text::input::given::Document;
+
+use crate::lines::line_start;
 
 /// The features of a cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -37,10 +39,7 @@ impl DescribedFeatures {
         let mut rows = document.text.split("Feature:");
         let mut line = 1 + rows.next().unwrap_or_default().matches('\n').count();
         for row in rows {
-            let place = Place {
-                line: line as u32,
-                column: 1,
-            };
+            let place = line_start(line as u32);
             line += row.matches('\n').count();
             let refuse = |message: String| document.refuse(place, "Feature:".len(), message);
             let name = row.split_whitespace().next().unwrap_or_default();

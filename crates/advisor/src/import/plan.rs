@@ -6,6 +6,8 @@ use sim_text::input::diagnostic::{Diagnostic, Place};
 use sim_text::input::given::Document;
 use sim_tools::command::tools::values::Plan;
 
+use crate::lines::line_start;
+
 /// The heading of the current assignment in the output of the tool.
 const CURRENT: &str = "Current partition replica assignment";
 
@@ -36,14 +38,7 @@ pub(super) fn parse(document: &Document) -> Result<Vec<(TopicPartition, Vec<Node
             None => 0,
             Some(at) => {
                 let message = "this is the current assignment, and no plan";
-                let problem = document.refuse(
-                    Place {
-                        line: place(at),
-                        column: 1,
-                    },
-                    CURRENT.len(),
-                    message,
-                );
+                let problem = document.refuse(line_start(place(at)), CURRENT.len(), message);
                 return Err(Box::new(
                     problem.help("`kafka-reassign-partitions --generate` prints a plan below it"),
                 ));
@@ -71,14 +66,7 @@ pub(super) fn parse(document: &Document) -> Result<Vec<(TopicPartition, Vec<Node
         .filter(|targets| !targets.is_empty())
         .ok_or_else(|| {
             let example = r#"{"partitions": [{"topic": "t", "partition": 0, "replicas": [1, 2]}]}"#;
-            let problem = document.refuse(
-                Place {
-                    line: place(start),
-                    column: 1,
-                },
-                1,
-                "this has no partition with its replicas",
-            );
+            let problem = document.refuse(line_start(place(start)), 1, "this has no partition with its replicas");
             Box::new(problem.help(format!("a plan has this form: {example}")))
         })?;
     Ok(targets)

@@ -5,12 +5,13 @@ use std::collections::BTreeSet;
 use models::state::migration::MigrationState;
 use serde_json::Value;
 use sim_text::encoding::plain;
-use sim_text::input::diagnostic::{Diagnostic, Place};
+use sim_text::input::diagnostic::Diagnostic;
 use sim_text::input::given::Document;
 use sim_tools::tools::view::TopicView;
 
 use super::evidence::{Evidence, Progress};
 use crate::import::{DescribedFeatures, replicas, voters};
+use crate::lines::line_start;
 
 const QUOTES: [char; 2] = ['"', '\''];
 
@@ -73,16 +74,7 @@ impl Evidence {
         let mut section = Section::Start;
         let mut node_setting = None;
         for (whole, number) in document.text.lines().zip(1..) {
-            let refuse = |message: &str| {
-                document.refuse(
-                    Place {
-                        line: number,
-                        column: 1,
-                    },
-                    whole.len(),
-                    message,
-                )
-            };
+            let refuse = |message: &str| document.refuse(line_start(number), whole.len(), message);
             let line = whole.trim_start_matches(['>', ' ', '\t']).trim_end();
             let words: Vec<&str> = line.split_whitespace().collect();
             if let Some(next) = Section::of(&words) {
