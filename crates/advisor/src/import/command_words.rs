@@ -1,6 +1,6 @@
 //! Finds the words in the commands of notes that can name a file, a container or an address.
 
-use super::shell_words::{Token, tokenize};
+use super::shell_words::{split_commands, tokenize};
 
 /// Programs whose arguments are texts or files, and never a command.
 const TEXT_PROGRAMS: &str =
@@ -26,11 +26,10 @@ fn add_commands(line: &str, commands: &mut Vec<Vec<String>>) {
         let tokens = tokenize(text)
             .or_else(|_| tokenize(&text.replace(['"', '\''], "")))
             .unwrap_or_default();
-        for command in tokens.split(|token| *token == Token::Operator) {
+        for command in split_commands(tokens) {
             let mut words = Vec::new();
             let mut previous = "";
-            for token in command {
-                let Token::Word(word) = token else { continue };
+            for word in &command {
                 match previous {
                     "--topic" | "--group" | "--entity-name" => {}
                     "-c" | "-lc" => add_commands(&word.replace("$(", "; "), commands),

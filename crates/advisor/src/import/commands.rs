@@ -5,7 +5,7 @@ use sim_formats::scenario::schema::Topic;
 use sim_formats::scenario::settings::topic_setting;
 
 use super::release::known_format;
-use super::shell_words::{Token, tokenize};
+use super::shell_words::{split_commands, tokenize};
 
 /// Names that the start of a node contains: Kafka's script and class, and the entry points of images.
 const STARTS: [&str; 6] = [
@@ -94,40 +94,18 @@ fn collect(script: &str, first: u32, depth: usize, found: &mut Vec<Command>) {
         };
         let line = joined[at].0;
         at += count;
-        let mut words = Vec::new();
-        for token in tokens {
-            match token {
-                Token::Word(word) => words.push(word),
-                Token::Operator => finish(&mut words, line, depth, found),
-            }
+        for words in split_commands(tokens).into_iter().filter(|words| !words.is_empty()) {
+            let is_script = |word: &&String| depth > 0 && word.contains(char::is_whitespace);
+            let inner: Vec<String> = words.iter().filter(is_script).cloned().collect();
+            found.push(Command { words, line });
+            inner.iter().for_each(|script| collect(script, line, depth - 1, found));
         }
-        finish(&mut words, line, depth, found);
-    }
-}
-
-fn finish(words: &mut Vec<String>, line: u32, depth: usize, found: &mut Vec<Command>) {
-    let words = std::mem::take(words);
-    if words.is_empty() {
-        return;
-    }
-    let inner: Vec<String> = words
-        .iter()
-        .filter(|word| word.contains(char::is_whitespace))
-        .cloned()
-        .collect();
-    found.push(Command { words, line });
-    if depth > 0 {
-        inner.iter().for_each(|script| collect(script, line, depth - 1, found));
     }
 }
 
 /// Returns the value of an option: `--name value` or `--name=value`.
 pub(super) fn option<'w>(words: &'w [String], name: &str) -> Option<&'w str> {
-    let at = words.iter().position(|word| word.split('=').next() == Some(name))?;
-    match words[at].split_once('=') {
-        Some((_, value)) => Some(value),
-        None => words.get(at + 1).map(String::as_str),
-    }
+    options(words, &[name]).first().copied()
 }
 
 /// Returns all values of an option that may come several times.

@@ -64,6 +64,18 @@ pub(super) fn tokenize(text: &str) -> Result<Vec<Token>, UnclosedQuote> {
     Ok(tokens)
 }
 
+/// Returns the words of each command between the operators.
+pub(super) fn split_commands(tokens: Vec<Token>) -> Vec<Vec<String>> {
+    let mut commands = vec![Vec::new()];
+    for token in tokens {
+        match token {
+            Token::Word(word) => commands.last_mut().expect("there is always one").push(word),
+            Token::Operator => commands.push(Vec::new()),
+        }
+    }
+    commands
+}
+
 /// Adds the text up to the closing quote to a word. Returns the rest.
 fn take_double_quoted<'t>(text: &'t str, word: &mut String) -> Result<&'t str, UnclosedQuote> {
     let mut rest = text;
