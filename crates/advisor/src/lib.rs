@@ -14,3 +14,4 @@ pub mod infer;
 mod lines;
 pub mod plan;
 pub mod rules;
+mod table;

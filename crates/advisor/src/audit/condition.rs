@@ -5,8 +5,7 @@ use std::collections::BTreeMap;
 use sim_tools::tools::BrokerId;
 use sim_tools::tools::view::{PartitionView, TopicView};
 
-/// The topic setting that allows unclean elections.
-const UNCLEAN: &str = "unclean.leader.election.enable";
+use crate::table::{allows_unclean, rows};
 
 /// The part of a partition's state that decides which faults it survives.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -82,15 +81,11 @@ impl Condition {
                 lists.map(|list| !list.contains(id)),
             )
         });
-        let is_unclean = topic
-            .configs
-            .iter()
-            .any(|config| config.name == UNCLEAN && config.value == "true");
         Self {
             in_sync: leader.map_or(0, |_| replicas.iter().filter(|id| isr.contains(id)).count()),
             replicas,
             min_isr: min_isr.unwrap_or_else(|| topic.min_insync_replicas()),
-            is_unclean,
+            is_unclean: allows_unclean(topic),
             awaited,
         }
     }
@@ -147,15 +142,13 @@ pub struct Group {
 /// Returns the partitions in groups of the same condition, the weakest first. `min_isr` replaces the setting of all topics.
 pub fn groups(topics: &[TopicView], min_isr: Option<usize>) -> Vec<Group> {
     let mut groups: BTreeMap<_, Group> = BTreeMap::new();
-    for topic in topics {
-        for partition in &topic.partitions {
-            let condition = Condition::of(topic, partition, min_isr);
-            let group = groups.entry(condition.shape()).or_insert_with(|| Group {
-                condition,
-                partitions: Vec::new(),
-            });
-            group.partitions.push(format!("{}-{}", topic.name, partition.partition));
-        }
+    for (topic, partition) in rows(topics) {
+        let condition = Condition::of(topic, partition, min_isr);
+        let group = groups.entry(condition.shape()).or_insert_with(|| Group {
+            condition,
+            partitions: Vec::new(),
+        });
+        group.partitions.push(format!("{}-{}", topic.name, partition.partition));
     }
     groups.into_values().collect()
 }

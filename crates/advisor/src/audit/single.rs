@@ -12,6 +12,7 @@ use super::release::Release;
 use super::site::{Site, SiteFault};
 use super::trial::{FaultSpacing, Plan, Trial};
 use super::voters::{Voter, Voters};
+use crate::table::rows;
 
 /// A broker or a rack.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -168,19 +169,17 @@ pub fn single_failures_with(
     let (mut names, mut brokers, mut serving) = (Vec::new(), BTreeSet::new(), BTreeSet::new());
     let mut already: BTreeMap<Impact, Vec<usize>> = BTreeMap::new();
     let mut problems: BTreeMap<(FailureDomain, SiteFault, Impact), Vec<usize>> = BTreeMap::new();
-    for topic in topics {
-        for partition in &topic.partitions {
-            let condition = Condition::of(topic, partition, min_isr);
-            let at = names.len();
-            names.push(format!("{}-{}", topic.name, partition.partition));
-            brokers.extend(&condition.replicas);
-            serving.extend(condition.live());
-            if let Some(harm) = existing_impact(&condition, tries.release) {
-                already.entry(harm).or_default().push(at);
-            }
-            for problem in tries.problems(&condition, &racks)? {
-                problems.entry(problem).or_default().push(at);
-            }
+    for (topic, partition) in rows(topics) {
+        let condition = Condition::of(topic, partition, min_isr);
+        let at = names.len();
+        names.push(format!("{}-{}", topic.name, partition.partition));
+        brokers.extend(&condition.replicas);
+        serving.extend(condition.live());
+        if let Some(harm) = existing_impact(&condition, tries.release) {
+            already.entry(harm).or_default().push(at);
+        }
+        for problem in tries.problems(&condition, &racks)? {
+            problems.entry(problem).or_default().push(at);
         }
     }
     let known = serving.iter().filter_map(|id| racks.get(id));

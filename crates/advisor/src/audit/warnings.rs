@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use sim_text::input::spelling::listed;
 use sim_tools::tools::view::{PartitionView, TopicView};
 
-use super::condition::groups;
 use crate::import::replicas;
+use crate::table::{allows_unclean, rows};
 
 /// Number of names that a warning lists.
 const NAMES_MAX: usize = 3;
@@ -15,10 +15,7 @@ const NAMES_MAX: usize = 3;
 pub fn warnings(topics: &[TopicView], min_isr: Option<usize>) -> Vec<String> {
     let mut warnings = Vec::new();
     let partitions = |fits: &dyn Fn(&TopicView, &PartitionView) -> bool| -> Vec<String> {
-        let all = topics
-            .iter()
-            .flat_map(|topic| topic.partitions.iter().map(move |partition| (topic, partition)));
-        let all = all.filter(|(topic, partition)| fits(topic, partition));
+        let all = rows(topics).filter(|(topic, partition)| fits(topic, partition));
         all.map(|(topic, partition)| format!("{}-{}", topic.name, partition.partition))
             .collect()
     };
@@ -62,11 +59,7 @@ pub fn warnings(topics: &[TopicView], min_isr: Option<usize>) -> Vec<String> {
          writes with acks=all",
     );
     warn(
-        whole(&|topic| {
-            groups(std::slice::from_ref(topic), None)
-                .iter()
-                .any(|group| group.condition.is_unclean)
-        }),
+        whole(&|topic| !topic.partitions.is_empty() && allows_unclean(topic)),
         "unclean elections are allowed, and they lose records",
     );
     for (problem, names) in super::tiered::problems(topics, min_isr) {

@@ -19,6 +19,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use models::decisions::reassignment::difference;
 use sim_formats::scenario::schema::{Control, NodeId, PartitionIndex, Scenario, Topic};
 use sim_formats::scenario::start_state::PartitionStart;
 use sim_text::input::spelling::listed;
@@ -26,9 +27,7 @@ use sim_tools::tools::BrokerId;
 use sim_tools::tools::view::{ConfigEntry, PartitionView, TopicView};
 
 use super::limits::NAMES_MAX;
-
-/// The setting that lets any live replica lead.
-const UNCLEAN: &str = "unclean.leader.election.enable";
+use crate::table::{UNCLEAN, allows_unclean, rows};
 
 /// Adds the state of the tables to a scenario that has their topics.
 pub(super) fn add(topics: &[TopicView], scenario: &mut Scenario, assumed: &mut Vec<String>) {
@@ -47,8 +46,7 @@ pub(super) fn add(topics: &[TopicView], scenario: &mut Scenario, assumed: &mut V
             let start = start_of(row);
             let behind = |id: &NodeId| !start.isr.contains(id) && !start.adding.contains(id);
             let runs = |id: &NodeId| !offline.all.contains(id);
-            let replicas = nodes(replicas(row));
-            if start.leader.is_some() && replicas.iter().any(|id| behind(id) && runs(id)) {
+            if start.leader.is_some() && replicas(row).iter().any(|id| behind(id) && runs(id)) {
                 stuck.push(format!("{}-{number}", view.name));
             }
             let partitions = scenario.state.partitions.entry(view.name.clone()).or_default();
@@ -123,16 +121,12 @@ fn start_of(row: &PartitionView) -> PartitionStart {
     let moved = row.reassignment.as_ref();
     PartitionStart {
         leader: row.leader,
-        isr: nodes(&row.isr),
-        elr: nodes(&row.elr),
-        last_known_elr: nodes(&row.last_known_elr),
-        adding: moved.map(|change| nodes(&change.adding)).unwrap_or_default(),
-        removing: moved.map(|change| nodes(&change.removing)).unwrap_or_default(),
+        isr: row.isr.clone(),
+        elr: row.elr.clone(),
+        last_known_elr: row.last_known_elr.clone(),
+        adding: moved.map(|change| change.adding.clone()).unwrap_or_default(),
+        removing: moved.map(|change| change.removing.clone()).unwrap_or_default(),
     }
-}
-
-fn nodes(ids: &[BrokerId]) -> Vec<NodeId> {
-    ids.to_vec()
 }
 
 /// The brokers that a table proves to be down, with the reason.
@@ -149,18 +143,14 @@ struct OfflineBrokers {
 
 impl OfflineBrokers {
     fn of(topics: &[TopicView], elects_uncleanly: bool) -> OfflineBrokers {
-        let rows = || {
-            let all = topics.iter();
-            all.flat_map(|topic| topic.partitions.iter().map(move |row| (topic, row)))
-        };
-        let with_leader = || rows().filter(|(_, row)| row.leader.is_some());
+        let with_leader = || rows(topics).filter(|(_, row)| row.leader.is_some());
         let alive: BTreeSet<NodeId> = with_leader()
             .flat_map(|(_, row)| row.isr.iter().chain(&row.leader).copied())
             .collect();
         let mut offline = OfflineBrokers::default();
-        for (topic, row) in rows().filter(|(_, row)| row.leader.is_none()) {
+        for (topic, row) in rows(topics).filter(|(_, row)| row.leader.is_none()) {
             let name = format!("{}-{}", topic.name, row.partition);
-            let is_unclean = elects_uncleanly && topic.configs.iter().any(is_unclean);
+            let is_unclean = elects_uncleanly && allows_unclean(topic);
             for id in electable(row, is_unclean) {
                 match alive.contains(&id) {
                     true => offline.refused.push(name.clone()),
@@ -171,11 +161,7 @@ impl OfflineBrokers {
         offline.refused.dedup();
         let copies = |(_, row): (&TopicView, &PartitionView)| {
             let adding = row.reassignment.as_ref().map(|change| &change.adding[..]);
-            let adding = nodes(adding.unwrap_or_default());
-            nodes(replicas(row))
-                .into_iter()
-                .filter(move |id| !adding.contains(id))
-                .collect::<Vec<_>>()
+            difference(replicas(row), adding.unwrap_or_default())
         };
         let expected: BTreeSet<NodeId> = with_leader().flat_map(copies).collect();
         let absent = expected.into_iter().filter(|id| !alive.contains(id));
@@ -217,19 +203,15 @@ fn elects_uncleanly(scenario: &Scenario) -> bool {
             .is_ok_and(|rules| rules.features.unclean_setting.is_on())
 }
 
-fn is_unclean(config: &ConfigEntry) -> bool {
-    config.name == UNCLEAN && config.value == "true"
-}
-
 /// Returns the brokers that the controller would elect for a partition without a leader.
 fn electable(row: &PartitionView, is_unclean: bool) -> Vec<NodeId> {
     if is_unclean {
-        return nodes(&row.replicas);
+        return row.replicas.clone();
     }
     let lists = [&row.isr, &row.elr, &row.last_known_elr];
     lists
         .into_iter()
         .find(|list| !list.is_empty())
-        .map(|list| nodes(list))
+        .cloned()
         .unwrap_or_default()
 }

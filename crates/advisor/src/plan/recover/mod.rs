@@ -22,6 +22,7 @@ use sim_tools::tools::BrokerId;
 use sim_tools::tools::view::{PartitionView, TopicView};
 
 use crate::import::replicas;
+use crate::table::{allows_unclean, rows};
 use decide::Controller;
 
 pub use outage::{LeaderlessPartition, ShutdownKind};
@@ -122,11 +123,9 @@ pub fn recover_by(topics: &[TopicView], scenario: &Scenario, brokers: &[BrokerId
 fn by_rules(topics: &[TopicView], scenario: &Scenario, controller: &Controller) -> Recovery {
     let down: BTreeSet<u32> = scenario.state.offline().map(|id| id.0).collect();
     let mut groups: BTreeMap<LeaderlessPartition, Vec<String>> = BTreeMap::new();
-    for topic in topics {
-        for row in topic.partitions.iter().filter(|row| row.leader.is_none()) {
-            let name = format!("{}-{}", topic.name, row.partition);
-            groups.entry(leaderless(topic, row, &down)).or_default().push(name);
-        }
+    for (topic, row) in rows(topics).filter(|(_, row)| row.leader.is_none()) {
+        let name = format!("{}-{}", topic.name, row.partition);
+        groups.entry(leaderless(topic, row, &down)).or_default().push(name);
     }
     let cases = groups
         .into_iter()
@@ -155,7 +154,6 @@ fn leaderless(topic: &TopicView, row: &PartitionView, down: &BTreeSet<u32>) -> L
     let ids = |ids: &[BrokerId]| -> Vec<u32> { ids.iter().map(|id| id.0).collect() };
     let replicas = ids(replicas(row));
     let moved = row.reassignment.as_ref();
-    let is_unclean = |name: &str, value: &str| name == "unclean.leader.election.enable" && value == "true";
     LeaderlessPartition {
         down: replicas.iter().copied().filter(|id| down.contains(id)).collect(),
         isr: ids(&row.isr),
@@ -164,9 +162,10 @@ fn leaderless(topic: &TopicView, row: &PartitionView, down: &BTreeSet<u32>) -> L
         adding: moved.map(|change| ids(&change.adding)).unwrap_or_default(),
         removing: moved.map(|change| ids(&change.removing)).unwrap_or_default(),
         min_isr: topic.min_insync_replicas(),
-        unclean: match topic.configs.iter().any(|one| is_unclean(&one.name, &one.value)) {
-            true => UncleanElection::Allowed,
-            false => UncleanElection::Refused,
+        unclean: if allows_unclean(topic) {
+            UncleanElection::Allowed
+        } else {
+            UncleanElection::Refused
         },
         replicas,
     }
