@@ -1,7 +1,7 @@
 //! Gives the small cluster of a trial the rules of a user's cluster, and names the parts that it leaves out.
 
 use sim_formats::scenario::migration::Phase;
-use sim_formats::scenario::schema::Scenario;
+use sim_formats::scenario::schema::{Control, Scenario};
 use sim_text::input::spelling::listed;
 use sim_tools::coverage::{self, Gap};
 use sim_tools::deployment::{Instance, Storage};
@@ -21,6 +21,18 @@ pub fn copy_rules(base: &Scenario, trial: &mut Scenario) {
     trial.switches.clone_from(&base.switches);
     if base.has_own_levels() {
         trial.features = named_levels(&base.levels());
+    }
+}
+
+/// Returns the smallest control plane of the same kind. A KRaft controller gets this id.
+pub(crate) fn smallest_control(base: &Scenario, id: u32) -> Control {
+    match &base.control {
+        Control::ZooKeeper { session, .. } => Control::ZooKeeper {
+            ensemble: 1,
+            protocol: None,
+            session: *session,
+        },
+        Control::Kraft { .. } | Control::KraftCombined { .. } => Control::kraft([id]),
     }
 }
 

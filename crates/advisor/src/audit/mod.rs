@@ -102,5 +102,6 @@ pub fn answers(
         condition,
         partition,
     };
-    Search::new(trial, limits).answers(questions)
+    let search = Search::new(trial, limits);
+    questions.iter().map(|question| search.answer(*question)).collect()
 }

@@ -2,7 +2,7 @@
 
 use models::rules::defects::{MIN_ISR, MOVED_ELR, REPLACED_TARGET};
 use sim_formats::build::Refusal;
-use sim_formats::scenario::schema::{Control, Scenario};
+use sim_formats::scenario::schema::Scenario;
 
 /// The rules of a release that decide what a condition means.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -41,17 +41,5 @@ impl Release {
             true => min_isr.min(replicas).max(1),
             false => min_isr.max(1),
         }
-    }
-}
-
-/// Returns the smallest control plane of the same kind. A KRaft controller gets this id.
-pub(super) fn control(base: &Scenario, id: u32) -> Control {
-    match &base.control {
-        Control::ZooKeeper { session, .. } => Control::ZooKeeper {
-            ensemble: 1,
-            protocol: None,
-            session: *session,
-        },
-        Control::Kraft { .. } | Control::KraftCombined { .. } => Control::kraft([id]),
     }
 }

@@ -27,12 +27,7 @@ impl<'t> Search<'t> {
         Self { trial, limits, tried }
     }
 
-    /// Returns the answers in the order of `questions`.
-    pub(super) fn answers(&self, questions: &[Question]) -> Result<Vec<Answer>, Refusal> {
-        questions.iter().map(|question| self.answer(*question)).collect()
-    }
-
-    fn answer(&self, question: Question) -> Result<Answer, Refusal> {
+    pub(super) fn answer(&self, question: Question) -> Result<Answer, Refusal> {
         let in_sync = self.trial.condition.in_sync;
         let has_problem = match question {
             Question::Writes => !self.trial.accepts_writes(in_sync),

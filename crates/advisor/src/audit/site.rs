@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use models::World;
 use models::state::slots::Value;
-use sim_cluster::play::{Entry, Played, play_at_worst};
+use sim_cluster::play::Played;
 use sim_cluster::view::{Seen, View};
 use sim_formats::build::Refusal;
 use sim_formats::scenario::event::{Disk, Event, StopKind};
@@ -61,12 +61,7 @@ impl Site<'_> {
                 scenario.script.extend([start(*broker, Disk::Kept), settle(None)]);
             }
         }
-        let played = play_at_worst(&scenario)?;
-        let stages = played.entries.iter().filter_map(|entry| match entry {
-            Entry::Label { values, .. } => Some(self.stage(trial, fault, &played, values)),
-            Entry::Line { .. } => None,
-        });
-        Ok(TrialResult::of(&played, stages.collect()))
+        TrialResult::of(&scenario, |played, values| self.stage(trial, fault, played, values))
     }
 
     /// Replaces the ideal control plane. Returns the events that start the voters again that are not brokers here.

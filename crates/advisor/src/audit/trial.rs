@@ -18,7 +18,7 @@ use sim_formats::trace::{Run, TraceFile};
 
 use super::condition::Condition;
 use super::faults::{Fault, FaultKind};
-use super::release::{Release, control};
+use super::release::Release;
 use super::shrink::{Effect, shrink};
 
 /// A partition in a condition, on a cluster of its own.
@@ -69,25 +69,26 @@ pub(super) struct TrialResult {
 }
 
 impl TrialResult {
-    pub(super) fn of(played: &Played, stages: Vec<Availability>) -> Self {
+    /// Plays a scenario, and judges the state at each of its labels.
+    pub(super) fn of(scenario: &Scenario, stage: impl Fn(&Played, &[Value]) -> Availability) -> Result<Self, Refusal> {
+        let played = play_at_worst(scenario)?;
+        let stages = played.entries.iter().filter_map(|entry| match entry {
+            Entry::Label { values, .. } => Some(stage(&played, values)),
+            Entry::Line { .. } => None,
+        });
         let effects = played.faults.iter().flat_map(|fault| &fault.effects);
-        Self {
+        Ok(Self {
             stalled_us: effects.map(|effect| effect.stalled_us).max().unwrap_or(0),
-            stages,
-            is_record_lost: played.violation.is_some() || !has_all_records(played),
-        }
+            stages: stages.collect(),
+            is_record_lost: played.violation.is_some() || !has_all_records(&played),
+        })
     }
 }
 
 impl Trial<'_> {
     /// Simulates a plan.
     pub(super) fn run(&self, plan: &Plan) -> Result<TrialResult, Refusal> {
-        let played = play_at_worst(&self.scenario(plan))?;
-        let stages = played.entries.iter().filter_map(|entry| match entry {
-            Entry::Label { values, .. } => Some(self.stage(&played, values)),
-            Entry::Line { .. } => None,
-        });
-        Ok(TrialResult::of(&played, stages.collect()))
+        TrialResult::of(&self.scenario(plan), |played, values| self.stage(played, values))
     }
 
     /// Returns the trace of a plan after which the partition has a problem, without the steps that this does not need.
@@ -130,7 +131,7 @@ impl Trial<'_> {
     pub(super) fn scenario(&self, plan: &Plan) -> Scenario {
         let condition = self.condition;
         let controller = condition.replicas.iter().max().map_or(0, |id| id.saturating_add(1));
-        let control = control(self.base, controller);
+        let control = crate::rules::smallest_control(self.base, controller);
         let mut scenario = Scenario::new("audit", control, condition.replicas.iter().copied());
         crate::rules::copy_rules(self.base, &mut scenario);
         scenario.settings = without_short_periods(&self.base.settings);

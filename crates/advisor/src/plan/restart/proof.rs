@@ -172,14 +172,9 @@ fn play(base: &Scenario, layout: &Layout, plan: &Plan, indexes: &[usize]) -> Res
 fn scenario(base: &Scenario, partitions: &[&Partition], plan: &Plan) -> Scenario {
     let brokers: BTreeSet<u32> = partitions.iter().flat_map(|one| one.replicas.iter().copied()).collect();
     let control = match &base.control {
-        Control::ZooKeeper { session, .. } => Control::ZooKeeper {
-            ensemble: 1,
-            protocol: None,
-            session: *session,
-        },
         Control::KraftCombined { nodes } if nodes.iter().all(|node| brokers.contains(&node.0)) => base.control.clone(),
-        Control::Kraft { .. } | Control::KraftCombined { .. } => {
-            Control::kraft([brokers.iter().max().map_or(0, |id| id.saturating_add(1))])
+        Control::Kraft { .. } | Control::KraftCombined { .. } | Control::ZooKeeper { .. } => {
+            crate::rules::smallest_control(base, brokers.iter().max().map_or(0, |id| id.saturating_add(1)))
         }
     };
     let mut scenario = Scenario::new("restart", control, brokers);
