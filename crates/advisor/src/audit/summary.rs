@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use sim_core::words::prose_list;
+use sim_core::words::{joined, prose_list};
 use sim_text::input::numbers::grouped;
 use sim_text::input::spelling::listed;
 
@@ -188,6 +188,10 @@ impl SingleFailures {
         sentences
     }
 
+    fn failures_of(&self, unit: &FailureDomain) -> impl Iterator<Item = &Failure> {
+        self.failures.iter().filter(move |failure| failure.unit == *unit)
+    }
+
     /// Returns the brokers or racks that must not fail or must not be cut off.
     fn harmful(&self, class: DomainClass) -> BTreeSet<&FailureDomain> {
         let failing = self.failures.iter().map(|failure| &failure.unit);
@@ -208,10 +212,7 @@ impl SingleFailures {
             (_, 1) => format!("{count} of the {all} voters, and 1 is down"),
             (_, down) => format!("{count} of the {all} voters, and {down} are down"),
         };
-        let crashes = self
-            .failures
-            .iter()
-            .filter(|failure| failure.unit == *unit && failure.kind == FaultKind::Kill);
+        let crashes = self.failures_of(unit).filter(|failure| failure.kind == FaultKind::Kill);
         let problems = self.problems(crashes.map(|failure| (failure.harm, &failure.partitions[..])));
         let problems = problems.map(|text| format!(" Then {text}.")).unwrap_or_default();
         let name = with_capital(&full_name(unit));
@@ -223,27 +224,18 @@ impl SingleFailures {
         let voters = self.control.voters.as_ref()?;
         let cuts = || self.control.cuts.iter().filter(|((own, _), _)| own == unit);
         let problems = self.problems(cuts().map(|((_, harm), partitions)| (*harm, &partitions[..])));
+        let name = full_name(unit);
         let own = self.control.hosts.get(unit).map_or(0, Vec::len);
         if voters.is_majority(own) && matches!(unit, FailureDomain::Rack(_)) && self.racks.len() > 1 {
             let problems = problems.map(|text| format!(", and {text}")).unwrap_or_default();
-            let name = full_name(unit);
             return Some(format!(
                 "If {name} is cut off, it keeps the quorum: only its brokers serve clients{problems}."
             ));
         }
-        let is_known = |harm: Impact| {
-            self.failures
-                .iter()
-                .any(|failure| failure.unit == *unit && failure.harm == harm)
-        };
+        let is_known = |harm: Impact| self.failures_of(unit).any(|failure| failure.harm == harm);
         let is_new = voters.survives(own) && cuts().any(|((_, harm), _)| !is_known(*harm));
-        let problems = problems
-            .filter(|_| is_new)
-            .or_else(|| is_new.then(|| "records would be lost".to_owned()))?;
-        Some(format!(
-            "{} must not be cut off: {problems}.",
-            with_capital(&full_name(unit))
-        ))
+        let problems = problems.as_deref().unwrap_or("records would be lost");
+        is_new.then(|| format!("{} must not be cut off: {problems}.", with_capital(&name)))
     }
 
     /// Says which voters that are not brokers leave no majority if one of them fails.
@@ -303,24 +295,14 @@ impl SingleFailures {
 
     /// Returns the sentence about brokers or racks that stop partitions.
     fn stops(&self, class: DomainClass, alike: &EquivalentKinds<'_>) -> String {
-        let must_not = format!(
-            "{} {}",
-            subject(class, &alike.by_unit),
-            match alike.by_unit.len() == class.count && class.count > 1 {
-                true => "may",
-                false => "must not",
-            }
-        );
+        let are_all = alike.by_unit.len() == class.count && class.count > 1;
+        let modal = if are_all { "may" } else { "must not" };
         let verb = match alike.kinds[..] {
             [_, _, _] => "fail".to_owned(),
-            _ => alike
-                .kinds
-                .iter()
-                .map(|kind| verb(*kind))
-                .collect::<Vec<_>>()
-                .join(" or "),
+            _ => joined(alike.kinds.iter().copied().map(verb), " or "),
         };
-        format!("{must_not} {verb}: {}.", self.reason(&alike.by_unit))
+        let subject = subject(class, &alike.by_unit);
+        format!("{subject} {modal} {verb}: {}.", self.reason(&alike.by_unit))
     }
 
     /// Returns the problems of the partitions. It is true for each of the brokers or racks.
@@ -331,17 +313,12 @@ impl SingleFailures {
             let harms = first.iter().map(|(harm, partitions)| (*harm, *partitions));
             return self.problems(harms).unwrap_or_default();
         }
-        let partitions = union(by_unit);
+        let examples = self.examples(&union(by_unit));
         let is_leaderless = |harms: &PartitionsByImpact<'_>| harms.keys().all(|harm| *harm == Impact::Leader);
-        match by_unit.values().all(is_leaderless) {
-            true => format!(
-                "each would leave some partitions without a leader, {}",
-                self.examples(&partitions)
-            ),
-            false => format!(
-                "each would stop writes to some partitions, {}",
-                self.examples(&partitions)
-            ),
+        if by_unit.values().all(is_leaderless) {
+            format!("each would leave some partitions without a leader, {examples}")
+        } else {
+            format!("each would stop writes to some partitions, {examples}")
         }
     }
 
@@ -358,25 +335,14 @@ impl SingleFailures {
         let there = match units.len() {
             1 => units.keys().next().map_or(String::new(), |unit| full_name(unit)),
             count if count == class.count => format!("any {}", class.name),
-            count if count <= UNITS_MAX => {
-                format!(
-                    "{} {}",
-                    class.name,
-                    prose_list(units.keys().copied().map(short_name), "or")
-                )
-            }
+            count if count <= UNITS_MAX => format!("{} {}", class.name, short_names(units, "or")),
             count => format!("one of {count} {}s", class.name),
         };
-        match units.len() {
-            1 => format!(
-                "{how} at {there} would lose records of {}.",
-                self.first_and_others(&partitions)
-            ),
-            _ => format!(
-                "{how} at {there} would lose records of some partitions, {}.",
-                self.examples(&partitions)
-            ),
-        }
+        let partitions = match units.len() {
+            1 => self.first_and_others(&partitions),
+            _ => format!("some partitions, {}", self.examples(&partitions)),
+        };
+        format!("{how} at {there} would lose records of {partitions}.")
     }
 
     /// Returns the first name, and the number of the others.
@@ -423,13 +389,7 @@ fn subject(class: DomainClass, units: &ImpactsByDomain<'_>) -> String {
     match units.len() {
         1 => with_capital(&units.keys().next().map_or(String::new(), |unit| full_name(unit))),
         count if count == class.count => format!("No {name}"),
-        count if count <= UNITS_MAX => {
-            format!(
-                "{} {}",
-                with_capital(name) + "s",
-                prose_list(units.keys().copied().map(short_name), "and")
-            )
-        }
+        count if count <= UNITS_MAX => format!("{}s {}", with_capital(name), short_names(units, "and")),
         count => {
             let first = units.keys().next().map_or(String::new(), |unit| short_name(unit));
             format!(
@@ -439,6 +399,10 @@ fn subject(class: DomainClass, units: &ImpactsByDomain<'_>) -> String {
             )
         }
     }
+}
+
+fn short_names(units: &ImpactsByDomain<'_>, conjunction: &str) -> String {
+    prose_list(units.keys().copied().map(short_name), conjunction)
 }
 
 fn full_name(unit: &FailureDomain) -> String {
