@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use sim_text::input::diagnostic::Diagnostic;
 use sim_text::input::given::{Document, Given};
+use sim_text::input::properties;
 
 use super::container::{Container, volume};
 use super::inventory::{Inventory, Readers};
@@ -293,7 +294,10 @@ impl Compose<'_> {
                 .push(format!("{}: without {file}, which was not read", container.name));
             return Ok(());
         };
-        container.add_properties(&Document::new(&file, &text))
+        for property in properties::parse(&Document::new(&file, &text))? {
+            container.settings.push((property.name, property.value));
+        }
+        Ok(())
     }
 
     /// Returns the variables of a map, or of a list of `NAME=value`.

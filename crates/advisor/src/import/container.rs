@@ -1,11 +1,8 @@
 //! A container with its image, variables and command, as compose files, manifests and `docker` describe it.
 
-use std::rc::Rc;
-
 use sim_formats::scenario::schema::Topic;
 use sim_text::input::diagnostic::Diagnostic;
 use sim_text::input::given::Given;
-use sim_text::input::properties;
 use sim_tools::deployment::Instance;
 
 use super::deployment::{self, Other};
@@ -76,8 +73,9 @@ impl Container {
         let has_settings = !given.is_empty();
         let mut node = Node::new(&self.name, given, assumed)?;
         if !has_settings && release::has_defaults(image) {
-            // Kafka: docker/server.properties.
-            node = Node::with_defaults(&self.name);
+            // The node that the image starts without settings. Kafka: docker/server.properties.
+            node.add_default("node.id", "1");
+            node.add_default("process.roles", "broker,controller");
         }
         if image.contains("wurstmeister/") {
             // The image edits the `config/server.properties` of the release.
@@ -179,16 +177,6 @@ impl Container {
         };
         let pairs = commands::overrides(&self.command).into_iter();
         pairs.map(|(name, value)| (name, origin.with(value))).collect()
-    }
-
-    /// Adds the settings of a properties file that the container reads.
-    pub(super) fn add_properties(
-        &mut self,
-        document: &Rc<sim_text::input::given::Document>,
-    ) -> Result<(), Box<Diagnostic>> {
-        let read = properties::parse(document)?;
-        self.settings.extend(read.into_iter().map(|one| (one.name, one.value)));
-        Ok(())
     }
 }
 

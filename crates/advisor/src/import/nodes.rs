@@ -122,19 +122,7 @@ impl Node {
 
     /// Replaces settings, as dynamic ones do.
     pub(super) fn replace(&mut self, other: &Node) {
-        let settings = other.settings.iter().map(|(name, value)| (name.clone(), value.clone()));
-        self.settings.extend(settings);
-    }
-
-    /// Returns the node that Kafka's image starts without settings.
-    pub(super) fn with_defaults(name: &str) -> Node {
-        let mut node = Node {
-            name: name.to_owned(),
-            ..Node::default()
-        };
-        node.add_default("node.id", "1");
-        node.add_default("process.roles", "broker,controller");
-        node
+        self.settings.extend(other.settings.clone());
     }
 
     /// Returns the id in the settings. Kafka generates the id -1.

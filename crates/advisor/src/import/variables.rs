@@ -54,7 +54,7 @@ pub(super) fn property(variable: &str) -> Option<String> {
 }
 
 /// A text whose placeholders were replaced.
-#[derive(Debug, PartialEq, Eq)]
+#[derive(Default)]
 pub(super) struct Interpolation {
     pub text: String,
     /// Variables without a value.
@@ -63,10 +63,7 @@ pub(super) struct Interpolation {
 
 /// Replaces `$NAME`, `${NAME}`, `${NAME:-default}` and their relatives, as `docker compose` does.
 pub(super) fn interpolate(text: &str, values: &BTreeMap<String, String>) -> Interpolation {
-    let mut filled = Interpolation {
-        text: String::new(),
-        missing: Vec::new(),
-    };
+    let mut filled = Interpolation::default();
     fill(text, values, DEPTH_MAX, &mut filled);
     filled
 }

@@ -52,17 +52,11 @@ impl Cells {
 /// A partition that both tables have.
 #[derive(Debug)]
 pub(super) struct Row {
-    topic: String,
+    pub(super) topic: String,
     /// The partition of the scenario, which numbers the rows from 0.
     index: usize,
     pub(super) before: Cells,
     pub(super) after: Cells,
-}
-
-impl Row {
-    pub(super) fn topic(&self) -> &String {
-        &self.topic
-    }
 }
 
 /// Both tables, with one partition of each shape.
@@ -125,11 +119,8 @@ impl<'s> Tables<'s> {
 
     /// Returns some rows that differ, spread over the table.
     pub(super) fn first_sample(&self, count: usize) -> Vec<usize> {
-        let rows = self.rows.iter().enumerate();
-        let differ: Vec<usize> = rows
-            .filter(|(_, row)| row.before != row.after)
-            .map(|(at, _)| at)
-            .collect();
+        let differs = |at: &usize| self.rows[*at].before != self.rows[*at].after;
+        let differ: Vec<usize> = (0..self.rows.len()).filter(differs).collect();
         differ
             .iter()
             .step_by(differ.len().div_ceil(count).max(1))

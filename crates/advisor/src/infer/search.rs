@@ -151,7 +151,7 @@ impl<'t> Search<'t> {
         for topics in groups {
             let own = || {
                 let rows = self.sample.rows.iter().zip(&state.rows).zip(&self.wanted);
-                let own = rows.filter(|((row, _), _)| topics.contains(row.topic()));
+                let own = rows.filter(|((row, _), _)| topics.contains(&row.topic));
                 own.map(|((_, now), wanted)| (now, wanted))
             };
             if own().any(|(now, _)| now.leader.is_some() && now.leader != now.replicas.first().copied()) {

@@ -28,6 +28,12 @@ pub struct Partition {
     pub is_moving: bool,
 }
 
+impl Partition {
+    pub(super) fn out_of_sync(&self) -> impl Iterator<Item = u32> {
+        self.replicas.iter().copied().filter(|id| !self.isr.contains(id))
+    }
+}
+
 /// A cluster as its operator sees it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Layout {

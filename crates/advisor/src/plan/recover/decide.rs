@@ -1,10 +1,11 @@
 //! Asks the rules of the controller which replica leads a partition after a broker has started.
 
-use models::decisions::partition_change::{Choice, PartitionChangeBuilder, default_election, without};
+use models::decisions::partition_change::{Choice, PartitionChangeBuilder, default_election};
+use models::decisions::reassignment::difference;
 use models::decisions::zk_election;
 use models::metadata::{Assignment, PartitionState, Recovery};
 use models::rules::{ControlPlane, Reads, Rules, RulesInForce, UncleanShutdown};
-use models::terms::ids::{BrokerId, Brokers, LeaderEpoch, PartitionEpoch};
+use models::terms::ids::{BrokerId, LeaderEpoch, PartitionEpoch};
 use models::terms::{Election, UncleanElection};
 
 use super::outage::{LeaderlessPartition, ShutdownKind};
@@ -14,9 +15,6 @@ pub(super) struct Controller {
     pub(super) rules: RulesInForce,
 }
 
-/// An election, or none.
-pub(super) type ElectedLeader = Option<(u32, Choice)>;
-
 impl Controller {
     /// Returns the leader after a broker has started, whose last process has ended in this way.
     pub(super) fn after_start(
@@ -24,7 +22,7 @@ impl Controller {
         partition: &LeaderlessPartition,
         broker: u32,
         ended: ShutdownKind,
-    ) -> ElectedLeader {
+    ) -> Option<(u32, Choice)> {
         let started = BrokerId(broker);
         let is_live = |id: BrokerId| id == started || !partition.down.contains(&id.0);
         let mut state = state(partition);
@@ -34,28 +32,25 @@ impl Controller {
         }
         let leaves = self.rules.has_elr() && self.rules.features.unclean_shutdown == UncleanShutdown::LeavesElr;
         if ended == ShutdownKind::Crash && leaves {
-            let isr = without(&state.isr, started);
             let others = |id: BrokerId| id != started && is_live(id);
             state = self
-                .change(partition, &state, &others, isr, &[started], self.default(partition))
+                .change(partition, &state, &others, &[started], self.default(partition))
                 .0;
         }
-        let isr = state.isr.clone();
-        let (next, choice) = self.change(partition, &state, &is_live, isr, &[], self.default(partition));
+        let (next, choice) = self.change(partition, &state, &is_live, &[], self.default(partition));
         Some((next.leader?.0, choice))
     }
 
     /// Returns the leader after `kafka-leader-election --election-type unclean`, while no other broker starts.
-    pub(super) fn after_unclean(&self, partition: &LeaderlessPartition) -> ElectedLeader {
+    pub(super) fn after_unclean(&self, partition: &LeaderlessPartition) -> Option<u32> {
         let state = state(partition);
         let is_live = |id: BrokerId| !partition.down.contains(&id.0);
         if self.rules.control_plane == ControlPlane::ZooKeeper {
             let outcome = zk_election::offline(&state, is_live, UncleanElection::Allowed);
-            return outcome.and_then(|(next, choice)| Some((next.leader?.0, choice)));
+            return outcome.and_then(|(next, _)| Some(next.leader?.0));
         }
-        let isr = state.isr.clone();
-        let (next, choice) = self.change(partition, &state, &is_live, isr, &[], Election::Unclean);
-        Some((next.leader?.0, choice))
+        let (next, _) = self.change(partition, &state, &is_live, &[], Election::Unclean);
+        Some(next.leader?.0)
     }
 
     /// Returns the election of a change that no operator has ordered. Up to 3.8, KRaft ignores the setting of the topic.
@@ -71,7 +66,6 @@ impl Controller {
         partition: &LeaderlessPartition,
         state: &PartitionState,
         acceptable: &dyn Fn(BrokerId) -> bool,
-        isr: Brokers,
         unclean_shutdown: &[BrokerId],
         election: Election,
     ) -> (PartitionState, Choice) {
@@ -80,7 +74,7 @@ impl Controller {
             state,
             features: Rules::new(&self.rules.features, &reads),
             acceptable,
-            target_isr: isr,
+            target_isr: difference(&state.isr, unclean_shutdown),
             assignment: Assignment::of(state),
             unclean_shutdown,
             election,

@@ -190,7 +190,7 @@ fn case(controller: &Controller, state: LeaderlessPartition, partitions: Vec<Str
     Case {
         partitions,
         starts,
-        unclean: controller.after_unclean(&state).map(|(id, _)| id),
+        unclean: controller.after_unclean(&state),
         is_confirmed: false,
         state,
     }

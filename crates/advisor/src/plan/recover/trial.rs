@@ -8,7 +8,7 @@ use sim_formats::build::{Refusal, build_session};
 use sim_formats::scenario::schema::{Control, NodeId, PartitionIndex, Scenario, Topic};
 use sim_formats::scenario::start_state::{PartitionStart, StartState};
 
-use super::decide::{Controller, ElectedLeader};
+use super::decide::Controller;
 use super::outage::{LeaderlessPartition, ShutdownKind, nodes};
 
 /// The topic of the simulated partition.
@@ -22,7 +22,7 @@ pub(super) fn confirms(base: &Scenario, controller: &Controller, shape: &Leaderl
             let leader = leader_after(base, shape, ended, |cluster| {
                 cluster.change(NodeId(*broker), ProcessChange::Start);
             })?;
-            if !is_same(expected, leader) {
+            if expected.map(|(id, _)| id) != leader {
                 return Ok(false);
             }
         }
@@ -32,11 +32,7 @@ pub(super) fn confirms(base: &Scenario, controller: &Controller, shape: &Leaderl
         // The answer of the tool says the same as the table behind it.
         let _ = cluster.submit(&elect);
     })?;
-    Ok(is_same(controller.after_unclean(shape), leader))
-}
-
-fn is_same(expected: ElectedLeader, leader: Option<u32>) -> bool {
-    expected.map(|(id, _)| id) == leader
+    Ok(controller.after_unclean(shape) == leader)
 }
 
 /// Returns the leader after a change.

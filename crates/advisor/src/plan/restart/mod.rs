@@ -83,12 +83,7 @@ pub fn plan(layout: &Layout, request: &Request) -> Plan {
     };
     let returned: BTreeSet<u32> = start.union(&lagging).copied().collect();
     let limits = Limits::of(layout, &request.brokers, &returned, required);
-    let rest: BTreeSet<u32> = request
-        .brokers
-        .iter()
-        .filter(|id| !start.contains(id) && !now.contains(id))
-        .copied()
-        .collect();
+    let rest = &request.brokers - &(&start | &now);
     let quorum = Quorum::of(layout, request, &returned);
     let mut found = Rounds::default();
     for rack in racks(layout, request, &rest) {
@@ -116,17 +111,13 @@ pub fn plan(layout: &Layout, request: &Request) -> Plan {
             reason,
         });
     }
+    let missing = &layout.down | &out_of_sync;
     Plan {
         lagging: match start.is_empty() {
             true => lagging.difference(&now).copied().collect(),
             false => Vec::new(),
         },
-        left_out: layout
-            .down
-            .union(&out_of_sync)
-            .filter(|id| !request.brokers.contains(id))
-            .copied()
-            .collect(),
+        left_out: missing.difference(&request.brokers).copied().collect(),
         rounds,
         rounds_min: repairs + found.rounds_min,
         blocked: advice::of(layout, &limits.blocked, &returned),
@@ -137,11 +128,8 @@ pub fn plan(layout: &Layout, request: &Request) -> Plan {
 
 /// Returns the brokers that run, but have a replica outside the ISR.
 fn lagging(layout: &Layout) -> BTreeSet<u32> {
-    let behind = layout
-        .partitions
-        .iter()
-        .flat_map(|one| one.replicas.iter().filter(|id| !one.isr.contains(id)));
-    behind.filter(|id| !layout.down.contains(id)).copied().collect()
+    let behind = layout.partitions.iter().flat_map(|one| one.out_of_sync());
+    behind.filter(|id| !layout.down.contains(id)).collect()
 }
 
 /// Returns the brokers of each rack, or all of them if racks are unknown or do not matter.
@@ -166,11 +154,7 @@ struct Quorum {
 impl Quorum {
     fn of(layout: &Layout, request: &Request, returned: &BTreeSet<u32>) -> Self {
         let voters = &layout.voters;
-        let absent: Vec<u32> = voters
-            .intersection(&layout.down)
-            .filter(|id| !returned.contains(id))
-            .copied()
-            .collect();
+        let absent: Vec<u32> = (voters & &layout.down).difference(returned).copied().collect();
         let spare = voters.len().saturating_sub(1) / 2;
         let restarts = !voters.is_disjoint(&request.brokers);
         let left = spare.saturating_sub(absent.len());

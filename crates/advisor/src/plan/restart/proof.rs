@@ -209,14 +209,7 @@ struct Operator<'c> {
 impl Operator<'_> {
     /// Kills the brokers of replicas that are out of sync, then those of partitions without a leader.
     fn begin(&mut self, layout: &Layout) {
-        let behind = |one: &&Partition| -> Vec<u32> {
-            one.replicas
-                .iter()
-                .filter(|id| !one.isr.contains(id))
-                .copied()
-                .collect()
-        };
-        let behind: Vec<u32> = self.partitions.iter().flat_map(behind).collect();
+        let behind: Vec<u32> = self.partitions.iter().flat_map(|one| one.out_of_sync()).collect();
         self.kill(&behind);
         let leaderless = self.partitions.iter().filter(|one| one.leader.is_none());
         let last: Vec<u32> = leaderless
