@@ -1,6 +1,7 @@
 //! The facts about a cluster that its files and the output of its tools show. `None` means that no input shows one.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
 
 use models::levels::{Levels, Mode, Release};
 use models::state::migration::MigrationState;
@@ -80,17 +81,23 @@ pub(super) enum Role {
     Controller,
 }
 
-impl Role {
-    /// Returns `brokers 1 and 2`. No ids stand for all nodes of a role that the input does not name.
-    pub(super) fn list(self, ids: &[u32]) -> String {
-        let noun = match self {
-            Self::Broker => "broker",
-            Self::Controller => "controller",
+/// Some nodes of one role. No ids stand for all nodes of a role that the input does not name.
+pub(super) struct Selection {
+    pub role: Role,
+    pub ids: Vec<u32>,
+}
+
+/// Writes `brokers 1 and 2`.
+impl fmt::Display for Selection {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let noun = match self.role {
+            Role::Broker => "broker",
+            Role::Controller => "controller",
         };
-        if ids.is_empty() {
-            format!("the {noun}s")
+        if self.ids.is_empty() {
+            write!(f, "the {noun}s")
         } else {
-            labelled_list(noun, ids)
+            f.write_str(&labelled_list(noun, &self.ids))
         }
     }
 }
@@ -128,26 +135,29 @@ impl Evidence {
     }
 
     /// Returns the nodes that fit. The active controller is the last one, so that a rolling restart has one failover.
-    pub(super) fn ids(&self, role: Role, fits: impl Fn(&Member) -> bool) -> Vec<u32> {
+    pub(super) fn named(&self, role: Role, fits: impl Fn(&Member) -> bool) -> Selection {
         let mut ids: Vec<u32> = self
             .members(role)
             .filter(|(_, node)| fits(node))
             .map(|(id, _)| id)
             .collect();
         ids.sort_by_key(|id| Some(*id) == self.quorum.leader);
-        ids
+        Selection { role, ids }
     }
 
-    /// Like [`Self::ids`], but `None` if no node fits. The list is empty if no node has the role and an unnamed one fits.
-    pub(super) fn select(&self, role: Role, fits: impl Fn(&Member) -> bool) -> Option<Vec<u32>> {
-        if self.members(role).next().is_none() {
-            return fits(&Member::default()).then(Vec::new);
-        }
-        Some(self.ids(role, fits)).filter(|ids| !ids.is_empty())
+    /// Like [`Self::named`], but `None` if no node fits. The list is empty if no node has the role and an unnamed one fits.
+    pub(super) fn select(&self, role: Role, fits: impl Fn(&Member) -> bool) -> Option<Selection> {
+        let selection = self.named(role, &fits);
+        let fits_unnamed = self.members(role).next().is_none() && fits(&Member::default());
+        (fits_unnamed || !selection.ids.is_empty()).then_some(selection)
     }
 
-    pub(super) fn in_mode(&self, role: Role, mode: Mode) -> Vec<u32> {
-        self.ids(role, |node| node.mode == Some(mode))
+    pub(super) fn in_mode(&self, role: Role, mode: Mode) -> Option<Selection> {
+        self.select(role, |node| node.mode == Some(mode))
+    }
+
+    pub(super) fn not_in_mode(&self, role: Role, mode: Mode) -> Option<Selection> {
+        self.select(role, |node| node.mode != Some(mode))
     }
 
     pub(super) fn release(&self, node: &Member) -> Option<Release> {

@@ -2,27 +2,25 @@
 
 use sim_text::input::spelling::listed;
 
-use super::evidence::{Evidence, Role};
+use super::evidence::{Evidence, Role, Selection};
 use super::procedure::{OperatorStep, Procedure};
 
 const UNDER_REPLICATED: &str = "kafka-topics.sh --bootstrap-server HOST:PORT --describe --under-replicated-partitions";
 const QUORUM: &str = "kafka-metadata-quorum.sh --bootstrap-server HOST:PORT describe";
 
-/// Returns a rolling restart. `how` completes the sentence, and `edits` has the changes of each file.
-pub(super) fn roll(name: &'static str, role: Role, ids: &[u32], how: &str, edits: &str) -> OperatorStep {
-    let (wait, command) = match role {
-        Role::Broker => ("this prints nothing", UNDER_REPLICATED.to_owned()),
-        Role::Controller => ("no voter lags", format!("{QUORUM} --replication")),
-    };
-    let pace = if ids.len() == 1 { "" } else { ", one at a time" };
-    let detail = format!("{edits} After each restart, wait until {wait}:");
-    OperatorStep::new(
-        name,
-        format!("Restart {} {how}{pace}.", role.list(ids)),
-        detail.trim_start(),
-    )
-    .on(ids)
-    .run(command)
+impl Selection {
+    /// Returns a rolling restart. `how` completes the sentence, and `edits` has the changes of each file.
+    pub(super) fn restart(&self, name: &'static str, how: &str, edits: &str) -> OperatorStep {
+        let (wait, command) = match self.role {
+            Role::Broker => ("this prints nothing", UNDER_REPLICATED.to_owned()),
+            Role::Controller => ("no voter lags", format!("{QUORUM} --replication")),
+        };
+        let pace = if self.ids.len() == 1 { "" } else { ", one at a time" };
+        let detail = format!("{edits} After each restart, wait until {wait}:");
+        OperatorStep::new(name, format!("Restart {self} {how}{pace}."), detail.trim_start())
+            .on(&self.ids)
+            .run(command)
+    }
 }
 
 /// Puts the repair of fenced brokers and of missing replicas before the other steps.

@@ -3,11 +3,10 @@
 use models::levels::Mode;
 
 use super::evidence::{Evidence, Member, Role};
-use super::health::{self, roll};
 use super::procedure::{OperatorStep, Procedure};
 use super::protocol::{BRIDGE, protocol};
 use super::stage::{Stage, ZOOKEEPER_SHELL};
-use super::{migration_checks, rollback};
+use super::{health, migration_checks, rollback};
 use crate::import::MIGRATION_SETTING;
 
 /// Returns the plan of a migration, and of its rollback.
@@ -47,19 +46,13 @@ pub fn migration(evidence: &Evidence) -> Procedure {
 }
 
 fn ask(evidence: &Evidence, stage: Stage, plan: &mut Procedure) {
-    if let Some(ids) = evidence.select(Role::Broker, |node| node.mode.is_none()) {
-        plan.ask(
-            format!("the mode of {}", Role::Broker.list(&ids)),
-            "the file of each broker",
-        );
+    if let Some(nodes) = evidence.select(Role::Broker, |node| node.mode.is_none()) {
+        plan.ask(format!("the mode of {nodes}"), "the file of each broker");
     }
     if stage > Stage::NotBegun
-        && let Some(ids) = evidence.select(Role::Controller, |node| node.mode.is_none())
+        && let Some(nodes) = evidence.select(Role::Controller, |node| node.mode.is_none())
     {
-        plan.ask(
-            format!("the settings of {}", Role::Controller.list(&ids)),
-            "the file of each controller",
-        );
+        plan.ask(format!("the settings of {nodes}"), "the file of each controller");
     }
     if stage == Stage::MaybeCopied {
         plan.ask(
@@ -74,10 +67,7 @@ fn ask(evidence: &Evidence, stage: Stage, plan: &mut Procedure) {
         );
     }
     // The controller does not check this before the final step, and the files may be those of some brokers only.
-    let is_last_step = stage == Stage::DualWrite
-        && evidence
-            .select(Role::Broker, |node| node.mode != Some(Mode::Kraft))
-            .is_none();
+    let is_last_step = stage == Stage::DualWrite && evidence.not_in_mode(Role::Broker, Mode::Kraft).is_none();
     if is_last_step && evidence.znodes.brokers.is_none() {
         plan.ask(
             "whether any broker is left in ZooKeeper mode",
@@ -88,21 +78,16 @@ fn ask(evidence: &Evidence, stage: Stage, plan: &mut Procedure) {
 
 fn until_copy(evidence: &Evidence, stage: Stage, plan: &mut Procedure) {
     if stage == Stage::NotBegun {
-        if let Some(ids) = evidence.select(Role::Broker, |node| {
+        if let Some(nodes) = evidence.select(Role::Broker, |node| {
             node.mode.is_some() && protocol(evidence, node).is_none()
         }) {
-            plan.ask(
-                format!("the release of {}", Role::Broker.list(&ids)),
-                "`--running RELEASE`",
-            );
+            plan.ask(format!("the release of {nodes}"), "`--running RELEASE`");
         }
-        if let Some(ids) = evidence.select(Role::Broker, |node| protocol(evidence, node) < Some(BRIDGE)) {
-            let action = format!(
-                "Upgrade {} to 3.9, with inter.broker.protocol.version=3.9.",
-                Role::Broker.list(&ids)
-            );
+        if let Some(nodes) = evidence.select(Role::Broker, |node| protocol(evidence, node) < Some(BRIDGE)) {
+            let action = format!("Upgrade {nodes} to 3.9, with inter.broker.protocol.version=3.9.");
             let detail = "The version cannot change during the migration. `sim plan upgrade --to 3.9` has the steps.";
-            plan.steps.push(OperatorStep::new("upgrade", action, detail).on(&ids));
+            plan.steps
+                .push(OperatorStep::new("upgrade", action, detail).on(&nodes.ids));
         }
     }
     if stage == Stage::NotBegun || evidence.quorum.is_stopped {
@@ -122,18 +107,13 @@ fn until_copy(evidence: &Evidence, stage: Stage, plan: &mut Procedure) {
             .run("kafka-storage.sh format -t CLUSTER_ID -c controller.properties"),
         );
     }
-    if let Some(ids) = evidence.select(Role::Broker, |node| node.mode != Some(Mode::Hybrid)) {
+    if let Some(nodes) = evidence.not_in_mode(Role::Broker, Mode::Hybrid) {
         let edits = format!(
             "Add {MIGRATION_SETTING}=true, controller.quorum.voters and controller.listener.names to each file. \
              The copy begins by itself after the last restart."
         );
-        plan.steps.push(roll(
-            "enable-migration",
-            Role::Broker,
-            &ids,
-            "with the migration setting",
-            &edits,
-        ));
+        plan.steps
+            .push(nodes.restart("enable-migration", "with the migration setting", &edits));
     }
     let detail = "It waits for each broker that runs or has a replica. Afterwards kraft_metadata_offset is above 0:";
     plan.steps.push(
@@ -148,7 +128,7 @@ fn until_copy(evidence: &Evidence, stage: Stage, plan: &mut Procedure) {
 
 fn after_copy(evidence: &Evidence, stage: Stage, plan: &mut Procedure) {
     let is_left = |node: &Member| stage < Stage::DualWrite || node.mode != Some(Mode::Kraft);
-    if let Some(ids) = evidence.select(Role::Broker, is_left) {
+    if let Some(nodes) = evidence.select(Role::Broker, is_left) {
         let mut edits = "Replace broker.id by node.id, and add process.roles=broker. \
                          Remove zookeeper.*, inter.broker.protocol.version and control.plane.listener.name."
             .to_owned();
@@ -159,19 +139,13 @@ fn after_copy(evidence: &Evidence, stage: Stage, plan: &mut Procedure) {
             edits += " Set authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer.";
         }
         plan.steps
-            .push(roll("brokers-to-kraft", Role::Broker, &ids, "in KRaft mode", &edits));
+            .push(nodes.restart("brokers-to-kraft", "in KRaft mode", &edits));
     }
     // The metric overrules files that were edited for a restart which has not happened yet.
-    let unrestarted = (stage < Stage::Finalized).then(|| evidence.ids(Role::Controller, |_| true));
-    if let Some(ids) = evidence.select(Role::Controller, is_left).or(unrestarted) {
+    let unrestarted = (stage < Stage::Finalized).then(|| evidence.named(Role::Controller, |_| true));
+    if let Some(nodes) = evidence.select(Role::Controller, is_left).or(unrestarted) {
         let edits = "/brokers/ids must be empty by then, because the controller does not check it. Remove zookeeper.* from each file.";
-        let mut step = roll(
-            "finalize",
-            Role::Controller,
-            &ids,
-            "without the migration setting",
-            edits,
-        );
+        let mut step = nodes.restart("finalize", "without the migration setting", edits);
         step.is_final = stage < Stage::Finalized;
         plan.steps.push(step);
     }

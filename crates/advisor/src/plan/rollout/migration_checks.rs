@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use models::levels::{Mode, Release};
 use sim_core::words::prose_list;
 
-use super::evidence::{Evidence, Member, Role};
+use super::evidence::{Evidence, Member, Role, Selection};
 use super::procedure::{OperatorStep, Procedure};
 use super::protocol::{BRIDGE, protocol};
 use super::stage::Stage;
@@ -44,13 +44,11 @@ pub(super) fn check(evidence: &Evidence, stage: Stage, plan: &mut Procedure) {
 }
 
 fn check_order(evidence: &Evidence, stage: Stage, plan: &mut Procedure) {
-    let mut report = |ids: Vec<u32>, problem: &str| {
-        if !ids.is_empty() {
-            plan.problems.push(format!("{}: {problem}", Role::Broker.list(&ids)));
-        }
+    let mut report = |nodes: Option<Selection>, problem: &str| {
+        plan.problems.extend(nodes.map(|nodes| format!("{nodes}: {problem}")));
     };
-    let with_zookeeper = evidence.ids(Role::Broker, |node| node.mode.is_some_and(|mode| mode != Mode::Kraft));
-    let is_early = !with_zookeeper.is_empty();
+    let with_zookeeper = evidence.select(Role::Broker, |node| node.mode.is_some_and(|mode| mode != Mode::Kraft));
+    let is_early = with_zookeeper.is_some();
     if stage == Stage::Finalized {
         return report(
             with_zookeeper,
@@ -67,9 +65,7 @@ fn check_order(evidence: &Evidence, stage: Stage, plan: &mut Procedure) {
             "without the migration setting, and so unknown to the KRaft controller",
         );
     }
-    let ids = evidence.in_mode(Role::Controller, Mode::Kraft);
-    if !ids.is_empty() && is_early {
-        let controllers = Role::Controller.list(&ids);
+    if is_early && let Some(controllers) = evidence.in_mode(Role::Controller, Mode::Kraft) {
         plan.problems.push(format!(
             "{controllers}: without the migration setting, although brokers still use ZooKeeper"
         ));
@@ -85,27 +81,26 @@ fn check_order(evidence: &Evidence, stage: Stage, plan: &mut Procedure) {
                 format!("Restart {controllers} with {MIGRATION_SETTING}=true."),
                 detail,
             )
-            .on(&ids),
+            .on(&controllers.ids),
         );
     }
     // Kafka: KRaftMigrationDriver.areZkBrokersReadyForMigration.
     if stage < Stage::DualWrite
         && let Some(running) = &evidence.znodes.brokers
     {
-        let mut absent = evidence.ids(Role::Broker, |node| node.has_replicas);
-        absent.retain(|id| !running.contains(id));
-        if !absent.is_empty() {
-            let brokers = Role::Broker.list(&absent);
+        let mut absent = evidence.named(Role::Broker, |node| node.has_replicas);
+        absent.ids.retain(|id| !running.contains(id));
+        if !absent.ids.is_empty() {
             plan.problems.push(format!(
-                "{brokers}: not running, and the copy waits for each broker with a replica"
+                "{absent}: not running, and the copy waits for each broker with a replica"
             ));
             plan.steps.push(
                 OperatorStep::new(
                     "start-broker",
-                    format!("Start {brokers}, or move the replicas to other brokers."),
+                    format!("Start {absent}, or move the replicas to other brokers."),
                     "",
                 )
-                .on(&absent),
+                .on(&absent.ids),
             );
         }
     }

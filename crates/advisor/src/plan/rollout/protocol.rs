@@ -5,7 +5,6 @@ use sim_formats::preset::INTER_BROKER_PROTOCOL;
 
 use super::configured::of_version;
 use super::evidence::{Evidence, Member, Role};
-use super::health::roll;
 use super::procedure::{OperatorStep, Procedure, WayBack};
 
 /// The last release with ZooKeeper, and so with the migration.
@@ -29,35 +28,27 @@ pub(super) fn plan(evidence: &Evidence, wanted: Release, plan: &mut Procedure) {
             .push("releases from 4.0 on do not start with ZooKeeper: start those brokers with 3.9".to_owned());
     }
     let brokers = |fits: &dyn Fn(&Member) -> bool| evidence.select(Role::Broker, fits);
-    if let Some(ids) = brokers(&|node| evidence.release(node).is_none()) {
+    if let Some(nodes) = brokers(&|node| evidence.release(node).is_none()) {
         plan.ask(
-            format!("the release of {}", Role::Broker.list(&ids)),
+            format!("the release of {nodes}"),
             "`--running RELEASE` or `--running ID=RELEASE`",
         );
     }
-    if let Some(ids) = brokers(&|node| node.mode.is_none()) {
-        plan.ask(
-            format!("the protocol version of {}", Role::Broker.list(&ids)),
-            "the file of each broker",
-        );
+    if let Some(nodes) = brokers(&|node| node.mode.is_none()) {
+        plan.ask(format!("the protocol version of {nodes}"), "the file of each broker");
     }
     let protocols = || {
         evidence
             .members(Role::Broker)
             .filter_map(|(_, node)| protocol(evidence, node))
     };
-    if let Some(ids) = brokers(&|node| evidence.release(node) != Some(target)) {
+    if let Some(nodes) = brokers(&|node| evidence.release(node) != Some(target)) {
         // Before 1.0, a protocol version has three numbers.
         let current = protocols().min().filter(|release| release.major > 0);
         let current = current.map_or_else(|| "CURRENT_VERSION".to_owned(), |release| release.to_string());
         let edits = format!("Each file must have {INTER_BROKER_PROTOCOL}={current} before the new program starts.");
-        plan.steps.push(roll(
-            "restart-brokers",
-            Role::Broker,
-            &ids,
-            &format!("with {target}"),
-            &edits,
-        ));
+        plan.steps
+            .push(nodes.restart("restart-brokers", &format!("with {target}"), &edits));
     }
     if let (Some(oldest), Some(newest)) = (evidence.releases().first(), protocols().max())
         && newest > *oldest
@@ -67,14 +58,8 @@ pub(super) fn plan(evidence: &Evidence, wanted: Release, plan: &mut Procedure) {
         ));
     }
     way_back(evidence, protocols().max(), target, plan);
-    if let Some(ids) = brokers(&|node| protocol(evidence, node) < Some(target)) {
-        let mut step = roll(
-            "raise-protocol",
-            Role::Broker,
-            &ids,
-            &format!("with {INTER_BROKER_PROTOCOL}={target}"),
-            "",
-        );
+    if let Some(nodes) = brokers(&|node| protocol(evidence, node) < Some(target)) {
+        let mut step = nodes.restart("raise-protocol", &format!("with {INTER_BROKER_PROTOCOL}={target}"), "");
         step.is_final = plan.way_back != WayBack::Closed;
         plan.steps.push(step);
     }
@@ -105,7 +90,7 @@ fn way_back(evidence: &Evidence, newest_protocol: Option<Release>, target: Relea
             );
             let later = evidence.select(Role::Broker, |node| evidence.release(node) > Some(earlier));
             plan.steps_back
-                .extend(later.map(|ids| roll("restart-brokers", Role::Broker, &ids, &format!("with {earlier}"), "")));
+                .extend(later.map(|nodes| nodes.restart("restart-brokers", &format!("with {earlier}"), "")));
         }
         Some(_) | None => {}
     }

@@ -5,7 +5,6 @@
 use models::levels::Mode;
 
 use super::evidence::{Evidence, Progress, Role};
-use super::health::roll;
 use super::procedure::{OperatorStep, Procedure, WayBack};
 use super::stage::{Stage, ZOOKEEPER_SHELL, has_inherited_offset, write_lag};
 use crate::import::MIGRATION_SETTING;
@@ -59,12 +58,12 @@ fn may_rule(evidence: &Evidence, stage: Stage) -> bool {
     if stage != Stage::Abandoned {
         return stage > Stage::Waiting;
     }
-    let has_kraft_broker = !evidence.in_mode(Role::Broker, Mode::Kraft).is_empty();
+    let has_kraft_broker = evidence.in_mode(Role::Broker, Mode::Kraft).is_some();
     has_kraft_broker || evidence.znodes.is_claimed != Some(false) && !has_inherited_offset(evidence)
 }
 
 fn judge(evidence: &Evidence, plan: &mut Procedure) {
-    let exposed = evidence.in_mode(Role::Controller, Mode::Kraft);
+    let exposed = evidence.named(Role::Controller, |node| node.mode == Some(Mode::Kraft));
     match write_lag(evidence) {
         None if evidence.quorum.high_watermark.is_some()
             && matches!(evidence.znodes.progress, Some(Progress::Written(_))) =>
@@ -85,12 +84,9 @@ fn judge(evidence: &Evidence, plan: &mut Procedure) {
                 "it exists, but is safe only while ZooKeeper has all changes",
             );
         }
-        Some(0) if !exposed.is_empty() => plan.set_way_back(
+        Some(0) if !exposed.ids.is_empty() => plan.set_way_back(
             WayBack::NotNow,
-            format!(
-                "a failover to {} would finalize the migration",
-                Role::Controller.list(&exposed)
-            ),
+            format!("a failover to {exposed} would finalize the migration"),
         ),
         Some(0) if has_low_epoch(evidence) == Some(true) => plan.set_way_back(
             WayBack::Open,
@@ -115,25 +111,17 @@ fn has_low_epoch(evidence: &Evidence) -> Option<bool> {
 fn steps(evidence: &Evidence, stage: Stage) -> Vec<OperatorStep> {
     let mut steps = Vec::new();
     let is_ruling = may_rule(evidence, stage);
-    if is_ruling && let Some(ids) = evidence.select(Role::Controller, |node| node.mode == Some(Mode::Kraft)) {
-        steps.push(roll(
-            "restore-setting",
-            Role::Controller,
-            &ids,
-            "with the migration setting",
-            "",
-        ));
+    if is_ruling && let Some(nodes) = evidence.in_mode(Role::Controller, Mode::Kraft) {
+        steps.push(nodes.restart("restore-setting", "with the migration setting", ""));
     }
     if is_ruling
-        && let Some(ids) = evidence.select(Role::Broker, |node| node.mode.is_none_or(|mode| mode == Mode::Kraft))
+        && let Some(nodes) = evidence.select(Role::Broker, |node| node.mode.is_none_or(|mode| mode == Mode::Kraft))
     {
         let edits = format!(
             "Remove process.roles, replace node.id by broker.id, and restore zookeeper.connect and {MIGRATION_SETTING}=true."
         );
-        steps.push(roll(
+        steps.push(nodes.restart(
             "brokers-to-hybrid",
-            Role::Broker,
-            &ids,
             "in ZooKeeper mode with the migration setting",
             &edits,
         ));
@@ -141,16 +129,11 @@ fn steps(evidence: &Evidence, stage: Stage) -> Vec<OperatorStep> {
     if is_ruling && !evidence.quorum.is_stopped {
         steps.push(await_zookeeper());
     }
-    let controllers = evidence.ids(Role::Controller, |_| true);
+    let controllers = evidence.named(Role::Controller, |_| true);
     let detail = "A second attempt needs a quorum that is formatted anew.";
     if !evidence.quorum.is_stopped {
         steps.push(
-            OperatorStep::new(
-                "stop-quorum",
-                format!("Stop {} for good.", Role::Controller.list(&controllers)),
-                detail,
-            )
-            .on(&controllers),
+            OperatorStep::new("stop-quorum", format!("Stop {controllers} for good."), detail).on(&controllers.ids),
         );
     }
     if stage != Stage::Waiting {
@@ -167,11 +150,9 @@ fn steps(evidence: &Evidence, stage: Stage) -> Vec<OperatorStep> {
         .run(format!("{ZOOKEEPER_SHELL} delete /controller"))
         .run(format!("{ZOOKEEPER_SHELL} delete /migration")),
     );
-    if let Some(ids) = evidence.select(Role::Broker, |node| node.mode != Some(Mode::ZooKeeper)) {
-        steps.push(roll(
+    if let Some(nodes) = evidence.not_in_mode(Role::Broker, Mode::ZooKeeper) {
+        steps.push(nodes.restart(
             "disable-migration",
-            Role::Broker,
-            &ids,
             "with the settings from before the migration",
             "If the quorum has failed over, a broker can ignore its election as a leader until its own restart, so partitions may be \
              offline meanwhile (docs/findings/migration.md#older-version).",

@@ -25,8 +25,8 @@ pub(super) enum Stage {
 
 impl Stage {
     pub(super) fn of(evidence: &Evidence) -> Self {
-        let has = |role, mode| !evidence.in_mode(role, mode).is_empty();
-        let all = |role, mode| evidence.select(role, |node| node.mode != Some(mode)).is_none();
+        let has = |role, mode| evidence.in_mode(role, mode).is_some();
+        let all = |role, mode| evidence.not_in_mode(role, mode).is_none();
         let state = evidence.migration_state;
         let znodes = &evidence.znodes;
         let has_offset = matches!(znodes.progress, Some(Progress::Written(_)));
@@ -68,15 +68,11 @@ impl Stage {
 
     /// Kafka: `ActivationRecordsGenerator`. The first controller that becomes active without the setting ends the migration.
     fn after_copy(evidence: &Evidence) -> Self {
-        let without_setting = evidence.in_mode(Role::Controller, Mode::Kraft);
-        let all = |mode| {
-            evidence
-                .select(Role::Controller, |node| node.mode != Some(mode))
-                .is_none()
-        };
+        let leader = evidence.quorum.leader.and_then(|id| evidence.nodes.get(&id));
+        let all = |mode| evidence.not_in_mode(Role::Controller, mode).is_none();
         if evidence.migration_state == Some(MigrationState::Migration) || all(Mode::Hybrid) {
             Self::DualWrite
-        } else if all(Mode::Kraft) || evidence.quorum.leader.is_some_and(|id| without_setting.contains(&id)) {
+        } else if all(Mode::Kraft) || leader.is_some_and(|node| node.is_controller && node.mode == Some(Mode::Kraft)) {
             Self::Finalized
         } else if write_lag(evidence) == Some(0) {
             Self::DualWrite

@@ -2,12 +2,11 @@
 
 use models::levels::{Feature, Levels, Mode, Release, metadata_version};
 use models::state::migration::MigrationState;
-use sim_core::words::prose_list;
+use sim_core::words::{joined, prose_list};
 
-use super::evidence::{Evidence, Member, Role};
-use super::health::{self, roll};
+use super::evidence::{Evidence, Member, Role, Selection};
 use super::procedure::{OperatorStep, Procedure, WayBack};
-use super::{levels, protocol};
+use super::{health, levels, protocol};
 
 /// Returns the plan of an upgrade to `target`, or else to the newest release that a node runs.
 pub fn upgrade(evidence: &Evidence, target: Option<Release>) -> Procedure {
@@ -143,16 +142,12 @@ fn contradiction(evidence: &Evidence, levels: &Levels, target: Release) -> Optio
 
 fn ask_releases(evidence: &Evidence, plan: &mut Procedure) {
     let is_open = |node: &Member| evidence.release(node).is_none();
-    let controllers = evidence
-        .select(Role::Controller, |node| is_open(node) && !node.is_broker)
-        .map(|ids| Role::Controller.list(&ids));
-    let brokers = evidence
-        .select(Role::Broker, is_open)
-        .map(|ids| Role::Broker.list(&ids));
-    let open: Vec<String> = controllers.into_iter().chain(brokers).collect();
+    let controllers = evidence.select(Role::Controller, |node| is_open(node) && !node.is_broker);
+    let brokers = evidence.select(Role::Broker, is_open);
+    let open: Vec<Selection> = controllers.into_iter().chain(brokers).collect();
     if !open.is_empty() {
         plan.ask(
-            format!("the release of {}", open.join(", and of ")),
+            format!("the release of {}", joined(open, ", and of ")),
             "`--running RELEASE` or `--running ID=RELEASE`",
         );
     }
@@ -162,17 +157,17 @@ fn ask_releases(evidence: &Evidence, plan: &mut Procedure) {
 fn rolls(evidence: &Evidence, release: Release, fits: impl Fn(&Member) -> bool) -> Vec<OperatorStep> {
     let how = format!("with {release}");
     let mut steps = Vec::new();
-    if let Some(ids) = evidence.select(Role::Controller, |node| !node.is_broker && fits(node)) {
-        steps.push(roll("restart-controllers", Role::Controller, &ids, &how, ""));
+    if let Some(nodes) = evidence.select(Role::Controller, |node| !node.is_broker && fits(node)) {
+        steps.push(nodes.restart("restart-controllers", &how, ""));
     }
-    if let Some(ids) = evidence.select(Role::Broker, fits) {
-        let has_voter = ids.iter().any(|id| evidence.nodes[id].is_controller);
+    if let Some(nodes) = evidence.select(Role::Broker, fits) {
+        let has_voter = nodes.ids.iter().any(|id| evidence.nodes[id].is_controller);
         let detail = if has_voter {
             "A node that is also a controller must have caught up with the quorum before the next one stops."
         } else {
             ""
         };
-        steps.push(roll("restart-brokers", Role::Broker, &ids, &how, detail));
+        steps.push(nodes.restart("restart-brokers", &how, detail));
     }
     steps
 }
