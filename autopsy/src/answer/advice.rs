@@ -9,7 +9,6 @@ use sim_core::words::{plural, prose_list};
 use super::condition::PartitionHealth;
 use super::recovery::Recovery;
 use super::words::{brokers, some};
-use crate::history::Activity;
 
 /// The word in a sentence that stands for its partitions.
 pub(super) const THEM: &str = "{partitions}";
@@ -127,8 +126,7 @@ impl Advice {
 
     /// Takes note of the brokers that a partition waits for.
     pub fn note_starts(&mut self, health: &PartitionHealth<'_>, rank: Urgency, ids: &[BrokerId]) {
-        let is_cut_off = |id: &BrokerId| health.entry.history.activity(*id).known() == Some(Activity::CutOff);
-        for id in ids.iter().filter(|id| !is_cut_off(id)) {
+        for id in ids.iter().filter(|id| !health.entry.history.is_cut_off(**id)) {
             *self.starts.entry(rank).or_default().entry(*id).or_default() += 1;
         }
     }
@@ -136,20 +134,11 @@ impl Advice {
     /// Tries a clean stop of each broker of the ISR.
     pub fn try_restarts(&mut self, health: &PartitionHealth<'_>) {
         let (state, min_isr) = (health.state, health.entry.min_isr());
-        for id in state
-            .isr
-            .iter()
-            .filter(|_| state.leader.is_some() && state.isr.len() <= min_isr.max(1))
-        {
-            let is_down = health
-                .entry
-                .history
-                .activity(*id)
-                .known()
-                .is_some_and(Activity::is_down);
-            let Some(after) = health.without(*id).filter(|_| !is_down) else {
-                continue;
-            };
+        if state.leader.is_none() || state.isr.len() > min_isr.max(1) {
+            return;
+        }
+        for id in state.isr.iter().filter(|id| !health.entry.history.is_down(**id)) {
+            let Some(after) = health.without(*id) else { continue };
             let restart = self.restarts.entry(*id).or_insert_with(|| Restart {
                 broker: *id,
                 ..Restart::default()

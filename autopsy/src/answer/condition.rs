@@ -8,7 +8,7 @@ use sim_core::words::plural;
 use super::verdict::Verdict;
 use super::words::brokers;
 use crate::fact::Basis;
-use crate::history::{Activity, Change, EmptyLogCause, PartitionEntry, Reason, Stop};
+use crate::history::{Change, EmptyLogCause, PartitionEntry, Reason, Stop};
 use crate::judge::{self, Input};
 use crate::offsets::{Comparison, Logs, is_set_aside};
 use crate::stored_log::Damage;
@@ -80,9 +80,8 @@ impl<'h> PartitionHealth<'h> {
             all.push(self.without_leader());
             return all;
         };
-        let activity = self.entry.history.activity(leader).known();
         // A controller that works takes the leadership from a broker before its shutdown.
-        if activity.is_some_and(Activity::is_down) && !self.entry.partition.is_in_table {
+        if self.entry.history.is_down(leader) && !self.entry.partition.is_in_table {
             all.push(Condition::LeaderDown(leader));
             return all;
         }
@@ -168,8 +167,7 @@ impl<'h> PartitionHealth<'h> {
     }
 
     fn has_stopped_cleanly(&self, id: BrokerId) -> bool {
-        let broker = self.entry.history.brokers.get(&id);
-        broker.and_then(|broker| broker.current_stop()) == Some(Stop::Clean)
+        self.entry.history.current_stop(id) == Some(Stop::Clean)
     }
 
     /// Returns the brokers that the controller may elect without an unclean election, now or when they are back.
@@ -190,12 +188,7 @@ impl<'h> PartitionHealth<'h> {
 
     /// Whether a broker has started since the last change of the partition.
     fn is_back(&self, id: BrokerId) -> bool {
-        let last = self
-            .entry
-            .history
-            .brokers
-            .get(&id)
-            .and_then(|broker| broker.changes.last());
+        let last = self.entry.history.changes(id).last();
         last.zip(self.entry.partition.steps.last())
             .is_some_and(|((time, change), step)| *change == Change::Up && *time > step.time)
     }
@@ -204,8 +197,7 @@ impl<'h> PartitionHealth<'h> {
     pub fn is_incomplete(&self, id: BrokerId) -> bool {
         let history = self.entry.history;
         // Without a controller, the ISR stays as it was when the brokers ended.
-        let is_at_rest =
-            history.control.unanswered().is_some() && history.activity(id).known().is_none_or(Activity::is_down);
+        let is_at_rest = history.control.unanswered().is_some() && history.is_down_or_unknown(id);
         let is_damaged = || self.logs.has_shrunk(id) || self.damage(id).is_some();
         let has_shrunk = (self.state.leader.is_none() || is_at_rest) && is_damaged();
         (self.entry.partition.lack(id).is_some() || has_shrunk) && (self.state.leader != Some(id) || is_at_rest)
@@ -362,11 +354,7 @@ impl<'h> PartitionHealth<'h> {
             false if eligible.iter().all(|id| self.entry.history.is_up(*id) == Some(true)) => {
                 "the controller has not elected it yet".to_owned()
             }
-            false
-                if eligible
-                    .iter()
-                    .all(|id| self.entry.history.activity(*id).known() == Some(Activity::CutOff)) =>
-            {
+            false if eligible.iter().all(|id| self.entry.history.is_cut_off(*id)) => {
                 format!("{} fenced", verb("it is", "they are"))
             }
             false => format!("{} down", verb("it is", "they are")),
@@ -377,12 +365,11 @@ impl<'h> PartitionHealth<'h> {
     /// Names brokers that are not in sync, with the reason.
     fn absent(&self, absent: &[BrokerId]) -> String {
         let is = plural(absent.len(), "is", "are");
-        let activity = |id: &BrokerId| self.entry.history.activity(*id).known();
         match self.down(absent) {
             _ if absent.iter().all(|id| self.entry.history.has_failed(*id)) => {
                 format!("{}, which {is} down", brokers(absent))
             }
-            _ if absent.iter().all(|id| activity(id) == Some(Activity::CutOff)) => {
+            _ if absent.iter().all(|id| self.entry.history.is_cut_off(*id)) => {
                 format!("{}, which {is} fenced", brokers(absent))
             }
             _ if absent.iter().all(|id| self.entry.has_failed_directory(*id)) => {

@@ -19,7 +19,7 @@ impl Advice {
             return;
         }
         let (history, eligible) = (health.entry.history, health.eligible());
-        let is_stopped = |id: &&BrokerId| history.activity(**id).known().is_none_or(|activity| activity.is_down());
+        let is_stopped = |id: &&BrokerId| history.is_down_or_unknown(**id);
         for id in eligible.iter().filter(is_stopped) {
             let is_known_worse = subject.unfit.contains_key(id) && health.state.replicas.len() > 1;
             let why = match health.higher_checkpoint(*id).filter(|_| subject.is_undecided()) {
@@ -114,13 +114,13 @@ impl Advice {
 
     /// Warns of a replica that lacks records, and that would be elected if the leader stopped.
     pub(super) fn add_incomplete_replica(&mut self, health: &PartitionHealth<'_>, id: BrokerId) {
-        let (state, activity) = (health.state, health.entry.history.activity(id).known());
+        let state = health.state;
         let sentence = match state.leader {
             _ if !state.replicas.contains(&id) => {
                 format!("Do not add broker {id} to {THEM} again until the ISR has min.insync.replicas members.")
             }
             None => return,
-            Some(_) if activity.is_none_or(|activity| activity.is_down()) && state.isr.contains(&id) => {
+            Some(_) if health.entry.history.is_down_or_unknown(id) && state.isr.contains(&id) => {
                 self.kept.insert(id);
                 format!(
                     "Keep broker {id} stopped for now: it would be elected for {THEM}, and the others would cut their logs to its length."

@@ -70,7 +70,7 @@ impl Quorum {
         }
         let (voters, status) = (control.voters().cloned(), control.status.as_ref());
         let is_missing = |id: &BrokerId| {
-            let is_down = history.activity(*id).known().is_some_and(Activity::is_down);
+            let is_down = history.is_down(*id);
             is_down && has_left_quorum(history, *id) || status.is_some_and(|status| status.replaced.contains(id))
         };
         let mut quorum = Self {

@@ -167,9 +167,8 @@ impl Story {
                 .collect();
         }
         for (id, (start, end)) in &self.periods {
-            let changes = history.brokers.get(id).map_or(&[][..], |broker| &broker.changes);
             let mut has_stopped = false;
-            for (time, change) in changes {
+            for (time, change) in history.changes(*id) {
                 has_stopped |= *change != Change::Up;
                 if *time > *start && time <= end && has_stopped && *change != Change::Registered {
                     let line = self.lines.entry((*time, broker_event(*id, *change))).or_default();
@@ -269,23 +268,23 @@ fn unseen_event(history: &History, before: &PartitionState, step: &Step) -> Opti
     if step.reason == Reason::First || before.leader == step.state.leader {
         return None;
     }
-    let old = before.leader.and_then(|id| Some((id, history.brokers.get(&id)?)));
-    let down = old.filter(|_| step.seen.change).and_then(|(id, broker)| {
-        let is_near = |time: &Time| step.time.since(*time).abs() <= CAUSE_TIME;
-        let stop = broker
-            .changes
-            .iter()
-            .rfind(|(time, change)| is_near(time) && matches!(change, Change::Down(_)))?;
-        Some((stop.0, broker_event(id, stop.1)))
-    });
-    down.or_else(|| Some((step.time, "a broker logs a change".to_owned())))
+    let is_near_stop = |(time, change): &&(Time, Change)| {
+        step.time.since(*time).abs() <= CAUSE_TIME && matches!(change, Change::Down(_))
+    };
+    if step.seen.change
+        && let Some(id) = before.leader
+        && let Some((time, stop)) = history.changes(id).iter().rfind(is_near_stop)
+    {
+        return Some((*time, broker_event(id, *stop)));
+    }
+    Some((step.time, "a broker logs a change".to_owned()))
 }
 
 /// Returns the event that has caused a step, with its time. Partitions with the same event share a line.
 fn event(history: &History, before: &PartitionState, step: &Step) -> Option<(Time, String)> {
     let after = &step.state;
     let of_broker = |id: BrokerId, fits: fn(&Change) -> bool| {
-        let changes = history.brokers.get(&id)?.changes.iter();
+        let changes = history.changes(id).iter();
         let near = changes.filter(|(time, change)| fits(change) && step.time.since(*time).abs() <= CAUSE_TIME);
         let (time, change) = near.min_by_key(|(time, _)| step.time.since(*time).abs())?;
         Some((*time, broker_event(id, *change)))

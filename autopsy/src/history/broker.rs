@@ -85,19 +85,6 @@ impl Broker {
         })
     }
 
-    /// Returns the way in which its last process has ended, unless the files show no end after its start.
-    pub fn current_stop(&self) -> Option<Stop> {
-        let mut changes = self
-            .changes
-            .iter()
-            .rev()
-            .filter(|(_, change)| *change != Change::DirectoryFailed);
-        match changes.next()?.1 {
-            Change::Down(stop) => Some(stop),
-            Change::Registered | Change::NewDisk | Change::Up | Change::DirectoryFailed => None,
-        }
-    }
-
     /// Returns the time at which it registered with a broker epoch.
     pub fn registered(&self, epoch: i64) -> Option<Time> {
         let found = self.registrations.iter().find(|(other, _)| *other == epoch);

@@ -62,6 +62,10 @@ impl ControlPlane {
         all.into_iter().flatten().find(|voters| !voters.is_empty())
     }
 
+    pub fn is_lagging(&self, id: BrokerId) -> bool {
+        self.status.as_ref().is_some_and(|status| status.lagging.contains(&id))
+    }
+
     /// Returns the timeout of a tool, unless another output shows that the nodes answer.
     pub fn unanswered(&self) -> Option<Silence> {
         self.silence.filter(|silence| match silence {

@@ -11,6 +11,7 @@ use crate::bounded;
 use crate::evidence::{Latest, LoggedState, Replica, Trim};
 use crate::judge::Input;
 use crate::record::{DirectoryId, Epochs};
+use crate::stored_log::StoredLog;
 use crate::time::Time;
 
 /// The files from which the current state of a partition comes.
@@ -176,6 +177,10 @@ impl Partition {
 
     pub fn state(&self) -> Option<&PartitionState> {
         self.steps.last().map(|step| &step.state)
+    }
+
+    pub fn stored_logs(&self) -> impl Iterator<Item = &StoredLog> {
+        self.replicas.values().filter_map(|replica| replica.stored.as_ref())
     }
 
     pub fn directory(&self, id: BrokerId) -> Option<DirectoryId> {

@@ -3,8 +3,8 @@
 use models::metadata::PartitionState;
 use models::terms::ids::BrokerId;
 
-use super::{Change, History, PartitionEntry, Source};
-use crate::evidence::{Failure, Latest, Phase, Process};
+use super::{Change, History, PartitionEntry, Source, Stop};
+use crate::evidence::{Failure, Latest, LogTime, Phase, Process, ProcessEvent};
 use crate::fact::Fact;
 use crate::time::{MINUTE, SECOND, Time};
 
@@ -80,7 +80,7 @@ impl History {
         });
         let has_answer = status.is_some() || self.control.has_table;
         let is_cut_off = is_recent(|process| &process.without_controller, COMPLAINT_TIME);
-        let is_lagging = status.is_some_and(|status| status.lagging.contains(&id));
+        let is_lagging = self.control.is_lagging(id);
         match self.is_up(id) {
             // Without an active controller, the tables of brokers stand still.
             _ if self.running.contains(&id) && self.control.unanswered().is_none() => Fact::Seen(Activity::Running),
@@ -108,7 +108,7 @@ impl History {
     }
 
     fn is_back_after(&self, id: BrokerId, time: Time) -> bool {
-        let mut changes = self.brokers.get(&id).into_iter().flat_map(|broker| &broker.changes);
+        let mut changes = self.changes(id).iter();
         let is_unfenced = changes.any(|(at, change)| *change == Change::Up && at.since(time) > SKEW);
         // The only voter has written each record of the metadata log.
         let is_only_voter = self.control.voters().is_some_and(|voters| voters[..] == [id]);
@@ -132,6 +132,37 @@ impl History {
     /// Whether the files have the log in which a broker notes each change of its roles and of its ISRs.
     pub(crate) fn has_state_changes(&self, id: BrokerId) -> bool {
         self.processes.get(&id).is_some_and(|process| process.has_state_changes)
+    }
+
+    /// Whether the files show that a process is down.
+    pub(crate) fn is_down(&self, id: BrokerId) -> bool {
+        self.activity(id).known().is_some_and(Activity::is_down)
+    }
+
+    /// Whether no file shows that a process runs.
+    pub(crate) fn is_down_or_unknown(&self, id: BrokerId) -> bool {
+        self.activity(id).known().is_none_or(Activity::is_down)
+    }
+
+    pub(crate) fn is_cut_off(&self, id: BrokerId) -> bool {
+        self.activity(id).known() == Some(Activity::CutOff)
+    }
+
+    pub(crate) fn changes(&self, id: BrokerId) -> &[(Time, Change)] {
+        self.brokers.get(&id).map_or(&[], |broker| &broker.changes)
+    }
+
+    pub(crate) fn life(&self, id: BrokerId) -> &[(LogTime, ProcessEvent)] {
+        self.processes.get(&id).map_or(&[], |process| &process.life)
+    }
+
+    /// Returns the way in which the last process of a broker has ended, unless the files show no end after its start.
+    pub(crate) fn current_stop(&self, id: BrokerId) -> Option<Stop> {
+        let mut changes = self.changes(id).iter();
+        match changes.rfind(|(_, change)| *change != Change::DirectoryFailed)?.1 {
+            Change::Down(stop) => Some(stop),
+            Change::Registered | Change::NewDisk | Change::Up | Change::DirectoryFailed => None,
+        }
     }
 
     /// Whether a process has ended with a fatal error, and has not served since.
@@ -170,7 +201,7 @@ impl<'h> PartitionEntry<'h> {
     /// Whether nothing in the files says that the leader, or the quorum that would replace it, has ended.
     pub fn seems_served(&self) -> bool {
         let history = self.history;
-        let is_down = |id: &BrokerId| history.activity(*id).known().is_some_and(Activity::is_down);
+        let is_down = |id: &BrokerId| history.is_down(*id);
         let leader = self.partition.state().and_then(|state| state.leader);
         let has_voters =
             history.control.unanswered().is_none() && !history.control.voters().into_iter().flatten().any(is_down);

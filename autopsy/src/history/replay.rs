@@ -201,7 +201,7 @@ impl History {
             let Some(broker) = self.brokers.get(id).filter(|broker| !broker.directories.is_empty()) else {
                 continue;
             };
-            let is_down = self.activity(*id).known().is_none_or(|activity| activity.is_down());
+            let is_down = self.is_down_or_unknown(*id);
             if !is_down || on_disk.iter().all(|directory| broker.directories.contains(directory)) {
                 continue;
             }
@@ -373,15 +373,8 @@ impl History {
     }
 
     fn entry(&self, record: &PartitionRecord) -> PartitionEntry<'_> {
-        let topic_name = &self.names[&record.topic];
-        let topic = &self.topics[topic_name];
-        PartitionEntry {
-            history: self,
-            topic_name,
-            topic,
-            index: record.index,
-            partition: &topic.partitions[&record.index],
-        }
+        let entry = self.entry_of(&self.names[&record.topic], record.index);
+        entry.expect("`partition_by_id` has added it")
     }
 }
 

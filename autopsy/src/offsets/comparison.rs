@@ -6,7 +6,7 @@ use std::ops::Range;
 use models::terms::ids::{BrokerId, Brokers};
 
 use crate::evidence::Replica;
-use crate::history::{Activity, EmptyLogCause, PartitionEntry, Source, Stop};
+use crate::history::{EmptyLogCause, PartitionEntry, Source, Stop};
 use crate::stored_log::{KeptLog, Loading, Run, StoredLog};
 
 /// The last `metadata.version` of 3.7. From 3.7.1 on, a start sets a folder without `partition.metadata` aside.
@@ -92,13 +92,9 @@ pub(super) fn kept_log(entry: PartitionEntry<'_>, id: BrokerId) -> Option<KeptLo
     if is_set_aside(entry, id) {
         return Some(KeptLog::default());
     }
-    let runs = history.activity(id).known().is_some_and(|activity| !activity.is_down());
-    let stop = history.brokers.get(&id).and_then(|broker| broker.current_stop());
+    let runs = !history.is_down_or_unknown(id);
+    let stop = history.current_stop(id);
     let is_clean = stored.has_marker || stop == Some(Stop::Clean);
-    let mut all = partition
-        .replicas
-        .values()
-        .filter_map(|replica| replica.stored.as_ref());
     let checkpointed = partition
         .replicas
         .values()
@@ -108,7 +104,7 @@ pub(super) fn kept_log(entry: PartitionEntry<'_>, id: BrokerId) -> Option<KeptLo
         recovers: !runs && !is_clean || entry.has_failed_directory(id),
         is_compacted: entry.settings().is_compacted == Some(true)
             || entry.topic_name.starts_with("__")
-            || all.any(StoredLog::has_gaps),
+            || partition.stored_logs().any(StoredLog::has_gaps),
         epoch_max: checkpointed.map(|(epoch, _)| *epoch).max().max(of_state),
     }))
 }
@@ -126,10 +122,10 @@ fn may_be_set_aside(entry: PartitionEntry<'_>, id: BrokerId) -> bool {
     let level = history.release.of_broker.or(history.release.level);
     let finds_strays = !history.control.has_zookeeper && level.is_none_or(|level| level > LAST_LEVEL_WITHOUT_STRAYS);
     let own = replicas.get(&id).and_then(|replica| replica.stored.as_ref());
-    let mut all = replicas.values().filter_map(|replica| replica.stored.as_ref());
     // The other files show that the person has not left this kind of file out.
-    let is_missing = own.is_some_and(|own| own.has_index && !own.has_topic_id) && all.any(|other| other.has_topic_id);
-    finds_strays && is_missing && history.activity(id).known().is_none_or(Activity::is_down)
+    let is_missing = own.is_some_and(|own| own.has_index && !own.has_topic_id)
+        && entry.partition.stored_logs().any(|other| other.has_topic_id);
+    finds_strays && is_missing && history.is_down_or_unknown(id)
 }
 
 /// Returns the records of a replica, if the files show its whole end.
@@ -138,7 +134,7 @@ pub(super) fn candidate(entry: PartitionEntry<'_>, id: BrokerId) -> Option<Candi
         return None;
     }
     let Some(kept) = kept_log(entry, id) else {
-        let is_down = entry.history.activity(id).known().is_none_or(Activity::is_down);
+        let is_down = entry.history.is_down_or_unknown(id);
         let is_empty = entry.partition.lack(id) == Some(EmptyLogCause::NewDisk) && is_down;
         return is_empty.then(|| Candidate {
             runs: Vec::new(),

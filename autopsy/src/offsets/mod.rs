@@ -485,7 +485,7 @@ impl<'h> Logs<'h> {
             .any(|epoch| *epoch >= written_in && Some(*epoch) < loss.epoch);
         let time_of = |step: Option<usize>| step.map(|at| partition.steps[at].time);
         let (written, elected) = (time_of(partition.election(written_in)), time_of(loss.step));
-        let mut changes = history.brokers.get(&id).into_iter().flat_map(|broker| &broker.changes);
+        let mut changes = history.changes(id).iter();
         let has_registered = changes.any(|(time, change)| {
             matches!(change, Change::Registered | Change::NewDisk)
                 && Some(*time) > written

@@ -4,7 +4,7 @@ use models::terms::ids::BrokerId;
 
 use super::comparison::kept_log;
 use crate::evidence::{ProcessEvent, Replica, ReplicaEvent, Role};
-use crate::history::{Activity, PartitionEntry, Step};
+use crate::history::{PartitionEntry, Step};
 use crate::time::{SECOND, Time};
 
 /// The time by which a log line may precede the record that caused it, because clocks differ.
@@ -288,8 +288,8 @@ impl ReplicaHistory {
     /// Whether the broker has started after the last line about this log, and the partition has no leader. The lines then say
     /// nothing about what the disk has kept.
     fn is_unseen_since_start(&self, entry: PartitionEntry<'_>, id: BrokerId) -> bool {
-        let life = entry.history.processes.get(&id).map(|process| &process.life);
-        let start = life.and_then(|life| life.iter().rfind(|(_, event)| *event == ProcessEvent::Serving));
+        let life = entry.history.life(id);
+        let start = life.iter().rfind(|(_, event)| *event == ProcessEvent::Serving);
         let is_leaderless = entry.partition.state().is_some_and(|state| state.leader.is_none());
         is_leaderless && start.is_some_and(|(at, _)| at.time > self.last_seen)
     }
@@ -298,12 +298,7 @@ impl ReplicaHistory {
     fn add_files(&mut self, entry: PartitionEntry<'_>, id: BrokerId, replica: &Replica) {
         let steps = &entry.partition.steps;
         let leaderless = entry.partition.last_led(steps.len()).and_then(|at| steps.get(at + 1));
-        let mut life = entry
-            .history
-            .processes
-            .get(&id)
-            .into_iter()
-            .flat_map(|process| &process.life);
+        let mut life = entry.history.life(id).iter();
         // A clean shutdown logs the end of each log that has grown.
         let has_stopped = life
             .rfind(|(_, life)| *life != ProcessEvent::Expired)
@@ -326,7 +321,7 @@ impl ReplicaHistory {
         }
         if let Some(end) = kept.as_ref().map(|kept| kept.end).or(replica.data_end) {
             // The copy of a log that is in use can be older than the other files.
-            let is_at_rest = entry.history.activity(id).known().is_none_or(Activity::is_down) || is_unseen_since_start;
+            let is_at_rest = entry.history.is_down_or_unknown(id) || is_unseen_since_start;
             let is_short = end < open.end.max(replica.checkpoint.unwrap_or(0));
             match (is_short, is_at_rest) {
                 (true, true) => {

@@ -158,13 +158,7 @@ impl History {
         let control = &self.control;
         let has_answer = control.has_table || control.status.is_some();
         let is_observer = |id: BrokerId| control.voters().is_some_and(|voters| !voters.contains(&id));
-        let is_lagging = |id: BrokerId| {
-            control
-                .status
-                .as_ref()
-                .is_some_and(|status| status.lagging.contains(&id))
-        };
-        let may_be_behind = |id: BrokerId| is_lagging(id) || is_observer(id) && !has_answer;
+        let may_be_behind = |id: BrokerId| control.is_lagging(id) || is_observer(id) && !has_answer;
         let is_outdated = !holders.is_empty() && holders.iter().all(|id| id.is_some_and(may_be_behind));
         if is_outdated && self.log.start.is_some() && !self.log.is_overtaken {
             self.log.is_overtaken = true;

@@ -263,11 +263,7 @@ fn cluster(entry: PartitionEntry<'_>, steps: &[Step]) -> Scenario {
     }
     // A broker was down if its next event is a start, or if it has none and is down now.
     let was_down = |id: &BrokerId| {
-        let next = entry
-            .history
-            .brokers
-            .get(id)
-            .and_then(|broker| broker.changes.iter().find(|(time, _)| *time > first.time));
+        let next = entry.history.changes(*id).iter().find(|(time, _)| *time > first.time);
         let is_down = next.map_or(entry.history.is_up(*id) == Some(false), |(_, change)| {
             !matches!(change, Change::Down(_) | Change::DirectoryFailed)
         });

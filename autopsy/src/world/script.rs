@@ -56,12 +56,7 @@ impl<'s> Script<'s> {
     ) -> Vec<Event> {
         let mut real: Vec<(Time, RealEvent<'_>)> = Vec::new();
         for id in &before.brokers {
-            let changes = entry
-                .history
-                .brokers
-                .get(id)
-                .into_iter()
-                .flat_map(|broker| &broker.changes);
+            let changes = entry.history.changes(*id).iter();
             real.extend(
                 changes
                     .filter(|(time, _)| *time > start && *time <= end)

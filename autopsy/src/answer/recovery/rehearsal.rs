@@ -154,7 +154,7 @@ impl<'r> Rehearsal<'r> {
     /// Starts a real node with a clean shutdown marker, without one, or in a variant for each.
     fn start(&mut self, id: BrokerId) {
         let (history, directory) = (self.situation.history, self.stage.failed_directory(id));
-        let stop = history.brokers.get(&id).and_then(|broker| broker.current_stop());
+        let stop = history.current_stop(id);
         let mut shapes = self.stage.shapes.iter().map(|(shape, _)| shape);
         let is_unfit = shapes.any(|shape| shape.unfit.contains(&id));
         let (may_have_marker, may_lack_marker) = match stop {

@@ -9,7 +9,7 @@ use models::terms::ids::{BrokerId, Brokers};
 use crate::answer::condition::{Condition, PartitionHealth};
 use crate::answer::nodes::{Node, NodeState};
 use crate::answer::quorum::Quorum;
-use crate::history::{Activity, History, PartitionEntry};
+use crate::history::{History, PartitionEntry};
 
 /// What a partition needs before it can have a leader that runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -175,7 +175,7 @@ impl<'h> Situation<'h> {
     }
 
     pub(super) fn is_cut_off(&self, id: BrokerId) -> bool {
-        self.has_quorum() && self.history.activity(id).known() == Some(Activity::CutOff)
+        self.has_quorum() && self.history.is_cut_off(id)
     }
 
     /// Returns the nodes with a replica or a vote that need a start, or a restart for the sake of a log directory.
