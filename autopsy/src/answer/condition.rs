@@ -272,11 +272,7 @@ impl<'h> PartitionHealth<'h> {
         let (state, history) = (self.state, self.entry.history);
         let since = || {
             let steps = &self.entry.partition.steps;
-            let step = self
-                .entry
-                .partition
-                .last_led(steps.len())
-                .and_then(|at| steps.get(at + 1));
+            let step = self.entry.partition.after_last_led(steps.len());
             let step = step.filter(|step| step.reason != Reason::First && step.seen.change);
             step.map_or(String::new(), |step| {
                 format!(" since {}", step.time.seen_from(history.end()))

@@ -184,9 +184,7 @@ impl LostRecords {
     pub(super) fn of(entry: PartitionEntry<'_>, loss: &Loss) -> Self {
         let (partition, today) = (entry.partition, entry.history.end());
         let election = loss.step.map(|at| &partition.steps[at]);
-        let deposed = loss
-            .step
-            .and_then(|at| partition.steps.get(partition.last_led(at)? + 1));
+        let deposed = loss.step.and_then(|at| partition.after_last_led(at));
         let is_unclean = matches!(
             loss.cause,
             Cause::UncleanBySetting | Cause::UncleanByCommand | Cause::Unclean

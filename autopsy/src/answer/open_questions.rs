@@ -37,9 +37,7 @@ impl OpenQuestions {
     /// Adds the ends of logs on which the cost of an election depends.
     pub fn ends(&mut self, health: &PartitionHealth<'_>) {
         let partition = health.entry.partition;
-        let last_leader = partition
-            .last_led(partition.steps.len())
-            .and_then(|at| partition.steps[at].state.leader);
+        let last_leader = partition.last_leader(partition.steps.len());
         let matters = |id: &BrokerId| !health.complete().contains(id) || last_leader.is_none_or(|leader| leader == *id);
         let open = health
             .state
@@ -60,9 +58,7 @@ impl OpenQuestions {
         for loss in losses {
             self.has_dropped = true;
             if !loss.to.is_exact || loss.certainty == Certainty::Possible && loss.holders.is_empty() {
-                let old = loss
-                    .step
-                    .and_then(|at| partition.steps[partition.last_led(at)?].state.leader);
+                let old = loss.step.and_then(|at| partition.last_leader(at));
                 let new = loss.leader.filter(|_| loss.from.is_none());
                 let ids: BTreeSet<BrokerId> = old.into_iter().chain(new).collect();
                 self.add_question(Question::LostRange, ids.into_iter().collect(), entry);
@@ -71,8 +67,7 @@ impl OpenQuestions {
         let restarted = partition
             .steps
             .iter()
-            .rev()
-            .find(|step| step.doubt == Some(ElectionRisk::Restarted));
+            .rfind(|step| step.doubt == Some(ElectionRisk::Restarted));
         if let Some(step) = restarted.filter(|step| losses.iter().all(|loss| loss.epoch != Some(step.epochs.leader))) {
             self.add_question(Question::PowerLoss, step.state.leader.into_iter().collect(), entry);
         }

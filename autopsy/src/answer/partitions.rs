@@ -74,9 +74,7 @@ impl<'h> Parts<'h> {
             self.lost.push(LostRecords::of(entry, loss));
             let keeps = |id: &BrokerId| !loss.cuts.contains_key(id) && entry.history.is_up(*id) == Some(false);
             let keepers: Vec<BrokerId> = loss.holders.keys().copied().filter(keeps).collect();
-            let old = loss
-                .step
-                .and_then(|at| entry.partition.steps[entry.partition.last_led(at)?].state.leader);
+            let old = loss.step.and_then(|at| entry.partition.last_leader(at));
             let keepers = if keepers.is_empty() {
                 old.into_iter()
                     .filter(|id| keeps(id) && loss.leader != Some(*id))

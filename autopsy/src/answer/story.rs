@@ -85,18 +85,11 @@ impl Story {
             return;
         }
         let (steps, label) = (period(entry, losses), entry.label());
-        let is_to_end = steps
-            .last()
-            .zip(entry.partition.steps.last())
-            .is_none_or(|(current, last)| std::ptr::eq(current, last));
         let start = steps
             .first()
             .filter(|step| step.reason != Reason::First || step.is_healthy())
             .map_or(Time(0), |step| step.time);
-        let end = steps
-            .last()
-            .filter(|_| !is_to_end)
-            .map_or(Time(i64::MAX), |step| step.time);
+        let end = entry.partition.end_of(steps);
         let logged = entry.partition.replicas.keys().filter(|_| steps.is_empty());
         for id in steps.iter().flat_map(|step| &step.state.replicas).chain(logged) {
             let period = self.periods.entry(*id).or_insert((start, end));

@@ -26,7 +26,9 @@ use crate::release::Release;
 use crate::time::Time;
 pub(crate) use broker::{Broker, Change, Stop};
 pub(crate) use control::{ControlPlane, OlderLog, QuorumStatus, Silence};
-pub(crate) use partition::{ElectionRisk, EmptyLogCause, Finding, Partition, Reason, Seen, Source, Step, empty_state};
+pub(crate) use partition::{
+    ElectionRisk, EmptyLogCause, Finding, Partition, Reason, Seen, Source, Step, doubted_epochs, empty_state,
+};
 pub(crate) use present::Activity;
 pub(crate) use removal::{Removals, RetentionChange, Stray};
 

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use models::metadata::{Assignment, PartitionState, Recovery};
+use models::decisions::zk_election;
+use models::metadata::{Assignment, PartitionState};
 use models::terms::ids::{BrokerId, Brokers};
-use models::terms::{LeaderEpoch, PartitionEpoch};
 use sim_tools::tools::TopicId;
 
 use crate::bounded;
@@ -146,7 +146,7 @@ pub(crate) struct Partition {
     /// The directories in the order of the replicas.
     pub directories: Vec<DirectoryId>,
     /// The replicas that lack earlier records and have not caught up since.
-    pub lacking: Vec<(BrokerId, EmptyLogCause)>,
+    pub lacking: BTreeMap<BrokerId, EmptyLogCause>,
     /// The last move of a replica to another directory of its broker, while it was alone in the ISR.
     pub moved: Option<(BrokerId, Time)>,
     pub findings: Vec<Finding>,
@@ -155,20 +155,15 @@ pub(crate) struct Partition {
     pub logged_states: BTreeMap<(Option<TopicId>, u32), LoggedState>,
 }
 
+/// Returns the leader epochs whose elections may have lost records.
+pub(crate) fn doubted_epochs(steps: &[Step]) -> impl Iterator<Item = u32> {
+    let doubted = steps.iter().filter(|step| step.doubt.is_some());
+    doubted.map(|step| step.epochs.leader)
+}
+
 /// Returns a state without replicas.
 pub(crate) fn empty_state() -> PartitionState {
-    PartitionState {
-        replicas: Brokers::new(),
-        adding: Brokers::new(),
-        removing: Brokers::new(),
-        isr: Brokers::new(),
-        elr: Brokers::new(),
-        last_known_elr: Brokers::new(),
-        leader: None,
-        recovery: Recovery::Recovered,
-        leader_epoch: LeaderEpoch(0),
-        partition_epoch: PartitionEpoch(0),
-    }
+    zk_election::without_state(&[])
 }
 
 impl Partition {
@@ -189,16 +184,11 @@ impl Partition {
     }
 
     pub fn lack(&self, id: BrokerId) -> Option<EmptyLogCause> {
-        self.lacking
-            .iter()
-            .find(|(other, _)| *other == id)
-            .map(|(_, lack)| *lack)
+        self.lacking.get(&id).copied()
     }
 
     pub fn mark(&mut self, id: BrokerId, lack: EmptyLogCause) {
-        if self.lack(id).is_none() {
-            self.lacking.push((id, lack));
-        }
+        self.lacking.entry(id).or_insert(lack);
     }
 
     pub fn find(&mut self, finding: Finding) {
@@ -214,6 +204,24 @@ impl Partition {
     /// Returns the last step with a leader among the first `count` steps.
     pub fn last_led(&self, count: usize) -> Option<usize> {
         self.steps[..count].iter().rposition(|step| step.state.leader.is_some())
+    }
+
+    /// Returns the leader in the step that [`Self::last_led`] finds.
+    pub fn last_leader(&self, count: usize) -> Option<BrokerId> {
+        self.steps[self.last_led(count)?].state.leader
+    }
+
+    /// Returns the step after the one that [`Self::last_led`] finds.
+    pub fn after_last_led(&self, count: usize) -> Option<&Step> {
+        self.steps.get(self.last_led(count)? + 1)
+    }
+
+    /// Returns the time at which a part of the steps ends. A part with the latest step has not ended.
+    pub fn end_of(&self, part: &[Step]) -> Time {
+        match (part.last(), self.steps.last()) {
+            (Some(last), Some(latest)) if !std::ptr::eq(last, latest) => last.time,
+            _ => Time(i64::MAX),
+        }
     }
 
     /// Returns the time at which a broker last left the ISR, in the first `count` steps.
@@ -235,7 +243,7 @@ impl Partition {
         }
         let has_caught_up = |id: &BrokerId| after.isr.contains(id) && !before.isr.contains(id) || Some(*id) == elected;
         let is_member = |id: &BrokerId| after.replicas.contains(id) || after.elr.contains(id);
-        self.lacking.retain(|(id, _)| is_member(id) && !has_caught_up(id));
+        self.lacking.retain(|id, _| is_member(id) && !has_caught_up(id));
         for id in after.elr.iter().filter(|id| !after.replicas.contains(id)) {
             self.mark(*id, EmptyLogCause::Removed);
         }

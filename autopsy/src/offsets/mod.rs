@@ -13,7 +13,7 @@ use models::rules::defects::{MISSED_DEPOSITION, MOVED_DIRECTORY, MOVED_ELR};
 use models::terms::ids::{BrokerId, Brokers};
 use serde::Serialize;
 
-use crate::history::{Change, ElectionRisk, EmptyLogCause, PartitionEntry, Step};
+use crate::history::{Change, ElectionRisk, EmptyLogCause, PartitionEntry, Step, doubted_epochs};
 use crate::stored_log::Damage;
 use crate::time::{MINUTE, Time};
 pub(crate) use comparison::{Comparison, is_set_aside};
@@ -315,9 +315,9 @@ impl<'h> Logs<'h> {
             }
         }
         let mut losses: Vec<Loss> = found.into_values().map(|loss| self.classified(loss)).collect();
-        let steps = self.entry.partition.steps.iter().filter(|step| step.doubt.is_some());
-        let unproven = steps.filter(|step| !losses.iter().any(|loss| loss.epoch == Some(step.epochs.leader)));
-        let possible: Vec<Loss> = unproven.filter_map(|step| self.possible(step.epochs.leader)).collect();
+        let doubted = doubted_epochs(&self.entry.partition.steps);
+        let unproven = doubted.filter(|epoch| losses.iter().all(|loss| loss.epoch != Some(*epoch)));
+        let possible: Vec<Loss> = unproven.filter_map(|epoch| self.possible(epoch)).collect();
         losses.extend(possible);
         losses.sort_by_key(|loss| loss.epoch);
         fold_repeats(losses)
@@ -336,13 +336,7 @@ impl<'h> Logs<'h> {
             .iter()
             .filter(|(_, start)| **start == from)
             .map(|(epoch, _)| *epoch);
-        let doubted = self
-            .entry
-            .partition
-            .steps
-            .iter()
-            .filter(|step| step.doubt.is_some())
-            .map(|step| step.epochs.leader);
+        let doubted = doubted_epochs(&self.entry.partition.steps);
         let mut doubted =
             doubted.filter(|epoch| is_between(epoch) && self.starts.get(epoch).is_none_or(|start| *start == from));
         doubted.next().or_else(|| starting.filter(is_between).min()).or(up_to)
@@ -360,16 +354,8 @@ impl<'h> Logs<'h> {
             .iter()
             .any(|(other, earlier)| Some(*other) > term.epoch && *other < epoch && *earlier <= start);
         // A doubtful election in between may have replaced the records, if no file has its start.
-        let is_unclear = |step: &&Step| {
-            let other = step.epochs.leader;
-            Some(other) > term.epoch && other < epoch && !self.starts.contains_key(&other)
-        };
-        let is_replaced_earlier = is_replaced_earlier
-            || partition
-                .steps
-                .iter()
-                .filter(is_unclear)
-                .any(|step| step.doubt.is_some());
+        let is_unclear = |other: u32| Some(other) > term.epoch && other < epoch && !self.starts.contains_key(&other);
+        let is_replaced_earlier = is_replaced_earlier || doubted_epochs(&partition.steps).any(is_unclear);
         // The files of a broker can lack a term, or end before it.
         let is_hidden = |step: &Step| {
             let is_later =
@@ -510,9 +496,7 @@ impl<'h> Logs<'h> {
 
     fn cause(&self, doubt: ElectionRisk, loss: &Loss) -> Cause {
         let partition = self.entry.partition;
-        let crash = loss
-            .step
-            .and_then(|at| partition.steps.get(partition.last_led(at)? + 1));
+        let crash = loss.step.and_then(|at| partition.after_last_led(at));
         let moved = partition
             .moved
             .zip(crash)

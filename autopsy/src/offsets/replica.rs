@@ -297,7 +297,7 @@ impl ReplicaHistory {
     /// Adds the checkpoints and segments, and determines whether the log can have grown since its last observation.
     fn add_files(&mut self, entry: PartitionEntry<'_>, id: BrokerId, replica: &Replica) {
         let steps = &entry.partition.steps;
-        let leaderless = entry.partition.last_led(steps.len()).and_then(|at| steps.get(at + 1));
+        let leaderless = entry.partition.after_last_led(steps.len());
         let mut life = entry.history.life(id).iter();
         // A clean shutdown logs the end of each log that has grown.
         let has_stopped = life

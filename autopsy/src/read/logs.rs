@@ -17,7 +17,7 @@ use super::owners::FileOwners;
 use super::zones::{Reference, ZoneOffsets, Zones};
 use crate::bounded;
 use crate::evidence::{FileIndex, LogTime, LoggedState, ProcessEvent, ReplicaEvent};
-use crate::history::{History, Reason, Source, Stray};
+use crate::history::{History, Reason, Source, Stray, doubted_epochs};
 use crate::record::{Epochs, Record};
 use crate::time::{Time, Timestamp};
 
@@ -356,12 +356,8 @@ impl Reader<'_> {
         let partition = self.history.partition_in_line(topic, index);
         let (steps, logged_states) = (&partition.steps, &partition.logged_states);
         let doubted = || {
-            let of_steps = steps
-                .iter()
-                .filter(|step| step.doubt.is_some())
-                .map(|step| step.epochs.leader);
             let of_lines = logged_states.values().filter(|logged_state| is_unclean(logged_state));
-            of_steps
+            doubted_epochs(steps)
                 .chain(of_lines.map(|logged_state| logged_state.leader_epoch))
                 .collect()
         };

@@ -24,7 +24,6 @@ use crate::history::{Change, History, MIN_ISR, PartitionEntry, Step, UNCLEAN};
 use crate::judge;
 use crate::offsets::{Certainty, Logs};
 use crate::read::Error;
-use crate::time::Time;
 use script::Script;
 
 /// The moment that a table shows.
@@ -42,13 +41,9 @@ pub enum Moment {
 /// If the files show the state of no partition.
 pub fn table(history: &History, moment: Moment) -> Result<String, Error> {
     let trouble = |entry: PartitionEntry<'_>| {
-        entry
-            .partition
-            .steps
-            .iter()
-            .rposition(Step::is_healthy)
-            .and_then(|at| entry.partition.steps.get(at + 1))
-            .map(|step| step.time)
+        let steps = &entry.partition.steps;
+        let last_healthy = steps.iter().rposition(Step::is_healthy)?;
+        Some(steps.get(last_healthy + 1)?.time)
     };
     let until = history
         .partition_entries()
@@ -151,17 +146,9 @@ impl Incident {
         let logs = Logs::of(entry);
         let losses = logs.losses();
         let steps = period(entry, &losses);
-        let (first, last) = steps.first().zip(steps.last()).ok_or(Error::NoPartition)?;
+        let last = steps.last().ok_or(Error::NoPartition)?;
         let before = cluster(entry, steps);
-        let is_to_end = entry.partition.steps.last().is_some_and(|end| std::ptr::eq(end, last));
-        let script = Script::of(
-            entry,
-            &logs,
-            &losses,
-            steps,
-            &before,
-            (first.time, if is_to_end { Time(i64::MAX) } else { last.time }),
-        );
+        let script = Script::of(entry, &logs, &losses, steps, &before);
         let has_lost = losses.iter().any(|loss| loss.certainty != Certainty::Uncommitted);
         let property = match &entry.partition.findings[..] {
             _ if has_lost => Some("no-acked-loss"),

@@ -45,15 +45,16 @@ pub(super) struct Script<'s> {
 }
 
 impl<'s> Script<'s> {
-    /// Returns the events between two times.
+    /// Returns the events in the time of these steps.
     pub fn of(
         entry: PartitionEntry<'s>,
         logs: &'s Logs<'s>,
         losses: &'s [Loss],
         steps: &'s [Step],
         before: &Scenario,
-        (start, end): (Time, Time),
     ) -> Vec<Event> {
+        let start = steps[0].time;
+        let end = entry.partition.end_of(steps);
         let mut real: Vec<(Time, RealEvent<'_>)> = Vec::new();
         for id in &before.brokers {
             let changes = entry.history.changes(*id).iter();
