@@ -208,7 +208,7 @@ fn partition_record(data: &Value, epochs: Option<Epochs>) -> Option<Record> {
     })))
 }
 
-fn broker(value: &Value) -> Option<BrokerId> {
+pub(crate) fn broker(value: &Value) -> Option<BrokerId> {
     u32::try_from(value.as_i64()?).ok().map(BrokerId)
 }
 

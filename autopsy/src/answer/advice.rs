@@ -9,6 +9,7 @@ use sim_core::words::{plural, prose_list};
 use super::condition::PartitionHealth;
 use super::recovery::Recovery;
 use super::words::{brokers, some};
+use crate::history::PartitionEntry;
 
 /// The word in a sentence that stands for its partitions.
 pub(super) const THEM: &str = "{partitions}";
@@ -69,7 +70,7 @@ impl Advice {
                 brokers(&behind) + plural(behind.len(), " is", " are")
             ),
         };
-        self.add_sentence(health, Urgency::Catch, sentence);
+        self.add_sentence(health.entry, Urgency::Catch, sentence);
     }
 
     /// Adds the replicas for which a reassignment waits while their brokers run.
@@ -86,7 +87,7 @@ impl Advice {
                 "Wait for the reassignment of {THEM}: it ends when {} in sync. Check the throttle if that takes long.",
                 brokers(&copying) + plural(copying.len(), " is", " are")
             );
-            self.add_sentence(health, Urgency::Catch, sentence);
+            self.add_sentence(health.entry, Urgency::Catch, sentence);
         }
     }
 
@@ -103,22 +104,9 @@ impl Advice {
         self.sentences.entry((Urgency::Save, sentence)).or_default().push(label);
     }
 
-    /// Adds a sentence that prevents the next loss.
-    pub fn prevention(&mut self, label: String, sentence: &str) {
-        let partitions = self
-            .sentences
-            .entry((Urgency::Rescue, sentence.to_owned()))
-            .or_default();
-        if !partitions.contains(&label) {
-            partitions.push(label);
-        }
-    }
-
-    pub fn add_sentence(&mut self, health: &PartitionHealth<'_>, rank: Urgency, sentence: String) {
-        let (label, partitions) = (
-            health.entry.label(),
-            self.sentences.entry((rank, sentence)).or_default(),
-        );
+    pub fn add_sentence(&mut self, entry: PartitionEntry<'_>, rank: Urgency, sentence: String) {
+        let label = entry.label();
+        let partitions = self.sentences.entry((rank, sentence)).or_default();
         if partitions.last() != Some(&label) {
             partitions.push(label);
         }

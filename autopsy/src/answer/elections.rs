@@ -74,14 +74,8 @@ impl PartitionHealth<'_> {
         let best = match &self.comparison {
             Ok(comparison) => *comparison.best().first()?,
             Err(_) => {
-                self.state
-                    .replicas
-                    .iter()
-                    .map(with_end)
-                    .collect::<Option<Vec<_>>>()?
-                    .into_iter()
-                    .max()?
-                    .1
+                let ends: Option<Vec<_>> = self.state.replicas.iter().map(with_end).collect();
+                ends?.into_iter().max()?.1
             }
         };
         Some(self.election(best))
@@ -94,15 +88,7 @@ impl PartitionHealth<'_> {
             .first()
             .zip(lacks.last())
             .filter(|(first, _)| first.end < end.offset)?;
-        let range = |range: &Range<u64>| {
-            offsets(
-                range.start,
-                LogEnd {
-                    offset: range.end,
-                    is_exact: true,
-                },
-            )
-        };
+        let range = |range: &Range<u64>| offsets(range.start, LogEnd::exact(range.end));
         Some(Election {
             broker,
             first: Some(first.start),
@@ -133,16 +119,9 @@ impl PartitionHealth<'_> {
                 "the records written since it left the ISR at {left}, at worst from offset {} on",
                 replica_end.offset
             ),
-            (Some(replica_end), _) if replica_end.offset < longest.offset => format!(
-                "about {}",
-                offsets(
-                    replica_end.offset,
-                    LogEnd {
-                        is_exact: true,
-                        ..longest
-                    }
-                )
-            ),
+            (Some(replica_end), _) if replica_end.offset < longest.offset => {
+                format!("about {}", offsets(replica_end.offset, LogEnd::exact(longest.offset)))
+            }
             _ if empty.is_some() => "all records that it has not copied".to_owned(),
             (_, Some(left)) => format!("the records written since it left the ISR at {left}"),
             (_, None) => UNKNOWN_COST.to_owned(),

@@ -37,7 +37,7 @@ impl Advice {
                 false => "",
             };
             self.add_sentence(
-                health,
+                health.entry,
                 Urgency::Prevent,
                 format!("Keep broker {id} stopped for now: {why}.{restore}"),
             );
@@ -49,7 +49,7 @@ impl Advice {
             let sentence = format!(
                 "Act soon: broker {id} runs, and the controller can elect it for {THEM} although it lacks records."
             );
-            self.add_sentence(health, Urgency::Prevent, sentence);
+            self.add_sentence(health.entry, Urgency::Prevent, sentence);
         }
         if let Need::Leader(best) = &subject.need {
             best.iter().for_each(|id| self.add_later_start(health, *id));
@@ -89,7 +89,7 @@ impl Advice {
             let sentence = format!(
                 "Check that the offsets of {THEM} below {own} have expired on broker {id}, or that you have left out its older segments. Broker {other} has them, and would delete them as its follower."
             );
-            self.add_sentence(health, Urgency::Prevent, sentence);
+            self.add_sentence(health.entry, Urgency::Prevent, sentence);
         }
     }
 
@@ -109,7 +109,7 @@ impl Advice {
             (UncleanElection::Refused, true) => format!("Do not force an election of {THEM}: {}.", costs(&elections)),
             (UncleanElection::Refused, false) => format!("Do not force an election of {THEM} either."),
         };
-        self.add_sentence(health, Urgency::Elect, sentence);
+        self.add_sentence(health.entry, Urgency::Elect, sentence);
     }
 
     /// Warns of a replica that lacks records, and that would be elected if the leader stopped.
@@ -132,7 +132,7 @@ impl Advice {
                 health.election(id).loses
             ),
         };
-        self.add_sentence(health, Urgency::Prevent, sentence);
+        self.add_sentence(health.entry, Urgency::Prevent, sentence);
     }
 }
 

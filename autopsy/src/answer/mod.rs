@@ -157,7 +157,7 @@ impl Answer {
             .iter()
             .map(|trouble| trouble.verdict)
             .fold(Verdict::Healthy, Verdict::max);
-        let found = of_partitions.max(overview.verdict());
+        let mut found = of_partitions.max(overview.verdict());
         let unknown = cases.iter().filter(|(_, entry, _)| entry.state_now().known().is_none());
         let (keep_stopped, check_first) = (parts.advice.kept.clone(), parts.advice.check_first.clone());
         let recovery = overview.recovery(history, std::mem::take(&mut parts.subjects));
@@ -168,12 +168,9 @@ impl Answer {
             history,
             unknown.clone().count() == cases.len() && found <= Verdict::Unknown,
         ));
-        let has_unnamed_failure = history.unnamed_processes.values().any(Process::has_failed);
-        let found = if has_unnamed_failure {
-            found.max(Verdict::Degraded)
-        } else {
-            found
-        };
+        if history.unnamed_processes.values().any(Process::has_failed) {
+            found = found.max(Verdict::Degraded);
+        }
         Self {
             verdict: if gaps.is_empty() {
                 found

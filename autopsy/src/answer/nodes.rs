@@ -96,16 +96,12 @@ impl Node {
             Activity::Failed(..) => NodeState::Failed,
         };
         if let Activity::Failed(time, failure) = activity {
-            let vote = match history
-                .control
-                .voters()
-                .filter(|_| self.is_voter)
-                .map(|voters| voters.len())
-            {
-                Some(count @ 2..) => format!(" It is also one of {count} controllers."),
+            let vote = match history.control.voters().map(|voters| voters.len()) {
+                Some(count @ 2..) if self.is_voter && self.is_broker => {
+                    format!(" It is also one of {count} controllers.")
+                }
                 Some(_) | None => String::new(),
             };
-            let vote = if self.is_broker { vote } else { String::new() };
             self.sentence = Some(failure_sentence(history, &name, time, failure) + &vote);
             self.error = Some(quote(history, &failure.quote));
         } else if activity == Activity::CutOff && has_quorum {

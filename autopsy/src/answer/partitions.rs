@@ -73,21 +73,17 @@ impl<'h> Parts<'h> {
         for loss in &losses {
             self.lost.push(LostRecords::of(entry, loss));
             let keeps = |id: &BrokerId| !loss.cuts.contains_key(id) && entry.history.is_up(*id) == Some(false);
-            let keepers: Vec<BrokerId> = loss.holders.keys().copied().filter(keeps).collect();
+            let mut keepers: Vec<BrokerId> = loss.holders.keys().copied().filter(keeps).collect();
             let old = loss.step.and_then(|at| entry.partition.last_leader(at));
-            let keepers = if keepers.is_empty() {
-                old.into_iter()
-                    .filter(|id| keeps(id) && loss.leader != Some(*id))
-                    .collect()
-            } else {
-                keepers
-            };
+            if keepers.is_empty() {
+                keepers.extend(old.filter(|id| keeps(id) && loss.leader != Some(*id)));
+            }
             if !keepers.is_empty() {
                 self.advice.add_recovery(label.clone(), &keepers);
             }
-            loss.prevention()
-                .into_iter()
-                .for_each(|lesson| self.advice.prevention(label.clone(), lesson));
+            if let Some(lesson) = loss.prevention() {
+                self.advice.add_sentence(entry, Urgency::Rescue, lesson.to_owned());
+            }
         }
         self.unknown.past(entry, &losses);
         self.harmless.extend(lost::harmless(entry, &losses));

@@ -179,11 +179,9 @@ impl Partition {
         for ((_, epoch), logged_state) in all {
             match logged_states.last_mut().filter(|(last, _)| *last == epoch) {
                 Some((_, last)) => {
-                    last.at = if logged_state.at.time < last.at.time {
-                        logged_state.at
-                    } else {
-                        last.at
-                    };
+                    if logged_state.at.time < last.at.time {
+                        last.at = logged_state.at;
+                    }
                     last.complete(logged_state.fields);
                 }
                 None => logged_states.push((epoch, logged_state)),

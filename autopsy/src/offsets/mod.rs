@@ -126,10 +126,7 @@ impl<'h> Logs<'h> {
     /// Returns the current end of the log of a replica, if a file bears on it.
     pub fn end(&self, id: BrokerId) -> Option<LogEnd> {
         if self.entry.partition.lack(id) == Some(EmptyLogCause::NewDisk) && self.entry.history.is_up(id) != Some(true) {
-            return Some(LogEnd {
-                offset: 0,
-                is_exact: true,
-            });
+            return Some(LogEnd::exact(0));
         }
         self.last_end(id)
     }
@@ -423,8 +420,9 @@ impl<'h> Logs<'h> {
             .walks
             .iter()
             .flat_map(|(id, walk)| walk.missed.iter().map(move |missed| (*id, missed)));
-        let mut missed = missed
-            .filter(|(_, missed)| Some(missed.epoch) < loss.epoch && (missed.committed..missed.end).contains(&from));
+        let mut missed = missed.filter(|(_, missed)| {
+            Some(missed.role.epoch) < loss.epoch && (missed.role.committed..missed.role.end).contains(&from)
+        });
         // The leader counts a follower only if that had the records before another leader made it drop them.
         let had_them = |id: BrokerId, epoch: u32| {
             let mut others = self.walks.iter().filter(|(other, _)| **other != id);
@@ -435,7 +433,7 @@ impl<'h> Logs<'h> {
             })
         };
         loss.missed = missed
-            .find(|(id, missed)| had_them(*id, missed.epoch))
+            .find(|(id, missed)| had_them(*id, missed.role.epoch))
             .map(|(id, missed)| (id, missed.time));
         loss.may_be_of_disk = self.may_have_restarted(&loss);
         loss.cause = match (loss.disk, loss.epoch.and_then(|epoch| self.doubt(epoch))) {

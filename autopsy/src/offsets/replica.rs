@@ -18,6 +18,12 @@ pub(crate) struct LogEnd {
     pub is_exact: bool,
 }
 
+impl LogEnd {
+    pub fn exact(offset: u64) -> Self {
+        Self { offset, is_exact: true }
+    }
+}
+
 /// The time in which a replica leads or follows in one leader epoch.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Term {
@@ -64,10 +70,8 @@ pub(super) struct DroppedRecords {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct MissedElections {
     pub time: Time,
-    pub epoch: u32,
-    /// Its uncommitted records at that time.
-    pub committed: u64,
-    pub end: u64,
+    /// Its new epoch, and its uncommitted records at that time.
+    pub role: Role,
 }
 
 #[derive(Debug, Default)]
@@ -243,15 +247,7 @@ impl ReplicaHistory {
             self.starts.push((role.epoch, role.end));
         }
         if leads && role.led_before && role.previous_epoch.is_some_and(|epoch| role.epoch - epoch > 1) {
-            let Role {
-                epoch, committed, end, ..
-            } = role;
-            self.missed.push(MissedElections {
-                time,
-                epoch,
-                committed,
-                end,
-            });
+            self.missed.push(MissedElections { time, role });
         }
         self.terms.push(Term {
             until: Some(role.epoch),

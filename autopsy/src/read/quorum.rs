@@ -8,6 +8,7 @@ use serde_json::Value;
 use super::cluster_ids::ClusterIds;
 use super::words::{after, broker, value, word};
 use crate::history::{History, QuorumStatus, Silence};
+use crate::record;
 
 /// The records by which a copy of the metadata log may be behind the quorum. The controller writes two a second.
 const BEHIND_MAX: i64 = 120;
@@ -33,7 +34,7 @@ pub(super) fn stored_voters(text: &str) -> Option<Brokers> {
     state["currentVoters"]
         .as_array()?
         .iter()
-        .map(|voter| id(&voter["voterId"]))
+        .map(|voter| record::broker(&voter["voterId"]))
         .collect()
 }
 
@@ -76,7 +77,8 @@ fn summary(text: &str, status: &mut QuorumStatus) -> Option<Brokers> {
 fn nodes(text: &str, key: &str) -> Option<Brokers> {
     let list: Value = serde_json::from_str(after(text, key)?.lines().next()?).ok()?;
     let all = list.as_array()?.iter();
-    all.map(|node| id(node).or_else(|| id(&node["id"]))).collect()
+    all.map(|node| record::broker(node).or_else(|| record::broker(&node["id"])))
+        .collect()
 }
 
 /// Reads the output of `--replication`. Returns the voters.
@@ -114,8 +116,4 @@ fn add_replaced(voters: &Brokers, observers: &Brokers, status: &mut QuorumStatus
             status.replaced.push(*id);
         }
     }
-}
-
-fn id(value: &Value) -> Option<BrokerId> {
-    u32::try_from(value.as_u64()?).ok().map(BrokerId)
 }

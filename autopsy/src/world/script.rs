@@ -166,23 +166,12 @@ impl<'s> Script<'s> {
                 self.write_for(id, time);
                 let has_lost_power = |loss: &Loss| loss.cause == Cause::ShorterLog && loss.leader == Some(id);
                 self.label(format!("before-stop-{id}"));
+                let stop_by = |how| Event::Stop { broker, how, at };
                 self.events.push(match stop {
                     Stop::Stall => Event::Pause { broker, at },
-                    Stop::Crash if self.losses.iter().any(has_lost_power) => Event::Stop {
-                        broker,
-                        how: StopKind::PowerLoss,
-                        at,
-                    },
-                    Stop::Crash => Event::Stop {
-                        broker,
-                        how: StopKind::Kill,
-                        at,
-                    },
-                    Stop::Clean | Stop::Unknown => Event::Stop {
-                        broker,
-                        how: StopKind::Clean,
-                        at,
-                    },
+                    Stop::Crash if self.losses.iter().any(has_lost_power) => stop_by(StopKind::PowerLoss),
+                    Stop::Crash => stop_by(StopKind::Kill),
+                    Stop::Clean | Stop::Unknown => stop_by(StopKind::Clean),
                 });
                 self.down.insert(id, stop);
             }

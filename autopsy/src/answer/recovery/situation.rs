@@ -131,15 +131,8 @@ impl<'h> Situation<'h> {
         let served = subjects.iter().filter(|subject| subject.need == Need::Nothing);
         let in_sync: BTreeSet<BrokerId> = served.flat_map(|subject| &subject.state.isr).copied().collect();
         let awaited = subjects.iter().filter(|subject| subject.need != Need::Nothing);
-        let awaited = awaited.flat_map(|subject| {
-            subject
-                .state
-                .isr
-                .iter()
-                .chain(&subject.state.elr)
-                .chain(&subject.state.last_known_elr)
-        });
-        let awaited: BTreeSet<BrokerId> = awaited.copied().collect();
+        let awaited = awaited.flat_map(|Subject { state, .. }| [&state.isr, &state.elr, &state.last_known_elr]);
+        let awaited: BTreeSet<BrokerId> = awaited.flatten().copied().collect();
         let presence = |node: &Node| match node.state {
             NodeState::Running => Presence::Running,
             NodeState::CutOff if !has_quorum => Presence::Running,
@@ -172,6 +165,10 @@ impl<'h> Situation<'h> {
 
     pub(super) fn runs(&self, id: BrokerId) -> bool {
         self.presence.get(&id) == Some(&Presence::Running)
+    }
+
+    pub(super) fn has_replica(&self, id: BrokerId) -> bool {
+        self.subjects.iter().any(|subject| subject.state.replicas.contains(&id))
     }
 
     pub(super) fn is_cut_off(&self, id: BrokerId) -> bool {
@@ -220,8 +217,7 @@ impl<'h> Situation<'h> {
         let (history, process) = (self.history, self.history.processes.get(&id));
         let has_own_log = process.is_some_and(|process| process.phase.get().is_some());
         let is_broker = history.brokers.contains_key(&id) || process.is_some_and(|process| !process.life.is_empty());
-        let has_replica = self.subjects.iter().any(|subject| subject.state.replicas.contains(&id));
-        !is_broker && !has_replica && (has_own_log || history.log.is_whole)
+        !is_broker && !self.has_replica(id) && (has_own_log || history.log.is_whole)
     }
 
     /// Returns the absent brokers that may lead a partition although another replica is better, or may be better.

@@ -236,13 +236,7 @@ impl<'w> Wording<'w> {
     /// Returns the order to start nodes, or to remove what keeps them out.
     fn order(&self, nodes: &[BrokerId]) -> String {
         let (situation, history) = (self.situation, self.situation.history);
-        let is_broker = |id: &BrokerId| {
-            situation
-                .subjects
-                .iter()
-                .any(|subject| subject.state.replicas.contains(id))
-        };
-        let who = match situation.has_quorum() && nodes.iter().all(is_broker) {
+        let who = match situation.has_quorum() && nodes.iter().all(|id| situation.has_replica(*id)) {
             true => brokers(nodes),
             false => controllers(nodes),
         };
