@@ -232,6 +232,11 @@ pub(crate) fn is_same(one: &PartitionState, other: &PartitionState) -> bool {
         && sets.iter().all(|(one, other)| is_same_set(one, other))
 }
 
+/// Returns the brokers of a list that fit, in the same order.
+pub(crate) fn brokers_where(list: &[BrokerId], fits: impl Fn(&BrokerId) -> bool) -> Brokers {
+    list.iter().copied().filter(fits).collect()
+}
+
 /// Whether two lists have the same members.
 pub(crate) fn is_same_set(one: &[BrokerId], other: &[BrokerId]) -> bool {
     one.len() == other.len() && one.iter().all(|id| other.contains(id))

@@ -2,7 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use models::terms::ids::{BrokerId, Brokers};
+use models::decisions::reassignment::difference;
+use models::terms::ids::BrokerId;
 use serde::Serialize;
 use sim_core::words::{plural, prose_list};
 
@@ -75,13 +76,7 @@ impl Advice {
 
     /// Adds the replicas for which a reassignment waits while their brokers run.
     pub fn add_reassignment(&mut self, health: &PartitionHealth<'_>) {
-        let copying: Brokers = health
-            .state
-            .adding
-            .iter()
-            .copied()
-            .filter(|id| !health.state.isr.contains(id))
-            .collect();
+        let copying = difference(&health.state.adding, &health.state.isr);
         if !copying.is_empty() {
             let sentence = format!(
                 "Wait for the reassignment of {THEM}: it ends when {} in sync. Check the throttle if that takes long.",

@@ -9,7 +9,7 @@ use super::verdict::Verdict;
 use super::words::brokers;
 use crate::fact::Basis;
 use crate::history::{Change, EmptyLogCause, PartitionEntry, Reason, Stop};
-use crate::judge::{self, Input};
+use crate::judge::{self, Input, brokers_where};
 use crate::offsets::{Comparison, Logs, is_set_aside};
 use crate::stored_log::Damage;
 
@@ -109,7 +109,7 @@ impl<'h> PartitionHealth<'h> {
         }
         if eligible.is_empty() {
             let may_be_down = |id: &BrokerId| self.entry.history.is_up(*id) != Some(true);
-            return Condition::EligibilityUnknown(state.replicas.iter().copied().filter(may_be_down).collect());
+            return Condition::EligibilityUnknown(brokers_where(&state.replicas, may_be_down));
         }
         Condition::Offline(self.to_start())
     }
@@ -221,7 +221,7 @@ impl<'h> PartitionHealth<'h> {
     pub fn down(&self, among: &[BrokerId]) -> Brokers {
         let is_down =
             |id: &BrokerId| self.entry.history.is_up(*id) == Some(false) || self.entry.has_failed_directory(*id);
-        among.iter().copied().filter(is_down).collect()
+        brokers_where(among, is_down)
     }
 
     /// Returns the brokers that give the partition a leader. After a crash a broker leaves the ELR, and can lead only as the
@@ -229,11 +229,7 @@ impl<'h> PartitionHealth<'h> {
     fn to_start(&self) -> Brokers {
         let (state, complete) = (self.state, self.complete());
         let stop = |id: &BrokerId| self.entry.history.brokers.get(id).and_then(|broker| broker.last_stop());
-        let sound: Brokers = complete
-            .iter()
-            .copied()
-            .filter(|id| !matches!(stop(id), Some((_, Stop::Crash))))
-            .collect();
+        let sound = brokers_where(&complete, |id| !matches!(stop(id), Some((_, Stop::Crash))));
         if !self.is_eligibility_seen() {
             return complete;
         }
@@ -307,12 +303,7 @@ impl<'h> PartitionHealth<'h> {
                 format!("has no leader that runs: broker {id} is down, and no election is in the files")
             }
             Condition::Endless => {
-                let both: Brokers = state
-                    .adding
-                    .iter()
-                    .copied()
-                    .filter(|id| state.removing.contains(id))
-                    .collect();
+                let both = brokers_where(&state.adding, |id| state.removing.contains(id));
                 format!(
                     "has a reassignment that can never complete: it both adds and removes {}",
                     brokers(&both)

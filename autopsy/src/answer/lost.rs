@@ -1,7 +1,8 @@
 //! Describes the records that are gone, and the decisions of the controller that break a rule.
 
+use models::decisions::reassignment::difference;
 use models::rules::defects::{Defect, MIN_ISR, MOVED_ELR, REPLACED_TARGET};
-use models::terms::ids::{BrokerId, Brokers};
+use models::terms::ids::BrokerId;
 use serde::Serialize;
 use sim_core::words::prose_list;
 
@@ -242,12 +243,7 @@ impl LostRecords {
 impl Decision {
     pub(crate) fn of(entry: PartitionEntry<'_>, finding: &Finding, faults_to_loss: usize) -> Self {
         let (label, before, after) = (entry.label(), &finding.before, &finding.after);
-        let strays: Brokers = after
-            .elr
-            .iter()
-            .copied()
-            .filter(|id| !after.replicas.contains(id))
-            .collect();
+        let strays = difference(&after.elr, &after.replicas);
         let does = match (finding.defect, &finding.expected) {
             (Some(name), _) if name == MOVED_ELR.name => format!(
                 "keeps {} in the ELR of {label} although the replica is removed",

@@ -10,6 +10,7 @@ use super::commands::DESCRIBE_QUORUM;
 use super::verdict::Verdict;
 use crate::fact::{Basis, Fact};
 use crate::history::{Activity, History, Silence};
+use crate::judge::brokers_where;
 use crate::time::{SECOND, Time};
 
 /// An election takes a few seconds. A voter that has no leader for longer cannot find a majority.
@@ -198,12 +199,7 @@ impl Quorum {
     /// Returns the warnings for the quorum. `stopped` has the voters that a step stops when that is harmless.
     pub(super) fn advice(&self, history: &History, stopped: &BTreeSet<BrokerId>) -> Vec<String> {
         let mut warnings = Vec::new();
-        let emptied: Brokers = self
-            .missing
-            .iter()
-            .copied()
-            .filter(|id| history.has_new_disk(*id))
-            .collect();
+        let emptied = brokers_where(&self.missing, |id| history.has_new_disk(*id));
         if self.is_down() && !emptied.is_empty() {
             warnings.push(format!(
                 "Keep {} stopped until the quorum is back: a voter with an empty disk also votes for a shorter log, and the metadata beyond that is lost.",
@@ -228,7 +224,7 @@ impl Quorum {
             "Controller {id} has a new disk, so it is only an observer. It has no vote until its old directory id is replaced in the voter set."
         )));
         let voters = self.voters.as_deref().unwrap_or_default();
-        let mut running: Brokers = voters.iter().copied().filter(|id| !self.missing.contains(id)).collect();
+        let mut running = brokers_where(voters, |id| !self.missing.contains(id));
         let is_critical = self.state == QuorumState::Degraded && self.majority == Some(running.len());
         running.retain(|id| !stopped.contains(id));
         if is_critical && !running.is_empty() {
@@ -249,11 +245,7 @@ impl Quorum {
                 .get(id)
                 .is_some_and(|process| process.metadata_end.is_some())
         };
-        let unseen: Brokers = voters
-            .iter()
-            .copied()
-            .filter(|id| !has_log(id) && !history.has_new_disk(*id))
-            .collect();
+        let unseen = brokers_where(voters, |id| !has_log(id) && !history.has_new_disk(*id));
         match (&self.longest_log[..], &unseen[..]) {
             ([], []) => "Format no controller, and start none whose folder __cluster_metadata-0 is empty.".to_owned(),
             ([], unseen) => format!(
@@ -286,9 +278,5 @@ fn longest_log(history: &History, voters: &[BrokerId]) -> Brokers {
     };
     let ends: Option<Vec<(i32, i64)>> = voters.iter().map(end).collect();
     let longest = ends.and_then(|ends| ends.into_iter().max());
-    voters
-        .iter()
-        .copied()
-        .filter(|id| longest.is_some() && end(id) == longest)
-        .collect()
+    brokers_where(voters, |id| longest.is_some() && end(id) == longest)
 }

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use models::decisions::reassignment::difference;
 use models::metadata::{Assignment, PartitionState};
 use models::terms::ids::BrokerId;
 use serde::Serialize;
@@ -285,18 +286,8 @@ fn event(history: &History, before: &PartitionState, step: &Step) -> Option<(Tim
     let at_step = |text: String| Some((step.time, text));
     let is_down = |change: &Change| matches!(change, Change::Down(_) | Change::DirectoryFailed);
     let is_up = |change: &Change| *change == Change::Up;
-    let joined: Vec<BrokerId> = after
-        .isr
-        .iter()
-        .copied()
-        .filter(|id| !before.isr.contains(id))
-        .collect();
-    let left: Vec<BrokerId> = before
-        .isr
-        .iter()
-        .copied()
-        .filter(|id| !after.isr.contains(id))
-        .collect();
+    let joined = difference(&after.isr, &before.isr);
+    let left = difference(&before.isr, &after.isr);
     let was_moving = Assignment::of(before).is_moving();
     match &step.reason {
         Reason::First | Reason::Created => None,

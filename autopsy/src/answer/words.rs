@@ -2,7 +2,7 @@
 
 use models::metadata::PartitionState;
 use models::terms::ids::BrokerId;
-use sim_core::words::{labelled_list, prose_list};
+use sim_core::words::{joined, labelled_list, prose_list};
 
 use crate::history::Step;
 use crate::offsets::LogEnd;
@@ -25,11 +25,10 @@ pub(crate) fn some(names: &[String]) -> String {
 
 /// Returns `1,2`, or `none`.
 pub(crate) fn ids(list: &[BrokerId]) -> String {
-    let numbers: Vec<String> = list.iter().map(BrokerId::to_string).collect();
     if list.is_empty() {
         "none".to_owned()
     } else {
-        numbers.join(",")
+        joined(list, ",")
     }
 }
 

@@ -5,6 +5,7 @@ use std::path::Path;
 
 use models::metadata::PartitionState;
 use models::terms::ids::{BrokerId, Brokers};
+use sim_core::words::joined;
 use sim_tools::tools::endpoints;
 use sim_tools::tools::pasted::{self, ElrColumns};
 use sim_tools::tools::view::{PartitionView, TopicView};
@@ -30,12 +31,11 @@ pub fn contradiction<'t>(topics: impl IntoIterator<Item = &'t TopicView>) -> Opt
             .map(|id| ("isr", id))
             .chain(row.leader.iter().map(|id| ("leader", id)));
         let (column, id) = members.into_iter().find(|(_, id)| !is_replica(id))?;
-        let replicas: Vec<String> = replicas.iter().map(ToString::to_string).collect();
         Some(format!(
             "`{column}` of {}-{} has broker {id}, but its replicas are on brokers {}",
             topic.name,
             row.partition,
-            replicas.join(", ")
+            joined(replicas, ", ")
         ))
     })
 }

@@ -2,8 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use models::decisions::reassignment::difference;
 use models::metadata::{Assignment, PartitionState};
-use models::terms::ids::{BrokerId, Brokers};
+use models::terms::ids::BrokerId;
 use sim_formats::scenario::event::{Disk, ElectionKind, Event, StopKind};
 use sim_formats::scenario::schema::{PartitionIndex, Scenario};
 use sim_text::input::time_span::TimeSpan;
@@ -247,11 +248,7 @@ impl<'s> Script<'s> {
                     .leader
                     .into_iter()
                     .for_each(|leader| self.write_for(leader, step.time));
-                let added: Brokers = target
-                    .iter()
-                    .copied()
-                    .filter(|id| !before.replicas.contains(id))
-                    .collect();
+                let added = difference(target, &before.replicas);
                 added.iter().for_each(|id| self.hold(*id, before.leader, later));
                 let (to, additional) = ([(index, target.to_vec())].into(), Assignment::of(before).is_moving());
                 self.events.push(Event::Reassign {
@@ -264,14 +261,11 @@ impl<'s> Script<'s> {
             }
             Reason::ElrCleared => self.set_min_isr(step),
             Reason::Input(Input::Propose(isr)) => {
-                for id in before
-                    .isr
-                    .iter()
-                    .filter(|id| !isr.contains(id) && !self.down.contains_key(id))
-                    .collect::<Vec<_>>()
-                {
-                    self.write_for(*id, step.time);
-                    self.hold(*id, before.leader, &[]);
+                let mut lagging = difference(&before.isr, isr);
+                lagging.retain(|id| !self.down.contains_key(id));
+                for id in lagging {
+                    self.write_for(id, step.time);
+                    self.hold(id, before.leader, &[]);
                     self.events
                         .push(Event::Wait(LAG_TIME.parse::<TimeSpan>().expect("it is a time")));
                 }

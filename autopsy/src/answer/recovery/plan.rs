@@ -8,6 +8,7 @@ use models::terms::ids::{BrokerId, Brokers};
 use super::rehearsal::{Action, Harm, Rehearsal};
 use super::situation::{Need, Situation};
 use super::stage::{Shape, Stage};
+use crate::judge::brokers_where;
 
 /// Maximum number of stopped voters whose subsets are tried.
 const VOTERS_MAX: usize = 7;
@@ -311,12 +312,7 @@ impl<'p> Planner<'p> {
     /// Kafka's tool refuses a broker that is down, so those replicas leave the assignment until they are back.
     fn better_order(&self, at: usize) -> Option<Brokers> {
         let shape = self.shape(at);
-        let mut running: Brokers = shape
-            .replicas
-            .iter()
-            .copied()
-            .filter(|id| self.rehearsal.runs(*id))
-            .collect();
+        let mut running = brokers_where(&shape.replicas, |id| self.rehearsal.runs(*id));
         let is_wrong = !shape.best.contains(running.first()?);
         let is_moving = !shape.start.adding.is_empty() || !shape.start.removing.is_empty();
         running.sort_by_key(|id| !shape.best.contains(id));

@@ -15,6 +15,7 @@ use sim_formats::scenario::start_state::PartitionStart;
 
 use super::situation::{Need, Situation, Subject};
 use crate::history::{MIN_ISR, UNCLEAN};
+use crate::judge::brokers_where;
 
 /// Maximum number of kinds of partitions that are simulated.
 pub(super) const SHAPES_MAX: usize = 500;
@@ -216,6 +217,5 @@ pub(super) fn topic_name(shape: usize) -> String {
 }
 
 fn in_failed_directory(subject: &Subject<'_>) -> Brokers {
-    let replicas = subject.state.replicas.iter().copied();
-    replicas.filter(|id| subject.has_failed_directory(*id)).collect()
+    brokers_where(&subject.state.replicas, |id| subject.has_failed_directory(*id))
 }

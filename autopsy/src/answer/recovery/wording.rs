@@ -13,6 +13,7 @@ use crate::answer::commands::{self, Call, DESCRIBE_QUORUM, DESCRIBE_TOPICS, LIST
 use crate::answer::quorum::controllers;
 use crate::answer::words::{brokers, capital, some};
 use crate::history::EmptyLogCause;
+use crate::judge::brokers_where;
 
 /// Partitions in one command that dumps segments.
 const DUMPED_MAX: usize = 10;
@@ -128,10 +129,9 @@ impl<'w> Wording<'w> {
             |subject: &&Subject<'_>| matches!(subject.need, Need::Leader(_)) && subject.state.replicas.len() > 1;
         let subjects: Vec<&Subject<'_>> = self.situation.subjects.iter().filter(is_elected).collect();
         let with_folder = |subject: &Subject<'_>| {
-            let replicas = subject.state.replicas.iter().copied();
-            replicas
-                .filter(|id| subject.entry.partition.lack(*id) != Some(EmptyLogCause::NewDisk))
-                .collect()
+            brokers_where(&subject.state.replicas, |id| {
+                subject.entry.partition.lack(*id) != Some(EmptyLogCause::NewDisk)
+            })
         };
         let partitions = by_broker(&subjects, with_folder);
         let sentence = format!(
@@ -341,12 +341,7 @@ impl Wording<'_> {
         }
         let has_quorum = situation.has_quorum() || plan.steps.iter().any(|step| step.brings_quorum);
         let withheld = &situation.undecided() | &situation.unexplored();
-        let needed: Brokers = situation
-            .voters()
-            .iter()
-            .copied()
-            .filter(|id| withheld.contains(id))
-            .collect();
+        let needed = brokers_where(situation.voters(), |id| withheld.contains(id));
         if !has_quorum && !needed.is_empty() {
             advice.push(format!(
                 "The quorum waits for these answers, too, because it lacks {}.",
