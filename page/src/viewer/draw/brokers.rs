@@ -15,23 +15,15 @@ use crate::words::{Words, say};
 const PADDING: i32 = 6;
 
 pub fn draw(frame: &Frame<'_>, items: &mut Items) {
-    let rows = || frame.footage.rows.iter().zip(&frame.layout.brokers);
+    let rows = frame.footage.rows.iter().zip(&frame.layout.brokers);
     let groups = isr_groups(frame);
     for (at, group) in groups.iter().enumerate() {
         let rect = Rect::new(1, 0, frame.layout.lane_x - 2, group.height + 2 * PADDING);
         let shapes = items.add(format_args!("isr{at}"), 0, group.top - PADDING);
         shapes.framed(rect, 10 + PADDING, Tone::Isr, Tone::IsrEdge, "stroke-width='1.5'");
     }
-    for (id, row) in rows() {
-        if let Some(broker) = frame.scene.brokers.get(id) {
-            card(
-                frame,
-                *id,
-                broker,
-                *row,
-                items.add(format_args!("card{id}"), 0, row.top),
-            );
-        }
+    for (id, broker, row) in frame.brokers() {
+        card(frame, id, broker, row, items);
     }
     for (at, group) in groups.iter().enumerate() {
         tag(
@@ -42,7 +34,7 @@ pub fn draw(frame: &Frame<'_>, items: &mut Items) {
         );
     }
     let elr = frame.scene.decision.iter().flat_map(|decision| &decision.elr);
-    for (id, row) in rows().filter(|(id, _)| frame.shows(Layer::Elr) && elr.clone().any(|member| member == *id)) {
+    for (id, row) in rows.filter(|(id, _)| frame.shows(Layer::Elr) && elr.clone().any(|member| member == *id)) {
         tag(
             items.add(format_args!("elr{id}"), 16, row.top),
             "ELR",
@@ -70,9 +62,10 @@ fn tag(shapes: &mut Svg, name: &str, fill: Tone, ink: Tone) {
     shapes.text(17, 4, name, Font::new(11, ink).bold().centred());
 }
 
-fn card(frame: &Frame<'_>, id: BrokerId, broker: &Broker, row: Row, shapes: &mut Svg) {
+fn card(frame: &Frame<'_>, id: BrokerId, broker: &Broker, row: Row, items: &mut Items) {
     let layout = frame.layout;
-    let rect = Rect::new(7, 0, layout.lane_x - 14, row.height);
+    let shapes = items.add(format_args!("card{id}"), 0, row.top);
+    let rect = layout.card(row);
     let epoch = broker.replica.leader_epoch;
     let leads = broker.leading().is_some();
     match broker.is_up() {

@@ -31,12 +31,9 @@ pub fn draw(frame: &Frame<'_>, record: &str, items: &mut Items) {
         let text = say!("{record}\u{a0}is acknowledged", "{record} 확인 응답을 받습니다");
         causes.push((layout.producer, Cause::plain(Some(ack.at), text)));
     }
-    for (id, row) in frame.footage.rows.iter().zip(&layout.brokers) {
-        let cause = scene
-            .brokers
-            .get(id)
-            .and_then(|broker| of_damage(*id, broker, record).or_else(|| of_broker(frame, *id, broker, record)));
-        causes.extend(cause.map(|cause| (*row, cause)));
+    for (id, broker, row) in frame.brokers() {
+        let cause = of_damage(id, broker, record).or_else(|| of_broker(frame, id, broker, record));
+        causes.extend(cause.map(|cause| (row, cause)));
     }
     if let Some(election) = scene.election {
         let text = capitalized(captions::election(election.leader, election.choice));
@@ -58,12 +55,8 @@ pub fn draw(frame: &Frame<'_>, record: &str, items: &mut Items) {
         let shapes = items.add(format_args!("cause{at}"), x, row.middle());
         let is_decisive = cause.tone != Tone::Ink;
         shapes.circle(0, 0, 7, Tone::Page);
-        shapes.circle(
-            0,
-            0,
-            if is_decisive { 6 } else { 4 },
-            if is_decisive { cause.tone } else { Tone::Soft },
-        );
+        let (radius, fill) = if is_decisive { (6, cause.tone) } else { (4, Tone::Soft) };
+        shapes.circle(0, 0, radius, fill);
         let font = Font::new(layout.pick(15, 11), cause.tone);
         let font = if is_decisive { font.bold() } else { font };
         let (indent, line_height) = (layout.pick(14, 9), font.size + 2);
@@ -120,10 +113,8 @@ fn of_broker(frame: &Frame<'_>, id: BrokerId, broker: &Broker, record: &str) -> 
         });
     }
     let has_record = frame.scene.can_read(broker, record);
-    let is_remote = frame
-        .scene
-        .lost_record(record)
-        .is_some_and(|lost| lost.offset < broker.local.start);
+    let lost = frame.scene.lost_record(record);
+    let is_remote = lost.is_some_and(|lost| lost.offset < broker.local.start);
     if frame.scene.working_leader().is_some_and(|(leader, _)| leader == id) {
         let (text, tone) = match has_record {
             true => (
@@ -150,14 +141,8 @@ fn of_broker(frame: &Frame<'_>, id: BrokerId, broker: &Broker, record: &str) -> 
         };
         return Some(Cause { at: None, text, tone });
     }
-    let copies = frame
-        .scene
-        .lost_record(record)
-        .into_iter()
-        .flat_map(|lost| &lost.copies);
-    let is_distrusted = copies
-        .into_iter()
-        .any(|copy| copy.broker == id && copy.exclusion == Some(Exclusion::UncleanShutdown));
+    let mut copies = lost.into_iter().flat_map(|lost| &lost.copies);
+    let is_distrusted = copies.any(|copy| copy.broker == id && copy.exclusion == Some(Exclusion::UncleanShutdown));
     Some(match (broker.ended.filter(|_| !broker.is_up()), broker.left_isr) {
         _ if is_distrusted => Cause::plain(
             None,

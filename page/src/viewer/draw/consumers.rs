@@ -13,14 +13,9 @@ pub fn draw(frame: &Frame<'_>, items: &mut Items) {
     for (at, (consumer, row)) in frame.footage.consumers().iter().zip(&layout.consumers).enumerate() {
         let (Consumer::Client(name) | Consumer::Group(name)) = consumer;
         let note = verbatim(Font::new(layout.pick(12, 11), Tone::Soft).fitted(name, layout.log_x - 20));
-        let shapes = items.add(format_args!("consumer{at}"), 0, row.top);
-        card(
-            frame,
-            row.height,
-            &say!("Consumer", "컨슈머"),
-            &(note, Tone::Soft),
-            shapes,
-        );
+        let title = say!("Consumer", "컨슈머");
+        let key = format!("consumer{at}");
+        card(frame, &key, *row, &title, &(note, Tone::Soft), items);
         let (flag, state) = match consumer {
             Consumer::Client(_) => {
                 let flag = |offset: &u32| (*offset, say!("fetches from {offset}", "{offset}부터 읽음"));

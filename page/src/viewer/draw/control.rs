@@ -5,7 +5,7 @@ use sim_stream::{Timer, TimerKind};
 
 use super::frame::{Frame, Layer};
 use super::layout::Row;
-use super::shapes::{Font, Items, Rect, Svg, Tone};
+use super::shapes::{Font, Items, Svg, Tone};
 use crate::viewer::scene::Position;
 use crate::words::{Words, say, verbatim};
 
@@ -29,13 +29,8 @@ pub fn draw(frame: &Frame<'_>, items: &mut Items) {
         (None, _) => (say!("none active", "없음"), Tone::Bad),
     };
     let name = say!("Controller", "컨트롤러");
-    card(
-        frame,
-        bottom - top.top,
-        &name,
-        &place,
-        items.add("controller", 0, top.top),
-    );
+    let height = bottom - top.top;
+    card(frame, "controller", Row { height, ..top }, &name, &place, items);
     decision(frame, items.add("decision", layout.log_x + 6, top.top));
     let Some(row) = layout.sessions else { return };
     if has_own_row {
@@ -47,28 +42,17 @@ pub fn draw(frame: &Frame<'_>, items: &mut Items) {
             true => (say!("sessions", "세션"), Tone::Soft),
             false => (say!("no majority", "과반수 없음"), Tone::Bad),
         };
-        card(
-            frame,
-            row.height,
-            &verbatim("ZooKeeper"),
-            &state,
-            items.add("zookeeper", 0, row.top),
-        );
+        card(frame, "zookeeper", row, &verbatim("ZooKeeper"), &state, items);
     }
     session(frame, row, items);
 }
 
 /// Draws the frame of a row, with its name and a note.
-pub fn card(frame: &Frame<'_>, height: i32, name: &Words, (note, tone): &(Words, Tone), shapes: &mut Svg) {
+pub fn card(frame: &Frame<'_>, key: &str, row: Row, name: &Words, (note, tone): &(Words, Tone), items: &mut Items) {
+    let shapes = items.add(key, 0, row.top);
     let layout = frame.layout;
     let x = layout.pick(17, 13);
-    shapes.framed(
-        Rect::new(7, 0, layout.lane_x - 14, height),
-        10,
-        Tone::Card,
-        Tone::Line,
-        "",
-    );
+    shapes.framed(layout.card(row), 10, Tone::Card, Tone::Line, "");
     shapes.words(x, 19, name, Font::new(layout.pick(16, 13), Tone::Ink).bold());
     shapes.words(x, 34, note, Font::new(layout.pick(12, 11), *tone));
 }

@@ -2,12 +2,13 @@
 
 use std::ops::RangeInclusive;
 
+use models::terms::ids::BrokerId;
 use serde::Deserialize;
 
 use super::columns::Columns;
-use super::layout::Layout;
+use super::layout::{Layout, Row};
 use crate::viewer::footage::Footage;
-use crate::viewer::scene::{Position, Scene};
+use crate::viewer::scene::{Broker, Position, Scene};
 
 /// A part of the picture that a lesson shows only after it has defined it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
@@ -83,6 +84,12 @@ pub struct Frame<'f> {
 }
 
 impl Frame<'_> {
+    /// Returns each broker of the scene that has a row.
+    pub fn brokers(&self) -> impl Iterator<Item = (BrokerId, &Broker, Row)> {
+        let rows = self.footage.rows.iter().zip(&self.layout.brokers);
+        rows.filter_map(|(id, row)| Some((*id, self.scene.brokers.get(id)?, *row)))
+    }
+
     pub fn shows(&self, layer: Layer) -> bool {
         self.framing.layers.contains(&layer)
     }

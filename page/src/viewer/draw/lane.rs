@@ -74,21 +74,17 @@ pub fn draw(frame: &Frame<'_>, items: &mut Items) {
     let mut labelled: Vec<(&Message, Look)> = Vec::new();
     for ((message, look, _), way) in arrows.iter().zip(arrow_ways) {
         // Equal messages to several followers share a label.
-        let content = |message: &Message| {
-            (
-                message.api.clone(),
-                message.response,
-                message.fields.clone(),
-                message.records.clone(),
-            )
-        };
         let is_shared = labelled
             .iter()
-            .any(|(other, other_look)| other_look == look && content(other) == content(message));
+            .any(|(other, other_look)| other_look == look && has_same_label(other, message));
         if labelled.len() < LABELS_MAX && !is_shared && place_label(frame, message, *look, *way, &mut room, items) {
             labelled.push((message, *look));
         }
     }
+}
+
+fn has_same_label(one: &Message, other: &Message) -> bool {
+    one.api == other.api && one.response == other.response && one.fields == other.fields && one.records == other.records
 }
 
 /// Returns the arrows, the most important one first. Of the messages that have ended between two rows, only the last one has one.

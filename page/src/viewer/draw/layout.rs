@@ -3,6 +3,7 @@
 use serde::Deserialize;
 use sim_stream::{Party, State};
 
+use super::shapes::Rect;
 use crate::viewer::footage::Footage;
 
 /// Number of followers for which a leader has bars.
@@ -139,6 +140,11 @@ impl Layout {
     /// Returns the first value for a wide picture, and the second one for a narrow one.
     pub fn pick<T>(&self, wide: T, narrow: T) -> T {
         if self.size == Size::Wide { wide } else { narrow }
+    }
+
+    /// Returns the outline of the card of a row, from the top of that row.
+    pub fn card(&self, row: Row) -> Rect {
+        Rect::new(7, 0, self.lane_x - 14, row.height)
     }
 
     /// Returns the left edge of a column.

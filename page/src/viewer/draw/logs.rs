@@ -24,10 +24,7 @@ struct Replica<'r> {
 
 pub fn draw(frame: &Frame<'_>, items: &mut Items) {
     let layout = frame.layout;
-    for (id, row) in frame.footage.rows.iter().zip(&layout.brokers) {
-        let Some(broker) = frame.scene.brokers.get(id) else {
-            continue;
-        };
+    for (id, broker, row) in frame.brokers() {
         let leading = broker.leading().filter(|_| frame.shows(Layer::Bars));
         // The room for bars is empty in all other rows, so their logs move towards the middle.
         let spare = if leading.is_some() {
@@ -37,7 +34,7 @@ pub fn draw(frame: &Frame<'_>, items: &mut Items) {
         };
         let replica = Replica {
             frame,
-            id: *id,
+            id,
             broker,
             top: row.top + layout.pick(26, 23) + spare,
         };
@@ -212,23 +209,20 @@ impl Replica<'_> {
             let length = end.map_or(0, |end| self.edge(end) - layout.log_x - 3).max(0);
             let is_in_sync = leader.isr.contains(follower);
             let shapes = items.add(format_args!("bar{}:{follower}", self.id), layout.log_x + 3, y);
-            shapes.rect(
-                Rect::new(0, 0, length, 14),
-                3,
-                if is_in_sync { Tone::Isr } else { Tone::Track },
-            );
-            shapes.rect(
-                Rect::new(length - 2, 0, 3, 14),
-                0,
-                if is_in_sync { Tone::IsrTag } else { Tone::Edge },
-            );
+            let (fill, end_mark, ink) = if is_in_sync {
+                (Tone::Isr, Tone::IsrTag, Tone::Ink)
+            } else {
+                (Tone::Track, Tone::Edge, Tone::Soft)
+            };
+            shapes.rect(Rect::new(0, 0, length, 14), 3, fill);
+            shapes.rect(Rect::new(length - 2, 0, 3, 14), 0, end_mark);
             let offset = end.map_or_else(|| "?".to_owned(), |end| end.to_string());
             let wide = say!(
                 "sees broker {follower} at {offset}",
                 "브로커 {follower}: 오프셋 {offset}"
             );
             let name = layout.pick(wide, say!("broker {follower}", "브로커 {follower}"));
-            let font = Font::new(11, if is_in_sync { Tone::Ink } else { Tone::Soft });
+            let font = Font::new(11, ink);
             // The name stands in the bar, or else behind it. It must not cross the line of the high watermark.
             let (room, watermark) = (
                 font.width_of(&name) + 12,

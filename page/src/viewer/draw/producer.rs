@@ -9,13 +9,7 @@ pub fn draw(frame: &Frame<'_>, items: &mut Items) {
     let (layout, row) = (frame.layout, frame.layout.producer);
     let x = layout.pick(17, 13);
     let card = items.add("producer", 0, row.top);
-    card.framed(
-        Rect::new(7, 0, layout.lane_x - 14, row.height),
-        10,
-        Tone::Card,
-        Tone::Line,
-        "",
-    );
+    card.framed(layout.card(row), 10, Tone::Card, Tone::Line, "");
     card.words(
         x,
         20,

@@ -68,7 +68,7 @@ pub fn draw(frame: &Frame<'_>, items: &mut Items) {
         0 => say!("Quorum", "쿼럼"),
         _ => say!("Ensemble", "앙상블"),
     };
-    card(frame, row.height, &name, &note, items.add("quorum", 0, row.top));
+    card(frame, "quorum", row, &name, &note, items);
     for (at, tile) in (0..).zip(member_tiles(frame.footage, frame.scene, frame.layout)) {
         let key = format!("member{}", tile.id.unwrap_or(at));
         let shapes = items.add(key, tile.left + tile.width / 2, tile.bottom - HEIGHT / 2);

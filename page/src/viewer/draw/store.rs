@@ -14,13 +14,7 @@ pub fn draw(frame: &Frame<'_>, items: &mut Items) {
         true => ((say!("remote", "원격"), Tone::Soft), "1"),
         false => ((say!("down", "장애"), Tone::Bad), ".45"),
     };
-    card(
-        frame,
-        row.height,
-        &say!("Store", "저장소"),
-        &note,
-        items.add("store", 0, row.top),
-    );
+    card(frame, "store", row, &say!("Store", "저장소"), &note, items);
     for (column, offsets) in frame.columns.0.iter().enumerate() {
         let parts = store
             .ranges

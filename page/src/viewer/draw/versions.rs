@@ -17,13 +17,8 @@ pub fn draw(frame: &Frame<'_>, items: &mut Items) {
         true => say!("migration", "마이그레이션"),
         false => say!("levels", "기능 레벨"),
     };
-    card(
-        frame,
-        row.height,
-        &say!("Cluster", "클러스터"),
-        &(note, Tone::Soft),
-        items.add("cluster", 0, row.top),
-    );
+    let name = say!("Cluster", "클러스터");
+    card(frame, "cluster", row, &name, &(note, Tone::Soft), items);
     let values = values.iter().map(|(name, value)| (verbatim(name), value.clone()));
     named_values(
         frame,
