@@ -118,10 +118,7 @@ fn steps(footage: &Footage, entries: Vec<Entry>, config: &Config, partition: &st
 
 /// Returns the violation, which shows at the leader of that time.
 fn violation(violated: &Violated, footage: &Footage, lanes: &Lanes) -> Violation {
-    let leader = footage
-        .scene(violated.step)
-        .decision
-        .and_then(|decision| decision.leader);
+    let leader = footage.scene(violated.step).elected();
     Violation::of(violated, leader.and_then(|id| lanes.place(Node::Broker(id))))
 }
 

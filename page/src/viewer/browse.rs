@@ -6,9 +6,9 @@ use serde::Serialize;
 use sim_stream::Fact;
 
 use super::captions::Mood;
-use super::draw::{Axis, Framing, Size};
-use super::film::{Camera, Film, ReelSetup};
-use super::footage::Footage;
+use super::draw::{Axis, Framing, Layout, Size};
+pub(crate) use super::film::TitledRun;
+use super::film::{Camera, Film};
 use super::scene::Position;
 use crate::words::Words;
 
@@ -20,14 +20,6 @@ const EARLIER_MAX: usize = 24;
 const TICK_US: u64 = 1_000_000;
 /// Number of such pictures between two steps.
 const TICKS_MAX: u64 = 20;
-
-/// A run with its heading.
-#[derive(Clone, Debug)]
-pub(crate) struct TitledRun {
-    pub(crate) title: Words,
-    pub(crate) subtitle: Words,
-    pub(crate) footage: Footage,
-}
 
 /// What the last picture of a run says.
 #[derive(Clone, Debug, Default)]
@@ -152,17 +144,11 @@ pub(crate) fn cameras<'r>(
     size: Size,
     has_bars: bool,
 ) -> Vec<Camera<'r>> {
+    // Runs that stand side by side have the same columns.
     let end_max = runs.iter().map(|run| run.footage.end_max.0).max().unwrap_or(0);
     let camera = |run: &'r TitledRun| {
-        let setup = ReelSetup {
-            title: run.title.clone(),
-            subtitle: run.subtitle.clone(),
-            size,
-            axis: axis.clone(),
-            has_bars,
-            end_max,
-        };
-        film.begin_reel(&run.footage, setup)
+        let layout = Layout::new(size, &run.footage, has_bars, end_max);
+        film.begin_reel(run, layout, axis)
     };
     runs.iter().map(camera).collect()
 }

@@ -8,7 +8,7 @@ use serde::Serialize;
 use sim_stream::Party;
 
 use super::captions::{self, Mood};
-use super::draw::{self, Axis, Framing, Layout, MemberTile, Size};
+use super::draw::{self, Axis, Framing, Layout, MemberTile};
 use super::footage::{Footage, Hue};
 use super::scene::{Position, Scene};
 use crate::words::Words;
@@ -107,6 +107,14 @@ pub(crate) struct FlyingMessage {
     can_release: bool,
 }
 
+/// A run with its heading.
+#[derive(Clone, Debug)]
+pub(crate) struct TitledRun {
+    pub(crate) title: Words,
+    pub(crate) subtitle: Words,
+    pub(crate) footage: Footage,
+}
+
 /// Walks through a run, and adds pictures to one reel.
 pub(crate) struct Camera<'f> {
     pub(crate) footage: &'f Footage,
@@ -116,28 +124,16 @@ pub(crate) struct Camera<'f> {
     reel: usize,
 }
 
-/// The heading and the look of a reel.
-pub(crate) struct ReelSetup {
-    pub(crate) title: Words,
-    pub(crate) subtitle: Words,
-    pub(crate) size: Size,
-    pub(crate) axis: Axis,
-    /// Whether any picture has the bars of a leader.
-    pub(crate) has_bars: bool,
-    /// The greatest log end offset of this run and of the one beside it, so that both have the same columns.
-    pub(crate) end_max: u32,
-}
-
 impl Film {
     /// Adds an empty reel, and returns a camera before the first step.
-    pub(crate) fn begin_reel<'f>(&mut self, footage: &'f Footage, setup: ReelSetup) -> Camera<'f> {
-        let layout = Layout::new(setup.size, footage, setup.has_bars, setup.end_max);
+    pub(crate) fn begin_reel<'f>(&mut self, run: &'f TitledRun, layout: Layout, axis: &Axis) -> Camera<'f> {
+        let footage = &run.footage;
         let (left, right) = draw::strip_edges(&layout);
-        let range = &setup.axis.range;
+        let range = &axis.range;
         let rows = footage.rows.iter().zip(&layout.brokers);
         self.reels.push(Reel {
-            title: setup.title,
-            subtitle: setup.subtitle,
+            title: run.title.clone(),
+            subtitle: run.subtitle.clone(),
             width: layout.width,
             height: layout.height,
             strip: (layout.strip_top, left, right, *range.start(), *range.end()),
@@ -152,7 +148,7 @@ impl Film {
             footage,
             scene: footage.scene(0),
             layout,
-            axis: setup.axis,
+            axis: axis.clone(),
             reel: self.reels.len() - 1,
         }
     }

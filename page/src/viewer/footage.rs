@@ -15,7 +15,7 @@ use sim_cluster::timeline::{Group, Track, shortened};
 use sim_formats::build::ClusterSetup;
 use sim_formats::scenario::schema::{Control, Scenario};
 use sim_stream::availability::Writes;
-use sim_stream::{Cause, Fact, Field, Message, MessageId, Party, Recorder, Selection, State, Step, Stream};
+use sim_stream::{Cause, Change, Fact, Field, Message, MessageId, Party, Recorder, Selection, State, Step, Stream};
 use sim_tools::tools::release::KafkaRelease;
 
 use super::consumers::{self, Consumer, GroupOffset};
@@ -49,7 +49,7 @@ pub struct Hue(pub usize);
 pub type Band<T> = (Position, T);
 
 /// A stream that is ready to be drawn.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub struct Footage {
     pub stream: Stream,
     pub flights: BTreeMap<MessageId, Flight>,
@@ -81,20 +81,10 @@ impl Footage {
     pub fn new(stream: Stream) -> Self {
         let mut footage = Self {
             rows: rows(&stream),
-            flights: BTreeMap::new(),
-            end_max: Offset::ZERO,
-            leaders: Vec::new(),
-            writes: Vec::new(),
-            crashes: Vec::new(),
-            is_violated: false,
-            has_mixed_acks: false,
-            ensemble: 0,
-            has_buttons: false,
             consumers: consumers::fetching_clients(&stream),
-            groups: Vec::new(),
-            epochs: BTreeSet::new(),
             has_faults: stream.steps.iter().any(|step| matches!(step.cause, Cause::Fault(_))),
             stream,
+            ..Self::default()
         };
         footage.find_flights();
         footage.find_bands();
@@ -159,9 +149,7 @@ impl Footage {
 
     /// Returns the name of the partition, if the stream has one.
     pub fn partition(&self) -> Option<&str> {
-        let steps = [&self.stream.start].into_iter().chain(self.steps());
-        let mut changes = steps.flat_map(|step| &step.changes);
-        changes.find_map(|change| change.partition.as_deref())
+        all_changes(&self.stream).find_map(|change| change.partition.as_deref())
     }
 
     pub fn steps(&self) -> &[Step] {
@@ -176,10 +164,7 @@ impl Footage {
 
     /// Returns true if any part of any node is ever in such a state.
     pub fn has_state(&self, is_wanted: fn(&State) -> bool) -> bool {
-        let steps = [&self.stream.start].into_iter().chain(self.steps());
-        steps
-            .flat_map(|step| &step.changes)
-            .any(|change| is_wanted(&change.state))
+        all_changes(&self.stream).any(|change| is_wanted(&change.state))
     }
 
     pub fn has_clock(&self) -> bool {
@@ -290,8 +275,7 @@ impl Footage {
     }
 
     fn find_epochs(&mut self) {
-        let steps = [&self.stream.start].into_iter().chain(&self.stream.steps);
-        for change in steps.flat_map(|step| &step.changes) {
+        for change in all_changes(&self.stream) {
             match &change.state {
                 State::Log(log) => self.epochs.extend(log.appended.iter().map(|record| record.epoch)),
                 State::Replica(replica) if matches!(replica.role, ReplicaRole::Leader(_)) => {
@@ -340,21 +324,21 @@ fn extend_bands<T: PartialEq>(bands: &mut Vec<Band<T>>, position: Position, valu
     }
 }
 
+/// Returns the changes of the first state and of all steps.
+fn all_changes(stream: &Stream) -> impl Iterator<Item = &Change> {
+    let steps = [&stream.start].into_iter().chain(&stream.steps);
+    steps.flat_map(|step| &step.changes)
+}
+
 fn rows(stream: &Stream) -> Vec<BrokerId> {
-    let changes = || {
-        [&stream.start]
-            .into_iter()
-            .chain(&stream.steps)
-            .flat_map(|step| &step.changes)
-    };
     let mut rows = BTreeSet::new();
-    for change in changes() {
+    for change in all_changes(stream) {
         if let State::Decision(Some(decision)) = &change.state {
             rows.extend(&decision.replicas);
         }
     }
     if rows.is_empty() {
-        let brokers = changes().filter_map(|change| match change.node {
+        let brokers = all_changes(stream).filter_map(|change| match change.node {
             Party::Broker(id) => Some(id),
             Party::Client(_) | Party::Controller | Party::ZooKeeper | Party::Store => None,
         });

@@ -385,13 +385,17 @@ impl Scene {
         self.decision.as_ref().map_or(&[], |decision| &decision.isr)
     }
 
+    /// Returns the leader in the controller's metadata.
+    pub fn elected(&self) -> Option<BrokerId> {
+        self.decision.as_ref()?.leader
+    }
+
     /// Returns the controller's leader with its epoch, if that broker works as the leader.
     pub fn working_leader(&self) -> Option<(BrokerId, LeaderEpoch)> {
-        let leader = self
-            .decision
-            .as_ref()?
-            .leader
-            .filter(|_| self.writes != Writes::NoLeader)?;
+        if self.writes == Writes::NoLeader {
+            return None;
+        }
+        let leader = self.elected()?;
         Some((leader, self.brokers.get(&leader)?.replica.leader_epoch))
     }
 
@@ -428,10 +432,7 @@ impl Scene {
 
     /// Returns the acknowledged records that a leader has lacked, unless the present leader has them.
     pub fn lost(&self) -> impl Iterator<Item = &LostRecord> {
-        let leader = self
-            .decision
-            .as_ref()
-            .and_then(|decision| self.brokers.get(&decision.leader?));
+        let leader = self.elected().and_then(|id| self.brokers.get(&id));
         let is_back = move |lost: &LostRecord| leader.is_some_and(|leader| self.can_read(leader, &lost.record));
         self.lost.iter().filter(move |lost| !is_back(lost))
     }

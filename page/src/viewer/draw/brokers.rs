@@ -131,9 +131,8 @@ fn role(frame: &Frame<'_>, id: BrokerId, broker: &Broker) -> Words {
         .is_some_and(|decision| decision.replicas.contains(&id));
     // A trace can end with the election, before the elected broker has learned of it.
     let is_end = frame.footage.is_violated && frame.scene.index == frame.footage.steps().len();
-    let leader = frame.scene.decision.as_ref().and_then(|decision| decision.leader);
     match broker.replica.role {
-        ReplicaRole::Follower { .. } if is_end && leader == Some(id) => say!("elected", "선출됨"),
+        ReplicaRole::Follower { .. } if is_end && frame.scene.elected() == Some(id) => say!("elected", "선출됨"),
         ReplicaRole::Leader(_) => say!("leader, {en}", "리더, {ko}"),
         ReplicaRole::Follower { .. } => say!("follower, {en}", "팔로워, {ko}"),
         ReplicaRole::Offline if has_replica && disk_captions::trouble(&broker.directories).is_some() => {
