@@ -10,7 +10,7 @@ use sim_formats::scenario::schema::Scenario;
 use crate::path::titles;
 use crate::session::Session;
 use crate::viewer::captions::duration;
-use crate::words::{Words, release, say, verbatim};
+use crate::words::{Words, join, release, say, verbatim};
 
 /// A lab with the tables of the model.
 #[derive(Clone, Debug, Serialize)]
@@ -229,10 +229,5 @@ fn heading(see: &See, plays: &Plays, place: Vec<Words>) -> Words {
             _ => say!("at {en}", "{ko} 시점"),
         }
     });
-    let parts = [content].into_iter().chain(moment).chain(place);
-    let (en, ko): (Vec<String>, Vec<String>) = parts.map(|part| (part.en, part.ko)).unzip();
-    Words {
-        en: en.join(" · "),
-        ko: ko.join(" · "),
-    }
+    join([content].into_iter().chain(moment).chain(place), " · ")
 }

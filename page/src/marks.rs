@@ -6,7 +6,7 @@ use sim_cluster::timeline::{Process, Timeline};
 use sim_tools::command::Command;
 use sim_tools::command::process::{LinkChange, Process as Named, ProcessChange, ProcessCommand};
 
-use crate::words::{Words, say, verbatim};
+use crate::words::{Words, join, say, verbatim};
 
 /// The effect of a command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -31,14 +31,11 @@ impl Mark {
         match known.as_deref() {
             Some([only]) => only.clone(),
             Some(all @ [first, ..]) => {
-                let joined = |part: fn(&Words) -> &str| {
-                    let parts: Vec<&str> = all.iter().take(2).map(|mark| part(&mark.text)).collect();
-                    parts.join(", ") + if all.len() > 2 { ", …" } else { "" }
-                };
-                let (en, ko) = (joined(|words| &words.en), joined(|words| &words.ko));
+                let named = all.iter().take(2).map(|mark| mark.text.clone());
+                let more = (all.len() > 2).then(|| verbatim("…"));
                 Self {
                     kind: first.kind,
-                    text: Words { en, ko },
+                    text: join(named.chain(more), ", "),
                 }
             }
             Some([]) | None => {

@@ -11,7 +11,7 @@ use crate::player::Player;
 use crate::run::StepResult;
 use crate::session::{Session, Step};
 use crate::show::{Setup, Show};
-use crate::words::{Words, release, say, subject};
+use crate::words::{Words, join, release, say, subject};
 
 /// The last release without eligible leader replicas.
 const OLDER_PRESET: &str = "kraft-3.9";
@@ -59,10 +59,7 @@ pub fn remedies(player: &mut Player, session: &Session) -> Result<Vec<Remedy>, W
             (0, true) => say!("kept, but without a leader", "보존되지만 리더 없음"),
             _ => say!("{count} lost", "{count}개 유실"),
         };
-        let text = Words {
-            en: format!("{}: {}", change.en, result.en),
-            ko: format!("{}: {}", change.ko, result.ko),
-        };
+        let text = join([change, result], ": ");
         let (saves, until) = (count == 0, show.film.end);
         let session = Session { until, ..session };
         tried.push(Remedy { text, saves, session });

@@ -21,7 +21,7 @@ use crate::orders::PERIOD;
 use crate::player::Player;
 use crate::run::{Run, SECOND};
 use crate::session::{Session, Step};
-use crate::words::{Words, listed, plural, say};
+use crate::words::{Words, join, listed, plural, say};
 
 /// Maximum number of faults.
 const FAULTS_MAX: usize = 3;
@@ -217,10 +217,7 @@ impl Search {
                 )
             }
         };
-        Words {
-            en: format!("{} {}", result.en, tried.en),
-            ko: format!("{} {}", result.ko, tried.ko),
-        }
+        join([result, tried], " ")
     }
 }
 

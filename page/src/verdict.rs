@@ -9,7 +9,7 @@ use sim_stream::availability::{Obstacle, Stall};
 
 use crate::history::{self, Cause, link_name, node_name};
 use crate::loss;
-use crate::words::{Words, brokers, listed, plural, say, subject};
+use crate::words::{Words, brokers, join, listed, plural, say, subject};
 
 /// Maximum number of causes.
 const CAUSES_MAX: usize = 4;
@@ -175,20 +175,19 @@ impl<'f> Moment<'f> {
             .iter()
             .map(|gone| format!("{} ({})", loss::values(gone), gone.partition));
         let Words { en, ko } = listed(&parts.collect::<Vec<_>>());
-        let promise = loss::promise(all);
         let now = match outage {
-            Some(Level::Offline) => say!(
-                " A partition has no leader now.",
-                " 지금 리더가 없는 파티션이 있습니다."
-            ),
-            Some(Level::Stalled) => say!(" Writes stall now.", " 지금 쓰기가 멈춰 있습니다."),
-            Some(Level::Well | Level::Degraded | Level::Lost) => say!("", ""),
-            Some(Level::Refused) => say!(
-                " A partition refuses writes now.",
-                " 지금 쓰기를 거부하는 파티션이 있습니다."
-            ),
-            None => say!("", ""),
+            Some(Level::Offline) => Some(say!(
+                "A partition has no leader now.",
+                "지금 리더가 없는 파티션이 있습니다."
+            )),
+            Some(Level::Stalled) => Some(say!("Writes stall now.", "지금 쓰기가 멈춰 있습니다.")),
+            Some(Level::Refused) => Some(say!(
+                "A partition refuses writes now.",
+                "지금 쓰기를 거부하는 파티션이 있습니다."
+            )),
+            Some(Level::Well | Level::Degraded | Level::Lost) | None => None,
         };
+        let detail = [say!("{en}.", "{ko}."), loss::promise(all)];
         // The causes are those of the partition that lost its last record first.
         let begin = |gone: &Gone| {
             let has = |other: &Gone| other.partition == gone.partition && other.records.last() == gone.records.last();
@@ -204,10 +203,7 @@ impl<'f> Moment<'f> {
                 "확인 응답을 받은 레코드 {count}개가 사라졌습니다."
             ),
             since: None,
-            detail: Words {
-                en: format!("{en}. {}{}", promise.en, now.en),
-                ko: format!("{ko}. {}{}", promise.ko, now.ko),
-            },
+            detail: join(detail.into_iter().chain(now), " "),
             why: first.map_or_else(Vec::new, |gone| loss::causes(self.film, gone, begin(gone))),
         }
     }

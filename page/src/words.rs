@@ -75,13 +75,15 @@ pub fn capitalized(words: Words) -> Words {
 
 /// Makes a sentence of each clause, and joins them.
 pub fn sentences(clauses: Vec<Words>) -> Words {
-    let whole = clauses
-        .into_iter()
-        .map(capitalized)
-        .map(|Words { en, ko }| (en + ".", ko + "."));
-    let (en, ko): (Vec<String>, Vec<String>) = whole.unzip();
+    let with_stop = |Words { en, ko }| say!("{en}.", "{ko}.");
+    join(clauses.into_iter().map(capitalized).map(with_stop), " ")
+}
+
+/// Joins texts in each language.
+pub fn join(parts: impl IntoIterator<Item = Words>, separator: &str) -> Words {
+    let (en, ko): (Vec<String>, Vec<String>) = parts.into_iter().map(|part| (part.en, part.ko)).unzip();
     Words {
-        en: en.join(" "),
-        ko: ko.join(" "),
+        en: en.join(separator),
+        ko: ko.join(separator),
     }
 }
