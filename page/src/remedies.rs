@@ -110,11 +110,14 @@ fn single_change(step: &Step, nodes: &Nodes) -> Option<(ProcessChange, Process)>
     }
 }
 
-/// Returns the last steps up to a time, the latest first.
-fn latest(session: &Session, time: u64, fits: impl Fn(&Step) -> bool) -> Vec<usize> {
+/// Returns the last steps up to a time that make one of these changes, each with its process. The latest is first.
+fn latest(session: &Session, nodes: &Nodes, time: u64, kinds: &[ProcessChange]) -> Vec<(usize, Process)> {
     let steps = session.steps.iter().enumerate().rev();
-    let steps = steps.filter(|(_, step)| step.at <= time && fits(step));
-    steps.map(|(place, _)| place).take(STEPS_MAX).collect()
+    let steps = steps.filter(|(_, step)| step.at <= time).filter_map(|(place, step)| {
+        let (change, process) = single_change(step, nodes)?;
+        kinds.contains(&change).then_some((place, process))
+    });
+    steps.take(STEPS_MAX).collect()
 }
 
 /// Returns clean stops in place of crashes, and another order of the starts.
@@ -123,29 +126,17 @@ fn of_steps(session: &Session, time: u64) -> Vec<Change> {
         .changed_scenario()
         .map(|scenario| Nodes::of(&scenario))
         .unwrap_or_default();
-    let is = |step: &Step, kinds: &[ProcessChange]| {
-        single_change(step, &nodes).is_some_and(|(change, _)| kinds.contains(&change))
-    };
     let mut all = Vec::new();
-    for place in latest(session, time, |step| {
-        is(step, &[ProcessChange::Kill, ProcessChange::PowerLoss])
-    }) {
-        let Some((_, id)) = single_change(&session.steps[place], &nodes) else {
-            continue;
-        };
+    for (place, id) in latest(session, &nodes, time, &[ProcessChange::Kill, ProcessChange::PowerLoss]) {
         let mut changed = session.clone();
         changed.steps[place].line = format!("docker stop {}", nodes.name(id));
         all.push((say!("stop broker {id} cleanly", "브로커 {id} 정상 종료"), changed));
     }
-    let starts = latest(session, u64::MAX, |step| is(step, &[ProcessChange::Start]));
-    if let Some((first, later)) = starts
-        .split_last()
-        .filter(|(first, _)| session.steps[**first].at <= time)
+    let starts = latest(session, &nodes, u64::MAX, &[ProcessChange::Start]);
+    if let [later @ .., (first, _)] = &starts[..]
+        && session.steps[*first].at <= time
     {
-        for place in later {
-            let Some((_, id)) = single_change(&session.steps[*place], &nodes) else {
-                continue;
-            };
+        for (place, id) in later {
             let mut changed = session.clone();
             changed.steps[*first].line.clone_from(&session.steps[*place].line);
             changed.steps[*place].line.clone_from(&session.steps[*first].line);

@@ -7,6 +7,7 @@
 use std::collections::BTreeMap;
 use std::convert::Infallible;
 
+use models::decisions::partition_change::without;
 use models::metadata::PartitionState;
 use serde::Serialize;
 use sim_advisor::audit::FaultKind;
@@ -313,12 +314,7 @@ impl Trial {
                 return self.cut(name, leader?, &controllers, |state| state.leader != leader);
             }
             Fault::CutFollowers => {
-                let followers: Vec<NodeId> = state
-                    .replicas
-                    .iter()
-                    .copied()
-                    .filter(|id| Some(*id) != leader)
-                    .collect();
+                let followers = without(&state.replicas, leader?);
                 return self.cut(name, leader?, &followers, |state| state.isr.len() == 1);
             }
         };

@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use super::data::{Arrow, Trace};
+use super::data::{Arrow, Step, Trace};
 
 /// The time between two steps in a drawing, in microseconds.
 const STEP_US: usize = 1_000;
@@ -17,18 +17,18 @@ fn cell(text: &str) -> String {
     }
 }
 
+fn changes(step: &Step) -> Vec<String> {
+    let changes = step.changes.iter();
+    changes.map(|[who, what, _]| format!("{who}: {what}")).collect()
+}
+
 /// Returns a table with one row for each step.
 pub fn csv(trace: &Trace) -> String {
     let mut text = "step,node,event,decision,changes\n".to_owned();
     for (at, step) in trace.steps.iter().enumerate() {
         let node = step.lane.map_or("", |lane| trace.lanes[lane].name.as_str());
-        let changes: Vec<String> = step
-            .changes
-            .iter()
-            .map(|[who, what, _]| format!("{who}: {what}"))
-            .collect();
         let decision = step.decision.as_deref().unwrap_or_default();
-        let cells = [node, &step.text, decision, &changes.join("; ")].map(cell);
+        let cells = [node, &step.text, decision, &changes(step).join("; ")].map(cell);
         text.push_str(&format!("{},{}\n", at + 1, cells.join(",")));
     }
     text
@@ -46,16 +46,9 @@ pub fn mermaid(trace: &Trace) -> String {
     for (at, step) in trace.steps.iter().enumerate() {
         let number = at + 1;
         let mut has_arrow = false;
-        for Arrow {
-            from,
-            to,
-            text: words,
-            lost,
-            ..
-        } in &arriving[number]
-        {
+        for arrow @ Arrow { from, to, lost, .. } in &arriving[number] {
             let head = if *lost { "--x" } else { "->>" };
-            text.push_str(&format!("    n{from}{head}n{to}: {number} {}\n", plain(words)));
+            text.push_str(&format!("    n{from}{head}n{to}: {number} {}\n", plain(&arrow.text)));
             has_arrow |= !lost;
         }
         let lane = step.lane.unwrap_or(0);
@@ -116,15 +109,10 @@ pub fn perfetto(trace: &Trace) -> String {
     }
     let time = |step: usize| step * STEP_US;
     for (at, step) in trace.steps.iter().enumerate() {
-        let changes: Vec<String> = step
-            .changes
-            .iter()
-            .map(|[who, what, _]| format!("{who}: {what}"))
-            .collect();
         events.push(json!({
             "ph": "X", "name": step.text, "cat": if step.fault { "fault" } else { "step" },
             "pid": step.lane.unwrap_or(0), "tid": 0, "ts": time(at + 1), "dur": STEP_US / 2,
-            "args": {"step": at + 1, "changes": changes},
+            "args": {"step": at + 1, "changes": changes(step)},
         }));
     }
     for (id, arrow) in trace.arrows.iter().enumerate().filter(|(_, arrow)| !arrow.lost) {
