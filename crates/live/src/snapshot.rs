@@ -98,25 +98,17 @@ impl Snapshot {
         let timeout = self
             .is_quorum_silent
             .then(|| "TimeoutException: Call(callName=describeMetadataQuorum) timed out\n".to_owned());
+        let status = quorum.map(|tables| tables.status.clone()).or(timeout);
+        let replication = quorum.map(|tables| tables.replication.clone());
         let all = [
-            ("topics.txt", Some(self.topics.clone())),
-            (
-                "topics-without-settings.txt",
-                Some(self.topics_without_settings.clone()),
-            ),
-            (
-                "quorum-status.txt",
-                quorum.map(|tables| tables.status.clone()).or(timeout),
-            ),
-            (
-                "quorum-replication.txt",
-                quorum.map(|tables| tables.replication.clone()),
-            ),
-            ("endpoints.txt", Some(endpoints::table(&self.brokers))),
-            ("configs.txt", Some(self.broker_settings.clone())),
+            ("topics.txt", self.topics.clone()),
+            ("topics-without-settings.txt", self.topics_without_settings.clone()),
+            ("quorum-status.txt", status.unwrap_or_default()),
+            ("quorum-replication.txt", replication.unwrap_or_default()),
+            ("endpoints.txt", endpoints::table(&self.brokers)),
+            ("configs.txt", self.broker_settings.clone()),
         ];
-        let given = all.into_iter().filter_map(|(name, text)| Some((name, text?)));
-        given.filter(|(_, text)| !text.is_empty()).collect()
+        all.into_iter().filter(|(_, text)| !text.is_empty()).collect()
     }
 
     /// Whether a request for which the broker reads ZooKeeper has timed out.

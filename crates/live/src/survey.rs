@@ -216,6 +216,14 @@ impl Snapshot {
         }));
     }
 
+    /// Adds one gap for all topics that lack a part, with the first reason.
+    fn note_topics(&mut self, part: Part, subject: &str, failures: Vec<&Failure>) {
+        let Some(&why) = failures.first() else { return };
+        let noun = if failures.len() == 1 { "topic" } else { "topics" };
+        let subject = format!("{subject} of {} {noun}", failures.len());
+        self.note(part, &subject, Err(why.clone()));
+    }
+
     fn add_release(&mut self, offered: &ApiVersionsResponse, brokers: &[(BrokerId, Result<Vec<Setting>, Failure>)]) {
         let setting = |name: &str| {
             brokers
@@ -300,22 +308,8 @@ impl Snapshot {
         self.topics = text(&mut listing.table(|topic| !failures.contains_key(&topic.name)).into_iter());
         let without_settings = listing.table(|topic| failures.contains_key(&topic.name));
         self.topics_without_settings = text(&mut without_settings.into_iter().filter(|line| line.starts_with('\t')));
-        for (part, subject, failures) in [
-            (
-                Part::Topics,
-                "the partitions",
-                listing.refused.iter().collect::<Vec<_>>(),
-            ),
-            (Part::TopicSettings, "the settings", failures.values().collect()),
-        ] {
-            let noun = if failures.len() == 1 { "topic" } else { "topics" };
-            let subject = format!("{subject} of {} {noun}", failures.len());
-            self.note(
-                part,
-                &subject,
-                failures.first().map_or(Ok(()), |why| Err((*why).clone())),
-            );
-        }
+        self.note_topics(Part::Topics, "the partitions", listing.refused.iter().collect());
+        self.note_topics(Part::TopicSettings, "the settings", failures.values().collect());
         let pages = listing.failed_pages.clone().map_or(Ok(()), Err);
         self.note(Part::Topics, "the eligible leader replicas", pages);
         // A broker reads the settings of topics from ZooKeeper, and all else from its memory.
