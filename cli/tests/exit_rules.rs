@@ -4,7 +4,7 @@ use checker::losses::Premise;
 use real::servers::answer::{Criteria, summary};
 use real::servers::{Journal, Played};
 use sim_diagnosis::answer::{
-    Answer, Cause, Claim, Doubt, Ending, Expected, Extent, Goal, Harm, Origin, Outcome, Violation,
+    Answer, Cause, Claim, Doubt, Expected, Extent, Harm, Origin, Outcome, SearchEnd, SearchGoal, Violation,
 };
 use sim_diagnosis::known::{self, Known};
 use sim_formats::scenario::schema::{Expectation, FailOn, Scenario};
@@ -125,24 +125,24 @@ fn each_answer_has_the_exit_code_of_the_table() {
 fn a_search_without_an_expectation_exits_as_check_and_explore_do() {
     let tour = scenarios::builtin::find("tour").unwrap().scenario();
     for (goal, words, origin, codes) in [
-        (Goal::Proof, "holds", Origin::Check, [[1, 1], [0, 0], [3, 130]]),
+        (SearchGoal::Proof, "holds", Origin::Check, [[1, 1], [0, 0], [3, 130]]),
         (
-            Goal::NoFinding,
+            SearchGoal::NoFinding,
             "holds",
             Origin::Explore,
             [[1, 130], [0, 130], [3, 130]],
         ),
         (
-            Goal::Counterexample,
+            SearchGoal::Counterexample,
             "violates",
             Origin::Check,
             [[0, 0], [3, 130], [3, 130]],
         ),
     ] {
         let endings = [
-            (Ending::Finding, "loss"),
-            (Ending::Complete, "nothing"),
-            (Ending::Incomplete, "limit"),
+            (SearchEnd::Finding, "loss"),
+            (SearchEnd::Complete, "nothing"),
+            (SearchEnd::Incomplete, "limit"),
         ];
         for ((ending, found), [usual, interrupted]) in endings.into_iter().zip(codes) {
             for (is_interrupted, code) in [(false, usual), (true, interrupted)] {

@@ -3,7 +3,7 @@
 use std::fmt::Write;
 
 use sim_core::words::{counted, grouped};
-use sim_diagnosis::answer::{self, Ending};
+use sim_diagnosis::answer::{self, SearchEnd};
 use wire::judge::evidence::Flow;
 use wire::judge::verdict::{Finding, Verdict};
 
@@ -20,7 +20,7 @@ pub fn flows(given: &[String]) -> Result<Vec<Flow>, CallError> {
 
 /// Returns the first word for what the judge of `wire` has found.
 pub fn word(verdict: &Verdict) -> answer::Verdict {
-    let ending = Ending::complete_if(verdict.doubts.is_empty()).unless_found(!verdict.findings.is_empty());
+    let ending = SearchEnd::complete_if(verdict.doubts.is_empty()).unless_found(!verdict.findings.is_empty());
     answer::Verdict::of_clients(ending, verdict.written + verdict.read)
 }
 

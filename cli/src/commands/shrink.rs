@@ -6,7 +6,7 @@ use checker::watch::Violation;
 use models::config::TimeModel;
 use serde_json::{Value, json};
 use sim_cluster::play::{FailingPlay, Removable};
-use sim_diagnosis::answer::{Ending, Goal};
+use sim_diagnosis::answer::{SearchEnd, SearchGoal};
 use sim_formats::scenario::load::event_to_ron;
 use sim_formats::trace::{Replay, Run, TraceFile};
 use sim_text::input::quote::quoted;
@@ -27,8 +27,8 @@ pub fn run(call: &mut Call<'_>, args: &Shrink) -> CommandResult {
     args.out.as_deref().map_or(Ok(()), traces::can_save_as)?;
     let opened = loaded::load(call, &args.trace)?;
     let shrunk = shrink(&opened, call.settings.number("max-tries"))?;
-    let ending = Ending::complete_if(shrunk.minimal == Minimal::Proved);
-    let exit = Goal::Proof.exit(ending, interrupt::is_requested());
+    let ending = SearchEnd::complete_if(shrunk.minimal == Minimal::Proved);
+    let exit = SearchGoal::Proof.exit(ending, interrupt::is_requested());
     // Prints the answer even if the trace cannot be written.
     let kept = save_trace(call, args, &opened, &shrunk);
     let path = kept.as_deref().ok();

@@ -11,7 +11,7 @@ use sim_advisor::audit::{
     Answer, Change, Condition, Effects, Group, Limits, Question, Release, Voters, answers, groups,
     single_failures_with, warnings,
 };
-use sim_diagnosis::answer::{Ending, Goal};
+use sim_diagnosis::answer::{SearchEnd, SearchGoal};
 use sim_text::input::diagnostic::Kind;
 
 use super::Call;
@@ -59,8 +59,8 @@ pub fn run(call: &mut Call<'_>, args: &Audit) -> CommandResult {
         single,
         answered,
     };
-    let ending = Ending::complete_if(!audited.single.names.is_empty() && !is_partial);
-    let exit = Goal::NoFinding.exit(ending, interrupt::is_requested());
+    let ending = SearchEnd::complete_if(!audited.single.names.is_empty() && !is_partial);
+    let exit = SearchGoal::NoFinding.exit(ending, interrupt::is_requested());
     evidence.advise(call, &audited, exit, autopsy::Answer::obstacle)
 }
 

@@ -1,7 +1,7 @@
 //! `sim compare` with a file of steps: plays them under each release, or under the named sets of rules, and prints one table.
 
 use serde_json::{Value, json};
-use sim_diagnosis::answer::{Ending, Goal, timed};
+use sim_diagnosis::answer::{SearchEnd, SearchGoal, timed};
 use sim_formats::preset::releases_of;
 use sim_formats::scenario::schema::Scenario;
 use sim_steps::{Played, Steps, Verdict};
@@ -37,21 +37,21 @@ pub fn run(call: &mut Call<'_>, args: &Compare, steps: &Steps, variants: Vec<(St
     {
         return Err(refusal.clone());
     }
-    let ending = Ending::complete_if(all_played.all(|played| played.verdict != Verdict::Inconclusive));
+    let ending = SearchEnd::complete_if(all_played.all(|played| played.verdict != Verdict::Inconclusive));
     let report = ComparedSteps {
         given: &args.input,
         steps,
         sides,
         ending,
     };
-    call.answer(&report, Goal::NoFinding.exit(ending, interrupt::is_requested()))
+    call.answer(&report, SearchGoal::NoFinding.exit(ending, interrupt::is_requested()))
 }
 
 struct ComparedSteps<'c> {
     given: &'c str,
     steps: &'c Steps,
     sides: Vec<Side>,
-    ending: Ending,
+    ending: SearchEnd,
 }
 
 impl ComparedSteps<'_> {
@@ -71,7 +71,7 @@ impl Report for ComparedSteps<'_> {
             self.steps.lines.iter().filter(|line| line.number.is_some()).count(),
             "line",
         );
-        let doubt = if self.ending == Ending::Incomplete {
+        let doubt = if self.ending == SearchEnd::Incomplete {
             "INCONCLUSIVE for some: "
         } else {
             ""

@@ -6,7 +6,7 @@ use real::plane::{Difference, Field, Part};
 use serde::Serialize;
 use serde_json::{Value, json};
 use sim_classes::follow::Followed;
-use sim_diagnosis::answer::{Ending, Goal};
+use sim_diagnosis::answer::{SearchEnd, SearchGoal};
 
 use crate::args::ComparedPart;
 use crate::exit::Exit;
@@ -191,8 +191,8 @@ impl Differences {
     }
 
     pub(super) fn exit(&self) -> Exit {
-        let ending = Ending::complete_if(self.searched.iter().all(|searched| searched.complete));
-        Goal::NoFinding.exit(
+        let ending = SearchEnd::complete_if(self.searched.iter().all(|searched| searched.complete));
+        SearchGoal::NoFinding.exit(
             ending.unless_found(self.has_new_difference()),
             interrupt::is_requested(),
         )

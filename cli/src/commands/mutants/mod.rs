@@ -14,7 +14,7 @@ use scenarios::bugs::guard_trials::{self, GuardTest, GuardTrial};
 use scenarios::bugs::quorum_trials::{QuorumTrial, uncovered_rules};
 use scenarios::bugs::trial::{Reduction, TrialError, TrialLimits, trial};
 use scenarios::bugs::{Bug, Catalogue};
-use sim_diagnosis::answer::{Ending, Goal};
+use sim_diagnosis::answer::{SearchEnd, SearchGoal};
 
 use super::Call;
 use crate::args::{Mutants, Reduce};
@@ -132,7 +132,7 @@ fn answer(
     let surprise = surprise || rows.iter().any(|row| row.tried.is_missed_by_first());
     let surprise = surprise || quorum.iter().any(|trial| !trial.is_as_expected());
     let surprise = surprise || guards.iter().any(|trial| !trial.is_as_expected());
-    let exit = Goal::NoFinding.exit(Ending::Complete.unless_found(surprise), !is_whole);
+    let exit = SearchGoal::NoFinding.exit(SearchEnd::Complete.unless_found(surprise), !is_whole);
     call.answer(
         &Trials {
             quorum,

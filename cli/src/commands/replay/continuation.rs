@@ -9,7 +9,7 @@ use models::state::slots::Value;
 use scenarios::builtin;
 use sim_core::Scratch;
 use sim_core::trace::Decision;
-use sim_diagnosis::answer::{Ending, Goal};
+use sim_diagnosis::answer::{SearchEnd, SearchGoal};
 use sim_text::input::quote::quoted;
 
 use super::report::{self, StepSelection};
@@ -90,8 +90,8 @@ pub fn explore(
     let tried = explore_from(&plan, &initial, &mut |_, _| interrupt::flow());
     report::head(call.out, opened);
     report::steps(call.out, opened, replayed_trace, shown, shown.from..=shown.to);
-    let ending = Ending::Complete.unless_found(tried.first.is_some());
-    let exit = Goal::Counterexample.exit(ending, interrupt::is_requested());
+    let ending = SearchEnd::Complete.unless_found(tried.first.is_some());
+    let exit = SearchGoal::Counterexample.exit(ending, interrupt::is_requested());
     let runs = counted(tried.runs, "run");
     let Some((seed, found)) = tried.first else {
         writeln!(

@@ -4,7 +4,7 @@ use checker::explore::{Found, Plan, SamplerKind, explore_from};
 use checker::shrink::Shrinker;
 use models::config::TimeModel;
 use models::state::slots::Value;
-use sim_diagnosis::answer::{Ending, Goal};
+use sim_diagnosis::answer::{SearchEnd, SearchGoal};
 use sim_formats::build::{ClusterSetup, build, names};
 use sim_formats::scenario::schema::{Expectation, Scenario};
 use sim_text::input::quote::quoted;
@@ -69,7 +69,7 @@ pub fn run(call: &mut Call<'_>, opened: &LoadedTrace) -> CommandResult {
         places(repeated).count(),
         opened.trace.header.preset
     );
-    Ok(Goal::Counterexample.exit(Ending::Complete, interrupt::is_requested()))
+    Ok(SearchGoal::Counterexample.exit(SearchEnd::Complete, interrupt::is_requested()))
 }
 
 /// Returns the places at which a search starts: the last repeated step, then half as many steps each time, and the start.

@@ -5,7 +5,7 @@ use models::consensus::net::{Faults, Kind, Layer};
 use models::consensus::raft::Flushing;
 use models::consensus::{raft, zab};
 use models::rules::{NotASwitch, Switch};
-use sim_diagnosis::answer::{Ending, Goal};
+use sim_diagnosis::answer::{SearchEnd, SearchGoal};
 use sim_search::engine::BfsOptions;
 use sim_text::input::spelling::did_you_mean;
 
@@ -73,7 +73,7 @@ pub fn run(call: &mut Call<'_>, args: &Spec) -> CommandResult {
     });
     drop(progress);
     let searched = searched.map_err(|trouble| CallError::io(trouble.to_string()))?;
-    let exit = Goal::Proof.exit(Ending::from(&searched.report.verdict), interrupt::is_requested());
+    let exit = SearchGoal::Proof.exit(SearchEnd::from(&searched.report.verdict), interrupt::is_requested());
     let report = QuorumReport {
         variant: &args.variant,
         bounds,

@@ -7,7 +7,7 @@ use models::consensus::net::{Faults, Layer};
 use models::consensus::raft::Flushing;
 use serde_json::{Value, json};
 use sim_core::Budget;
-use sim_diagnosis::answer::{Ending, Verdict};
+use sim_diagnosis::answer::{SearchEnd, Verdict};
 use sim_search::engine::{SearchReport, SearchVerdict, Stopped};
 
 use crate::answers::search_report::{
@@ -91,7 +91,7 @@ impl Report for QuorumReport<'_> {
     const SCHEMA: &'static str = "sim.spec/1";
 
     fn verdict(&self) -> Option<Verdict> {
-        Some(Verdict::of_proof(Ending::from(&self.searched.report.verdict)))
+        Some(Verdict::of_proof(SearchEnd::from(&self.searched.report.verdict)))
     }
 
     fn text(&self, out: &mut Output) {

@@ -2,7 +2,7 @@
 
 use checker::spec::Guard;
 use scenarios::small_models::{BoundKind, Parameters, SmallModel};
-use sim_diagnosis::answer::{Ending, Goal};
+use sim_diagnosis::answer::{SearchEnd, SearchGoal};
 
 use super::flags::refuse_foreign;
 use crate::args::Spec;
@@ -24,7 +24,7 @@ pub fn run(call: &mut Call<'_>, args: &Spec, model: &SmallModel) -> CommandResul
         interrupt::flow()
     });
     drop(progress);
-    let exit = Goal::Proof.exit(Ending::from(&report.verdict), interrupt::is_requested());
+    let exit = SearchGoal::Proof.exit(SearchEnd::from(&report.verdict), interrupt::is_requested());
     writeln!(call.out, "bounds     {}", model.bounds_text(&parameters));
     if !args.off.is_empty() {
         writeln!(call.out, "off        {}", args.off.join(", "));

@@ -7,7 +7,7 @@ use super::Exit;
 
 /// What such a search is for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Goal {
+pub enum SearchGoal {
     /// It passes if it has seen all states without a violation, as `sim check` does.
     Proof,
     /// It passes if it has done its work without a violation or a difference, as `sim explore` does.
@@ -18,20 +18,20 @@ pub enum Goal {
 
 /// How a search has ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Ending {
+pub enum SearchEnd {
     Finding,
     Complete,
     /// It has found nothing, and has left a part of its work undone.
     Incomplete,
 }
 
-impl Goal {
-    pub fn exit(self, ending: Ending, is_interrupted: bool) -> Exit {
+impl SearchGoal {
+    pub fn exit(self, ending: SearchEnd, is_interrupted: bool) -> Exit {
         let exit = match (self, ending) {
-            (Self::Counterexample, Ending::Finding) => Exit::Expected,
-            (Self::Counterexample, Ending::Complete) | (_, Ending::Incomplete) => Exit::Inconclusive,
-            (Self::Proof | Self::NoFinding, Ending::Finding) => Exit::Unexpected,
-            (Self::Proof | Self::NoFinding, Ending::Complete) => Exit::Expected,
+            (Self::Counterexample, SearchEnd::Finding) => Exit::Expected,
+            (Self::Counterexample, SearchEnd::Complete) | (_, SearchEnd::Incomplete) => Exit::Inconclusive,
+            (Self::Proof | Self::NoFinding, SearchEnd::Finding) => Exit::Unexpected,
+            (Self::Proof | Self::NoFinding, SearchEnd::Complete) => Exit::Expected,
         };
         // A proof or a counterexample stands, whenever the interruption came.
         let is_decided = self != Self::NoFinding && exit != Exit::Inconclusive;
@@ -39,7 +39,7 @@ impl Goal {
     }
 }
 
-impl Ending {
+impl SearchEnd {
     /// Returns the ending of a search without a finding.
     pub fn complete_if(is_complete: bool) -> Self {
         if is_complete { Self::Complete } else { Self::Incomplete }
@@ -52,7 +52,7 @@ impl Ending {
     }
 }
 
-impl<A> From<&SearchVerdict<A>> for Ending {
+impl<A> From<&SearchVerdict<A>> for SearchEnd {
     fn from(verdict: &SearchVerdict<A>) -> Self {
         match verdict {
             SearchVerdict::Holds => Self::Complete,
@@ -62,7 +62,7 @@ impl<A> From<&SearchVerdict<A>> for Ending {
     }
 }
 
-impl<S: System> From<&sim_search::Verdict<S>> for Ending {
+impl<S: System> From<&sim_search::Verdict<S>> for SearchEnd {
     fn from(verdict: &sim_search::Verdict<S>) -> Self {
         match verdict {
             sim_search::Verdict::Holds => Self::Complete,

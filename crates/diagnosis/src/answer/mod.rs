@@ -26,7 +26,7 @@ pub use allowed::Allowed;
 pub use checker::properties::Harm;
 pub use exit::Exit;
 pub use expected::{Claim, Expected, Threshold};
-pub use goal::{Ending, Goal};
+pub use goal::{SearchEnd, SearchGoal};
 pub use outcome::{Cause, NO_EXCEPTION, Outcome, STEP_ENDS};
 use sim_formats::scenario::schema::Scenario;
 pub use verdict::Verdict;

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use super::{Answer, Doubt, Ending, Exit, Extent, Harm, Origin, Outcome};
+use super::{Answer, Doubt, Exit, Extent, Harm, Origin, Outcome, SearchEnd};
 
 /// The first word of an answer, in its text and in the key `answer` of its JSON.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -41,21 +41,21 @@ pub enum Verdict {
 
 impl Verdict {
     /// Returns the verdict of a search of all states.
-    pub fn of_proof(ending: Ending) -> Self {
+    pub fn of_proof(ending: SearchEnd) -> Self {
         match ending {
-            Ending::Finding => Self::Violated,
-            Ending::Complete => Self::Holds,
-            Ending::Incomplete => Self::Inconclusive,
+            SearchEnd::Finding => Self::Violated,
+            SearchEnd::Complete => Self::Holds,
+            SearchEnd::Incomplete => Self::Inconclusive,
         }
     }
 
     /// Returns the verdict about real clients that have written or read so many records.
-    pub fn of_clients(ending: Ending, records: usize) -> Self {
+    pub fn of_clients(ending: SearchEnd, records: usize) -> Self {
         match ending {
-            Ending::Finding => Self::Failed,
-            Ending::Complete if records == 0 => Self::NotJudged,
-            Ending::Complete => Self::Passed,
-            Ending::Incomplete => Self::Inconclusive,
+            SearchEnd::Finding => Self::Failed,
+            SearchEnd::Complete if records == 0 => Self::NotJudged,
+            SearchEnd::Complete => Self::Passed,
+            SearchEnd::Incomplete => Self::Inconclusive,
         }
     }
 
