@@ -102,14 +102,12 @@ pub fn warn_of_topic_settings(call: &mut Call<'_>) {
     }
 }
 
-/// Returns `KEY=OWN,VALUE` for `KEY=VALUE`, where `OWN` is the scenario's value. Returns `None` if the scenario's value is
-/// unknown.
-pub fn both_values(scenario: &Scenario, word: &str) -> Option<String> {
-    let (key, value) = word.split_once('=')?;
+/// Returns the value that a scenario has for a key of `--set`, if it is known.
+pub fn value_in(scenario: &Scenario, key: &str) -> Option<String> {
     let release = Release::of_preset(&scenario.preset);
     let default = |setting: &Setting| setting.default_in(release).map(str::to_owned);
     let switch = key.replace('-', "_");
-    let own = if key == "preset" {
+    if key == "preset" {
         Some(scenario.preset.clone())
     } else if names().switches.iter().any(|known| known.name == switch) {
         let words = models::rules::preset(&scenario.preset)?.features.words();
@@ -124,8 +122,7 @@ pub fn both_values(scenario: &Scenario, word: &str) -> Option<String> {
         set.or_else(|| default(setting))
     } else {
         None
-    };
-    Some(format!("{key}={},{value}", own?))
+    }
 }
 
 fn unknown(key: &str) -> CallError {

@@ -171,12 +171,12 @@ fn other_preset(scenario: &Scenario, given: &str, preset: &str) -> String {
 
 /// Suggests a command that runs the steps of a trace with another value.
 fn other_value(scenario: &Scenario, given: &str, word: &str) -> String {
-    let value = word.split_once('=').map_or("", |(_, value)| value);
-    match overrides::both_values(scenario, word) {
-        Some(both) if both.ends_with(&format!("={value},{value}")) => {
-            "the trace already has this value: remove the flag".to_owned()
+    let with_present = |(key, value)| Some((key, overrides::value_in(scenario, key)?, value));
+    match word.split_once('=').and_then(with_present) {
+        Some((_, present, value)) if present == value => "the trace already has this value: remove the flag".to_owned(),
+        Some((key, present, value)) => {
+            format!("`sim compare {given} --vary {key}={present},{value}` repeats its steps under both")
         }
-        Some(both) => format!("`sim compare {given} --vary {both}` repeats its steps under both"),
         None => format!("`sim run tour --set {word}` plays a scenario with it"),
     }
 }

@@ -79,11 +79,11 @@ pub use exchanges::{Exchange, Moment, RequestKind, Responded};
 pub use execution::NotModelled;
 pub use files::{BatchLayout, FolderKind, LogManager, SegmentLayout};
 pub use intervention::{Intervention, InterventionKind};
-#[doc(hidden)]
-pub use journal::VIOLATED;
 pub use journal::{
     About, After, AfterFault, AfterViolation, Effect, Ended, Entry, Journal, LostMajority, Outage, Watched, sentences,
 };
+#[doc(hidden)]
+pub use journal::{VIOLATED, without_client};
 pub use operator::timed_out;
 pub use processes::ProcessState;
 

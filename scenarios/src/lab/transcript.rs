@@ -6,6 +6,7 @@
 use std::collections::BTreeSet;
 
 use sim_cluster::play::{About, Ended, Entry, Played};
+use sim_cluster::without_client;
 use sim_core::{Instant, Span};
 use sim_formats::scenario::event::{Event, StopKind};
 use sim_formats::scenario::schema::{Client, Scenario};
@@ -385,14 +386,6 @@ fn results(entries: &[Entry], begin_us: u64) -> Vec<(u64, &str)> {
         Entry::Line { time, text, .. } => Some((time.as_us().saturating_sub(begin_us), text.as_str())),
     });
     results.collect()
-}
-
-/// Removes the name from `p: m1 acknowledged at ...`, because the producers of a shell have other names.
-fn without_client(text: &str) -> &str {
-    match text.split_once(": ") {
-        Some((_, result)) if result.contains(" acknowledged ") || result.contains(" given up ") => result,
-        Some(_) | None => text,
-    }
 }
 
 /// Returns the command of Kafka's tools that prints a table.

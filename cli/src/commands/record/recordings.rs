@@ -38,17 +38,17 @@ pub fn record_again(call: &mut Call<'_>, kafka: &str, given: &[String], patience
     let (mut rows, mut exit) = (Vec::new(), Exit::Expected);
     for (recording, text) in chosen.iter().take_while(|_| !interrupt::is_requested()) {
         let name = &recording.head.name;
-        let (outcome, detail) = match repeat::obstacle(recording, runtime.kafka().release()) {
-            Some(why) => ("skipped", why),
+        let (outcome, detail, is_missing) = match repeat::obstacle(recording, runtime.kafka().release()) {
+            Some(why) => ("skipped", why, !given.is_empty()),
             None => {
                 call.out.hint(format_args!("repeating {name}"));
                 match repeat::run(&runtime, recording, text, patience) {
-                    Ok(cluster) => ("recorded", save_transcript(call, &cluster)?),
-                    Err(why) => ("failed", why.message),
+                    Ok(cluster) => ("recorded", save_transcript(call, &cluster)?, false),
+                    Err(why) => ("failed", why.message, true),
                 }
             }
         };
-        if outcome == "failed" || outcome == "skipped" && !given.is_empty() {
+        if is_missing {
             exit = Exit::Inconclusive;
         }
         rows.push(vec![name.clone(), outcome.to_owned(), detail]);

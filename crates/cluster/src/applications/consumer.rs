@@ -49,7 +49,7 @@ impl ConsumerHost<'_, '_> {
         }
         if !counts.is_empty() {
             let text = |(partition, count)| format!("{count} {} of {partition}", plural(count, "record", "records"));
-            let line = format!("reads {}", joined(counts.into_iter().map(text), ", "));
+            let line = format!("{READS} {}", joined(counts.into_iter().map(text), ", "));
             self.log(&line);
         }
     }

@@ -203,6 +203,22 @@ fn names(values: &Values, list: &[RecordId]) -> String {
     }
 }
 
+const ACKNOWLEDGED: &str = "acknowledged";
+const GIVEN_UP: &str = "given up";
+
+/// Removes the name from `p: m1 acknowledged at ...`, to compare the results of producers that have other names.
+pub fn without_client(text: &str) -> &str {
+    let has_result = |rest: &str| {
+        [ACKNOWLEDGED, GIVEN_UP]
+            .iter()
+            .any(|word| rest.contains(&format!(" {word} ")))
+    };
+    match text.split_once(": ") {
+        Some((_, rest)) if has_result(rest) => rest,
+        Some(_) | None => text,
+    }
+}
+
 /// Returns a sentence about a fact. Changes of partitions have their own sentences.
 fn sentence(
     (built, values): (&ClusterSetup, &Values),
@@ -222,7 +238,7 @@ fn sentence(
             records: list,
             ..
         } => Some(format!(
-            "{who}: {} acknowledged at {} offset {base} (acks={})",
+            "{who}: {} {ACKNOWLEDGED} at {} offset {base} (acks={})",
             records(list),
             partition(p),
             acks.text()
@@ -337,10 +353,10 @@ fn of_position(built: &ClusterSetup, who: &str, fact: &Fact) -> Option<String> {
 /// Describes the result of a batch that a producer drops.
 fn given_up(code: Option<Code>, last: Option<Code>, unasked: bool) -> String {
     match (code, last) {
-        (Some(code), _) => format!("given up ({code})"),
+        (Some(code), _) => format!("{GIVEN_UP} ({code})"),
         (None, _) if unasked => "sent, no answer wanted".to_owned(),
-        (None, Some(last)) => format!("given up (delivery timeout, last error {last})"),
-        (None, None) => "given up (delivery timeout)".to_owned(),
+        (None, Some(last)) => format!("{GIVEN_UP} (delivery timeout, last error {last})"),
+        (None, None) => format!("{GIVEN_UP} (delivery timeout)"),
     }
 }
 

@@ -15,6 +15,7 @@ mod stalls;
 
 pub(crate) use entries::{Bounds, ClientActivity, PowerLoss};
 
+pub use changes::without_client;
 pub(crate) use contents::RunResult;
 pub use effects::{After, AfterFault, Effect, LostMajority, sentences};
 pub use entries::{About, AfterViolation, Ended, Entry, Watched};
