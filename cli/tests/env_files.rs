@@ -95,7 +95,11 @@ fn an_error_quotes_only_the_setting_that_is_wrong() {
 #[test]
 fn a_missing_file_is_an_error_unless_it_is_optional() {
     let folder = project("env_file: ../common.env");
-    for line in ["new scenario a --from compose.yml", "audit compose.yml"] {
+    for line in [
+        "new scenario a --from compose.yml",
+        "audit compose.yml",
+        "plan upgrade compose.yml",
+    ] {
         let refused = in_docker(&folder, line);
         assert!(
             refused.code == 4 && refused.stderr.contains("../common.env is not there"),
@@ -110,9 +114,11 @@ fn a_missing_file_is_an_error_unless_it_is_optional() {
 fn the_answer_names_mounted_settings_that_were_not_read() {
     let folder = project("volumes: ['../server.properties:/opt/kafka/config/server.properties']");
     folder.write("server.properties", "private=1\n");
-    let made = in_docker(&folder, "new scenario a --from compose.yml");
-    assert!(
-        made.stdout.contains("without ../server.properties, which was not read"),
-        "{made:?}"
-    );
+    for command in ["new scenario a --from", "plan upgrade", "plan migration"] {
+        let made = in_docker(&folder, &format!("{command} compose.yml"));
+        assert!(
+            made.stdout.contains("without ../server.properties, which was not read"),
+            "{made:?}"
+        );
+    }
 }

@@ -9,7 +9,7 @@ use sim_text::input::diagnostic::Kind;
 use sim_tools::tools::pasted::has_topics;
 
 use crate::args::{ClusterFiles, Upgrade};
-use crate::cluster_files::text;
+use crate::cluster_files::{add_with_neighbours, text};
 use crate::commands::Call;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::file_kind::File;
@@ -87,8 +87,7 @@ fn add_file(evidence: &mut Evidence, files: &mut Files, name: &str) -> Result<()
     let form = Form::of(name, &content).filter(|form| ![Form::Client, Form::Plan].contains(form));
     let is_output = form != Some(Form::Yaml) && evidence.add_output(name, &content)? || has_table;
     if let Some(form) = form.filter(|form| !is_output || *form == Form::Configs) {
-        let folder = Path::new(name).parent().unwrap_or(Path::new(""));
-        files.add(form, name, &content, &|other| text(folder.join(other).to_str()?).ok())?;
+        add_with_neighbours(files, form, name, &content)?;
     } else if !is_output {
         return Err(match File::of(&content) {
             Some(other) => other.refusal(name, Kind::Layout, "an input of this plan"),

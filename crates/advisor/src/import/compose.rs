@@ -213,7 +213,7 @@ impl Compose<'_> {
             };
             if let Some(file) = extends.text(&["file"]) {
                 let Some(text) = (self.readers.neighbours)(&file.text) else {
-                    found.assumed.push(format!("without {}, which was not read", file.text));
+                    found.assume_without_file(format!("without {}, which was not read", file.text));
                     break;
                 };
                 let documents = yaml::parse(&Document::new(&file.text, &text))?;
@@ -289,9 +289,7 @@ impl Compose<'_> {
             None => return Ok(()),
         };
         let Some(text) = (self.readers.neighbours)(&file) else {
-            found
-                .assumed
-                .push(format!("{}: without {file}, which was not read", container.name));
+            found.assume_without_file(format!("{}: without {file}, which was not read", container.name));
             return Ok(());
         };
         for property in properties::parse(&Document::new(&file, &text))? {

@@ -46,6 +46,8 @@ pub(super) struct Inventory {
     pub zones: Zones,
     pub clients: Vec<Settings>,
     pub assumed: Vec<String>,
+    /// Those of the assumptions that are about a file which was not read.
+    pub unread: Vec<String>,
     pub gate: Gate,
 }
 
@@ -58,6 +60,11 @@ impl Inventory {
         node.check_id(&self.nodes)?;
         self.nodes.push(node);
         Ok(())
+    }
+
+    pub(super) fn assume_without_file(&mut self, sentence: String) {
+        self.assumed.push(sentence.clone());
+        self.unread.push(sentence);
     }
 
     /// Adds the node and the topics of a container.

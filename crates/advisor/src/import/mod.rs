@@ -267,6 +267,11 @@ impl Files {
         nodes
     }
 
+    /// Returns a sentence for each file that an input names, and that was not read.
+    pub(crate) fn unread(&self) -> &[String] {
+        &self.found.unread
+    }
+
     /// Returns as many brokers as the topics have replicas, for files without a node.
     fn assumed_brokers(&self, assumed: &mut Vec<String>) -> BTreeSet<u32> {
         let replicas = self

@@ -35,6 +35,7 @@ fn texts(settings: &BTreeMap<String, ConfigValue>) -> impl Iterator<Item = (Stri
 impl Evidence {
     /// Adds the nodes of properties files, compose files and manifests. Add the output of tools first, because it has ids.
     pub fn add_files(&mut self, files: &Files) {
+        self.assumed.extend_from_slice(files.unread());
         let brokers = self
             .nodes
             .iter()
