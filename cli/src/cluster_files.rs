@@ -30,7 +30,7 @@ pub fn add(files: &mut Files, file: &str) -> Result<(), CallError> {
         Some(_) | None => {
             let Some(form) = Form::of(file, &text) else {
                 let refusal = CallError::io(format!("{file} is no file of a Kafka cluster"));
-                return Err(refusal.help("`sim help new` lists the files"));
+                return Err(refusal.help("`sim help new --all` lists the files"));
             };
             add_with_neighbours(files, form, file, &text)?;
         }

@@ -61,7 +61,12 @@ use settings::{Settings, Timing};
 
 /// Runs the command of this process, and returns its exit code.
 pub fn run() -> ExitCode {
-    let typed: Vec<String> = std::env::args().skip(1).collect();
+    // clap refuses an argument that is not UTF-8, where `env::args` would panic.
+    let typed = Vec::from_iter(
+        std::env::args_os()
+            .skip(1)
+            .map(|word| word.to_string_lossy().into_owned()),
+    );
     crash::install(
         format!("{} {}", program_name::program(), typed.join(" "))
             .trim_end()

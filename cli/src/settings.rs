@@ -252,7 +252,7 @@ impl Settings {
     /// Returns the number of threads.
     pub fn jobs(&self) -> usize {
         let all = || std::thread::available_parallelism().map_or(1, usize::from);
-        self.get("jobs").parse().unwrap_or_else(|_| all())
+        parse::jobs(self.get("jobs")).unwrap_or_else(|_| all())
     }
 
     /// Overrides the reductions if the flag names any.
@@ -285,7 +285,7 @@ impl Settings {
 
     /// Returns the value of a numeric setting.
     pub fn number(&self, name: &str) -> u64 {
-        self.get(name).parse().expect("checked when it was read")
+        parse::number(self.get(name)).expect("checked when it was read")
     }
 
     /// Returns the memory limit of a search in bytes.

@@ -315,3 +315,25 @@ fn only_file(folder: &Folder, name: &str) -> String {
     assert_eq!(names.len(), 1, "{names:?}");
     format!("{name}/{}", names.remove(0))
 }
+
+#[test]
+fn a_variable_takes_each_number_that_its_flag_takes() {
+    let folder = Folder::new();
+    let mut command = folder.command(&["check", "two-kills"]);
+    let by_variable = ran(command.env("SIM_MAX_STATES", "0x10").output().unwrap());
+    assert_eq!(by_variable.code, 3, "{by_variable:?}");
+    assert_eq!(
+        by_variable.stdout.lines().next(),
+        folder.line("check two-kills --max-states 16").stdout.lines().next()
+    );
+}
+
+#[test]
+#[cfg(unix)]
+fn an_argument_that_is_not_utf_8_is_wrong_usage() {
+    use std::os::unix::ffi::OsStrExt;
+    let folder = Folder::new();
+    let name = std::ffi::OsStr::from_bytes(b"caf\xe9.ron");
+    let refused = ran(folder.command(&["explore"]).arg(name).output().unwrap());
+    assert_eq!(refused.code, 2, "{refused:?}");
+}

@@ -19,7 +19,7 @@ pub enum Table {
 }
 
 /// Parses a decimal number, or a hexadecimal number after `0x`.
-fn number(text: &str) -> Option<u64> {
+pub fn number(text: &str) -> Option<u64> {
     match text.strip_prefix("0x") {
         Some(digits) => u64::from_str_radix(digits, 16).ok(),
         None => text.parse().ok(),

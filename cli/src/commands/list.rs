@@ -121,7 +121,7 @@ fn overview(call: &mut Call<'_>) -> CommandResult {
 fn singular(list: &str) -> String {
     match list.strip_suffix("ies") {
         Some(stem) => format!("{stem}y"),
-        None if list.ends_with("sses") => list.trim_end_matches("es").to_owned(),
+        None if list.ends_with("sses") || list.ends_with("ches") => list.trim_end_matches("es").to_owned(),
         None => list.trim_end_matches('s').to_owned(),
     }
 }
