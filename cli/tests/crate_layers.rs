@@ -127,7 +127,7 @@ fn no_command_decides_that_a_search_has_failed_or_is_inconclusive() {
 
 /// A report may compare an exit code, or match on it, to choose its words.
 fn makes_exit_code(line: &str) -> bool {
-    let mut places = ["Exit::Unexpected", "Exit::Inconclusive"]
+    let mut places = ["Exit::Unexpected", "Exit::Inconclusive", "expected_if("]
         .into_iter()
         .filter_map(|code| line.split_once(code));
     places.any(|(before, after)| !before.ends_with("== ") && !after.contains("=>"))

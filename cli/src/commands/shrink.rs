@@ -22,8 +22,7 @@ use crate::traces;
 
 /// Makes a trace smaller.
 pub fn run(call: &mut Call<'_>, args: &Shrink) -> CommandResult {
-    call.settings
-        .flag("max-tries", args.max_tries.map(|tries| tries.to_string()));
+    call.settings.flag("max-tries", args.max_tries);
     args.out.as_deref().map_or(Ok(()), traces::can_save_as)?;
     let opened = loaded::load(call, &args.trace)?;
     let shrunk = shrink(&opened, call.settings.number("max-tries"))?;

@@ -21,7 +21,7 @@ use crate::{input, overrides, traces};
 
 /// Sweeps the built-in clusters, or a scenario.
 pub fn run(call: &mut Call<'_>, args: &Args) -> CommandResult {
-    call.settings.flag("jobs", args.jobs.map(|jobs| jobs.to_string()));
+    call.settings.flag("jobs", args.jobs);
     call.settings.flag("out", args.out.clone());
     traces::check_folder(&call.settings)?;
     let clusters = clusters(call, args)?;

@@ -1,9 +1,8 @@
-//! The process of `sim`: its streams, its exit code, its threads and its memory.
+//! The process of `sim`: its streams, its threads and its memory.
 //!
 //! | module | job |
 //! |---|---|
 //! | [`output`], [`progress`] | write answers, hints and progress |
-//! | [`exit`] | the exit codes |
 //! | [`crash`] | the report of a panic |
 //! | [`interrupt`] | Ctrl-C |
 //! | [`jobs`], [`memory`] | the threads and the memory that a command may use |

@@ -50,6 +50,15 @@ impl<'s> Criteria<'s> {
         played.outcomes.iter().min_by_key(|outcome| !self.counts(outcome))
     }
 
+    /// Returns each kind of outcome with the first run that has it. The answer of a search is about the first kind.
+    pub fn kinds_of_outcomes<'p>(&self, runs: &'p [Played]) -> Vec<(&'p Outcome, &'p Played)> {
+        let with_run = |run: &'p Played| run.outcomes.iter().map(move |outcome| (outcome, run));
+        let mut found = Vec::from_iter(runs.iter().flat_map(with_run));
+        found.sort_by_key(|(outcome, _)| (!self.counts(outcome), outcome.allowed.is_some(), outcome.harm));
+        found.dedup_by_key(|(outcome, _)| (outcome.harm, outcome.allowed.is_some()));
+        found
+    }
+
     pub fn answer(&self, played: &Played) -> Answer {
         let mut answer = self.without_harm("in this run", &played.unchecked);
         let Some(worst) = self.worst(played) else {

@@ -9,7 +9,7 @@ use real::plane::groups::{self, Histories, Step};
 use real::plane::small_groups::SmallGroups;
 use real::plane::{Difference, Part, Processes, RunComparison, assignors, brokers, controller, worlds};
 use sim_core::trace::Decision;
-use sim_formats::build::{ClusterSetup, build};
+use sim_formats::build::ClusterSetup;
 use sim_formats::scenario::schema::Scenario;
 use sim_formats::trace::{Run, TraceFile};
 
@@ -227,7 +227,7 @@ impl Comparison<'_> {
 
     pub(super) fn cluster_setup(&self, scenario: &Scenario) -> Result<ClusterSetup, CallError> {
         let given = self.args.scenario.as_deref().unwrap_or(RANDOM);
-        build(scenario, Some(TimeModel::Free)).map_err(|problem| input::with_position(*problem, given))
+        input::build_without_clock(scenario, given)
     }
 
     fn note_history(

@@ -31,7 +31,7 @@ use samplers::KnownSampler;
 
 /// Tries the named bugs.
 pub fn run(call: &mut Call<'_>, args: &Mutants) -> CommandResult {
-    call.settings.flag("jobs", args.jobs.map(|jobs| jobs.to_string()));
+    call.settings.flag("jobs", args.jobs);
     if let Some(sampler) = &args.sampler {
         input::known("sampler", "samplers", sampler, sim_formats::build::names().samplers)?;
     }

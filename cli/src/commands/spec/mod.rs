@@ -28,7 +28,7 @@ use crate::specs::{NEGOTIATION, QUORUMS, all};
 pub fn run(call: &mut Call<'_>, args: &Spec) -> CommandResult {
     let names: Vec<&str> = all().into_iter().map(|(name, _)| name).collect();
     input::known("specification", "specs", &args.variant, &names)?;
-    call.settings.flag("jobs", args.jobs.map(|jobs| jobs.to_string()));
+    call.settings.flag("jobs", args.jobs);
     if QUORUMS.iter().any(|(name, _)| *name == args.variant) {
         return quorum::run(call, args);
     }

@@ -50,8 +50,7 @@ pub fn run(call: &mut Call<'_>, args: &Spec) -> CommandResult {
         ("--max-version", args.max_version),
     ];
     refuse_foreign(&args.variant, &foreign)?;
-    call.settings
-        .flag("max-states", args.max_states.map(|states| states.to_string()));
+    call.settings.flag("max-states", args.max_states);
     let (subject, mut bounds) = subject(args)?;
     bounds.max_states = call.settings.number("max-states");
     if let Some(name) = &args.property {

@@ -4,7 +4,7 @@ use std::time::Instant;
 
 use real::Kafka;
 use real::servers::answer::Criteria;
-use real::servers::{Outcome, Played, Servers, Setup};
+use real::servers::{Played, Servers, Setup};
 use sim_formats::scenario::schema::Scenario;
 
 use crate::args::Explore;
@@ -110,12 +110,7 @@ fn report(
             answer
         }
     };
-    let mut found: Vec<(&Outcome, &Played)> = runs
-        .iter()
-        .flat_map(|run| run.outcomes.iter().map(move |outcome| (outcome, run)))
-        .collect();
-    found.sort_by_key(|(outcome, _)| (!criteria.counts(outcome), outcome.allowed.is_some(), outcome.harm));
-    found.dedup_by_key(|(outcome, _)| (outcome.harm, outcome.allowed.is_some()));
+    let found = criteria.kinds_of_outcomes(runs);
     let mut report = match found.first() {
         Some(&(outcome, run)) => {
             shrinker.inspect(|_| {
