@@ -11,6 +11,7 @@ use crate::offsets::LogEnd;
 
 /// The cost if the files do not show where a log parts from the others. That may be before its end, so no offset is given.
 const UNKNOWN_COST: &str = "the records that it has not copied";
+pub(super) const NO_COST: &str = "nothing";
 
 /// The records that an election of a replica would lose.
 #[derive(Clone, Debug, Serialize)]
@@ -50,7 +51,7 @@ impl PartitionHealth<'_> {
             ));
         };
         match (best.first, best.last) {
-            _ if best.loses == "nothing" => None,
+            _ if best.loses == NO_COST => None,
             _ if self.election_with_holes(best.broker).is_some() => Some(format!(
                 "{label}: no replica has all records. The best one, broker {}, lacks {}, which stay in the copy of another replica.",
                 best.broker, best.loses
@@ -113,7 +114,7 @@ impl PartitionHealth<'_> {
             .left_isr(broker, partition.steps.len())
             .map(|time| time.seen_from(self.entry.history.end()));
         let loses = match (replica_end, left) {
-            (Some(replica_end), _) if longest.is_exact && replica_end.offset >= longest.offset => "nothing".to_owned(),
+            (Some(replica_end), _) if longest.is_exact && replica_end.offset >= longest.offset => NO_COST.to_owned(),
             (Some(replica_end), _) if replica_end.is_exact => offsets(replica_end.offset, longest),
             (Some(replica_end), Some(left)) if empty.is_none() => format!(
                 "the records written since it left the ISR at {left}, at worst from offset {} on",
@@ -128,7 +129,7 @@ impl PartitionHealth<'_> {
         };
         let first = replica_end
             .map(|replica_end| replica_end.offset)
-            .filter(|_| loses != "nothing" && loses != UNKNOWN_COST);
+            .filter(|_| loses != NO_COST && loses != UNKNOWN_COST);
         Election {
             broker,
             first,

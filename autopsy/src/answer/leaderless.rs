@@ -5,7 +5,7 @@ use models::terms::ids::BrokerId;
 
 use super::advice::{Advice, THEM, Urgency};
 use super::condition::PartitionHealth;
-use super::elections::Election;
+use super::elections::{Election, NO_COST};
 use super::recovery::{Need, Subject};
 use super::words::{brokers, capital};
 
@@ -96,7 +96,7 @@ impl Advice {
     /// Adds the records that an unclean election would lose.
     pub(super) fn add_costs(&mut self, health: &PartitionHealth<'_>) {
         let mut elections = health.elections();
-        elections.retain(|election| election.loses != "nothing");
+        elections.retain(|election| election.loses != NO_COST);
         if elections.is_empty() {
             return;
         }
