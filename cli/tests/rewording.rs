@@ -27,6 +27,17 @@ fn a_filter_by_broker_takes_its_whole_id_from_a_recorded_step() {
 }
 
 #[test]
+fn the_crash_of_broker_10_does_not_hide_that_of_broker_1() {
+    let folder = Folder::new();
+    let scenario = r#"(name: "both", control: Kraft(controllers: [101]), brokers: [1, 2, 10],
+        topics: [(name: "t", assignment: [[1, 2, 10]])],
+        script: [Stop(broker: 10, how: Kill), Stop(broker: 1, how: Kill), Settle()])"#;
+    folder.write("both.ron", scenario);
+    let shown = folder.line("run both.ron").stdout;
+    assert!(shown.contains("kill broker 10, kill broker 1: t-0"), "{shown}");
+}
+
+#[test]
 fn the_code_of_an_answer_searches_no_text_for_words() {
     for folder in [
         "crates/diagnosis/src/",

@@ -20,7 +20,7 @@ impl Journal<'_, '_> {
     /// Returns each fault with its effects, in order.
     pub(super) fn after_faults(&self, now: Span) -> Vec<AfterFault> {
         let ends = self.faults.iter().skip(1).map(|(time, _)| Some(*time)).chain([None]);
-        let after = |((from, event), to): (&(Span, String), Option<Span>)| {
+        let after = |((from, events), to): (&(Span, Vec<String>), Option<Span>)| {
             let mut failed_writes = BTreeMap::new();
             let failed = self.failed_writes.iter();
             for (_, error) in failed.filter(|(time, _)| time >= from && to.is_none_or(|to| *time < to)) {
@@ -28,7 +28,7 @@ impl Journal<'_, '_> {
             }
             let (config, window) = (&self.built.config, Window::Begun(*from, to));
             AfterFault {
-                event: event.clone(),
+                event: events.join(", "),
                 time_us: from.as_us(),
                 effects: effects(config, &self.outages, &self.stalls, window, now),
                 lost_majority: LostMajority::in_window(config, &self.stalls, window, now),

@@ -118,7 +118,7 @@ pub struct Journal<'c, 'w> {
     /// All acknowledged records.
     pub(super) acknowledged: Acknowledged,
     /// All faults and starts, with their times.
-    pub(super) faults: Vec<(Span, String)>,
+    pub(super) faults: Vec<(Span, Vec<String>)>,
     /// The errors of writes that failed, with their times.
     pub(super) failed_writes: Vec<(Span, String)>,
     /// The part that a shell has described.
@@ -251,10 +251,10 @@ impl<'c, 'w> Journal<'c, 'w> {
         match self.faults.last_mut() {
             Some((last, known)) if *last == time => {
                 if !known.contains(&text) {
-                    *known = format!("{known}, {text}");
+                    known.push(text);
                 }
             }
-            _ => self.faults.push((time, text)),
+            _ => self.faults.push((time, vec![text])),
         }
     }
 
