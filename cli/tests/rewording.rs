@@ -57,10 +57,12 @@ fn the_code_of_an_answer_searches_no_text_for_words() {
     assert!(searches_for_words(r#"if reason.contains("but leader") {"#));
 }
 
+/// A printer may look for punctuation or a conjunction, to join two sentences.
 fn searches_for_words(line: &str) -> bool {
     let starts = [".contains(\"", ".starts_with(\"", ".ends_with(\"", ".split_once(\""];
     let mut literals = starts
         .iter()
         .filter_map(|start| line.split_once(start)?.1.split_once('"'));
-    literals.any(|(literal, _)| literal.trim().contains(' '))
+    let is_word = |part: &&str| part.contains(char::is_alphabetic);
+    literals.any(|(literal, _)| literal.split(' ').filter(is_word).count() > 1)
 }
