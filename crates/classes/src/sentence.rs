@@ -27,11 +27,9 @@ pub fn sentence(action: &Action, config: &Config, cluster: &Cluster, batch: &[Re
         }
         Action::Response(Link { from, to, api }) => {
             let (from, to, api) = (node(from), node(to), api.name());
-            let call = cluster.call_of(action);
-            if call.is_some_and(|(_, call)| call.stage == CallStage::Closed) {
-                format!("{from} detects that its {api} connection to {to} is closed")
-            } else {
-                format!("{from} receives the {api} response from {to}")
+            match cluster.call_of(action).map(|(_, call)| call.stage) {
+                Some(CallStage::Closed) => format!("{from} detects that its {api} connection to {to} is closed"),
+                Some(_) | None => format!("{from} receives the {api} response from {to}"),
             }
         }
         Action::Timeout(link) => of_timeout(config, *link),

@@ -148,9 +148,8 @@ impl Application {
                 ..
             } => {
                 let timeout_ms = timeout.map(|time| time.micros() / 1_000);
-                producer
-                    .set("acks", Some(model_acks(*acks).text()))
-                    .set("retries", *retries);
+                producer.set("acks", Some(model_acks(*acks).text()));
+                producer.set("retries", *retries);
                 producer
                     .set("enable.idempotence", idempotent.or(Some(false)))
                     .set(IN_FLIGHT, Some(1));
