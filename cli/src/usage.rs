@@ -62,6 +62,7 @@ fn help(error: &clap::Error) -> Option<String> {
             }
             (command, verbs) if command.contains(' ') => match did_you_mean(&word, verbs.iter().map(String::as_str)) {
                 Some(verb) => format!("did you mean `{command} {verb}`?"),
+                None if verbs.is_empty() => format!("`{command} --help` describes it"),
                 None => format!("it has {}", verbs.join(", ")),
             },
             _ => suggest_command(&word),
