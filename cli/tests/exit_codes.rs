@@ -270,6 +270,19 @@ fn a_loss_is_saved_when_it_is_announced_and_sigterm_acts_as_an_interrupt() {
 }
 
 #[test]
+fn the_json_of_an_interrupted_search_says_that_it_has_stopped() {
+    if !has_shell(&[]) {
+        return;
+    }
+    let folder = Folder::new();
+    let explore = "explore tour --release 4.4 --faults kill=1 --runs 1000000000 --format json -v";
+    let (child, _) = search_until(&folder, explore, "exploring tour");
+    signal("TERM", &child);
+    let ended = ran(child.wait_with_output().unwrap());
+    assert!(ended.stdout.contains(r#""stopped":"interrupted""#), "{ended:?}");
+}
+
+#[test]
 fn an_interrupt_ends_what_has_nothing_to_show_yet() {
     if !has_shell(&[]) {
         return;

@@ -94,6 +94,7 @@ impl Report for ExploreReport<'_> {
     /// - `scenario`, `results`: The name of the scenario, and a result for each release.
     /// - `runs`, `events`: The totals of all results.
     /// - `timing`: With `--timing`, the `milliseconds` of the search.
+    /// - `stopped`: `interrupted`, after Ctrl-C or SIGTERM.
     fn json(&self) -> Value {
         let json = json!({
             "scenario": self.rows.first().map_or("", |row| &row.set.question.scenario.name),
@@ -101,8 +102,9 @@ impl Report for ExploreReport<'_> {
             "runs": self.rows.iter().map(|row| row.explored.tried.runs).sum::<u64>(),
             "events": self.events(),
             "timing": self.milliseconds().map(|milliseconds| json!({ "milliseconds": milliseconds })),
+            "stopped": self.rows.iter().any(|row| row.answer.is_interrupted).then_some("interrupted"),
         });
-        sparse(&["timing"], json)
+        sparse(&["timing", "stopped"], json)
     }
 }
 
