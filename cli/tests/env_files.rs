@@ -114,7 +114,12 @@ fn a_missing_file_is_an_error_unless_it_is_optional() {
 fn the_answer_names_mounted_settings_that_were_not_read() {
     let folder = project("volumes: ['../server.properties:/opt/kafka/config/server.properties']");
     folder.write("server.properties", "private=1\n");
-    for command in ["new scenario a --from", "plan upgrade", "plan migration"] {
+    for command in [
+        "new scenario a --from",
+        "plan upgrade",
+        "plan migration",
+        "audit --max-faults 1",
+    ] {
         let made = in_docker(&folder, &format!("{command} compose.yml"));
         assert!(
             made.stdout.contains("without ../server.properties, which was not read"),

@@ -63,7 +63,9 @@ fn given(call: &mut Call<'_>, evidence: &mut ClusterEvidence, args: &Audit) -> R
             check(&imported.scenario, given, "nothing was audited")?;
             call.out.gaps.extend(imported.scenario.gaps());
             let base = input::apply_overrides(imported.scenario, given, &call.settings, |_| Ok(()), call.out)?;
-            of_scenario(args, base)
+            let mut layout = of_scenario(args, base)?;
+            layout.unread = files.unread().to_vec();
+            Ok(layout)
         }
         Some((text, Some(File::Table) | None)) => {
             let read = pasted::topics(given, text)?;
@@ -94,6 +96,7 @@ fn of_topics(args: &Audit, base: Scenario, topics: Vec<TopicView>) -> Result<Lay
         is_pasted: false,
         racks: racks(args, &base)?,
         implied: Implied::default(),
+        unread: Vec::new(),
         base,
     })
 }

@@ -13,6 +13,8 @@ pub(super) struct Layout {
     pub(super) topics: Vec<TopicView>,
     /// Those of the topics that do not exist yet.
     pub(super) implied: Implied,
+    /// A sentence for each file that the input names, and that was not read.
+    pub(super) unread: Vec<String>,
     /// True for a table, which may not show all settings.
     pub(super) is_pasted: bool,
     /// The preset, the control plane and the settings.
@@ -63,7 +65,13 @@ impl AuditReport<'_> {
         let defaults = format!(
             "The cluster has no topic yet, so {NEW_TOPIC} stands for a topic with the defaults of its brokers."
         );
-        let sentences = implied.problems.iter().cloned().chain(self.single.sentences());
+        let unread = self
+            .layout
+            .unread
+            .iter()
+            .map(|text| format!("Incomplete input: {text}."));
+        let problems = unread.chain(implied.problems.iter().cloned());
+        let sentences = problems.chain(self.single.sentences());
         sentences.chain(has_no_topic.then_some(defaults)).collect()
     }
 }

@@ -268,7 +268,8 @@ impl Files {
     }
 
     /// Returns a sentence for each file that an input names, and that was not read.
-    pub(crate) fn unread(&self) -> &[String] {
+    #[doc(hidden)]
+    pub fn unread(&self) -> &[String] {
         &self.found.unread
     }
 
