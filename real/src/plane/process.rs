@@ -18,7 +18,7 @@ fn program(part: Part) -> (Program, &'static str) {
     let (decider, sources): (_, &[_]) = match part {
         Part::Controller => (
             "org.apache.kafka.controller.Decisions",
-            &["plane/Plane", "plane/Releases", "org/"],
+            &["plane/Plane", "plane/Releases", "org/apache/"],
         ),
         Part::Groups => ("plane.Groups", &["plane/"]),
         Part::Assignors => ("plane.Assignors", &["plane/Plane", "plane/Json", "plane/Assignors"]),
