@@ -24,10 +24,10 @@ pub struct SymbolicProgress {
 }
 
 /// Receives the progress of a search. The search ends if it breaks.
-pub(crate) type Watch<'w> = dyn FnMut(SymbolicProgress) -> ControlFlow<()> + 'w;
+pub type Watch<'w> = dyn FnMut(SymbolicProgress) -> ControlFlow<()> + 'w;
 
 /// The limits, and whether one of them is reached.
-pub(crate) struct Limits<'w> {
+pub struct Limits<'w> {
     max_work: u64,
     pub(super) max_bytes: u64,
     watch: &'w mut Watch<'w>,
@@ -42,7 +42,7 @@ pub(crate) struct Limits<'w> {
 }
 
 impl<'w> Limits<'w> {
-    pub(crate) fn new(max_work: Option<u64>, max_bytes: Option<u64>, watch: &'w mut Watch<'w>) -> Self {
+    pub fn new(max_work: Option<u64>, max_bytes: Option<u64>, watch: &'w mut Watch<'w>) -> Self {
         Self {
             max_work: max_work.unwrap_or(u64::MAX),
             max_bytes: max_bytes.unwrap_or(u64::MAX).min(BYTES_MAX),

@@ -22,12 +22,14 @@ mod cells;
 mod cycles;
 mod diagram;
 mod labels;
-pub(crate) mod limits;
+#[doc(hidden)]
+pub mod limits;
 mod open_node;
 mod paths;
 pub mod phases;
 mod properties;
-pub(crate) mod run;
+#[doc(hidden)]
+pub mod run;
 mod saturation;
 pub mod source;
 mod tables;

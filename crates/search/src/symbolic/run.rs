@@ -21,29 +21,29 @@ const FIRST_CHECK: u64 = 1 << 20;
 const FIRST_COLLECTION: u64 = 900 << 20;
 
 /// A property, as a bit, with the numbers of the steps to its violation.
-pub(crate) type Counterexample = (u32, Vec<u16>);
+pub type Counterexample = (u32, Vec<u16>);
 
 /// The result of a search, as numbers.
-pub(crate) struct Found {
-    pub(crate) stopped: Option<Stopped>,
+pub struct Found {
+    pub stopped: Option<Stopped>,
     /// The violation that has ended the search.
-    pub(crate) violation: Option<Counterexample>,
-    pub(crate) tolerated: Vec<Counterexample>,
+    pub violation: Option<Counterexample>,
+    pub tolerated: Vec<Counterexample>,
     /// The values of the budget whose states are all known and checked.
-    pub(crate) decided: Vec<u32>,
-    pub(crate) states: u128,
-    pub(crate) nodes: u64,
-    pub(crate) edges: u64,
-    pub(crate) work: u64,
-    pub(crate) memory: u64,
+    pub decided: Vec<u32>,
+    pub states: u128,
+    pub nodes: u64,
+    pub edges: u64,
+    pub work: u64,
+    pub memory: u64,
     /// `None` if fair cycles are undecided. Otherwise a run that ends with one, and the length of that cycle, if there is any.
-    pub(crate) cycle: Option<Option<(Counterexample, usize)>>,
+    pub cycle: Option<Option<(Counterexample, usize)>>,
 }
 
 /// Searches a world. Level 0 has the budget. A violation of the state properties in `tolerated` does not end the search.
 ///
 /// With `before_cycles`, a search without a violation calls it with the number of states, and goes on to look for fair cycles.
-pub(crate) fn search<'s>(
+pub fn search<'s>(
     source: &'s mut dyn Source,
     levels: &[Vec<Place>],
     tolerated: u32,
