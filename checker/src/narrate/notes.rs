@@ -4,7 +4,9 @@ use models::fact::{Ending, Fact, Progress, Stored};
 use models::message::Acks;
 use models::state::ledger::Promises;
 use models::state::log::Log;
+use models::state::replica::{Replica, Role};
 use models::state::slots::{Slot, Value};
+use models::terms::Lane;
 use models::terms::actions::{Event, Timer};
 use models::terms::disks::{DirectoryChange, DiskEvent};
 use models::terms::ids::{BrokerId, Listed, Node, Offset, Partition, RecordId};
@@ -37,7 +39,31 @@ pub fn notes(replayed: &ReplayedTrace<'_>, step: &Step) -> Vec<Note> {
         at: None,
         text: text.to_owned(),
     });
-    of_facts.chain(of_logs).chain(of_step).collect()
+    let of_proposal = forgotten_proposal(replayed, step);
+    of_facts.chain(of_logs).chain(of_step).chain(of_proposal).collect()
+}
+
+/// Marks metadata that makes a leader drop its pending ISR change, which the controller can still accept.
+fn forgotten_proposal(replayed: &ReplayedTrace<'_>, step: &Step) -> Option<Note> {
+    let (Action::Deliver(Slot::Queue(_, _, Lane::Metadata)) | Action::Environment(Event::Merge(_))) = step.action
+    else {
+        return None;
+    };
+    let proposal = |value: &Value| match value {
+        Value::Replica(Replica {
+            role: Role::Leader(leading),
+            partition_epoch,
+            ..
+        }) => Some((*partition_epoch, leading.pending.is_some())),
+        _ => None,
+    };
+    let is_forgotten = replayed.changes(step).any(
+        |(_, before, after)| matches!(proposal(before), Some((epoch, true)) if proposal(after) == Some((epoch, false))),
+    );
+    is_forgotten.then(|| Note {
+        at: None,
+        text: "it forgets its ISR request here".to_owned(),
+    })
 }
 
 fn note(replayed: &ReplayedTrace<'_>, step: &Step, node: Node, fact: &Fact) -> Option<Note> {
