@@ -16,6 +16,8 @@ pub enum Harm {
     Stuck,
     /// A rule of the protocol is broken, and no search has reached a harm from there.
     BrokenInvariant,
+    /// A client or a replica waits, until a timeout, the next write or the return of a broker ends that.
+    Delayed,
 }
 
 /// The records that a property wants the leader to have.
@@ -39,6 +41,7 @@ impl Harm {
             Self::SkippedOffset => "skipped",
             Self::Stuck => "stuck",
             Self::BrokenInvariant => "violated",
+            Self::Delayed => "delayed",
         }
     }
 }

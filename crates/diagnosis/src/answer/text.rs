@@ -130,7 +130,7 @@ impl Outcome {
             (Harm::ReadThenGone, _) => "remove a record that a consumer has read",
             (Harm::BrokenTransaction, _) => "break a transaction",
             (Harm::SkippedOffset, _) => "make a consumer skip a record",
-            (Harm::Stuck, property) => {
+            (Harm::Stuck | Harm::Delayed, property) => {
                 properties::find(property).map_or("keep the cluster from recovering", |entry| entry.outage)
             }
             (Harm::BrokenInvariant, property) => return format!("break the property {property}"),
@@ -431,6 +431,7 @@ fn noun(harm: Harm) -> &'static str {
         Harm::SkippedOffset => "skipped record",
         Harm::Stuck => "lasting outage",
         Harm::BrokenInvariant => "violation",
+        Harm::Delayed => "delay",
     }
 }
 
