@@ -45,6 +45,7 @@ def damaged_files(run: Run) -> None:
 def subsets(run: Run) -> None:
     run.check(*need_tests(run, "autopsy", "no_subset"), variables={"AUTOPSY_SUBSETS": run.scaled(2_048)})
     run.check(*need_tests(run, "autopsy", "with_all_segments"), variables={"AUTOPSY_SIMULATED": run.scaled(2_000)})
+    run.check(*need_tests(run, "autopsy", "simulated::partial::"), variables={"AUTOPSY_SIMULATED": run.scaled(2_000, 60)})
 
 
 def whole_catalogues(run: Run) -> None:

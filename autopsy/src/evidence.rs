@@ -206,6 +206,11 @@ pub(crate) struct Process {
     pub has_new_disk: bool,
     /// The last epoch and the end offset of its copy of the metadata log.
     pub metadata_end: Option<(i32, i64)>,
+    /// Its settings in the last list that it has logged.
+    pub min_isr: Latest<usize>,
+    pub unclean: Latest<bool>,
+    /// Whether `process.roles` has `controller`.
+    pub is_controller: bool,
     pub has_server_log: bool,
     pub has_state_changes: bool,
 }
@@ -231,6 +236,8 @@ impl Process {
             self.without_controller.at_mut(),
             self.refused.at_mut(),
             self.followed.at_mut(),
+            self.min_isr.at_mut(),
+            self.unclean.at_mut(),
         ];
         self.life
             .iter_mut()

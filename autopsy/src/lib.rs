@@ -23,7 +23,7 @@
 //! | `history` | brokers and partitions over time, from the metadata log or else from the other files |
 //! | `read` | one reader for each kind of file |
 //! | `offsets` | the ends of logs, their comparison, and the records that are gone |
-//! | `answer` | the answer as data and as text, with the steps that a simulated cluster has survived |
+//! | `answer` | the answer as data and as text, with the steps that were played on the model's controller |
 //! | [`watch`], [`metrics`], [`world`] | a growing log, Prometheus metrics, the incident as a scenario |
 
 mod answer;

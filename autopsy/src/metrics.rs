@@ -55,11 +55,12 @@ const OF_PARTITION: [(&str, &str, Gauge); 5] = [
         "at_risk",
         "1 if a replica without the committed records is eligible as leader",
         |_, conditions| {
-            usize::from(
-                conditions
-                    .iter()
-                    .any(|condition| matches!(condition, Condition::EligibleButIncomplete(..))),
-            )
+            usize::from(conditions.iter().any(|condition| {
+                matches!(
+                    condition,
+                    Condition::EligibleButIncomplete(..) | Condition::EligibleButAdded(_)
+                )
+            }))
         },
     ),
     (

@@ -7,7 +7,7 @@ use sim_shell::Shell;
 use sim_shell::terminal::{Pause, Terminal};
 
 use crate::outages::assert_says;
-use crate::recorded::{CASES, FOLLOWED, Files, answer, edit, files};
+use crate::recorded::{CASES, FOLLOWED, Files, answer, case, edit, files};
 
 fn followed(name: &str) -> Answer {
     answer(&FOLLOWED[name].0)
@@ -133,7 +133,9 @@ fn the_shell_accepts_each_command_of_the_stored_answers() {
         .filter(|text| text.starts_with('k') && text.contains(' '));
     let typed = stored.lines().filter_map(|line| line.strip_prefix("      "));
     let mut scenario = Scenario::new("any", Control::kraft([101, 102, 103]), 1..=5);
-    let topics = ["audit", "clicks", "events", "ledger", "orders", "payments", "stock"];
+    let topics = [
+        "audit", "clicks", "events", "ledger", "orders", "pay", "payments", "ship", "stock",
+    ];
     scenario.topics = topics.map(|name| Topic::new(name, [1..=5])).into();
     let mut shell = Shell::new(&scenario, |_| None);
     let mut terminal = Terminal::open(scenario, 0, Pause::No).unwrap();
@@ -144,4 +146,75 @@ fn the_shell_accepts_each_command_of_the_stored_answers() {
         assert!(!line.starts_with('k') || line.contains("HOST:PORT"), "{line}");
     }
     assert!(seen.len() > 20);
+}
+
+/// Fails unless the advice has these words in this order.
+fn assert_order(answer: &Answer, steps: &[&str]) {
+    let advice = answer.advice.join("\n");
+    let positions: Option<Vec<usize>> = steps.iter().map(|words| advice.find(words)).collect();
+    assert!(positions.is_some_and(|positions| positions.is_sorted()), "{advice}");
+}
+
+#[test]
+fn a_setting_that_is_on_is_turned_off_before_any_start() {
+    let command = "kafka-configs --bootstrap-controller HOST:PORT --entity-type topics --entity-name ship --alter --add-config unclean.leader.election.enable=false";
+    for name in ["setting-of-controller", "setting-of-topic"] {
+        let answer = answer(&case(name));
+        assert_order(
+            &answer,
+            &["it is on, so", command, "tart broker", "elect brokers 2 and 3"],
+        );
+        assert_eq!(json!(answer.keep_stopped), json!([1, 4]));
+        assert_says(&answer, &["start broker 2", "start broker 3"], &["No harmless way"]);
+    }
+}
+
+#[test]
+fn only_the_log_of_each_controller_shows_that_the_setting_is_off() {
+    let unknown = ["the files do not show it", "--entity-name ship", "tart broker"];
+    let mut files = case("setting-of-controller");
+    edit(&mut files, "controller-9/server.log", |log| {
+        log.replace("true", "false").replace("18:07:30", "18:07:35")
+    });
+    edit(&mut files, "broker-2/server.log", |log| log.replace("false", "true"));
+    // There may be other controllers.
+    assert_order(&answer(&files), &unknown);
+    let voters = r#"{"leaderEpoch":2,"votedId":-1,"currentVoters":[{"voterId":9}]}"#;
+    files.insert("controller-9/quorum-state".to_owned(), voters.into());
+    assert_says(&answer(&files), &["Start broker 2 first"], &["--add-config"]);
+    // The controller has restarted since the first of its two lists.
+    edit(&mut files, "controller-9/server.log", |log| {
+        log.split_inclusive('\n').take(4).collect()
+    });
+    assert_order(&answer(&files), &unknown);
+    files.remove("controller-9/server.log");
+    edit(&mut files, "broker-2/server.log", |log| log.replace("true", "false"));
+    assert_order(&answer(&files), &unknown);
+}
+
+#[test]
+fn the_end_of_a_log_on_a_new_disk_says_nothing_about_the_old_disk() {
+    let all = case("lost-nothing");
+    let whole = answer(&all);
+    assert_eq!((whole.verdict, whole.lost[0].first), (Verdict::MaybeLost, Some(25)));
+    for left_out in all.keys() {
+        let mut files = all.clone();
+        files.remove(left_out);
+        assert_says(
+            &answer(&files),
+            &["may have lost"],
+            &["lost nothing", "No committed record"],
+        );
+    }
+}
+
+#[test]
+fn an_added_replica_in_the_elr_may_have_the_best_log() {
+    let table = Files::from([("table.txt".to_owned(), CASES["adding-replica.txt"].clone())]);
+    let said = [
+        "Either it had joined the ISR",
+        "or the defect moved-elr",
+        "kafka-dump-log --files > broker-3.txt",
+    ];
+    assert_says(&answer(&table), &said, &["probably", "restore", "broker 3 would lose"]);
 }

@@ -47,6 +47,11 @@ fn each_answer_has_the_verdict_the_broker_the_defect_and_the_offsets_of_the_trut
         for (partition, truth) in truth["partitions"].as_object().unwrap() {
             let lost = answer.lost.iter().find(|lost| lost.partition == *partition);
             let expected = range(&truth["lost_offsets"]);
+            if partition == "quiet-0" {
+                // Its leader was killed before an unclean election. The files would be the same after a power loss with lost records.
+                assert_eq!((lost.unwrap().certainty, expected), (Certainty::Possible, None));
+                continue;
+            }
             assert_eq!(
                 lost.map(|lost| lost.first),
                 expected.map(|(first, _)| Some(first)),

@@ -205,7 +205,7 @@ fn an_earlier_question_gets_the_advice_that_saves_records() {
         (
             "05",
             "11:08:12",
-            "Keep broker 1 stopped for now: it would be elected for orders-0",
+            "Keep broker 1 stopped for now: it can be elected for orders-0",
         ),
         ("05", "11:08:12", "broker 2 would lose offsets 20 to 29"),
         (

@@ -147,9 +147,11 @@ impl Advice {
         let (before, after) = sentences.split_at(sentences.partition_point(|((rank, _), _)| *rank < Urgency::Start));
         let filled =
             |((_, sentence), partitions): &((Urgency, String), Vec<String>)| sentence.replace(THEM, &some(partitions));
-        let sentences = before
+        let sentences = recovery
+            .warnings
             .iter()
-            .map(filled)
+            .cloned()
+            .chain(before.iter().map(filled))
             .chain(recovery.advice.clone())
             .chain(after.iter().map(filled));
         let mut starts: Vec<(BrokerId, usize)> = self

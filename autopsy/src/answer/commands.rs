@@ -4,12 +4,15 @@ use models::terms::ids::{BrokerId, Brokers};
 use serde_json::{Value, json};
 use sim_core::words::joined;
 
+use crate::history::UNCLEAN;
+
 pub(super) const DESCRIBE_TOPICS: &str = "`kafka-topics --bootstrap-server HOST:PORT --describe`";
 /// The command that shows the state of each voter.
 pub(super) const DESCRIBE_QUORUM: &str = "`kafka-metadata-quorum --bootstrap-server HOST:PORT describe --replication`";
 pub(super) const DESCRIBE_SETTINGS: &str =
     "`kafka-configs --bootstrap-server HOST:PORT --describe --all --entity-type topics`";
-pub(super) const LIST_BROKERS: &str = "`kcat -L -b HOST:PORT`";
+pub(super) const LIST_BROKERS: &str =
+    "`kcat -L -b HOST:PORT` or, since Kafka 4.0, of `kafka-cluster list-endpoints --bootstrap-server HOST:PORT`";
 
 const ELECT: &str = "kafka-leader-election --bootstrap-server HOST:PORT --election-type unclean";
 const REASSIGN: &str = "kafka-reassign-partitions --bootstrap-server HOST:PORT";
@@ -75,12 +78,18 @@ impl Call {
             .map(|(name, content)| format!("echo '{content}' > {name}"));
         written.chain([self.line.clone()]).collect()
     }
+}
 
-    /// Returns the text that a simulated cluster takes.
-    pub fn submitted(&self) -> String {
-        let files = self.file.iter().map(|(name, content)| format!("\n{name}: {content}"));
-        self.line.clone() + &files.collect::<String>()
-    }
+/// Returns the line that turns unclean elections off for a topic, whose own value overrides all others. `node` is `server` or
+/// `controller`.
+pub(super) fn turn_off(node: &str, topic: &str) -> String {
+    let entity = format!("--entity-type topics --entity-name {topic}");
+    format!("kafka-configs --bootstrap-{node} HOST:PORT {entity} --alter --add-config {UNCLEAN}=false")
+}
+
+/// Returns the line that prints the settings of a topic without a broker. Since 3.0, `kafka-configs` needs one for that.
+pub(super) fn topic_in_zookeeper(topic: &str) -> String {
+    format!("zookeeper-shell HOST:PORT get /config/topics/{topic}")
 }
 
 /// Returns the line that prints the batches of all segments of these partitions on one broker. The tool reports a zeroed header

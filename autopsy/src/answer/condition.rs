@@ -1,10 +1,12 @@
 //! Determines the current condition of a partition, and how near it is to a loss.
 
 use models::metadata::{Assignment, PartitionState};
+use models::rules::defects::MOVED_ELR;
 use models::terms::UncleanElection;
 use models::terms::ids::{BrokerId, Brokers};
 use sim_core::words::plural;
 
+use super::lost::defect_name;
 use super::verdict::Verdict;
 use super::words::brokers;
 use crate::fact::Basis;
@@ -18,6 +20,8 @@ use crate::stored_log::Damage;
 pub(crate) enum Condition {
     /// A replica without the records would be elected as if it had them.
     EligibleButIncomplete(BrokerId, Option<EmptyLogCause>),
+    /// A replica that a reassignment adds is in the ELR, and no file shows how it got there or what its log has.
+    EligibleButAdded(BrokerId),
     /// No replica is eligible, so only an unclean election gives a leader.
     NoneEligible,
     /// There is no leader until these brokers are back.
@@ -38,7 +42,7 @@ pub(crate) enum Condition {
 impl Condition {
     pub fn verdict(&self) -> Verdict {
         match self {
-            Self::EligibleButIncomplete(..) => Verdict::AtRisk,
+            Self::EligibleButIncomplete(..) | Self::EligibleButAdded(_) => Verdict::AtRisk,
             Self::NoneEligible | Self::Endless | Self::Waiting(_) => Verdict::Stuck,
             Self::Offline(_) | Self::EligibilityUnknown(_) | Self::LeaderDown(_) => Verdict::Offline,
             Self::UnderMinIsr | Self::Behind(_) => Verdict::Degraded,
@@ -76,6 +80,11 @@ impl<'h> PartitionHealth<'h> {
         let mut all: Vec<Condition> = incomplete
             .map(|id| Condition::EligibleButIncomplete(id, self.entry.partition.lack(id)))
             .collect();
+        let has_no_past = self.entry.partition.steps.len() == 1;
+        if has_no_past && self.comparison.is_err() && MOVED_ELR.is_unfixed(&self.entry.history.rules()) {
+            let added = state.elr.iter().filter(|id| state.adding.contains(id));
+            all.extend(added.map(|id| Condition::EligibleButAdded(*id)));
+        }
         let Some(leader) = state.leader else {
             all.push(self.without_leader());
             return all;
@@ -290,6 +299,15 @@ impl<'h> PartitionHealth<'h> {
                 };
                 format!("can lose records: broker {id} is eligible as leader although {why}")
             }
+            Condition::EligibleButAdded(id) => format!(
+                "{}may be at risk: broker {id} is eligible as leader while a reassignment adds it. Either it had joined the ISR and has the records, or {} has left it eligible with an empty log",
+                if state.leader.is_none() {
+                    "has no leader, and "
+                } else {
+                    ""
+                },
+                defect_name(MOVED_ELR.name)
+            ),
             Condition::NoneEligible => format!(
                 "has no leader{} and will not get one by itself: no replica is eligible",
                 since()
@@ -338,7 +356,7 @@ impl<'h> PartitionHealth<'h> {
         };
         let is = match eligible.iter().all(|id| self.entry.has_failed_directory(*id)) {
             true => format!("{} failed", verb("its log directory has", "their log directories have")),
-            false if eligible.iter().all(|id| self.entry.history.is_up(*id) == Some(true)) => {
+            false if eligible.iter().all(|id| self.entry.history.is_seen_up(*id)) => {
                 "the controller has not elected it yet".to_owned()
             }
             false if eligible.iter().all(|id| self.entry.history.is_cut_off(*id)) => {

@@ -1,19 +1,18 @@
 //! Warns of the replicas whose election would lose records.
 
-use models::terms::UncleanElection;
 use models::terms::ids::BrokerId;
 
 use super::advice::{Advice, THEM, Urgency};
 use super::condition::PartitionHealth;
 use super::elections::{Election, NO_COST};
 use super::recovery::{Need, Subject};
-use super::words::{brokers, capital};
+use super::words::brokers;
 
 /// Partitions for which the cost of an unclean election gets a sentence of its own.
 const COSTS_MAX: usize = 5;
 
 impl Advice {
-    /// Names the stopped brokers that must not be the first to start, and those whose logs need a check.
+    /// Names the brokers whose logs need a check, and those that can be elected without any step.
     pub(super) fn add_leaderless(&mut self, health: &PartitionHealth<'_>, subject: &Subject<'_>) {
         if subject.need == Need::Nothing {
             return;
@@ -21,26 +20,16 @@ impl Advice {
         let (history, eligible) = (health.entry.history, health.eligible());
         let is_stopped = |id: &&BrokerId| history.is_down_or_unknown(**id);
         for id in eligible.iter().filter(is_stopped) {
-            let is_known_worse = subject.unfit.contains_key(id) && health.state.replicas.len() > 1;
-            let why = match health.higher_checkpoint(*id).filter(|_| subject.is_undecided()) {
-                _ if is_known_worse => {
-                    format!("it would be elected for {THEM}, and the others would cut their logs to its length")
-                }
-                Some(((other, higher), own)) => format!(
-                    "its checkpoint has the high watermark {own} for {THEM}, and that of broker {other} has {higher}, so its disk may be an older copy"
-                ),
-                None => continue,
-            };
-            self.kept.insert(*id);
-            let restore = match health.is_incomplete(*id) {
-                true => " If you can restore its data, do that first, and ask again.",
-                false => "",
-            };
-            self.add_sentence(
-                health.entry,
-                Urgency::Prevent,
-                format!("Keep broker {id} stopped for now: {why}.{restore}"),
-            );
+            if subject.is_undecided()
+                && !subject.unfit.contains_key(id)
+                && let Some(((other, higher), lower)) = health.higher_checkpoint(*id)
+            {
+                self.kept.insert(*id);
+                let sentence = format!(
+                    "Keep broker {id} stopped for now: its checkpoint has the high watermark {lower} for {THEM}, and that of broker {other} has {higher}, so its disk may be an older copy."
+                );
+                self.add_sentence(health.entry, Urgency::Prevent, sentence);
+            }
         }
         for id in eligible
             .iter()
@@ -101,15 +90,23 @@ impl Advice {
             return;
         }
         self.costs += 1;
-        let sentence = match (health.entry.unclean(), self.costs <= COSTS_MAX) {
-            (UncleanElection::Allowed, _) => format!(
-                "Start no other replica of {THEM} before it has a leader: unclean.leader.election.enable lets it lead. {}.",
-                capital(&costs(&elections))
-            ),
-            (UncleanElection::Refused, true) => format!("Do not force an election of {THEM}: {}.", costs(&elections)),
-            (UncleanElection::Refused, false) => format!("Do not force an election of {THEM} either."),
+        let sentence = if self.costs <= COSTS_MAX {
+            format!("Do not force an election of {THEM}: {}.", costs(&elections))
+        } else {
+            format!("Do not force an election of {THEM} either.")
         };
         self.add_sentence(health.entry, Urgency::Elect, sentence);
+    }
+
+    /// Warns of an added replica in the ELR. Without a leader, the recovery asks for the segments.
+    pub(super) fn add_doubtful_replica(&mut self, health: &PartitionHealth<'_>, id: BrokerId) {
+        if health.state.leader.is_some() {
+            let sentence = format!(
+                "Do not stop {} before broker {id} is in sync: it would be elected for {THEM}, and only its segments or the metadata log show whether it has the records.",
+                brokers(&health.state.isr)
+            );
+            self.add_sentence(health.entry, Urgency::Prevent, sentence);
+        }
     }
 
     /// Warns of a replica that lacks records, and that would be elected if the leader stopped.
@@ -120,12 +117,8 @@ impl Advice {
                 format!("Do not add broker {id} to {THEM} again until the ISR has min.insync.replicas members.")
             }
             None => return,
-            Some(_) if health.entry.history.is_down_or_unknown(id) && state.isr.contains(&id) => {
-                self.kept.insert(id);
-                format!(
-                    "Keep broker {id} stopped for now: it would be elected for {THEM}, and the others would cut their logs to its length."
-                )
-            }
+            // The recovery plays its start.
+            Some(_) if health.entry.history.is_down_or_unknown(id) && state.isr.contains(&id) => return,
             Some(_) => format!(
                 "Do not stop {}: broker {id} would be elected for {THEM}, and {} would be lost.",
                 brokers(&state.isr),

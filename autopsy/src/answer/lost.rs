@@ -222,6 +222,13 @@ impl LostRecords {
         };
         let holders: Vec<String> = loss.holders.iter().map(had).collect();
         sentences.extend((!holders.is_empty()).then(|| format!("{}.", capital(&prose_list(&holders, "and")))));
+        let previous = loss.step.and_then(|at| partition.last_leader(at));
+        if let Some(id) = previous
+            && is_unclean
+            && holders.is_empty()
+        {
+            sentences.push(format!("The partition lacks whatever broker {id} had beyond the new leader, and no file shows for sure where its log had ended."));
+        }
         sentences.push(loss.blame());
         Self {
             partition: entry.label(),

@@ -22,8 +22,9 @@
 //! - It advises a start or an election only after it has read the segments of all replicas, unless there is only one
 //!   replica. It does not read indexes, so it misses an index that points beyond a shortened segment.
 //! - It tells a lost first segment from retention only in a copy of the whole folder.
-//! - Each step is played with one timing, on a simulated cluster with at most 100 brokers and 500 kinds of affected
-//!   partitions. Beyond that, it names the best logs and advises no step.
+//! - Steps are played on the decisions of the controller. That assumes that a started broker stays up and catches up, and that
+//!   nothing else fails meanwhile.
+//! - A dynamic `unclean.leader.election.enable` for one single controller shows only in the log of that controller.
 //! - A saved script has one partition and lets the cluster settle after each event, so it cannot repeat a race, and
 //!   says so.
 
@@ -113,7 +114,7 @@ pub struct Answer {
     pub start_first: Vec<BrokerId>,
     /// The eligible brokers that must not start before the segments of all replicas are compared. The advice has the commands.
     pub check_first: Vec<BrokerId>,
-    /// The brokers whose start loses records.
+    /// The brokers whose start can lose records now.
     pub keep_stopped: Vec<BrokerId>,
     /// The things to do, in their order. Each is a sentence, followed by its commands on lines of their own.
     pub advice: Vec<String>,
@@ -159,8 +160,9 @@ impl Answer {
             .fold(Verdict::Healthy, Verdict::max);
         let mut found = of_partitions.max(overview.verdict());
         let unknown = cases.iter().filter(|(_, entry, _)| entry.state_now().known().is_none());
-        let (keep_stopped, check_first) = (parts.advice.kept.clone(), parts.advice.check_first.clone());
         let recovery = overview.recovery(history, std::mem::take(&mut parts.subjects));
+        parts.advice.kept.extend(&recovery.kept);
+        let (keep_stopped, check_first) = (parts.advice.kept.clone(), parts.advice.check_first.clone());
         let (of_partitions_now, start_first, restarts) = std::mem::take(&mut parts.advice).finish(&recovery);
         let mut cluster = overview.sentences(history, found);
         // An error that a process has survived matters only if the files have nothing better.

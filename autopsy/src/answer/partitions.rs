@@ -170,6 +170,7 @@ impl<'h> Parts<'h> {
         let advice = &mut self.advice;
         match condition {
             Condition::EligibleButIncomplete(id, _) => advice.add_incomplete_replica(health, *id),
+            Condition::EligibleButAdded(id) => advice.add_doubtful_replica(health, *id),
             Condition::Offline(eligible) => {
                 advice.note_starts(health, Urgency::Start, eligible);
                 advice.add_costs(health);

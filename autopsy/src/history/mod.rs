@@ -1,6 +1,7 @@
 //! The brokers and partitions of a real cluster over time.
 
 mod broker;
+mod configuration;
 mod control;
 mod infer;
 mod partition;
@@ -54,8 +55,9 @@ pub struct History {
     pub(crate) names: BTreeMap<TopicId, String>,
     /// The number of topics that were ever added.
     pub(crate) topic_count: u32,
-    /// The settings of the cluster in the metadata, and those in the configuration files.
+    /// The settings of the cluster in the metadata.
     pub(crate) defaults: Settings,
+    /// The settings in configuration files: `min.insync.replicas` of any node, and unclean elections of the controllers.
     pub(crate) configured: Settings,
     /// The times at which another controller became active.
     pub(crate) failovers: Vec<Time>,
@@ -132,8 +134,9 @@ pub(crate) struct Topic {
     /// The time of its creation, if the metadata log has it.
     pub created: Option<Time>,
     pub settings: Settings,
-    /// The settings in a table of topics. They include those of the configuration files.
+    /// The settings in a table of topics. They include those in the configuration file of the responding broker.
     pub shown: Settings,
+    pub has_shown_settings: bool,
     /// Its settings that the model lacks, by their names.
     pub not_modelled: BTreeMap<String, Gap>,
     /// The last change of its retention after its creation.
@@ -315,9 +318,17 @@ impl PartitionEntry<'_> {
     }
 
     pub fn settings(&self) -> Settings {
+        // Of the values in configuration files, the leader's decides about writes, and the controller's about elections.
+        let leader = self.partition.last_leader(self.partition.steps.len());
+        let of_leader = leader.and_then(|id| self.history.processes.get(&id)?.min_isr.get());
+        let of_nodes = Settings {
+            min_isr: of_leader.map(|(_, count)| *count),
+            ..self.history.configured
+        };
         self.topic
             .settings
             .or(self.history.defaults)
+            .or(of_nodes)
             .or(self.topic.shown)
             .or(self.history.configured)
     }

@@ -60,6 +60,11 @@ impl History {
         }
     }
 
+    /// Whether a tool or the current metadata log shows a broker as unfenced. Its own log cannot, because a crash leaves no line.
+    pub(crate) fn is_seen_up(&self, id: BrokerId) -> bool {
+        self.is_up(id) == Some(true) && (self.running.contains(&id) || self.log.start.is_some())
+    }
+
     pub(crate) fn activity(&self, id: BrokerId) -> Fact<Activity<'_>> {
         match self.own_end(id) {
             // A table has no time, so only the metadata log can say which of the two files is newer.

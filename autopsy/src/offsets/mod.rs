@@ -13,7 +13,7 @@ use models::rules::defects::{MISSED_DEPOSITION, MOVED_DIRECTORY, MOVED_ELR};
 use models::terms::ids::{BrokerId, Brokers};
 use serde::Serialize;
 
-use crate::history::{Change, ElectionRisk, EmptyLogCause, PartitionEntry, Step, doubted_epochs};
+use crate::history::{Change, ElectionRisk, EmptyLogCause, PartitionEntry, Step, Stop, doubted_epochs};
 use crate::stored_log::Damage;
 use crate::time::{MINUTE, Time};
 pub(crate) use comparison::{Comparison, is_set_aside};
@@ -502,7 +502,7 @@ impl<'h> Logs<'h> {
         match doubt {
             ElectionRisk::UncleanBySetting => Cause::UncleanBySetting,
             ElectionRisk::UncleanByCommand => Cause::UncleanByCommand,
-            ElectionRisk::Unclean if self.entry.settings().unclean == Some(true) => Cause::UncleanBySetting,
+            ElectionRisk::Unclean if self.entry.is_unclean_shown() => Cause::UncleanBySetting,
             ElectionRisk::Unclean => Cause::Unclean,
             ElectionRisk::Lacking(EmptyLogCause::NewDisk) => Cause::EmptyDisk,
             ElectionRisk::Lacking(EmptyLogCause::Removed) => Cause::MovedElr,
@@ -515,17 +515,27 @@ impl<'h> Logs<'h> {
         }
     }
 
+    /// Whether the files show that the new leader began exactly where the previous one had ended.
+    fn has_taken_over_all(&self, loss: &Loss) -> bool {
+        let (Some((id, Some(term))), Some(at)) = (self.previous(loss), loss.step) else {
+            return false;
+        };
+        let history = self.entry.history;
+        let elected_at = self.entry.partition.steps[at].time;
+        let mut changes = history.changes(id).iter();
+        let stop = changes.rfind(|(time, change)| *time <= elected_at && matches!(change, Change::Down(_)));
+        // After a crash, only the disk shows the end of the log, and a power loss or a new disk has changed that.
+        let has_logged_end =
+            history.has_server_log(id) && matches!(stop, Some((_, Change::Down(Stop::Clean | Stop::Stall))));
+        let is_true_end = has_logged_end && term.is_exact() && !term.has_lost_records;
+        Some(id) != loss.leader && is_true_end && Some(term.end) == loss.from
+    }
+
     /// Returns the loss that a doubtful election may have caused, unless the logs show that it had none.
     fn possible(&self, epoch: u32) -> Option<Loss> {
         let mut loss = self.loss(Some(epoch), self.starts.get(&epoch).copied());
         loss.cause = self.cause(self.doubt(epoch)?, &loss);
-        let previous = self.previous(&loss);
-        let ended = previous
-            .filter(|(id, _)| Some(*id) != loss.leader || loss.cause == Cause::EmptyDisk)
-            .and_then(|(_, term)| term);
-        let is_harmless = ended
-            .zip(loss.from)
-            .is_some_and(|(term, from)| term.is_exact() && term.end <= from && loss.cause != Cause::EmptyDisk);
+        let is_harmless = loss.cause != Cause::EmptyDisk && self.has_taken_over_all(&loss);
         // A swap of directories is in `server.log`.
         let is_logged = loss.leader.is_some_and(|id| self.entry.history.has_server_log(id));
         if is_harmless || loss.cause == Cause::ShorterLog || loss.cause == Cause::MovedDirectory && is_logged {

@@ -38,6 +38,8 @@ pub(super) struct Term {
     pub is_final: bool,
     /// A lower bound of the high watermark.
     pub committed: u64,
+    /// Whether the disk has lost the log, or its end. The later end then says nothing about the records of the term.
+    pub has_lost_records: bool,
     pub leads: bool,
     pub leads_next: bool,
     /// Whether `state-change.log` has the start of the term, so that no other term can be hidden in it.
@@ -154,7 +156,10 @@ impl ReplicaHistory {
                 self.topic = Some(id);
             }
             ReplicaEvent::Loaded(end) => self.exact(time, end, Some(DropCause::ShorterLog)),
-            ReplicaEvent::Created => self.exact(time, 0, Some(DropCause::EmptyDisk)),
+            ReplicaEvent::Created => {
+                self.open.has_lost_records = true;
+                self.exact(time, 0, Some(DropCause::EmptyDisk));
+            }
             ReplicaEvent::Swapped { kept, removed } => {
                 self.exact(time, removed, None);
                 self.exact(time, kept, Some(DropCause::Swap));
@@ -200,6 +205,7 @@ impl ReplicaHistory {
                 epochs: (self.open.epoch, None),
             });
             self.deficit = Some(DroppedRecords { from: end, ..first });
+            self.open.has_lost_records = true;
         }
         self.open.is_final &= end == self.open.end;
         (self.open.end, self.open.exact_at) = (end, Some(time));
@@ -257,6 +263,7 @@ impl ReplicaHistory {
         self.open = Term {
             epoch: Some(role.epoch),
             is_final: false,
+            has_lost_records: false,
             is_logged: role.is_state_change,
             leads,
             ..self.open

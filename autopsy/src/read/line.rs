@@ -7,12 +7,11 @@ use models::metadata::{PartitionChange, Recovery};
 use models::terms::ids::BrokerId;
 use sim_tools::tools::TopicId;
 
-use super::log_event::{Line, LogEvent, PartitionName, one, writer};
+use super::log_event::{Line, LogEvent, LoggedSetting, PartitionName, one, writer};
 use super::process_line::{error, exception, json_error, life, old_life, phase, quorum_state};
 use super::words::{after, broker, first_word, list, value, word};
 use super::zookeeper_line::{isr_update, zookeeper_change, zookeeper_removal};
 use crate::evidence::{Phase, ProcessEvent, ReplicaEvent, Role, Trim};
-use crate::history::{MIN_ISR, UNCLEAN};
 use crate::record::{DirectoryId, Epochs, PartitionRecord, Record, RegisterBrokerRecord};
 
 type Parser = for<'l> fn(Line<'l>) -> Option<Vec<LogEvent<'l>>>;
@@ -51,8 +50,12 @@ const KINDS: &[(&str, Parser)] = &[
     ("] Incarnation ", |line| one(LogEvent::Cluster(word(line.rest, " in cluster ")?))),
     ("Kafka version: ", |line| one(LogEvent::Release(first_word(line.rest)))),
     ("Kafka startTimeMs: ", |line| one(LogEvent::Now(first_word(line.rest).parse().ok()?))),
-    ("\tmin.insync.replicas = ", |line| one(LogEvent::Setting(MIN_ISR, first_word(line.rest)))),
-    ("\tunclean.leader.election.enable = ", |line| one(LogEvent::Setting(UNCLEAN, first_word(line.rest)))),
+    ("KafkaConfig values:", |_| one(LogEvent::Setting(LoggedSetting::Heading))),
+    ("\tbroker.id = ", |line| one(LogEvent::Setting(LoggedSetting::NodeId(broker(line.rest, "")?)))),
+    ("\tnode.id = ", |line| one(LogEvent::Setting(LoggedSetting::NodeId(broker(line.rest, "")?)))),
+    ("\tprocess.roles = ", |line| one(LogEvent::Setting(LoggedSetting::IsController(line.rest.contains("controller"))))),
+    ("\tmin.insync.replicas = ", |line| one(LogEvent::Setting(LoggedSetting::MinIsr(value(line.rest, "")?)))),
+    ("\tunclean.leader.election.enable = ", |line| one(LogEvent::Setting(LoggedSetting::Unclean(value(line.rest, "")?)))),
     ("[BrokerLifecycleManager id=", |_| one(LogEvent::Identity)),
     ("[ReplicaFetcher replicaId=", |_| one(LogEvent::Identity)),
     // server.log: the life of a controller, and the end of any process.

@@ -40,8 +40,8 @@ pub(super) enum LogEvent<'l> {
     Cluster(&'l str),
     /// The time in UTC at which the line was written.
     Now(i64),
-    /// A setting in the configuration file of the process.
-    Setting(&'static str, &'l str),
+    /// A line in the list of settings that a process logs at its start, and after each dynamic change.
+    Setting(LoggedSetting),
     Phase(Phase),
     /// The message of an error.
     Error(&'l str),
@@ -62,6 +62,16 @@ pub(super) enum LogEvent<'l> {
     Trimmed(&'l str, u64, Trim),
     /// The broker puts aside the log of a partition, with its topic id and its end offset.
     Stray(&'l str, Option<TopicId>, u64),
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(super) enum LoggedSetting {
+    /// The first line of the list, which alone has a time.
+    Heading,
+    NodeId(BrokerId),
+    IsController(bool),
+    MinIsr(usize),
+    Unclean(bool),
 }
 
 /// The name of a partition in a line.

@@ -11,7 +11,7 @@ use super::cluster_ids::ClusterIds;
 use super::failures::Errors;
 use super::files::{self, Lines};
 use super::line;
-use super::log_event::{self, LogEvent, PartitionName};
+use super::log_event::{self, LogEvent, LoggedSetting, PartitionName};
 use super::merged::{self, Writers};
 use super::owners::FileOwners;
 use super::zones::{Reference, ZoneOffsets, Zones};
@@ -65,6 +65,8 @@ struct Position {
     writers: Writers,
     /// The last process that a line has named as its writer.
     writer: Option<BrokerId>,
+    /// The node id in the list of settings that is being read.
+    configured_node: Option<BrokerId>,
     /// The errors of each writer. `None` stands for the one without an id.
     errors: BTreeMap<Option<BrokerId>, Errors>,
     replays: BTreeMap<String, u32>,
@@ -222,7 +224,7 @@ impl Reader<'_> {
                 (LogEvent::Release(version), _) => self.history.release.observe_version(version),
                 (LogEvent::Cluster(id), _) => self.clusters.observe(id, log.path),
                 (LogEvent::Now(millis), _) => self.zones.vote(at, Reference::Utc(Time::of(millis))),
-                (LogEvent::Setting(name, value), _) => self.history.configured.set(name, Some(value)),
+                (LogEvent::Setting(setting), _) => self.setting(setting, writer, at, position),
                 (said, Some(id)) => self.of_process(said, id, at, position),
                 (said @ (LogEvent::Error(_) | LogEvent::Exception(_) | LogEvent::Fatal(_)), None) => {
                     let process = self
@@ -234,6 +236,31 @@ impl Reader<'_> {
                 }
                 (_, None) => {}
             }
+        }
+    }
+
+    fn setting(&mut self, setting: LoggedSetting, writer: Option<BrokerId>, at: LogTime, position: &mut Position) {
+        // The lists of processes that start together can be mixed line by line.
+        let node = if position.writers.is_interleaved {
+            writer
+        } else {
+            position.configured_node.or(writer)
+        };
+        let processes = &mut self.history.processes;
+        match (setting, node) {
+            (LoggedSetting::Heading, _) => position.configured_node = None,
+            (LoggedSetting::NodeId(id), _) => position.configured_node = Some(id),
+            (LoggedSetting::IsController(is_controller), Some(id)) => {
+                processes.entry(id).or_default().is_controller = is_controller
+            }
+            (LoggedSetting::Unclean(is_on), Some(id)) => processes.entry(id).or_default().unclean.observe(at, is_on),
+            (LoggedSetting::MinIsr(count), _) => {
+                self.history.configured.min_isr = Some(count);
+                if let Some(id) = node {
+                    processes.entry(id).or_default().min_isr.observe(at, count);
+                }
+            }
+            (LoggedSetting::IsController(_) | LoggedSetting::Unclean(_), None) => {}
         }
     }
 

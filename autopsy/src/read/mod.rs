@@ -133,6 +133,7 @@ impl History {
         history.control.has_zookeeper &= history.log.start.is_none() && history.control.voters().is_none();
         history.infer(&replayed);
         history.read_outputs(&inputs, &mut clusters)?;
+        history.configured.unclean = history.unclean_of_controllers();
         history.read_replicas(&inputs, &owners);
         history.note_outdated_copies(&ends.keys().map(|path| owners.of(path)).collect::<Vec<_>>());
         for (path, end) in ends {

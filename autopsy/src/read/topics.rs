@@ -4,13 +4,13 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 use models::metadata::PartitionState;
-use models::terms::ids::{BrokerId, Brokers};
+use models::terms::ids::BrokerId;
 use sim_core::words::joined;
 use sim_tools::tools::endpoints;
-use sim_tools::tools::pasted::{self, ElrColumns};
+use sim_tools::tools::pasted::{self, ElrColumns, PastedTopic};
 use sim_tools::tools::view::{PartitionView, TopicView};
 
-use crate::history::{EmptyLogCause, History, Partition, Reason, Seen, Settings, Source, Step, empty_state};
+use crate::history::{History, Partition, Reason, Seen, Settings, Source, Step, empty_state};
 use crate::judge;
 use crate::time::Time;
 
@@ -63,8 +63,8 @@ pub(super) fn read(path: &Path, text: &str, history: &mut History) -> Result<(),
     // A broker responds to `kcat` from its own copy of the metadata.
     history.control.has_asked_controller |= table.understood > 0 && coverage.running.is_none();
     let (mut is_newer, mut has_foreign) = (false, false);
-    for view in views() {
-        match add_topic(view, coverage.elr == ElrColumns::Listed, &running, history) {
+    for topic in &table.topics {
+        match add_topic(topic, coverage.elr == ElrColumns::Listed, &running, history) {
             Some(has_newer) => is_newer |= has_newer,
             None => has_foreign = true,
         }
@@ -102,7 +102,13 @@ pub(super) fn read_endpoints(text: &str, history: &mut History) {
 }
 
 /// Adds a topic. Returns whether it has states that the metadata log lacks, or `None` if it is another topic of this name.
-fn add_topic(view: &TopicView, shows_elr: bool, running: &BTreeSet<BrokerId>, history: &mut History) -> Option<bool> {
+fn add_topic(
+    pasted: &PastedTopic,
+    shows_elr: bool,
+    running: &BTreeSet<BrokerId>,
+    history: &mut History,
+) -> Option<bool> {
+    let view = &pasted.view;
     view.id.into_iter().for_each(|id| history.identify(&view.name, id));
     let (is_whole, now) = (history.log.is_whole, history.end());
     let known = history.topics.get(&view.name).and_then(|topic| topic.id);
@@ -113,7 +119,11 @@ fn add_topic(view: &TopicView, shows_elr: bool, running: &BTreeSet<BrokerId>, hi
         return None;
     }
     let topic = history.topic(&view.name);
-    topic.shown = Settings::default();
+    // The output of `kcat`, or of a filter, says nothing about settings.
+    if pasted.head.is_some() {
+        topic.shown = Settings::default();
+        topic.has_shown_settings = true;
+    }
     for config in &view.configs {
         topic.shown.set(&config.name, Some(&config.value));
         topic.classify(&config.name, Some(&config.value));
@@ -167,17 +177,10 @@ fn add_row(state: PartitionState, shows_elr: bool, now: Time, partition: &mut Pa
             )
         }
         Some(last) => last.seen.replicas = true,
-        None => {
-            let is_suspect = |id: &_| partition.steps.is_empty() && state.adding.contains(id);
-            let suspects: Brokers = state.elr.iter().copied().filter(is_suspect).collect();
-            partition.push(Step {
-                seen,
-                ..Step::new(now, state, partition.epochs, Reason::First)
-            });
-            suspects
-                .iter()
-                .for_each(|id| partition.mark(*id, EmptyLogCause::Removed));
-        }
+        None => partition.push(Step {
+            seen,
+            ..Step::new(now, state, partition.epochs, Reason::First)
+        }),
     }
     (partition.source, partition.is_in_table) = (Source::Table, true);
 }

@@ -7,7 +7,7 @@ use models::state::log::FileEntry;
 use models::terms::ids::{BrokerId, Offset, Partition, RecordId};
 use proptest::prelude::*;
 use proptest::sample::{select, subsequence};
-use sim_cluster::state::{controlled, log};
+use sim_cluster::state::{controlled, log, log_end};
 use sim_cluster::{Cluster, ProcessChange};
 use sim_core::Span;
 use sim_formats::scenario::schema::{self, Scenario, Topic};
@@ -129,7 +129,7 @@ pub struct Site {
     terminal: Terminal,
     control: Control,
     replicas: [Vec<u32>; 2],
-    acknowledged: BTreeSet<RecordId>,
+    acknowledged: [BTreeSet<RecordId>; 2],
 }
 
 impl Site {
@@ -158,7 +158,7 @@ impl Site {
             terminal: Terminal::open(scenario, 0, Pause::No).unwrap(),
             control: incident.control,
             replicas: incident.replicas.clone(),
-            acknowledged: BTreeSet::new(),
+            acknowledged: Default::default(),
         };
         incident.events.iter().for_each(|event| site.apply(*event));
         // Without a quorum, the tools give no table.
@@ -218,7 +218,7 @@ impl Site {
             let offset = offset.0 as u32;
             let stored =
                 log(cluster.world(), leader, Partition(topic as u16)).records(Offset(offset), Offset(offset + 1));
-            self.acknowledged.extend(stored.map(|(_, record, _)| record));
+            self.acknowledged[topic].extend(stored.map(|(_, record, _)| record));
         }
     }
 
@@ -254,7 +254,16 @@ impl Site {
             .flat_map(|file| file.entries.iter().take_while(|entry| !entry.ends_a_walk()));
         let intact = reachable.filter(|entry: &&FileEntry| entry.is_counted && entry.damage.is_none());
         let records = intact.flat_map(|entry| entry.batch.records.iter());
-        records.filter(|record| self.acknowledged.contains(record)).count()
+        records
+            .filter(|record| self.acknowledged[topic].contains(record))
+            .count()
+    }
+
+    /// Whether the log of the leader ends before that of the acknowledged records.
+    pub fn has_dropped_records(&self, topic: usize) -> bool {
+        let end = |id| log_end(self.cluster().world(), (id, Partition(topic as u16))).0 as usize;
+        self.leader(topic)
+            .is_some_and(|id| end(id) < self.acknowledged[topic].len())
     }
 
     /// Returns the records of the best replica, by starting each on a copy of the cluster in which no other one runs.

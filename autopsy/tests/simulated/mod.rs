@@ -3,17 +3,15 @@
 mod disk_files;
 mod incident;
 mod operator;
+mod partial;
+mod runner;
 
 use std::cell::Cell;
 
 use proptest::prelude::*;
-use proptest::test_runner::{Config, RngSeed, TestRunner};
 
 use crate::recorded::{Files, answer};
 use incident::{Control, Event, FAULTS, Incident, Site, TOPICS};
-
-/// The incidents of a run without `AUTOPSY_SIMULATED`, which sets their number and frees the seed.
-const INCIDENTS: u32 = 12;
 
 /// What became of an incident.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -62,21 +60,8 @@ fn follow(mut site: Site, files: &Files, must_recover: bool) -> Result<Outcome, 
 
 #[test]
 fn with_all_segments_the_advice_loses_no_more_than_the_best_choice() {
-    let cases = std::env::var("AUTOPSY_SIMULATED").map(|cases| cases.parse().unwrap());
-    let config = Config {
-        rng_seed: if cases.is_ok() {
-            // A free seed, unless `PROPTEST_RNG_SEED` names one.
-            Config::default().rng_seed
-        } else {
-            RngSeed::Fixed(81)
-        },
-        cases: cases.unwrap_or(INCIDENTS),
-        max_shrink_iters: 100,
-        failure_persistence: None,
-        ..Config::default()
-    };
     let counts: [Cell<u32>; 4] = Default::default();
-    let result = TestRunner::new(config).run(&incident::incidents(), |incident| {
+    let result = runner::runner(12).run(&incident::incidents(), |incident| {
         let mut site = Site::of(&incident);
         let files = site.files(incident.has_logs);
         let outcome = follow(site, &files, true).map_err(TestCaseError::fail)?;
@@ -239,4 +224,59 @@ fn the_short_log_of_a_restarted_broker_is_not_taken_for_an_old_copy() {
     });
     let files = site.files(true);
     assert_eq!(follow(site, &files, true), Ok(Outcome::Recovered));
+}
+
+#[test]
+fn an_unclean_election_is_harmless_only_if_the_old_leader_has_logged_its_end() {
+    use Event::{Start, Stop, Write};
+    for (alone, is_clean, harmless) in [(0, true, true), (2, true, false), (2, false, false)] {
+        let mut site = Site::of(&Incident {
+            preset: "kraft-4.4",
+            control: Control::Dedicated,
+            replicas: [vec![1, 2], vec![3]],
+            min_isr: 1,
+            events: vec![Write(3), Stop(2, true), Write(alone), Stop(1, is_clean), Start(2)],
+            has_logs: true,
+        });
+        if alone > 0 {
+            // Both logs are equal then, although two acknowledged records are gone.
+            site.type_in(".disk shorten kafka1 a-0 3");
+        }
+        site.type_in(
+            "kafka-leader-election --bootstrap-server kafka4:9092 --election-type unclean --topic a --partition 0",
+        );
+        site.start(1);
+        let answer = answer(&site.files(true));
+        assert_eq!(site.has_dropped_records(0), !harmless);
+        assert_eq!(
+            (answer.harmless.len() == 1, answer.lost.is_empty()),
+            (harmless, harmless),
+            "{}",
+            answer.text(20)
+        );
+    }
+}
+
+#[test]
+fn a_log_without_a_shutdown_does_not_show_that_its_broker_runs() {
+    use Event::{Damage, Stop, Write};
+    let mut site = Site::of(&Incident {
+        preset: "kraft-4.4",
+        control: Control::Combined,
+        replicas: [vec![1, 2, 3], vec![1, 2, 3]],
+        min_isr: 1,
+        events: vec![
+            Write(3),
+            Stop(2, false),
+            Stop(3, false),
+            Write(1),
+            Stop(1, false),
+            Damage(2, 0),
+        ],
+        has_logs: true,
+    });
+    let mut files = site.files(true);
+    files.remove("endpoints.txt");
+    let text = answer(&files).text(20);
+    assert!(text.contains("kcat -L") && !text.contains("lect broker"), "{text}");
 }

@@ -4,25 +4,33 @@
 //! |---|---|
 //! | `wording` | the steps and the dead ends as sentences with their commands |
 //! | `plan` | chooses the next step among those that do no harm |
-//! | `rehearsal` | plays one step on the simulated cluster, and finds its harm |
-//! | `stage` | the simulated cluster in the state of the real one |
+//! | `hazards` | warns of the starts that would elect a shorter log now |
+//! | `rehearsal` | plays one step in all variants of all partitions, and finds its harm |
+//! | `variant` | the states of a partition that the files leave open, and the decisions of the model's controller in them |
 //! | `situation` | the processes that run, and the replicas that may lead each partition |
 
+mod hazards;
 mod plan;
 mod rehearsal;
 mod situation;
-mod stage;
+mod variant;
 mod wording;
 
 use std::collections::BTreeSet;
 
 use models::terms::ids::BrokerId;
 
+use hazards::Hazards;
 use plan::Plan;
+use rehearsal::Rehearsal;
 pub(super) use situation::{Need, Situation, Subject};
 
 /// The advice that changes the cluster.
+#[derive(Default)]
 pub(super) struct Recovery {
+    /// The warnings against starts, and the brokers that they name.
+    pub warnings: Vec<String>,
+    pub kept: BTreeSet<BrokerId>,
     /// The entries of the advice, in the order of their steps.
     pub advice: Vec<String>,
     /// The brokers that are started to give a partition its leader.
@@ -37,12 +45,22 @@ pub(super) struct Recovery {
 
 impl Recovery {
     pub fn of(situation: &Situation<'_>) -> Self {
-        let plan = Plan::of(situation);
+        let is_sound = |subject: &Subject<'_>| {
+            subject.need == Need::Nothing && subject.state.adding.is_empty() && !subject.is_endless
+        };
+        if situation.subjects.iter().all(is_sound) && situation.absent().is_empty() {
+            return Self::default();
+        }
+        let beginning = Rehearsal::begin(situation);
+        let plan = Plan::of(situation, &beginning);
+        let hazards = Hazards::of(situation, beginning, plan.opening());
         Self {
+            warnings: hazards.warnings().collect(),
+            kept: hazards.brokers(),
             advice: wording::advice(situation, &plan),
-            leading_starts: plan.leading_starts(),
+            leading_starts: plan.leading_starts(situation),
             stopped: plan.stopped(situation),
-            waiting: situation.waiting(),
+            waiting: &hazards.brokers() | &situation.undecided(),
             forced: plan.forced().map(|at| situation.subjects[at].entry.label()).collect(),
         }
     }

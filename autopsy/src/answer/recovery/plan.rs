@@ -3,22 +3,27 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
+use models::metadata::Assignment;
 use models::terms::ids::{BrokerId, Brokers};
 
-use super::rehearsal::{Action, Harm, Rehearsal};
-use super::situation::{Need, Situation};
-use super::stage::{Shape, Stage};
+use super::rehearsal::{Action, Channel, Harm, Rehearsal};
+use super::situation::{Need, Situation, Subject};
 use crate::judge::brokers_where;
 
 /// Maximum number of stopped voters whose subsets are tried.
 const VOTERS_MAX: usize = 7;
+/// Maximum number of other brokers that are tried as the first one, if the most useful one leads to a dead end.
+const OPENINGS_MAX: usize = 5;
 
-/// A step that has done no harm, with its effects. Partitions are indexes of shapes.
+/// A step that has done no harm, with its effects. Partitions are indexes of subjects.
+#[derive(Clone)]
 pub(super) struct Step {
     pub action: Action,
     pub brings_quorum: bool,
-    /// The partitions that get a leader, each with the simulated brokers that lead it in any variant.
-    pub led: Vec<(usize, Brokers)>,
+    /// The partitions that get a leader, each with the brokers that lead it in any variant.
+    pub led: Vec<(usize, BTreeSet<BrokerId>)>,
+    /// Whether an earlier step gives one of them its leader in some variants.
+    pub may_be_needless: bool,
     /// The partitions that accept writes again.
     pub accepting: Vec<usize>,
     /// The partitions whose ISR grows.
@@ -28,15 +33,14 @@ pub(super) struct Step {
 }
 
 /// A step that would be needed, and that does harm.
+#[derive(Clone)]
 pub(super) struct Refusal {
     pub action: Action,
     pub harm: Harm,
 }
 
+#[derive(Clone, Default)]
 pub(super) struct Plan {
-    pub stage: Stage,
-    /// False if the simulated cluster could not take the state of the real one.
-    pub is_played: bool,
     pub steps: Vec<Step>,
     /// The partitions for which no harmless step was found.
     pub stuck: Vec<usize>,
@@ -47,60 +51,68 @@ pub(super) struct Plan {
 }
 
 impl Plan {
-    pub fn of(situation: &Situation<'_>) -> Self {
-        let stage = Stage::of(situation);
+    pub fn of<'p>(situation: &'p Situation<'p>, beginning: &Rehearsal<'p>) -> Self {
         let withheld = &situation.undecided() | &situation.unexplored();
-        let absent = &situation.absent() - &withheld;
-        let has_work = |(shape, _): &(Shape, _)| shape.is_endless || !shape.best.is_empty();
-        let is_needed = !absent.is_empty() || stage.shapes.iter().any(has_work);
-        let rehearsal = is_needed.then(|| Rehearsal::begin(situation, &stage)).flatten();
-        let is_played = !is_needed || rehearsal.is_some();
-        let planned = rehearsal.map(|rehearsal| {
-            let mut planner = Planner {
-                situation,
-                stage: &stage,
-                rehearsal,
-                absent,
-                steps: Vec::new(),
-                refusals: Vec::new(),
-                is_repairing: false,
-            };
-            let cancellable = planner.cancellable();
-            let stuck = planner.run();
-            (planner.steps, stuck, planner.refusals, cancellable)
-        });
-        let (steps, stuck, refusals, cancellable) = planned.unwrap_or_default();
-        Self {
-            stage,
-            is_played,
-            steps,
-            stuck,
-            refusals,
-            cancellable,
+        let mut planner = Planner {
+            situation,
+            rehearsal: beginning.clone(),
+            absent: &situation.absent() - &withheld,
+            plan: Self::default(),
+            is_repairing: false,
+        };
+        planner.plan.cancellable = planner.cancellable();
+        if beginning.has_quorum || planner.start_majority() {
+            planner.turn_off();
+            planner = planner.with_most_leaders();
+            planner.repair();
         }
+        planner.plan.drop_needless_settings(situation, beginning.clone());
+        planner.plan
+    }
+
+    /// Plays the other steps without any change of a setting, and keeps the change only where it is needed.
+    fn drop_needless_settings(&mut self, situation: &Situation<'_>, mut rehearsal: Rehearsal<'_>) {
+        let actions = self.steps.iter().map(|step| &step.action);
+        let others = actions.filter(|action| !matches!(action, Action::TurnOff(..)));
+        let harms = others.flat_map(|action| rehearsal.play(action));
+        let mut needed: BTreeSet<usize> = harms.filter_map(|harm| harm.subject()).collect();
+        // The choices at a dead end were played with the setting off.
+        needed.extend(&self.stuck);
+        self.steps.retain_mut(|step| {
+            let Action::TurnOff(subjects, _) = &mut step.action else {
+                return true;
+            };
+            // If the setting is known to be on, a broker that comes back by itself would be elected, too.
+            subjects.retain(|at| needed.contains(at) || situation.subjects[*at].is_exposed());
+            !subjects.is_empty()
+        });
+    }
+
+    /// Returns the nodes that start before any step but the change of a setting.
+    pub fn opening(&self) -> &[BrokerId] {
+        let first = self
+            .steps
+            .iter()
+            .find(|step| !matches!(step.action, Action::TurnOff(..)));
+        first.map_or(&[], Step::started)
     }
 
     /// Returns the brokers that are started, before the repairs, as the best replica of a partition.
-    pub fn leading_starts(&self) -> Vec<BrokerId> {
-        let best = self.stage.shapes.iter().flat_map(|(shape, _)| &shape.best);
-        let best: BTreeSet<BrokerId> = best.map(|id| self.stage.real(*id)).collect();
-        let started = self
-            .steps
-            .iter()
-            .filter(|step| !step.is_repair)
-            .flat_map(|step| match &step.action {
-                Action::Start(nodes) => &nodes[..],
-                Action::Stop(_) | Action::Reassign(_) | Action::Elect(_) | Action::Cancel(_) => &[],
-            });
-        started.copied().filter(|id| best.contains(id)).collect()
+    pub fn leading_starts(&self, situation: &Situation<'_>) -> Vec<BrokerId> {
+        let best: BTreeSet<&BrokerId> = situation.subjects.iter().flat_map(Subject::wanted).collect();
+        let leading = self.steps.iter().filter(|step| !step.is_repair);
+        leading
+            .flat_map(Step::started)
+            .copied()
+            .filter(|id| best.contains(id))
+            .collect()
     }
 
     /// Returns the running brokers that a step stops or restarts.
     pub fn stopped(&self, situation: &Situation<'_>) -> BTreeSet<BrokerId> {
         let touched = self.steps.iter().flat_map(|step| match &step.action {
-            Action::Start(nodes) => &nodes[..],
             Action::Stop(id) => std::slice::from_ref(id),
-            Action::Reassign(_) | Action::Elect(_) | Action::Cancel(_) => &[],
+            _ => step.started(),
         });
         touched.copied().filter(|id| situation.runs(*id)).collect()
     }
@@ -108,132 +120,163 @@ impl Plan {
     /// Returns the subjects that get an unclean election, or for which no harmless step was found.
     pub fn forced(&self) -> impl Iterator<Item = usize> {
         let elected = self.steps.iter().flat_map(|step| match &step.action {
-            Action::Elect(shapes) => &shapes[..],
-            Action::Start(_) | Action::Stop(_) | Action::Reassign(_) | Action::Cancel(_) => &[],
+            Action::Elect(subjects) => &subjects[..],
+            _ => &[],
         });
-        elected
-            .chain(&self.stuck)
-            .flat_map(|at| self.stage.shapes[*at].1.iter().copied())
+        elected.chain(&self.stuck).copied()
     }
 }
 
+impl Step {
+    pub fn started(&self) -> &[BrokerId] {
+        if let Action::Start(nodes) = &self.action {
+            nodes
+        } else {
+            &[]
+        }
+    }
+}
+
+#[derive(Clone)]
 struct Planner<'p> {
     situation: &'p Situation<'p>,
-    stage: &'p Stage,
     rehearsal: Rehearsal<'p>,
-    /// The real nodes that may be started, and that no step has started yet.
+    /// The nodes that may be started, and that no step has started yet.
     absent: BTreeSet<BrokerId>,
-    steps: Vec<Step>,
-    refusals: Vec<Refusal>,
+    plan: Plan,
     is_repairing: bool,
 }
 
+fn start(id: BrokerId) -> Action {
+    Action::Start([id].into_iter().collect())
+}
+
 impl<'p> Planner<'p> {
-    /// Takes all steps. Returns the partitions that are left without a leader.
-    fn run(&mut self) -> Vec<usize> {
-        if !self.rehearsal.has_quorum() && !self.start_majority() {
-            return Vec::new();
+    /// Returns the planner after the steps that leave the fewest partitions without a leader.
+    fn with_most_leaders(self) -> Self {
+        let mut best = self.clone();
+        best.find_leaders();
+        for id in self.best_absent(false).into_iter().take(OPENINGS_MAX) {
+            if best.plan.stuck.is_empty() {
+                break;
+            }
+            let mut other = self.clone();
+            if other.take(&[start(id)]) {
+                other.find_leaders();
+                best = std::cmp::min_by_key(best, other, |planner| planner.plan.stuck.len());
+            }
         }
-        // Each step starts an absent node or gives a partition its leader. A node is stopped only together with such a start.
-        for _ in 0..=self.situation.presence.len() + self.stage.shapes.len() {
-            self.refusals.clear();
-            let has_advanced = self.start_best(true) || self.elect() || self.start_best(false) || self.stop_and_start();
-            if !has_advanced {
+        best
+    }
+
+    fn find_leaders(&mut self) {
+        // This ends, because each round starts an absent node or gives a partition its leader, and no node is stopped twice.
+        loop {
+            self.plan.refusals.clear();
+            if !(self.start_best(true) || self.elect() || self.start_best(false) || self.stop_and_retry()) {
                 break;
             }
         }
-        let stuck = self.leaderless();
-        for at in &stuck {
-            for id in &self.shape(*at).replicas {
-                self.absent.remove(&self.stage.real(*id));
-            }
+        self.plan.stuck = self.leaderless();
+    }
+
+    fn repair(&mut self) {
+        for at in &self.plan.stuck {
+            let replicas = &self.situation.subjects[*at].state.replicas;
+            self.absent.retain(|id| !replicas.contains(id));
         }
         self.is_repairing = true;
         for id in self.absent.clone() {
-            self.take(&[Action::Start([id].into_iter().collect())]);
+            self.take(&[start(id)]);
         }
         self.restore_assignments();
-        let endless = self.shapes(|shape| shape.is_endless);
+        let endless = self.subjects(|_, subject| subject.is_endless);
         if !endless.is_empty() {
             self.take(&[Action::Cancel(endless)]);
         }
-        stuck
     }
 
-    fn shape(&self, at: usize) -> &'p Shape {
-        &self.stage.shapes[at].0
+    fn subject(&self, at: usize) -> &'p Subject<'p> {
+        &self.situation.subjects[at]
     }
 
-    fn shapes(&self, is_wanted: impl Fn(&Shape) -> bool) -> Vec<usize> {
-        (0..self.stage.shapes.len())
-            .filter(|at| is_wanted(self.shape(*at)))
+    fn subjects(&self, is_wanted: impl Fn(usize, &Subject<'_>) -> bool) -> Vec<usize> {
+        (0..self.situation.subjects.len())
+            .filter(|at| is_wanted(*at, self.subject(*at)))
             .collect()
     }
 
     fn leaderless(&self) -> Vec<usize> {
-        let mut shapes = self.shapes(|shape| !shape.best.is_empty());
-        shapes.retain(|at| !self.rehearsal.is_led(*at));
-        shapes
+        self.subjects(|at, subject| !subject.wanted().is_empty() && !self.rehearsal.is_led(at))
     }
 
     /// Takes these steps if none of them does harm.
     fn take(&mut self, actions: &[Action]) -> bool {
+        self.try_steps(actions).is_ok()
+    }
+
+    /// Takes these steps, or returns the harms of the first one that has any.
+    fn try_steps(&mut self, actions: &[Action]) -> Result<(), Vec<Harm>> {
         let (mut rehearsal, mut steps) = (self.rehearsal.clone(), Vec::new());
         for action in actions {
-            let after = rehearsal.after(action).and_then(|after| match action {
-                Action::Elect(shapes) if !shapes.iter().all(|at| after.is_led(*at)) => Err(Harm::Fails),
-                _ => Ok(after),
-            });
-            match after {
-                Ok(after) => {
-                    steps.push(self.step(action, &rehearsal, &after));
-                    rehearsal = after;
+            let before = rehearsal.clone();
+            let harms = rehearsal.play(action);
+            if let Some(&harm) = harms.first() {
+                if self.plan.refusals.iter().all(|refusal| refusal.action != *action) {
+                    let action = action.clone();
+                    self.plan.refusals.push(Refusal { action, harm });
                 }
-                Err(harm) => {
-                    self.refuse(action.clone(), harm);
-                    return false;
-                }
+                return Err(harms);
             }
+            steps.push(self.step(action, &before, &rehearsal));
         }
-        for action in actions {
-            match action {
-                Action::Start(nodes) => self.absent.retain(|id| !nodes.contains(id)),
-                Action::Stop(id) => drop(self.absent.insert(*id)),
-                Action::Reassign(_) | Action::Elect(_) | Action::Cancel(_) => {}
+        for step in &steps {
+            self.absent.retain(|id| !step.started().contains(id));
+            if let Action::Stop(id) = step.action {
+                self.absent.insert(id);
             }
         }
         self.rehearsal = rehearsal;
-        self.steps.extend(steps);
-        true
-    }
-
-    fn refuse(&mut self, action: Action, harm: Harm) {
-        if self.refusals.iter().all(|refusal| refusal.action != action) {
-            self.refusals.push(Refusal { action, harm });
-        }
+        self.plan.steps.extend(steps);
+        Ok(())
     }
 
     fn step(&self, action: &Action, before: &Rehearsal<'_>, after: &Rehearsal<'_>) -> Step {
-        let in_sync = |rehearsal: &Rehearsal<'_>, at: usize| rehearsal.states(at).map(|state| state.isr.len()).min();
         let mut step = Step {
             action: action.clone(),
-            brings_quorum: !before.has_quorum(),
+            brings_quorum: after.has_quorum && !before.has_quorum,
             led: Vec::new(),
+            may_be_needless: false,
             accepting: Vec::new(),
             strengthened: Vec::new(),
             is_repair: self.is_repairing,
         };
-        for at in (0..self.stage.shapes.len()).filter(|at| after.is_led(*at)) {
+        for at in self.subjects(|at, _| after.is_led(at)) {
             if !before.is_led(at) {
-                let leaders: BTreeSet<BrokerId> = after.leaders(at).flatten().collect();
-                step.led.push((at, leaders.into_iter().collect()));
+                step.led.push((at, after.leaders(at)));
+                step.may_be_needless |= !before.leaders(at).is_empty();
             } else if !before.accepts_writes(at) && after.accepts_writes(at) {
                 step.accepting.push(at);
-            } else if in_sync(after, at) > in_sync(before, at) {
+            } else if after.in_sync_count(at) > before.in_sync_count(at) {
                 step.strengthened.push(at);
             }
         }
         step
+    }
+
+    /// Turns unclean elections off wherever they may be on. [`Plan::drop_needless_settings`] takes back what was not needed.
+    fn turn_off(&mut self) {
+        let situation = self.situation;
+        let has_broker = situation.brokers.iter().any(|id| self.rehearsal.runs(*id));
+        let channel = if has_broker || situation.history.control.has_table && situation.has_quorum() {
+            Channel::Broker
+        } else if situation.quorum.is_some() {
+            Channel::Controller
+        } else {
+            Channel::ZooKeeper
+        };
+        let subjects = self.subjects(|at, _| self.rehearsal.may_elect_uncleanly(at));
+        self.take(&[Action::TurnOff(subjects, channel)]);
     }
 
     /// Starts all stopped voters with their disks, or else just a majority.
@@ -241,27 +284,21 @@ impl<'p> Planner<'p> {
         let (voters, history) = (self.situation.voters(), self.situation.history);
         let is_able = |id: &BrokerId| self.absent.contains(id) && !history.has_new_disk(*id);
         let able: Brokers = voters.iter().copied().filter(is_able).take(VOTERS_MAX).collect();
-        let running = voters.iter().filter(|id| self.situation.runs(**id)).count();
-        let needed = (voters.len() / 2 + 1).saturating_sub(running).max(1);
+        let needed = self.rehearsal.missing_votes();
+        // If a majority runs and has no leader, a further voter is not known to help.
+        if needed == 0 || able.len() < needed {
+            return false;
+        }
+        // No tool can change a setting yet, and a controller reads its file only when it starts.
+        let mut running = voters.iter().filter(|id| self.situation.runs(**id));
+        let can_edit = running.all(|id| history.unclean_of_node(*id) == Some(false));
+        let editable = self.subjects(|_, subject| can_edit && subject.entry.is_unclean_left_to_controllers());
+        self.take(&[Action::TurnOff(editable, Channel::Files)]);
         let all = (1_u32 << able.len()) - 1;
         let fewest = (1..all).filter(|bits| bits.count_ones() as usize == needed);
-        let mut subsets = [all].into_iter().chain(fewest).filter(|_| able.len() >= needed);
-        subsets.any(|bits| {
+        [all].into_iter().chain(fewest).any(|bits| {
             let chosen = able.iter().enumerate().filter(|(at, _)| bits >> at & 1 == 1);
-            let nodes: Brokers = chosen.map(|(_, id)| *id).collect();
-            // The order in which the new controller fences and registers these brokers is a race.
-            let racing = self.leaderless().into_iter().find_map(|at| {
-                let shape = self.shape(at);
-                let is_racing = |id: &&BrokerId| nodes.contains(id) && shape.start.isr.contains(id);
-                Some(Harm::Elects(at, *shape.unfit.iter().find(is_racing)?))
-            });
-            match racing {
-                Some(harm) => {
-                    self.refuse(Action::Start(nodes), harm);
-                    false
-                }
-                None => self.take(&[Action::Start(nodes)]),
-            }
+            self.take(&[Action::Start(chosen.map(|(_, id)| *id).collect())])
         })
     }
 
@@ -269,12 +306,10 @@ impl<'p> Planner<'p> {
     fn best_absent(&self, must_be_eligible: bool) -> Vec<BrokerId> {
         let mut helped: BTreeMap<BrokerId, usize> = BTreeMap::new();
         for at in self.leaderless() {
-            let (shape, subjects) = &self.stage.shapes[at];
-            let eligible = &self.situation.subjects[subjects[0]].eligible;
-            let stopped = shape.best.iter().filter(|id| !self.rehearsal.runs(**id));
-            for id in stopped.map(|id| self.stage.real(*id)) {
-                if self.absent.contains(&id) && (!must_be_eligible || eligible.contains(&id)) {
-                    *helped.entry(id).or_default() += subjects.len();
+            let subject = self.subject(at);
+            for id in subject.wanted().iter().filter(|id| !self.rehearsal.is_live(at, **id)) {
+                if self.absent.contains(id) && (!must_be_eligible || subject.eligible.contains(id)) {
+                    *helped.entry(*id).or_default() += 1;
                 }
             }
         }
@@ -285,75 +320,91 @@ impl<'p> Planner<'p> {
 
     fn start_best(&mut self, must_be_eligible: bool) -> bool {
         let mut brokers = self.best_absent(must_be_eligible).into_iter();
-        brokers.any(|id| self.take(&[Action::Start([id].into_iter().collect())]))
+        brokers.any(|id| self.take(&[start(id)]))
     }
 
-    /// Forces the election of all partitions whose best replica runs, or else of one of them.
+    /// Forces the election of each partition whose best replica runs, unless that harms it.
     fn elect(&mut self) -> bool {
-        let mut shapes = self.leaderless();
-        shapes.retain(|at| self.shape(*at).best.iter().any(|id| self.rehearsal.runs(*id)));
-        let singles = shapes.iter().map(|at| vec![*at]).filter(|_| shapes.len() > 1);
-        let mut groups = [shapes.clone()]
-            .into_iter()
-            .filter(|all| !all.is_empty())
-            .chain(singles);
-        groups.any(|shapes| {
-            let orders: Vec<(usize, Brokers)> = shapes
+        let mut subjects = self.leaderless();
+        subjects.retain(|at| {
+            self.subject(*at)
+                .wanted()
                 .iter()
-                .filter_map(|at| Some((*at, self.better_order(*at)?)))
-                .collect();
-            let reorder = (!orders.is_empty()).then_some(Action::Reassign(orders));
-            self.take(&reorder.into_iter().chain([Action::Elect(shapes)]).collect::<Vec<_>>())
-        })
+                .any(|id| self.rehearsal.is_live(*at, *id))
+        });
+        while !subjects.is_empty() {
+            let orders = subjects.iter().filter_map(|at| Some((*at, self.better_order(*at)?)));
+            let orders: BTreeMap<usize, Brokers> = orders.collect();
+            let mut actions = vec![Action::Elect(subjects.clone())];
+            if !orders.is_empty() {
+                actions.insert(0, Action::Reassign(orders));
+            }
+            let Err(harms) = self.try_steps(&actions) else {
+                return true;
+            };
+            let harmed: BTreeSet<usize> = harms.iter().filter_map(Harm::subject).collect();
+            subjects.retain(|at| !harmed.contains(at));
+        }
+        false
     }
 
     /// Returns the running replicas with the best ones first, if an unclean election would take another one now.
     ///
     /// Kafka's tool refuses a broker that is down, so those replicas leave the assignment until they are back.
     fn better_order(&self, at: usize) -> Option<Brokers> {
-        let shape = self.shape(at);
-        let mut running = brokers_where(&shape.replicas, |id| self.rehearsal.runs(*id));
-        let is_wrong = !shape.best.contains(running.first()?);
-        let is_moving = !shape.start.adding.is_empty() || !shape.start.removing.is_empty();
-        running.sort_by_key(|id| !shape.best.contains(id));
-        (is_wrong && !is_moving).then_some(running)
+        let subject = self.subject(at);
+        let mut running = brokers_where(&subject.state.replicas, |id| self.rehearsal.is_live(at, *id));
+        let is_wrong = !subject.wanted().contains(running.first()?);
+        running.sort_by_key(|id| !subject.wanted().contains(id));
+        (is_wrong && !Assignment::of(subject.state).is_moving()).then_some(running)
     }
 
-    /// Stops a running broker that the start of the best one would make the leader, as the last known leader with a shorter log.
-    fn stop_and_start(&mut self) -> bool {
-        let pairs = self
-            .refusals
-            .iter()
-            .filter_map(|refusal| match (&refusal.action, &refusal.harm) {
-                (Action::Start(_) | Action::Elect(_), Harm::Elects(_, id)) if self.rehearsal.runs(*id) => {
-                    Some([Action::Stop(self.stage.real(*id)), refusal.action.clone()])
+    /// Tries each refused step again, after a stop of the running brokers that it would elect.
+    fn stop_and_retry(&mut self) -> bool {
+        for Refusal { action, mut harm } in self.plan.refusals.clone() {
+            let mut actions = match action {
+                Action::Reassign(orders) => vec![Action::Elect(orders.into_keys().collect())],
+                other => vec![other],
+            };
+            while let Harm::Elects(_, id, _) = harm {
+                let mut earlier = self.plan.steps.iter().map(|step| &step.action).chain(&actions);
+                if !self.rehearsal.runs(id) || earlier.any(|action| *action == Action::Stop(id)) {
+                    break;
                 }
-                _ => None,
-            });
-        let is_new = |pair: &[Action; 2]| self.steps.iter().all(|step| step.action != pair[0]);
-        let pairs: Vec<[Action; 2]> = pairs.filter(is_new).collect();
-        pairs.iter().any(|pair| self.take(pair))
+                actions.insert(0, Action::Stop(id));
+                match self.try_steps(&actions) {
+                    Ok(()) => return true,
+                    Err(harms) => harm = harms[0],
+                }
+            }
+        }
+        false
     }
 
     fn restore_assignments(&mut self) {
-        let reordered = self.steps.iter().flat_map(|step| match &step.action {
-            Action::Reassign(orders) => &orders[..],
-            Action::Start(_) | Action::Stop(_) | Action::Elect(_) | Action::Cancel(_) => &[],
-        });
-        let original = reordered.map(|(at, _)| (*at, self.shape(*at).replicas.clone()));
-        let is_back = |(_, replicas): &(usize, Brokers)| replicas.iter().all(|id| self.rehearsal.runs(*id));
-        let orders: Vec<(usize, Brokers)> = original.filter(is_back).collect();
-        if !orders.is_empty() {
-            self.take(&[Action::Reassign(orders)]);
+        let mut original = BTreeMap::new();
+        for step in &self.plan.steps {
+            if let Action::Reassign(orders) = &step.action {
+                original.extend(orders.keys().map(|at| (*at, self.subject(*at).state.replicas.clone())));
+            }
+        }
+        original.retain(|at, replicas| replicas.iter().all(|id| self.rehearsal.is_live(*at, *id)));
+        if !original.is_empty() {
+            self.take(&[Action::Reassign(original)]);
         }
     }
 
     /// Returns the partitions whose reassignment waits for a stopped broker, if a cancellation does no harm now.
     fn cancellable(&self) -> Vec<usize> {
-        let mut shapes =
-            self.shapes(|shape| !shape.is_endless && shape.start.adding.iter().any(|id| !self.rehearsal.runs(*id)));
-        shapes.retain(|at| self.situation.subjects[self.stage.shapes[*at].1[0]].need == Need::Nothing);
-        let is_harmless = !shapes.is_empty() && self.rehearsal.after(&Action::Cancel(shapes.clone())).is_ok();
-        if is_harmless { shapes } else { Vec::new() }
+        let subjects = self.subjects(|at, subject| {
+            let is_waiting = subject.state.adding.iter().any(|id| !self.rehearsal.is_live(at, *id));
+            is_waiting && !subject.is_endless && subject.need == Need::Nothing
+        });
+        let harms = self.rehearsal.clone().play(&Action::Cancel(subjects.clone()));
+        if self.rehearsal.has_quorum && harms.is_empty() {
+            subjects
+        } else {
+            Vec::new()
+        }
     }
 }

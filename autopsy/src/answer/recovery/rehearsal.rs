@@ -1,254 +1,290 @@
-//! Plays the steps of the advice on the simulated cluster, and finds the harm that a step does.
+//! Plays a step of the advice in all variants of all partitions, and finds the harm that it can do.
+//!
+//! The controller decides about each partition by itself, so the variants of different partitions need not be combined.
 
-use models::metadata::PartitionState;
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+
 use models::terms::ids::{BrokerId, Brokers};
-use sim_cluster::state::{controlled, has_controller};
-use sim_cluster::{Cluster, ProcessChange};
-use sim_tools::command::Command;
-use sim_tools::command::disks::{DiskCommand, ReplicaChange};
-use sim_tools::command::process::ProcessCommand;
-use sim_tools::ids::TopicPartition;
+use models::terms::{Choice, UncleanElection};
 
 use super::situation::Situation;
-use super::stage::{Stage, topic_name};
-use crate::answer::commands::{Call, Target};
+use super::variant::{Arrival, Controller, Outcomes, Variant};
+use crate::evidence::ProcessEvent;
 use crate::history::Stop;
+use crate::judge::Input;
 
-/// Maximum number of simulated clusters. Each start of a broker that may or may not have stopped cleanly doubles them.
-const VARIANTS_MAX: usize = 8;
-
-/// A step that changes the cluster. Partitions are indexes of shapes.
+/// A step that changes the cluster. Partitions are indexes of subjects.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Action {
-    /// Starts real nodes together. One with a failed log directory is restarted with that directory.
+    /// Sets `unclean.leader.election.enable=false` for these partitions.
+    TurnOff(Vec<usize>, Channel),
+    /// Starts nodes together. One with a failed log directory is restarted with that directory.
     Start(Brokers),
     Stop(BrokerId),
-    /// Gives partitions these simulated replicas.
-    Reassign(Vec<(usize, Brokers)>),
+    Reassign(BTreeMap<usize, Brokers>),
     Elect(Vec<usize>),
     Cancel(Vec<usize>),
 }
 
+/// The way in which a setting is changed. It depends on the processes that run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Channel {
+    Broker,
+    Controller,
+    ZooKeeper,
+    /// The configuration files of the stopped controllers.
+    Files,
+}
+
 /// The reason why a step is no advice.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Harm {
+    /// This broker can get to lead the partition, although another replica has, or may have, more of its records.
+    Elects(usize, BrokerId, Choice),
     EndsQuorum,
     /// The files do not show which brokers are voters that the quorum needs.
     MayEndQuorum,
     TakesOffline(usize),
     RefusesWrites(usize),
-    /// This simulated broker leads the partition, although another replica has more of its records.
-    Elects(usize, BrokerId),
-    /// A tool refuses the command, or the step does not reach its aim.
-    Fails,
+    /// The controller refuses the command, the step does not reach its aim, or it has too many outcomes.
+    Fails(usize),
 }
 
-/// The simulated cluster after the steps so far, once for each way in which its brokers may have stopped.
+impl Harm {
+    pub fn subject(&self) -> Option<usize> {
+        match self {
+            Self::Elects(at, ..) | Self::TakesOffline(at) | Self::RefusesWrites(at) | Self::Fails(at) => Some(*at),
+            Self::EndsQuorum | Self::MayEndQuorum => None,
+        }
+    }
+}
+
+/// The cluster after the steps so far.
 #[derive(Clone)]
 pub(super) struct Rehearsal<'r> {
     situation: &'r Situation<'r>,
-    stage: &'r Stage,
-    variants: Vec<Variant>,
-}
-
-#[derive(Clone)]
-struct Variant {
-    cluster: Cluster<'static>,
-    /// For each shape, the replicas that must not lead. One that has caught up with a leader leaves this list.
-    unfit: Vec<Brokers>,
+    pub has_quorum: bool,
+    running: BTreeSet<BrokerId>,
+    /// The voters that have their votes.
+    voting: BTreeSet<BrokerId>,
+    /// The variants of each subject.
+    variants: Vec<Rc<[Variant]>>,
 }
 
 impl<'r> Rehearsal<'r> {
-    /// Returns `None` if the simulated cluster does not stay in the state of the real one.
-    pub fn begin(situation: &'r Situation<'r>, stage: &'r Stage) -> Option<Self> {
-        let mut variant = Variant {
-            cluster: stage.open(situation)?,
-            unfit: stage.shapes.iter().map(|(shape, _)| shape.unfit.clone()).collect(),
+    pub fn begin(situation: &'r Situation<'r>) -> Self {
+        let has_vote = |id: &BrokerId| {
+            // The controller in a process can work while its broker is fenced, and an observer runs without a vote.
+            let is_missing = situation.quorum.is_some_and(|quorum| quorum.missing.contains(id));
+            !is_missing && (situation.has_quorum() || situation.runs(*id))
         };
-        variant.cluster.settle();
-        let is_as_real = |at: usize| variant.leader(at).is_some() == stage.shapes[at].0.best.is_empty();
-        let has_quorum = variant.has_quorum();
-        let is_as_real =
-            has_quorum == situation.has_quorum() && (!has_quorum || (0..stage.shapes.len()).all(is_as_real));
-        is_as_real.then(|| Self {
+        let subjects = situation.subjects.iter();
+        Self {
             situation,
-            stage,
-            variants: vec![variant],
-        })
+            has_quorum: situation.has_quorum(),
+            running: situation
+                .presence
+                .keys()
+                .copied()
+                .filter(|id| situation.runs(*id))
+                .collect(),
+            voting: situation.voters().iter().copied().filter(has_vote).collect(),
+            variants: subjects
+                .map(|subject| Variant::all(situation, subject).into())
+                .collect(),
+        }
     }
 
-    pub fn has_quorum(&self) -> bool {
-        self.variants.iter().all(Variant::has_quorum)
-    }
-
-    /// Whether a simulated broker runs. The steps are the same in all variants.
     pub fn runs(&self, id: BrokerId) -> bool {
-        self.variants[0].cluster.runs(id)
+        self.running.contains(&id)
     }
 
-    pub fn leaders(&self, shape: usize) -> impl Iterator<Item = Option<BrokerId>> {
-        self.variants.iter().map(move |variant| variant.leader(shape))
+    /// Returns the number of voters that a majority lacks.
+    pub fn missing_votes(&self) -> usize {
+        (self.situation.voters().len() / 2 + 1).saturating_sub(self.voting.len())
     }
 
-    pub fn is_led(&self, shape: usize) -> bool {
-        self.leaders(shape).all(|leader| leader.is_some())
+    fn expected(&self, at: usize) -> impl Iterator<Item = &Variant> {
+        self.variants[at].iter().filter(|variant| variant.is_expected)
     }
 
-    pub fn accepts_writes(&self, shape: usize) -> bool {
-        self.variants
+    /// Whether a replica is on a running broker, in a log directory that works.
+    pub fn is_live(&self, at: usize, id: BrokerId) -> bool {
+        self.expected(at).all(|variant| variant.is_live(id))
+    }
+
+    /// Returns the brokers that lead a partition in any variant.
+    pub fn leaders(&self, at: usize) -> BTreeSet<BrokerId> {
+        self.expected(at).filter_map(Variant::leader).collect()
+    }
+
+    pub fn is_led(&self, at: usize) -> bool {
+        self.expected(at).all(|variant| variant.leader().is_some())
+    }
+
+    pub fn in_sync_count(&self, at: usize) -> usize {
+        self.expected(at).map(Variant::in_sync_count).min().unwrap_or(0)
+    }
+
+    pub fn accepts_writes(&self, at: usize) -> bool {
+        self.is_led(at) && self.in_sync_count(at) >= self.situation.subjects[at].min_isr
+    }
+
+    pub fn may_elect_uncleanly(&self, at: usize) -> bool {
+        self.variants[at]
             .iter()
-            .all(|variant| variant.accepts_writes(self.stage, shape))
+            .any(|variant| variant.unclean == UncleanElection::Allowed)
     }
 
-    pub fn states(&self, shape: usize) -> impl Iterator<Item = &PartitionState> {
-        self.variants.iter().map(move |variant| variant.state(shape))
-    }
-
-    /// Returns the cluster after a step, or the first harm in any variant.
-    pub fn after(&self, action: &Action) -> Result<Self, Harm> {
-        let mut next = self.clone();
-        match action {
-            Action::Start(nodes) => {
-                for id in nodes.iter().filter(|id| self.runs(**id)) {
-                    next = next.after(&Action::Stop(*id))?;
-                }
-                nodes.iter().for_each(|id| next.start(*id));
+    /// Plays a step, and returns all its harms. A partition that is harmed keeps its earlier state.
+    pub fn play(&mut self, action: &Action) -> Vec<Harm> {
+        let command = |rehearsal: &mut Self, at: usize, input: Input| {
+            let mut outcomes = Outcomes::default();
+            for variant in rehearsal.variants[at].iter() {
+                rehearsal.controller(at).command(variant, &input, &mut outcomes);
             }
-            Action::Stop(id) => next.change(*id, ProcessChange::Stop),
-            Action::Reassign(shapes) => next.call(&Call::reassign(&targets(shapes.iter().cloned())))?,
-            Action::Elect(shapes) => next.call(&Call::elect(&self.as_assigned(shapes)))?,
-            Action::Cancel(shapes) => next.call(&Call::cancel(&self.as_assigned(shapes)))?,
-        }
-        // A start makes copies of all variants, and appends them in the same order.
-        for (variant, before) in next.variants.iter_mut().zip(self.variants.iter().cycle()) {
-            variant.cluster.settle();
-            variant.compare_with(before, self.stage)?;
-        }
-        let lacks_voters = self.situation.quorum.is_some_and(|quorum| !quorum.shows_each_voter());
-        match action {
-            Action::Stop(_) if lacks_voters => Err(Harm::MayEndQuorum),
-            Action::Stop(_) | Action::Start(_) | Action::Reassign(_) | Action::Elect(_) | Action::Cancel(_) => Ok(next),
-        }
-    }
-
-    fn as_assigned(&self, shapes: &[usize]) -> Vec<Target> {
-        targets(shapes.iter().map(|at| (*at, self.stage.shapes[*at].0.replicas.clone())))
-    }
-
-    fn change(&mut self, id: BrokerId, change: ProcessChange) {
-        for variant in &mut self.variants {
-            variant.cluster.change(id, change);
-        }
-    }
-
-    fn call(&mut self, call: &Call) -> Result<(), Harm> {
-        for variant in &mut self.variants {
-            let output = variant.cluster.submit(&call.submitted()).ok().flatten();
-            if output.is_none_or(|output| output.exit_code != 0) {
-                return Err(Harm::Fails);
-            }
-        }
-        Ok(())
-    }
-
-    /// Starts a real node with a clean shutdown marker, without one, or in a variant for each.
-    fn start(&mut self, id: BrokerId) {
-        let (history, directory) = (self.situation.history, self.stage.failed_directory(id));
-        let stop = history.current_stop(id);
-        let mut shapes = self.stage.shapes.iter().map(|(shape, _)| shape);
-        let is_unfit = shapes.any(|shape| shape.unfit.contains(&id));
-        let (may_have_marker, may_lack_marker) = match stop {
-            // A failed directory gets no marker.
-            _ if directory.is_some() || history.has_new_disk(id) => (false, true),
-            _ if self.situation.runs(id) || self.situation.is_cut_off(id) => (true, false),
-            // An old copy of a disk has the marker of another shutdown.
-            Some(Stop::Clean) => (true, is_unfit),
-            Some(Stop::Crash) => (false, true),
-            Some(Stop::Stall | Stop::Unknown) | None => (true, true),
+            let lacks_leader = |variant: &Variant| variant.is_expected && variant.leader().is_none();
+            outcomes.has_failed |= input == Input::Force && outcomes.variants.iter().any(lacks_leader);
+            rehearsal.adopt(at, outcomes)
         };
-        let is_eligible =
-            |state: &PartitionState| state.elr.contains(&id) || state.leader.is_none() && state.isr.contains(&id);
-        let matters = (0..self.stage.shapes.len()).any(|at| self.states(at).any(is_eligible));
-        let mut first_unclean = if may_have_marker { self.variants.len() } else { 0 };
-        if may_have_marker && may_lack_marker && matters {
-            match 2 * self.variants.len() <= VARIANTS_MAX {
-                true => self.variants.extend_from_within(..),
-                false => first_unclean /= 2,
+        match action {
+            Action::TurnOff(subjects, _) => {
+                subjects.iter().for_each(|at| self.turn_off(*at));
+                Vec::new()
+            }
+            Action::Start(nodes) => self.start(nodes),
+            Action::Stop(id) => self.stop(*id),
+            Action::Reassign(orders) => orders
+                .iter()
+                .filter_map(|(at, replicas)| command(self, *at, Input::Reassign(replicas.clone())))
+                .collect(),
+            Action::Elect(subjects) => subjects
+                .iter()
+                .filter_map(|at| command(self, *at, Input::Force))
+                .collect(),
+            Action::Cancel(subjects) => subjects
+                .iter()
+                .filter_map(|at| command(self, *at, Input::Cancel))
+                .collect(),
+        }
+    }
+
+    pub fn turn_off(&mut self, at: usize) {
+        let mut variants = self.variants[at].to_vec();
+        for variant in &mut variants {
+            variant.unclean = UncleanElection::Refused;
+        }
+        variants.dedup();
+        self.variants[at] = variants.into();
+    }
+
+    /// Returns what the start of these nodes can do to one partition, once the quorum works.
+    pub fn outcomes_of_start(&self, at: usize, nodes: &[BrokerId]) -> Outcomes {
+        let replicas = &self.situation.subjects[at].state.replicas;
+        let started = nodes.iter().filter(|id| replicas.contains(id));
+        self.race(at, &started.map(|id| self.registration(at, *id)).collect::<Vec<_>>())
+    }
+
+    fn start(&mut self, nodes: &[BrokerId]) -> Vec<Harm> {
+        let situation = self.situation;
+        let mut harms = Vec::new();
+        for id in nodes {
+            if self.runs(*id) {
+                harms.extend(self.stop(*id));
+            }
+            self.running.insert(*id);
+            // With a new directory id, a voter of a dynamic quorum is only an observer.
+            if situation.voters().contains(id) && !situation.history.has_new_disk(*id) {
+                self.voting.insert(*id);
             }
         }
-        for process in [id].into_iter().chain(directory) {
-            for variant in &mut self.variants[first_unclean..] {
-                variant.remove_marker(self.stage, process);
+        // A further voter makes the active controller decide nothing.
+        if self.has_quorum && !nodes.iter().any(|id| situation.brokers.contains(id)) {
+            return harms;
+        }
+        self.has_quorum |= self.missing_votes() == 0;
+        for (at, subject) in situation.subjects.iter().enumerate() {
+            let has_replica = nodes.iter().any(|id| subject.state.replicas.contains(id));
+            if has_replica || !self.variants[at].iter().all(Variant::is_settled) {
+                harms.extend(self.adopt(at, self.outcomes_of_start(at, nodes)));
             }
-            self.change(process, ProcessChange::Start);
+        }
+        harms
+    }
+
+    fn stop(&mut self, id: BrokerId) -> Vec<Harm> {
+        let situation = self.situation;
+        let mut harms = Vec::new();
+        self.running.remove(&id);
+        if self.voting.remove(&id) && self.missing_votes() > 0 {
+            harms.push(Harm::EndsQuorum);
+        }
+        for (at, subject) in situation.subjects.iter().enumerate() {
+            if subject.state.replicas.contains(&id) {
+                harms.extend(self.adopt(at, self.race(at, &[Arrival::Fence(id)])));
+            }
+        }
+        if situation.quorum.is_some_and(|quorum| !quorum.shows_each_voter()) {
+            harms.push(Harm::MayEndQuorum);
+        }
+        harms
+    }
+
+    fn controller(&self, at: usize) -> Controller<'r> {
+        Controller {
+            rules: &self.situation.rules,
+            min_isr: self.situation.subjects[at].min_isr,
         }
     }
-}
 
-fn targets(shapes: impl Iterator<Item = (usize, Brokers)>) -> Vec<Target> {
-    let target = |(at, replicas)| Target {
-        topic: topic_name(at),
-        index: 0,
-        replicas,
-    };
-    shapes.map(target).collect()
-}
-
-impl Variant {
-    fn has_quorum(&self) -> bool {
-        has_controller(self.cluster.world())
+    fn race(&self, at: usize, arrivals: &[Arrival]) -> Outcomes {
+        let mut outcomes = Outcomes::default();
+        for variant in self.variants[at].iter() {
+            self.controller(at).race(variant, arrivals, &mut outcomes);
+        }
+        outcomes
     }
 
-    fn state(&self, shape: usize) -> &PartitionState {
-        let partition = models::terms::ids::Partition(shape as u16);
-        let state = controlled(self.cluster.world()).partition(partition);
-        state.expect("each shape has one partition, and no step deletes it")
-    }
-
-    /// Returns the leader, if it runs.
-    fn leader(&self, shape: usize) -> Option<BrokerId> {
-        self.state(shape).leader.filter(|id| self.cluster.runs(*id))
-    }
-
-    fn accepts_writes(&self, stage: &Stage, shape: usize) -> bool {
-        let in_sync = self.state(shape).isr.iter().filter(|id| self.cluster.runs(**id));
-        self.leader(shape).is_some() && in_sync.count() >= stage.shapes[shape].0.min_isr
-    }
-
-    /// An empty disk is played like a crash. Whether its broker reports the new directory before its election is a race.
-    fn remove_marker(&mut self, stage: &Stage, id: BrokerId) {
-        let Some(at) = stage.shapes.iter().position(|(shape, _)| shape.replicas.contains(&id)) else {
-            return;
+    /// Makes the outcomes the new variants of a partition, unless one of them is a harm.
+    fn adopt(&mut self, at: usize, outcomes: Outcomes) -> Option<Harm> {
+        if let Some((id, choice)) = outcomes.elected.first() {
+            return Some(Harm::Elects(at, *id, *choice));
+        }
+        if outcomes.has_failed {
+            return Some(Harm::Fails(at));
+        }
+        let (was_led, was_accepting) = (self.is_led(at), self.accepts_writes(at));
+        let before = std::mem::replace(&mut self.variants[at], outcomes.variants.into_iter().collect());
+        let harm = if was_led && !self.is_led(at) {
+            Harm::TakesOffline(at)
+        } else if was_accepting && !self.accepts_writes(at) {
+            Harm::RefusesWrites(at)
+        } else {
+            return None;
         };
-        let command = DiskCommand::Replica(id, TopicPartition::new(topic_name(at), 0), ReplicaChange::RemoveMarker);
-        // A broker that was killed has no marker to remove.
-        let _ = self.cluster.execute(&Command::Process(ProcessCommand::Files(command)));
+        self.variants[at] = before;
+        Some(harm)
     }
 
-    /// Returns the harm since an earlier moment, and takes note of the replicas that have caught up.
-    fn compare_with(&mut self, before: &Self, stage: &Stage) -> Result<(), Harm> {
-        if !self.has_quorum() {
-            return if before.has_quorum() {
-                Err(Harm::EndsQuorum)
-            } else {
-                Err(Harm::Fails)
-            };
+    /// Returns how a broker comes back: with the marker of a clean shutdown, without it, or in either way.
+    fn registration(&self, at: usize, id: BrokerId) -> Arrival {
+        let (situation, history) = (self.situation, self.situation.history);
+        let replica = situation.subjects[at].entry.partition.replicas.get(&id);
+        let has_marker = replica
+            .and_then(|replica| replica.stored.as_ref())
+            .is_some_and(|log| log.has_marker);
+        let mut life = history.life(id).iter().map(|(_, event)| *event);
+        // The controller sees only the beginning of a shutdown, and a kill can still end it.
+        let has_finished =
+            has_marker || life.rfind(|event| *event != ProcessEvent::Expired) == Some(ProcessEvent::Stopped);
+        match history.current_stop(id) {
+            _ if history.has_new_disk(id) => Arrival::UncleanRegistration(id),
+            _ if situation.is_cut_off(id) => Arrival::Unfence(id),
+            // An old copy of a disk has the marker of another shutdown, and a failed directory gets none.
+            Some(Stop::Clean) if has_finished && !situation.damaged.contains(&id) => Arrival::Unfence(id),
+            Some(Stop::Crash) if !has_finished => Arrival::UncleanRegistration(id),
+            Some(Stop::Clean | Stop::Crash | Stop::Stall | Stop::Unknown) | None => Arrival::AnyRegistration(id),
         }
-        let shapes = 0..stage.shapes.len();
-        for at in shapes.clone() {
-            match self.leader(at) {
-                Some(leader) if self.unfit[at].contains(&leader) && before.leader(at) != Some(leader) => {
-                    return Err(Harm::Elects(at, leader));
-                }
-                Some(_) => {
-                    let isr = self.state(at).isr.clone();
-                    self.unfit[at].retain(|id| !isr.contains(id));
-                }
-                None if before.leader(at).is_some() => return Err(Harm::TakesOffline(at)),
-                None => {}
-            }
-        }
-        let mut refusing = shapes.filter(|at| before.accepts_writes(stage, *at) && !self.accepts_writes(stage, *at));
-        refusing.next().map_or(Ok(()), |at| Err(Harm::RefusesWrites(at)))
     }
 }

@@ -3,13 +3,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use models::metadata::PartitionState;
-use models::terms::UncleanElection;
+use models::rules::{RulesInForce, Switch};
 use models::terms::ids::{BrokerId, Brokers};
 
 use crate::answer::condition::{Condition, PartitionHealth};
 use crate::answer::nodes::{Node, NodeState};
 use crate::answer::quorum::Quorum;
 use crate::history::{History, PartitionEntry};
+use crate::judge::brokers_where;
 
 /// What a partition needs before it can have a leader that runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -29,7 +30,14 @@ pub(in crate::answer) struct Subject<'h> {
     pub entry: PartitionEntry<'h>,
     pub state: &'h PartitionState,
     pub need: Need,
-    /// The replicas that the controller elects by itself.
+    pub min_isr: usize,
+    /// `unclean.leader.election.enable` at the next election. `None` if the files leave both values open.
+    pub unclean: Option<bool>,
+    /// The replicas with the most complete log, if all logs were compared.
+    pub best: Brokers,
+    /// The replicas whose disks have lost records.
+    pub damaged: Brokers,
+    /// The replicas that the controller elects without an unclean election.
     pub eligible: Brokers,
     /// Whether the files show them. Otherwise any replica that is down may be one.
     pub is_eligibility_seen: bool,
@@ -51,15 +59,28 @@ impl<'h> Subject<'h> {
         };
         let unfit = state.replicas.iter().copied().filter(is_unfit);
         let is_eligibility_seen = health.is_eligibility_seen();
-        let may_be_down = |id: &BrokerId| entry.history.is_up(*id) != Some(true);
+        let may_be_down = |id: &BrokerId| !entry.history.is_seen_up(*id);
         let is_whole = |id: &BrokerId| health.has_all_records(*id);
+        let mut unclean = entry.elects_uncleanly();
+        if !has_quorum && entry.is_unclean_left_to_controllers() {
+            // A stopped controller reads its file again, which may have changed since its last start.
+            unclean.take_if(|is_on| !*is_on);
+        }
         Self {
             entry,
             state,
-            eligible: match entry.unclean() {
-                UncleanElection::Allowed => state.replicas.clone(),
-                UncleanElection::Refused if is_eligibility_seen => health.eligible(),
-                UncleanElection::Refused => state.replicas.iter().copied().filter(may_be_down).collect(),
+            min_isr: entry.min_isr().max(1),
+            unclean,
+            best: match &health.comparison {
+                _ if state.replicas.len() == 1 => state.replicas.clone(),
+                Ok(comparison) => comparison.best(),
+                Err(_) => Brokers::new(),
+            },
+            damaged: brokers_where(&state.replicas, |id| health.is_incomplete(*id)),
+            eligible: if is_eligibility_seen {
+                health.eligible()
+            } else {
+                brokers_where(&state.replicas, may_be_down)
             },
             is_eligibility_seen,
             unfit: unfit.map(|id| (id, health.election(id).loses)).collect(),
@@ -75,6 +96,16 @@ impl<'h> Subject<'h> {
     pub fn has_failed_directory(&self, id: BrokerId) -> bool {
         let may_be_new = self.entry.partition.passed_over.contains(&id) && self.unfit.contains_key(&id);
         self.entry.has_failed_directory(id) && !may_be_new
+    }
+
+    /// Returns the replicas of which one should become its leader. Empty if it has one, or if that cannot be chosen yet.
+    pub fn wanted(&self) -> &[BrokerId] {
+        if let Need::Leader(best) = &self.need { best } else { &[] }
+    }
+
+    /// Whether it has no leader, and the setting is known to allow the election of a replica that may lack records.
+    pub fn is_exposed(&self) -> bool {
+        self.unclean == Some(true) && self.need != Need::Nothing && self.best.len() < self.state.replicas.len()
     }
 
     /// Whether the files are not enough to choose its leader.
@@ -96,8 +127,8 @@ fn need(health: &PartitionHealth<'_>, has_quorum: bool) -> Need {
         return Need::Nothing;
     }
     let eligible = health.eligible();
-    let is_unknown =
-        |id: &BrokerId| has_quorum && history.is_up(*id).is_none() && !eligible.contains(id) && !is_gone(id);
+    let is_shown = |id: BrokerId| history.has_all_running || history.is_seen_up(id) || history.is_up(id) == Some(false);
+    let is_unknown = |id: &BrokerId| has_quorum && !is_shown(*id) && !eligible.contains(id) && !is_gone(id);
     let unknown: Brokers = state.replicas.iter().copied().filter(is_unknown).collect();
     match &health.comparison {
         // There is no choice, and no other copy that a start could cut.
@@ -112,6 +143,8 @@ fn need(health: &PartitionHealth<'_>, has_quorum: bool) -> Need {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Presence {
     Running,
+    /// It ran last, but its crash would be in none of the files.
+    Presumed,
     Down,
     /// It is in no ISR, and the files do not show whether it runs.
     Unknown,
@@ -122,6 +155,11 @@ pub(in crate::answer) struct Situation<'h> {
     pub history: &'h History,
     pub quorum: Option<&'h Quorum>,
     pub subjects: Vec<Subject<'h>>,
+    pub(super) rules: RulesInForce,
+    /// The nodes that the files show to be brokers.
+    pub(super) brokers: BTreeSet<BrokerId>,
+    /// The brokers with a damaged log or a failed log directory.
+    pub(super) damaged: BTreeSet<BrokerId>,
     pub(super) presence: BTreeMap<BrokerId, Presence>,
 }
 
@@ -131,21 +169,33 @@ impl<'h> Situation<'h> {
         let served = subjects.iter().filter(|subject| subject.need == Need::Nothing);
         let in_sync: BTreeSet<BrokerId> = served.flat_map(|subject| &subject.state.isr).copied().collect();
         let awaited = subjects.iter().filter(|subject| subject.need != Need::Nothing);
-        let awaited = awaited.flat_map(|Subject { state, .. }| [&state.isr, &state.elr, &state.last_known_elr]);
-        let awaited: BTreeSet<BrokerId> = awaited.flatten().copied().collect();
+        // An eligible broker would lead if it ran. That does not hold for the last known leader while the ELR has a member.
+        let awaited = awaited.filter(|subject| subject.is_eligibility_seen || !subject.is_undecided());
+        let awaited: BTreeSet<BrokerId> = awaited.flat_map(|subject| &subject.eligible).copied().collect();
         let presence = |node: &Node| match node.state {
+            // The controller in a process can run while its broker does not.
+            _ if has_quorum && node.is_broker && history.has_all_running && !history.is_seen_up(node.id) => {
+                Presence::Down
+            }
             NodeState::Running => Presence::Running,
             NodeState::CutOff if !has_quorum => Presence::Running,
             NodeState::CutOff | NodeState::Stopped | NodeState::Silent | NodeState::Failed => Presence::Down,
             NodeState::Unknown if node.is_voter && !has_quorum => Presence::Down,
-            NodeState::Unknown if in_sync.contains(&node.id) || history.is_up(node.id) == Some(true) => {
-                Presence::Running
-            }
+            NodeState::Unknown if has_quorum && history.is_seen_up(node.id) => Presence::Running,
+            NodeState::Unknown if in_sync.contains(&node.id) || history.is_seen_up(node.id) => Presence::Presumed,
             NodeState::Unknown if awaited.contains(&node.id) => Presence::Down,
-            NodeState::Unknown if node.is_voter => Presence::Running,
+            NodeState::Unknown if node.is_voter && !node.is_broker => Presence::Running,
             NodeState::Unknown => Presence::Unknown,
         };
+        let damaged = subjects.iter().flat_map(|subject| {
+            brokers_where(&subject.state.replicas, |id| {
+                subject.damaged.contains(id) || subject.has_failed_directory(*id)
+            })
+        });
         Self {
+            rules: rules(history, &subjects),
+            brokers: nodes.iter().filter(|node| node.is_broker).map(|node| node.id).collect(),
+            damaged: damaged.collect(),
             history,
             quorum,
             presence: nodes.iter().map(|node| (node.id, presence(node))).collect(),
@@ -164,7 +214,7 @@ impl<'h> Situation<'h> {
     }
 
     pub(super) fn runs(&self, id: BrokerId) -> bool {
-        self.presence.get(&id) == Some(&Presence::Running)
+        matches!(self.presence.get(&id), Some(Presence::Running | Presence::Presumed))
     }
 
     pub(super) fn has_replica(&self, id: BrokerId) -> bool {
@@ -179,7 +229,12 @@ impl<'h> Situation<'h> {
     pub(super) fn absent(&self) -> BTreeSet<BrokerId> {
         let is_down = |id: &BrokerId| self.presence.get(id) == Some(&Presence::Down);
         let of_partitions = self.subjects.iter().flat_map(|subject| {
-            let is_absent = move |id: &BrokerId| is_down(id) || subject.has_failed_directory(*id);
+            // A replica that a reassignment adds is outside the ISR while it copies.
+            let seems_down = move |id: &BrokerId| {
+                let is_unknown = self.presence.get(id) == Some(&Presence::Unknown);
+                is_unknown && self.history.control.has_table && !subject.state.adding.contains(id)
+            };
+            let is_absent = move |id: &BrokerId| is_down(id) || seems_down(id) || subject.has_failed_directory(*id);
             subject.state.replicas.iter().copied().filter(is_absent)
         });
         of_partitions
@@ -219,11 +274,21 @@ impl<'h> Situation<'h> {
         let is_broker = history.brokers.contains_key(&id) || process.is_some_and(|process| !process.life.is_empty());
         !is_broker && !self.has_replica(id) && (has_own_log || history.log.is_whole)
     }
+}
 
-    /// Returns the absent brokers that may lead a partition although another replica is better, or may be better.
-    pub(super) fn waiting(&self) -> BTreeSet<BrokerId> {
-        let leaderless = self.subjects.iter().filter(|subject| subject.need != Need::Nothing);
-        let unfit = leaderless.flat_map(|subject| subject.eligible.iter().filter(|id| subject.unfit.contains_key(id)));
-        &(&unfit.copied().collect() & &self.absent()) | &self.undecided()
+/// Returns the rules of the release, with eligible leader replicas as the states of the partitions show them.
+fn rules(history: &History, subjects: &[Subject<'_>]) -> RulesInForce {
+    let mut rules = history.rules();
+    let states = || {
+        subjects
+            .iter()
+            .filter(|subject| subject.is_eligibility_seen)
+            .map(|subject| subject.state)
+    };
+    let has_elr = states().any(|state| state.isr.is_empty() || !state.elr.is_empty());
+    // Only a controller without them keeps the last broker in the ISR, and elects it after a crash, too.
+    if !has_elr && states().any(|state| state.leader.is_none()) {
+        rules.features.elr = Switch::Off;
     }
+    rules
 }

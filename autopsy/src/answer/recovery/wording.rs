@@ -2,17 +2,17 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use models::terms::Choice;
 use models::terms::ids::{BrokerId, Brokers};
 use sim_core::words::{labelled_list, plural, prose_list};
 
 use super::plan::{Plan, Refusal, Step};
-use super::rehearsal::{Action, Harm};
-use super::situation::{Need, Situation, Subject};
-use super::stage::SHAPES_MAX;
+use super::rehearsal::{Action, Channel, Harm};
+use super::situation::{Need, Presence, Situation, Subject};
 use crate::answer::commands::{self, Call, DESCRIBE_QUORUM, DESCRIBE_TOPICS, LIST_BROKERS, Target, with_commands};
 use crate::answer::quorum::controllers;
 use crate::answer::words::{brokers, capital, some};
-use crate::history::EmptyLogCause;
+use crate::history::{EmptyLogCause, UNCLEAN};
 use crate::judge::brokers_where;
 
 /// Partitions in one command that dumps segments.
@@ -22,7 +22,9 @@ const DUMPED_MAX: usize = 10;
 pub(super) fn advice(situation: &Situation<'_>, plan: &Plan) -> Vec<String> {
     let words = Wording { situation, plan };
     let mut advice = words.questions();
+    advice.extend(words.missing_facts());
     advice.extend(words.copies());
+    advice.extend(words.unseen_elections());
     advice.extend(plan.steps.iter().enumerate().map(|(at, step)| words.step(at, step)));
     advice.extend(words.cancellation());
     advice.extend(words.dead_ends());
@@ -66,6 +68,9 @@ impl<'w> Wording<'w> {
         }
         let unknown = by_broker(&undecided, |subject| match &subject.need {
             Need::Processes(unknown) => unknown.clone(),
+            Need::Logs(_) if self.situation.history.control.has_table => brokers_where(&subject.state.replicas, |id| {
+                self.situation.presence.get(id) == Some(&Presence::Unknown)
+            }),
             Need::Nothing | Need::Logs(_) | Need::Leader(_) => Brokers::new(),
         });
         if !unknown.is_empty() {
@@ -90,6 +95,33 @@ impl<'w> Wording<'w> {
             ));
         }
         advice
+    }
+
+    /// Asks for the facts for lack of which a step was refused.
+    fn missing_facts(&self) -> BTreeSet<String> {
+        let question = |refusal: &Refusal| match refusal.harm {
+            Harm::MayEndQuorum => Some(format!(
+                "Ask again with the output of {DESCRIBE_QUORUM}: a broker has to stop, and the files do not show whether the quorum needs it."
+            )),
+            Harm::Elects(at, _, Choice::Unclean)
+                if !self.situation.has_quorum() && self.subject(at).unclean.is_none() =>
+            {
+                Some(format!(
+                    "Ask again with the folder __cluster_metadata-0 and each server.log of the controllers since their last starts: they show whether {UNCLEAN} is on."
+                ))
+            }
+            Harm::Elects(at, ..)
+                if self.situation.has_quorum()
+                    && !self.subject(at).entry.partition.is_in_table
+                    && self.subject(at).need == Need::Nothing =>
+            {
+                Some(format!(
+                    "Ask again with the output of {DESCRIBE_TOPICS}: the files do not show that the leaders still run."
+                ))
+            }
+            _ => None,
+        };
+        self.plan.refusals.iter().filter_map(question).collect()
     }
 
     fn dumps(&self, undecided: &[&Subject<'_>]) -> Vec<String> {
@@ -123,6 +155,33 @@ impl<'w> Wording<'w> {
         vec![with_commands(ask, dumps), by_hand.to_owned()]
     }
 
+    /// Warns that a follower can have the only copy of records, if the files would not show the election that has replaced them.
+    fn unseen_elections(&self) -> Option<String> {
+        let history = self.situation.history;
+        if history.log.is_whole && !history.is_log_behind() {
+            return None;
+        }
+        let served = self
+            .situation
+            .subjects
+            .iter()
+            .filter(|subject| subject.need == Need::Nothing);
+        let unseen = served.filter(|subject| !subject.entry.has_all_roles());
+        let behind: BTreeSet<BrokerId> = unseen
+            .flat_map(|Subject { state, .. }| {
+                brokers_where(&state.replicas, |id| {
+                    !state.isr.contains(id) && !state.adding.contains(id)
+                })
+            })
+            .collect();
+        let started: BTreeSet<BrokerId> = self.plan.steps.iter().flat_map(Step::started).copied().collect();
+        let followers: Brokers = started.intersection(&behind).copied().collect();
+        (!followers.is_empty()).then(|| format!(
+"Unless you know that no election was unclean, copy the log directories of {} before a start: a follower deletes the records that its leader lacks, and these files do not show the elections.",
+brokers(&followers)
+))
+    }
+
     /// Returns the step before all elections, which makes a mistake reversible.
     fn copies(&self) -> Option<String> {
         let is_elected =
@@ -147,81 +206,120 @@ impl<'w> Wording<'w> {
 
 /// The steps.
 impl<'w> Wording<'w> {
-    fn subjects(&self, shape: usize) -> impl Iterator<Item = &'w Subject<'w>> + use<'w> {
-        let all = &self.situation.subjects;
-        self.plan.stage.shapes[shape].1.iter().map(|at| &all[*at])
+    fn subject(&self, at: usize) -> &'w Subject<'w> {
+        &self.situation.subjects[at]
     }
 
-    fn names(&self, shapes: &[usize]) -> String {
-        names(shapes.iter().flat_map(|at| self.subjects(*at)))
+    fn names<'a>(&self, subjects: impl IntoIterator<Item = &'a usize>) -> String {
+        names(subjects.into_iter().map(|at| self.subject(*at)))
     }
 
-    fn real(&self, simulated: &[BrokerId]) -> Brokers {
-        simulated.iter().map(|id| self.plan.stage.real(*id)).collect()
+    fn target(&self, at: usize, replicas: &Brokers) -> Target {
+        let entry = self.subject(at).entry;
+        Target {
+            topic: entry.topic_label(),
+            index: entry.index,
+            replicas: replicas.clone(),
+        }
     }
 
-    /// Returns the real partitions of a shape, with these simulated replicas or else with their own.
-    fn targets(&self, shape: usize, replicas: Option<&Brokers>) -> Vec<Target> {
-        let target = |subject: &Subject<'_>| Target {
-            topic: subject.entry.topic_label(),
-            index: subject.entry.index,
-            replicas: replicas.map_or_else(|| subject.state.replicas.clone(), |replicas| self.real(replicas)),
-        };
-        self.subjects(shape).map(target).collect()
-    }
-
-    fn as_assigned(&self, shapes: &[usize]) -> Vec<Target> {
-        shapes.iter().flat_map(|at| self.targets(*at, None)).collect()
+    fn as_assigned(&self, subjects: &[usize]) -> Vec<Target> {
+        subjects
+            .iter()
+            .map(|at| self.target(*at, &self.subject(*at).state.replicas))
+            .collect()
     }
 
     fn step(&self, number: usize, step: &Step) -> String {
         let before = number.checked_sub(1).map(|at| &self.plan.steps[at]);
         let opening = match before {
             None => "",
-            Some(before) if step.is_repair && !before.is_repair => "when these partitions have their leaders, ",
+            Some(before) if step.is_repair && !before.is_repair && !matches!(before.action, Action::TurnOff(..)) => {
+                "when these partitions have their leaders, "
+            }
             Some(_) => "then ",
         };
-        let (sentence, call) = match &step.action {
-            Action::Start(nodes) => (self.start(nodes, step, before.is_none()), None),
-            Action::Stop(id) => (
-                format!("stop broker {id}, because the next step would elect its shorter log."),
-                None,
-            ),
-            Action::Reassign(orders) => {
-                let shapes: Vec<usize> = orders.iter().map(|(at, _)| *at).collect();
-                let targets = orders
+        let (sentence, lines) = match &step.action {
+            Action::TurnOff(subjects, channel) => self.turn_off(subjects, *channel),
+            Action::Start(nodes) => (self.start(nodes, number), Vec::new()),
+            Action::Stop(id) => {
+                let follows_start = self.plan.steps[..number]
                     .iter()
-                    .flat_map(|(at, replicas)| self.targets(*at, Some(replicas)));
-                let call = Call::reassign(&targets.collect::<Vec<_>>());
-                (self.reassignment(&shapes, orders, step), Some(call))
+                    .any(|earlier| !earlier.started().is_empty());
+                let when = if follows_start {
+                    " once the started brokers have caught up"
+                } else {
+                    ""
+                };
+                let why = "because its shorter log would be elected otherwise";
+                (
+                    format!("stop broker {id}{when}, {why}. Wait until its process has ended."),
+                    Vec::new(),
+                )
             }
-            Action::Elect(shapes) => {
-                let leaders: BTreeSet<BrokerId> = step.led.iter().flat_map(|(_, leaders)| self.real(leaders)).collect();
+            Action::Reassign(orders) => {
+                let targets: Vec<Target> = orders.iter().map(|(at, replicas)| self.target(*at, replicas)).collect();
+                (self.reassignment(orders, step), Call::reassign(&targets).typed())
+            }
+            Action::Elect(subjects) => {
+                let leaders: BTreeSet<BrokerId> = step.led.iter().flat_map(|(_, leaders)| leaders).copied().collect();
                 let leaders = brokers(&leaders.into_iter().collect::<Brokers>());
-                let sentence = format!("elect {leaders} uncleanly: that {}.", self.leaders(step));
-                (sentence, Some(Call::elect(&self.as_assigned(shapes))))
+                let mut sentence = format!("elect {leaders} uncleanly: that {}.", self.leaders(step));
+                if step.may_be_needless {
+                    sentence += " The command leaves a partition alone that has a leader by then.";
+                }
+                (sentence, Call::elect(&self.as_assigned(subjects)).typed())
             }
-            Action::Cancel(shapes) => (
+            Action::Cancel(subjects) => (
                 format!(
                     "cancel the reassignment of {}. No record is lost by that.",
-                    self.names(shapes)
+                    self.names(subjects)
                 ),
-                Some(Call::cancel(&self.as_assigned(shapes))),
+                Call::cancel(&self.as_assigned(subjects)).typed(),
             ),
         };
-        with_commands(
-            capital(&format!("{opening}{sentence}")),
-            call.iter().flat_map(Call::typed),
-        )
+        with_commands(capital(&format!("{opening}{sentence}")), lines)
     }
 
-    fn reassignment(&self, shapes: &[usize], orders: &[(usize, Brokers)], step: &Step) -> String {
-        let partitions = self.names(shapes);
+    fn turn_off(&self, subjects: &[usize], channel: Channel) -> (String, Vec<String>) {
+        let topics: BTreeSet<String> = subjects
+            .iter()
+            .map(|at| self.subject(*at).entry.topic_label())
+            .collect();
+        let why = if subjects.iter().all(|at| self.subject(*at).unclean == Some(true)) {
+            "it is on, so the controller can elect"
+        } else {
+            "only the value that the controller uses counts, and the files do not show it. If it is on, the controller can elect"
+        };
+        let each = |command: fn(&str) -> String| topics.iter().map(|topic| command(topic)).collect();
+        let (how, lines) = match channel {
+            Channel::Broker => ("", each(|topic| commands::turn_off("server", topic))),
+            Channel::Controller => (
+                " No broker runs, so give the address of a controller.",
+                each(|topic| commands::turn_off("controller", topic)),
+            ),
+            Channel::ZooKeeper => (
+                r#" No broker runs, so change it in ZooKeeper: read each node below, give its "config" this setting with the value "false", and write it back with `set` in the place of `get`."#,
+                each(commands::topic_in_zookeeper),
+            ),
+            Channel::Files => (
+                " No tool works without the quorum, so set it to false in the configuration file of each controller.",
+                Vec::new(),
+            ),
+        };
+        let sentence = format!(
+            "turn {UNCLEAN} off for {}: {why} a replica that lacks records.{how}",
+            self.names(subjects)
+        );
+        (sentence, lines)
+    }
+
+    fn reassignment(&self, orders: &BTreeMap<usize, Brokers>, step: &Step) -> String {
+        let partitions = self.names(orders.keys());
         if step.is_repair {
             return format!("give {partitions} the earlier replicas again.");
         }
-        let is_shorter =
-            |(at, replicas): &(usize, Brokers)| replicas.len() < self.plan.stage.shapes[*at].0.replicas.len();
+        let is_shorter = |(at, replicas): (&usize, &Brokers)| replicas.len() < self.subject(*at).state.replicas.len();
         let left_out = match orders.iter().any(is_shorter) {
             true => {
                 " The tool refuses brokers that are down, so these lose their replicas until you assign them again."
@@ -240,7 +338,13 @@ impl<'w> Wording<'w> {
             true => brokers(nodes),
             false => controllers(nodes),
         };
-        let has_failed_directory = |id: &BrokerId| self.plan.stage.failed_directory(*id).is_some();
+        let has_failed_directory = |id: &BrokerId| {
+            let mut hosted = situation
+                .subjects
+                .iter()
+                .filter(|subject| subject.state.replicas.contains(id));
+            hosted.any(|subject| subject.has_failed_directory(*id))
+        };
         let is_first_start = |id: &BrokerId| !self.plan.steps.iter().any(|step| step.action == Action::Stop(*id));
         match nodes {
             [id] if history.has_failed(*id) => format!("remove the cause of the error on {who}, and start {who}"),
@@ -251,13 +355,15 @@ impl<'w> Wording<'w> {
                 format!("repair the failed log directory with its data, and start {who}")
             }
             [id] if situation.is_cut_off(*id) => format!("reconnect {who}"),
+            [id] if situation.presence.get(id) == Some(&Presence::Unknown) => format!("start {who} if it is down"),
             _ => format!("start {who}"),
         }
     }
 
-    fn start(&self, nodes: &[BrokerId], step: &Step, is_first: bool) -> String {
+    fn start(&self, nodes: &[BrokerId], number: usize) -> String {
+        let step = &self.plan.steps[number];
         let order = self.order(nodes);
-        let first = if is_first && !step.is_repair { " first" } else { "" };
+        let first = if number == 0 && !step.is_repair { " first" } else { "" };
         let mut gains = Vec::new();
         gains.extend(
             step.brings_quorum
@@ -273,19 +379,29 @@ impl<'w> Wording<'w> {
         );
         let is_voter = nodes.iter().any(|id| self.situation.voters().contains(id));
         gains.extend((is_voter && !step.brings_quorum).then(|| "gives the quorum another voter".to_owned()));
-        let gains = match gains.is_empty() {
-            true => String::new(),
-            false => format!(": that {}", prose_list(&gains, "and")),
+        let is_best = |subject: &&Subject<'_>| nodes.iter().any(|id| subject.wanted().contains(id));
+        let gains = if !gains.is_empty() {
+            format!(": that {}", prose_list(&gains, "and"))
+        } else if step.is_repair {
+            String::new()
+        } else {
+            format!(
+                ": it has the best log of {}",
+                names(self.situation.subjects.iter().filter(is_best))
+            )
         };
-        let is_awaited = !step.is_repair
-            && self
-                .plan
-                .steps
-                .iter()
-                .any(|later| matches!(later.action, Action::Elect(_)));
-        // An election before that would take another replica.
+        // The next step was played only after this one had ended.
+        let is_awaited = self
+            .plan
+            .steps
+            .get(number + 1)
+            .is_some_and(|next| !next.is_repair || next.started().is_empty());
         let wait = if is_awaited {
-            " Wait until its log says that it has started."
+            plural(
+                nodes.len(),
+                " Wait until its log says that it has started.",
+                " Wait until their logs say that they have started.",
+            )
         } else {
             ""
         };
@@ -296,16 +412,14 @@ impl<'w> Wording<'w> {
     fn leaders(&self, step: &Step) -> String {
         let mut by_quality: BTreeMap<&str, Vec<&Subject<'_>>> = BTreeMap::new();
         for (at, leaders) in &step.led {
-            for subject in self.subjects(*at) {
-                let quality = match self.real(leaders).iter().all(|id| subject.whole.contains(id)) {
-                    _ if subject.need == Need::Nothing => "that runs",
-                    _ if subject.state.replicas.len() == 1 => "with the only copy",
-                    _ if !subject.is_eligibility_seen && matches!(step.action, Action::Start(_)) => "if it is eligible",
-                    true => "without a loss",
-                    false => "with the most complete log that is left",
-                };
-                by_quality.entry(quality).or_default().push(subject);
-            }
+            let subject = self.subject(*at);
+            let quality = match leaders.iter().all(|id| subject.whole.contains(id)) {
+                _ if subject.need == Need::Nothing => "that runs",
+                _ if subject.state.replicas.len() == 1 => "with the only copy",
+                true => "without a loss",
+                false => "with the most complete log that is left",
+            };
+            by_quality.entry(quality).or_default().push(subject);
         }
         let gains = by_quality
             .into_iter()
@@ -314,12 +428,15 @@ impl<'w> Wording<'w> {
     }
 
     fn cancellation(&self) -> Option<String> {
-        let shapes = Some(&self.plan.cancellable).filter(|shapes| !shapes.is_empty())?;
+        let subjects = Some(&self.plan.cancellable).filter(|subjects| !subjects.is_empty())?;
         let sentence = format!(
             "If the new replica cannot come back, cancel the reassignment of {} instead.",
-            self.names(shapes)
+            self.names(subjects)
         );
-        Some(with_commands(sentence, Call::cancel(&self.as_assigned(shapes)).typed()))
+        Some(with_commands(
+            sentence,
+            Call::cancel(&self.as_assigned(subjects)).typed(),
+        ))
     }
 }
 
@@ -328,17 +445,6 @@ impl Wording<'_> {
     fn dead_ends(&self) -> Vec<String> {
         let (plan, situation) = (self.plan, self.situation);
         let mut advice = Vec::new();
-        if !plan.is_played {
-            let why = match plan.stage.shapes.len() > SHAPES_MAX {
-                true => format!("this cluster has more than {SHAPES_MAX} kinds of affected partitions"),
-                false => "the simulated cluster does not stay in the state of these files".to_owned(),
-            };
-            advice.push(format!(
-                "No start and no election is advised, because it could not be tried: {why}."
-            ));
-            let leaderless = (0..plan.stage.shapes.len()).filter(|at| !plan.stage.shapes[*at].0.best.is_empty());
-            advice.extend(leaderless.map(|at| self.best_logs(at)));
-        }
         let has_quorum = situation.has_quorum() || plan.steps.iter().any(|step| step.brings_quorum);
         let withheld = &situation.undecided() | &situation.unexplored();
         let needed = brokers_where(situation.voters(), |id| withheld.contains(id));
@@ -353,18 +459,25 @@ impl Wording<'_> {
                 "No harmless way gives {} a leader. These are the choices.",
                 self.names(&plan.stuck)
             ));
-            advice.extend(plan.stuck.iter().map(|at| self.best_logs(*at)));
+            let mut by_best: BTreeMap<&[BrokerId], Vec<usize>> = BTreeMap::new();
+            for at in &plan.stuck {
+                by_best.entry(self.subject(*at).wanted()).or_default().push(*at);
+            }
+            advice.extend(by_best.values().map(|subjects| self.best_logs(subjects)));
         } else if !has_quorum && !plan.refusals.is_empty() {
             advice.push("No harmless way gives the quorum an active controller. These are the choices.".to_owned());
         }
         advice.extend(plan.refusals.iter().map(|refusal| self.refusal(refusal)));
+        if has_quorum && !situation.has_quorum() && !plan.refusals.is_empty() {
+            advice.push("Before you choose, ask again with new files when the quorum is back: only then do they show which brokers run.".to_owned());
+        }
         advice
     }
 
-    /// Returns the best replicas of a shape, and the cost of the others in its first partition.
-    fn best_logs(&self, shape: usize) -> String {
-        let best = brokers(&self.real(&self.plan.stage.shapes[shape].0.best));
-        let first = self.subjects(shape).next().expect("a shape has a subject");
+    /// Returns the best replicas that these partitions share, and the cost of the others in the first one.
+    fn best_logs(&self, subjects: &[usize]) -> String {
+        let first = self.subject(subjects[0]);
+        let best = brokers(first.wanted());
         let cost = |(id, loses): (&BrokerId, &String)| {
             format!(
                 " Broker {id} as the leader of {} would lose {loses}.",
@@ -372,41 +485,40 @@ impl Wording<'_> {
             )
         };
         let costs: String = first.unfit.iter().map(cost).collect();
-        format!("The most complete log of {} is on {best}.{costs}", self.names(&[shape]))
+        format!("The most complete log of {} is on {best}.{costs}", self.names(subjects))
     }
 
     fn refusal(&self, Refusal { action, harm }: &Refusal) -> String {
         let choice = match action {
+            Action::TurnOff(..) => format!("A change of {UNCLEAN}"),
             Action::Start(nodes) if nodes.iter().all(|id| self.situation.runs(*id)) => {
                 format!("A restart of {}", brokers(nodes))
             }
             Action::Start(nodes) => format!("A start of {}", labelled_list("node", nodes)),
             Action::Stop(id) => format!("A stop of broker {id}"),
-            Action::Reassign(orders) => format!(
-                "A reassignment of {}",
-                self.names(&orders.iter().map(|(at, _)| *at).collect::<Vec<_>>())
-            ),
-            Action::Elect(shapes) => format!("An unclean election of {}", self.names(shapes)),
-            Action::Cancel(shapes) => format!("A cancellation of the reassignment of {}", self.names(shapes)),
+            Action::Reassign(orders) => format!("A reassignment of {}", self.names(orders.keys())),
+            Action::Elect(subjects) => format!("An unclean election of {}", self.names(subjects)),
+            Action::Cancel(subjects) => format!("A cancellation of the reassignment of {}", self.names(subjects)),
         };
         let cost = match harm {
             Harm::EndsQuorum => "would end the quorum".to_owned(),
             Harm::MayEndQuorum => format!("may end the quorum, which {DESCRIBE_QUORUM} would show"),
             Harm::TakesOffline(at) => format!("would leave {} without a leader while it is down", self.names(&[*at])),
             Harm::RefusesWrites(at) => format!("would make {} refuse writes with acks=all", self.names(&[*at])),
-            Harm::Elects(at, id) => {
-                let (id, first) = (
-                    self.plan.stage.real(*id),
-                    self.subjects(*at).next().expect("a shape has a subject"),
-                );
-                format!(
-                    "can elect broker {id} for {}, and {} would lose {}",
-                    self.names(&[*at]),
-                    first.entry.label(),
-                    first.unfit[&id]
-                )
+            Harm::Elects(at, id, election) => {
+                let label = self.subject(*at).entry.label();
+                let how = match election {
+                    Choice::LastKnown => " as its last known leader".to_owned(),
+                    Choice::Unclean if !matches!(action, Action::Elect(_)) => format!(" if {UNCLEAN} is on"),
+                    Choice::Clean | Choice::Unclean => String::new(),
+                };
+                let loss = match self.subject(*at).unfit.get(id) {
+                    Some(records) => format!("{label} would lose {records}"),
+                    None => "only the folders of all its replicas would show what that loses".to_owned(),
+                };
+                format!("can elect broker {id} for {label}{how}, and {loss}")
             }
-            Harm::Fails => "fails on the simulated cluster".to_owned(),
+            Harm::Fails(at) => format!("could not be shown to work for {}", self.names(&[*at])),
         };
         format!("{choice} {cost}.")
     }
