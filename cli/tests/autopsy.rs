@@ -143,7 +143,7 @@ fn no_adviser_contradicts_the_autopsy() {
         ),
         (
             "plan recover kcat.txt",
-            "First start broker 1",
+            "Start no replica of",
             "answer of `sim autopsy`",
         ),
     ] {
@@ -176,4 +176,26 @@ fn all_advisers_refuse_a_row_that_no_controller_can_have_written() {
         let message = "`isr` of t-0 has broker 2, but its replicas are on brokers 1, 3";
         assert!(ran.code == 4 && ran.stderr.contains(message), "{command}: {ran:?}");
     }
+}
+
+#[test]
+fn a_recovery_has_the_steps_of_the_autopsy_and_sees_the_election_of_the_last_known_leader() {
+    let folder = cases();
+    let ran = folder.line("plan recover last-leader-runs.txt");
+    for words in [
+        "Do not start broker 2 while broker 1 runs",
+        "leaves the ELR",
+        "stop broker 1 first",
+    ] {
+        assert!(ran.code == 1 && ran.stdout.contains(words), "{words}: {ran:?}");
+    }
+    let [plan, autopsy] = ["plan recover", "autopsy"].map(|command| {
+        let ran = folder.line(&format!("{command} last-leader-runs.txt --format json"));
+        serde_json::from_str::<serde_json::Value>(&ran.stdout).unwrap()
+    });
+    assert_eq!(plan["advice"], autopsy["advice"]);
+    assert_eq!(
+        serde_json::json!([plan["order"], plan["keep_stopped"]]),
+        serde_json::json!([[], [2]])
+    );
 }

@@ -108,9 +108,8 @@ fn running(text: &str) -> Result<(Option<u32>, Release), String> {
 /// `sim plan recover`
 #[derive(Args, Debug)]
 #[command(after_long_help = "\
-The plan says why partitions have no leader, which brokers bring one back, and what an election can lose. It is tested on a \
-simulated cluster that begins in the state of the table. In case a broker cannot start, it also explains how an unclean \
-election loses the least.
+The plan says why partitions have no leader, and has the same steps as `sim autopsy`. A table does not show whether a log is \
+whole, so for a partition with several replicas the first step is to get their segments.
 
 Examples:
   $ kafka-topics.sh --bootstrap-server HOST:PORT --describe | sim plan recover -

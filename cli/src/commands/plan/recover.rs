@@ -1,15 +1,17 @@
-//! `sim plan recover`: why partitions have no leader, and which brokers to start first.
+//! `sim plan recover`: why partitions have no leader, and the steps that the planner of `sim autopsy` finds.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use autopsy::{Answer, History, Options};
 use models::decisions::partition_change::Choice;
 use serde_json::{Value, json};
 use sim_advisor::import::{Files, ImportResult};
-use sim_advisor::plan::recover::{Case, Recovery, Start, recover, recover_by};
+use sim_advisor::plan::recover::{Case, Recovery, recover, recover_by};
 use sim_advisor::rules::{copy_rules, untried};
 use sim_text::input::spelling::listed;
+use sim_tools::tools::describe::{Filter, describe};
 use sim_tools::tools::view::TopicView;
+use sim_tools::tools::{BrokerId, KafkaRelease};
 
 use super::cluster::read;
 use crate::args::Recover;
@@ -37,42 +39,61 @@ pub fn run(call: &mut Call<'_>, args: &Recover) -> CommandResult {
     };
     sim_advisor::import::add_unclean_default(&imported.scenario, &mut topics);
     call.out.gaps.extend(untried(&imported.scenario, &topics));
-    let overruling = evidence
-        .autopsy
-        .as_ref()
-        .filter(|answer| answer.obstacle_to_starts().is_some());
-    let plan = match overruling {
-        Some(answer) => recover_by(&topics, &imported.scenario, &answer.start_first),
-        None => recover(&topics, &imported.scenario)?,
-    };
-    let warnings = if overruling.is_some() {
-        Vec::new()
+    let answer = evidence.autopsy.as_ref().expect("each kind of input gets an autopsy");
+    let (mut plan, warnings) = if answer.obstacle_to_starts().is_some() {
+        (recover_by(&topics, &imported.scenario, &answer.start_first), Vec::new())
     } else {
-        warnings(&plan)
+        let plan = recover(&topics, &imported.scenario)?;
+        let warnings = warnings(&plan);
+        (plan, warnings)
     };
+    plan.order
+        .retain(|(id, _)| !answer.keep_stopped.contains(&BrokerId(*id)));
     let exit = expected_if(plan.cases.is_empty());
     let report = RecoveryPlan {
         plan,
         imported,
         warnings,
+        answer,
     };
     evidence.advise(call, &report, exit, Answer::obstacle_to_starts)
 }
 
 /// A plan with its assumptions and warnings.
-struct RecoveryPlan {
+struct RecoveryPlan<'a> {
     plan: Recovery,
     imported: ImportResult,
     warnings: Vec<String>,
+    answer: &'a Answer,
 }
 
-impl Report for RecoveryPlan {
+impl Report for RecoveryPlan<'_> {
     const SCHEMA: &'static str = "sim.plan.recover/1";
 
     fn text(&self, out: &mut Output) {
-        match self.plan.cases.is_empty() {
-            true => print_led(out, &self.plan),
-            false => print(out, &self.plan, &self.imported.assumed, &self.warnings),
+        let has_outage = !self.plan.cases.is_empty();
+        if has_outage {
+            print_cases(out, &self.plan);
+        } else {
+            out.line("all partitions have a leader");
+        }
+        print_refusing(out, &self.plan);
+        if !self.answer.advice.is_empty() {
+            out.line("\nWhat to do now");
+        }
+        for step in &self.answer.advice {
+            writeln!(out, "  {}", step.replace('\n', "\n      "));
+        }
+        if !self.answer.check_first.is_empty() {
+            out.line("  To ask again, give `sim autopsy` this table together with those files. It prints the starts and elections.");
+        }
+        if has_outage {
+            out.line("");
+            self.imported
+                .assumed
+                .iter()
+                .for_each(|text| writeln!(out, "assumed    {text}"));
+            self.warnings.iter().for_each(|text| writeln!(out, "warning    {text}"));
         }
     }
 
@@ -82,7 +103,9 @@ impl Report for RecoveryPlan {
     ///
     /// - `preset`, `assumed`, `warnings`: The release, the assumptions and the warnings of the plan.
     /// - `partitions`, `without_leader`: The number of all partitions, and of those without a leader.
-    /// - `order`, `later`: Each `broker` to start in turn, and the other stopped brokers.
+    /// - `advice`, `check_first`, `keep_stopped`: The steps, and the brokers that must not start yet, as in `sim autopsy`.
+    /// - `order`, `later`: Each `broker` that the partitions wait for, and the other stopped brokers. A start in this order keeps the
+    ///   records only if these logs are whole, so follow `advice`.
     /// - `below_min_isr`: The partitions that have a leader but refuse writes.
     /// - `cases`: The sets of partitions that lack a leader for the same reason.
     fn json(&self) -> Value {
@@ -97,6 +120,9 @@ impl Report for RecoveryPlan {
             "cases": each(&plan.cases, case_json),
             "assumed": self.imported.assumed,
             "warnings": self.warnings,
+            "advice": self.answer.advice,
+            "check_first": self.answer.check_first,
+            "keep_stopped": self.answer.keep_stopped,
         })
     }
 }
@@ -120,22 +146,30 @@ fn outage(
         imported.assumed.clear();
         copy_rules(&given.base, &mut imported.scenario);
         call.out.gaps.extend(untried(&given.base, &[]));
+        // The newest tool prints all columns.
+        let release = KafkaRelease::of_preset(models::rules::NEWEST).expect("the newest preset is a release");
+        let table = describe(&given.topics, Filter::None, &BTreeSet::new(), release.dialect()).stdout_text();
+        evidence.autopsy = Some(autopsy_of(&given.base.name, &table, &imported)?);
         return Ok((given.topics, imported));
     };
     let topics = pasted::topics(given, &text)?.topics.into_iter().map(|topic| topic.view);
     let mut imported = input::imported(given, &text, &call.settings)?;
     imported.scenario = live::apply_overrides_to_import(imported.scenario, given, call)?;
     if evidence.autopsy.is_none() {
-        let options = Options {
-            preset: models::rules::preset(&imported.scenario.preset),
-            ..Options::default()
-        };
-        let mut history = History::of_table(given, &text, &options)?;
-        history.set_rules(imported.scenario.rules_in_force()?);
-        evidence.autopsy = Some(Answer::of(&history));
+        evidence.autopsy = Some(autopsy_of(given, &text, &imported)?);
     }
     call.out.gaps.extend(imported.scenario.gaps());
     Ok((topics.collect(), imported))
+}
+
+fn autopsy_of(name: &str, table: &str, imported: &ImportResult) -> Result<Answer, CallError> {
+    let options = Options {
+        preset: models::rules::preset(&imported.scenario.preset),
+        ..Options::default()
+    };
+    let mut history = History::of_table(name, table, &options)?;
+    history.set_rules(imported.scenario.rules_in_force()?);
+    Ok(Answer::of(&history))
 }
 
 fn warnings(plan: &Recovery) -> Vec<String> {
@@ -159,16 +193,6 @@ fn warnings(plan: &Recovery) -> Vec<String> {
     warnings
 }
 
-/// Prints the answer for a table in which all partitions have a leader.
-fn print_led(out: &mut Output, plan: &Recovery) {
-    out.line("all partitions have a leader");
-    print_refusing(out, plan);
-    if !plan.later.is_empty() {
-        let down = listed(&plan.later, usize::MAX);
-        writeln!(out, "Start the brokers that are down, in any order: {down}.");
-    }
-}
-
 fn print_refusing(out: &mut Output, plan: &Recovery) {
     if !plan.below_min_isr.is_empty() {
         writeln!(
@@ -179,7 +203,7 @@ fn print_refusing(out: &mut Output, plan: &Recovery) {
     }
 }
 
-fn print(out: &mut Output, plan: &Recovery, assumed: &[String], warnings: &[String]) {
+fn print_cases(out: &mut Output, plan: &Recovery) {
     let without: usize = plan.cases.iter().map(|case| case.partitions.len()).sum();
     writeln!(
         out,
@@ -187,64 +211,20 @@ fn print(out: &mut Output, plan: &Recovery, assumed: &[String], warnings: &[Stri
         grouped(without),
         counted(plan.partitions, "partition")
     );
-    if plan
-        .cases
-        .iter()
-        .any(|case| case.state.replicas.len() > 1 && !case.starts.is_empty())
-    {
-        out.line(
-            "A table does not show whether a log is whole, and the followers cut theirs to that of the first leader.",
-        );
-        out.line("So copy the folders of these partitions on all replicas before any start, and let the command `autopsy` compare them.\n");
-    }
-    for (at, (broker, partitions)) in plan.order.iter().enumerate() {
-        let next = if at == 0 { "First start" } else { "Then start" };
-        let get = if *partitions == 1 { "gets" } else { "get" };
-        let partitions = counted(*partitions, "partition");
-        writeln!(out, "{next} broker {broker}: {partitions} {get} a leader.");
-    }
-    if !plan.later.is_empty() {
-        let later = listed(&plan.later, usize::MAX);
-        writeln!(out, "Start the others afterwards: {later}.");
-    }
-    print_refusing(out, plan);
-    let mut rows = vec![
-        ["  partitions", "no leader, because", "start", "lost records"]
-            .map(str::to_owned)
-            .to_vec(),
-    ];
-    let mut groups: BTreeMap<(String, String, String), Vec<&String>> = BTreeMap::new();
+    let mut rows = vec![vec!["  partitions".to_owned(), "no leader, because".to_owned()]];
+    let mut groups: BTreeMap<String, Vec<&String>> = BTreeMap::new();
     for case in &plan.cases {
-        let starts: Vec<u32> = case.starts.iter().map(|start| start.broker).collect();
-        let starts = match starts.is_empty() {
-            true => "-".to_owned(),
-            false => listed(&starts, NAMES_MAX),
-        };
-        let group = groups.entry((reason(case), starts, loss(case))).or_default();
-        group.extend(&case.partitions);
+        groups.entry(reason(case)).or_default().extend(&case.partitions);
     }
     let more = groups.len().saturating_sub(ROWS_MAX);
-    for ((reason, starts, loss), partitions) in groups.into_iter().take(ROWS_MAX) {
-        rows.push(vec![
-            format!("  {}", listed(partitions, NAMES_MAX)),
-            reason,
-            starts,
-            loss,
-        ]);
+    for (reason, partitions) in groups.into_iter().take(ROWS_MAX) {
+        rows.push(vec![format!("  {}", listed(partitions, NAMES_MAX)), reason]);
     }
-    out.line("");
     out.list(&rows);
     if more > 0 {
         let more = counted(more, "more group");
         writeln!(out, "  {more}: `--format json` lists all");
     }
-    print_unclean(out, plan);
-    out.line("");
-    if plan.cases.iter().all(|case| case.is_confirmed) {
-        out.line("simulated  each start, and each unclean election, gives the leaders that this plan expects");
-    }
-    assumed.iter().for_each(|text| writeln!(out, "assumed    {text}"));
-    warnings.iter().for_each(|text| writeln!(out, "warning    {text}"));
 }
 
 /// Returns the reason why a partition has no leader.
@@ -262,47 +242,6 @@ fn reason(case: &Case) -> String {
             "replicas in sync run, but cannot lead: {}. Look at their log directories",
             of(isr)
         ),
-    }
-}
-
-/// Returns what an election after the best start can lose.
-fn loss(case: &Case) -> String {
-    let words = match case.starts.first() {
-        None => "see below",
-        Some(Start {
-            after_clean: Some(Choice::Clean),
-            after_crash: Some(Choice::Clean),
-            ..
-        }) => "none, unless it has lost power or its disk",
-        Some(Start {
-            after_clean: Some(Choice::Clean),
-            after_crash: Some(_),
-            ..
-        }) => "those that its disk lacks, such as the unflushed ones after a crash",
-        Some(Start { after_crash: None, .. }) => "those that its disk lacks; after a crash, start the next one, too",
-        Some(Start { .. }) => "those that were not on its disk yet",
-    };
-    words.to_owned()
-}
-
-/// Prints what to do if the brokers cannot start.
-fn print_unclean(out: &mut Output, plan: &Recovery) {
-    let Some(case) = plan.cases.iter().find(|case| case.unclean.is_some()) else {
-        return;
-    };
-    let (topic, number) = case.partitions[0].rsplit_once('-').expect("a partition has a number");
-    let leader = case.unclean.expect("the case has this leader");
-    let only = match case.starts.is_empty() {
-        true => "Only",
-        false => "If these brokers cannot start, only",
-    };
-    for text in [
-        format!("\n{only} an unclean election helps. It loses all records that the new leader lacks."),
-        format!("It takes the first running replica: for {topic}-{number}, broker {leader}. The table does not show which replica has the most records."),
-        "Give the command `autopsy` this table and the folder of the partition from each replica. It compares their leader epochs, then their last valid batches,".to_owned(),
-        "and prints the steps that elect the best one without harm to the quorum or to other partitions.".to_owned(),
-    ] {
-        out.line(text);
     }
 }
 

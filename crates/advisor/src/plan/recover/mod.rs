@@ -1,4 +1,6 @@
-//! Why partitions have no leader, which brokers to start first, and what an unclean election would lose.
+//! Why partitions have no leader, which brokers they wait for, and which election follows each start.
+//!
+//! This is no advice, because a table does not show whether a log is whole. `autopsy::Answer::advice` has the steps that keep the records.
 //!
 //! The answer for each partition comes from the rules of the controller (`decide`). Partitions of one shape have one answer, and
 //! one of them is played on a simulated cluster that begins in its state (`trial`).
@@ -65,7 +67,7 @@ pub struct Recovery {
     pub partitions: usize,
     /// The partitions without a leader, by reason.
     pub cases: Vec<Case>,
-    /// The brokers to start one after the other, each with the number of partitions that get a leader then.
+    /// The brokers that the partitions wait for, each with the number of those that get a leader if it has stopped cleanly.
     pub order: Vec<(u32, usize)>,
     /// Brokers that are down and are not needed for a leader. They only have to copy.
     pub later: Vec<u32>,
