@@ -28,6 +28,8 @@ pub(crate) struct StoredSegment {
     expected: u64,
     /// The last batch. Only its successor shows whether its header is right.
     pending: Option<Run>,
+    /// The last batch whose successor is damaged.
+    unconfirmed: Option<Run>,
     /// Whether the batch before the pending one is damaged, so that its length is not known.
     follows_damage: bool,
     first_damage: Option<(u64, Damage)>,
@@ -61,6 +63,16 @@ impl StoredSegment {
 
     /// Adds a batch that fails its validation.
     pub fn add_damaged(&mut self, damage: Damage) {
+        // No successor confirms the header of the batch before this one, so a first jump of the offset is not taken for a compaction.
+        let may_jump = self.has_gaps || self.follows_damage;
+        if self
+            .pending
+            .take_if(|last| last.offsets.start > self.expected && !may_jump)
+            .is_some()
+        {
+            self.note(Damage::Misplaced);
+        }
+        self.unconfirmed = self.pending.clone().or(self.unconfirmed.take());
         self.settle_pending(None);
         self.invalid_from.get_or_insert(self.expected);
         self.note(damage);
@@ -92,6 +104,9 @@ impl StoredSegment {
     /// Judges the last batch by the segment that follows, or as the end of the log.
     fn closed(&self, next: Option<(u64, &Self)>, epoch_max: Option<u32>) -> Self {
         let mut segment = self.clone();
+        let has_unknown_epoch =
+            |run: &Run| Some(run) == self.unconfirmed.as_ref() && epoch_max.is_some_and(|max| run.epoch > max);
+        segment.runs.retain(|run| !has_unknown_epoch(run));
         let Some(last) = &self.pending else { return segment };
         let epoch_before = self.runs.last().map(|run| run.epoch);
         let next_epoch = next.and_then(|(_, next)| next.runs.first().or(next.pending.as_ref()));
@@ -130,8 +145,8 @@ pub(crate) struct StoredLog {
     pub has_topic_id: bool,
     /// Whether they include `.kafka_cleanshutdown` of the log directory.
     pub has_marker: bool,
-    /// The offset in `recovery-point-offset-checkpoint`. Without that file, a broker validates all segments.
-    pub recovery_point: u64,
+    /// The offset in `recovery-point-offset-checkpoint`. `None` if the files lack it.
+    pub recovery_point: Option<u64>,
 }
 
 /// The facts of the cluster that decide what a broker makes of its segments.
@@ -173,7 +188,7 @@ impl StoredLog {
         while let Some((base, segment)) = segments.next() {
             let next = segments.peek().copied();
             let mut segment = segment.closed(next, loading.epoch_max);
-            let is_validated = loading.recovers && next.is_none_or(|(base, _)| base > self.recovery_point);
+            let is_validated = loading.recovers && next.is_none_or(|(base, _)| Some(base) > self.recovery_point);
             let cut = segment.invalid_from.filter(|_| is_validated);
             segment.runs.retain(|run| cut.is_none_or(|cut| run.offsets.start < cut));
             kept.end = segment.runs.last().map_or(base, |run| run.offsets.end);
@@ -236,7 +251,7 @@ mod tests {
         let mut log = log("0: 0 x 2 | 3: 3 4");
         assert_eq!(kept(&log, RECOVERY), [0]);
         assert_eq!(kept(&log, CLEAN_START), [0, 2, 3, 4]);
-        log.recovery_point = 3;
+        log.recovery_point = Some(3);
         assert_eq!(kept(&log, RECOVERY), [0, 2, 3, 4]);
     }
 
@@ -252,6 +267,8 @@ mod tests {
         for (text, expected) in [
             ("0: 1024 1 2", &[1, 2][..]),
             ("0: 0 1e64 2", &[0, 2]),
+            ("0: 0 1025 x", &[0]),
+            ("0: 0 1e64 x", &[0]),
             ("0: 0 1 1026", &[0, 1]),
             ("0: 0 1 2e64", &[0, 1]),
             ("0: 0 1025 | 2: 2", &[0, 2]),

@@ -199,3 +199,38 @@ fn a_recovery_has_the_steps_of_the_autopsy_and_sees_the_election_of_the_last_kno
         serde_json::json!([[], [2]])
     );
 }
+
+#[test]
+fn a_recovery_takes_the_files_that_it_has_asked_for() {
+    let folder = cases();
+    let read = |name: &str| std::fs::read(folder.path().join(name)).unwrap();
+    let segment = "orders-0/00000000000000000000.log";
+    for (id, bytes) in [
+        (1, Vec::new()),
+        (2, read(&format!("lost-nothing/broker-2/{segment}"))),
+        (3, Vec::new()),
+    ] {
+        std::fs::create_dir_all(folder.path().join(format!("again/broker-{id}/orders-0"))).unwrap();
+        folder.write(&format!("again/broker-{id}/{segment}"), bytes);
+    }
+    folder.write("again/table.txt", read("last-leader-runs.txt"));
+    folder.write(
+        "again/brokers.txt",
+        "ID HOST PORT RACK STATE ENDPOINT_TYPE\n1 a 9092 null unfenced broker\n3 b 9092 null unfenced broker\n",
+    );
+    let asking = folder.line("plan recover again").stdout;
+    assert!(
+        asking.contains("whether the quorum needs it") && !asking.contains("tart broker"),
+        "{asking}"
+    );
+    folder.write("again/quorum.txt", read("lost-nothing/quorum.txt"));
+    let plan = folder.line("plan recover again").stdout;
+    let steps = [
+        "--add-config",
+        "stop broker 1",
+        "start broker 2",
+        "elect broker 2",
+        "start broker 1",
+    ];
+    assert!(steps.map(|words| plan.find(words).expect(&plan)).is_sorted(), "{plan}");
+}

@@ -135,9 +135,16 @@ fn a_recovery_names_brokers_and_partitions_although_all_have_a_leader() {
     let folder = Folder::new();
     folder.write("short.txt", OUTAGE.replace("none", "3"));
     let expected = "all partitions have a leader\n\
-        Writes with acks=all fail until more replicas are in sync: orders-0, orders-1.\n\
-        Start the brokers that are down, in any order: 1, 2.\n";
-    assert_eq!(folder.line("plan recover short.txt").stdout, expected);
+        Writes with acks=all fail until more replicas are in sync: orders-0, orders-1.\n";
+    let plan = folder.line("plan recover short.txt").stdout;
+    assert!(plan.starts_with(expected), "{plan}");
+    for words in [
+        "copy the log directories of brokers 1 and 2",
+        "Start broker 1 if it is down",
+        "start broker 2 if it is down",
+    ] {
+        assert!(plan.contains(words), "{plan}");
+    }
 }
 
 /// Many reports begin with a leader that is the only member of the ISR.

@@ -49,6 +49,11 @@ impl History {
 }
 
 impl PartitionEntry<'_> {
+    /// Whether a file has the current settings of the topic.
+    pub fn are_settings_seen(&self) -> bool {
+        self.history.has_current_settings() || self.topic.has_shown_settings
+    }
+
     /// Whether the controller elects a replica that is not in sync. `None` if the files leave both open.
     pub fn elects_uncleanly(&self) -> Option<bool> {
         let (history, topic) = (self.history, self.topic);

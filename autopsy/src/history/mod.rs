@@ -207,9 +207,10 @@ impl History {
         self.control.is_zookeeper_silent = true;
     }
 
-    /// Whether the files include a part of the metadata log, or a log of a process.
+    /// Whether the files include a part of the metadata log, a log of a process, or a table with the segments of a replica.
     pub fn has_logs(&self) -> bool {
-        self.count(&METADATA) + self.count(&[FileKind::Log]) > 0
+        let has_segments = self.control.has_table && self.count(&[FileKind::Data, FileKind::DataDump]) > 0;
+        has_segments || self.count(&METADATA) + self.count(&[FileKind::Log]) > 0
     }
 
     /// Returns all partitions in the order of their names.

@@ -175,6 +175,12 @@ impl History {
         matches!(self.activity(id).known(), Some(Activity::Failed(..)))
     }
 
+    /// Whether the log of a process ends during its start, as it does while a broker waits for the quorum.
+    pub(crate) fn is_starting(&self, id: BrokerId) -> bool {
+        let phase = self.processes.get(&id).and_then(|process| process.phase.get());
+        phase.is_some_and(|(time, phase)| *phase == Phase::Starting && !self.is_back_after(id, Time(time.0 - SKEW)))
+    }
+
     /// Whether a node has been formatted since its last registration.
     pub(crate) fn has_new_disk(&self, id: BrokerId) -> bool {
         self.processes.get(&id).is_some_and(|process| process.has_new_disk)

@@ -87,6 +87,17 @@ fn without(all: &[Range<u64>], own: &[Range<u64>]) -> Vec<Range<u64>> {
 
 /// Returns the intact records with which a replica would lead, if its segments were read.
 pub(super) fn kept_log(entry: PartitionEntry<'_>, id: BrokerId) -> Option<KeptLog> {
+    loaded_log(entry, id, Validation::Full)
+}
+
+/// What a start is taken to validate, if the files of the log directory that decide it are missing.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Validation {
+    Full,
+    Skipped,
+}
+
+fn loaded_log(entry: PartitionEntry<'_>, id: BrokerId, validation: Validation) -> Option<KeptLog> {
     let (history, partition) = (entry.history, entry.partition);
     let stored = partition.replicas.get(&id)?.stored.as_ref()?;
     if is_set_aside(entry, id) {
@@ -94,7 +105,8 @@ pub(super) fn kept_log(entry: PartitionEntry<'_>, id: BrokerId) -> Option<KeptLo
     }
     let runs = !history.is_down_or_unknown(id);
     let stop = history.current_stop(id);
-    let is_clean = stored.has_marker || stop == Some(Stop::Clean);
+    let is_skipped = validation == Validation::Skipped && stored.recovery_point.is_none();
+    let is_clean = is_skipped || stored.has_marker || stop == Some(Stop::Clean);
     let checkpointed = partition
         .replicas
         .values()
@@ -129,11 +141,11 @@ fn may_be_set_aside(entry: PartitionEntry<'_>, id: BrokerId) -> bool {
 }
 
 /// Returns the records of a replica, if the files show its whole end.
-pub(super) fn candidate(entry: PartitionEntry<'_>, id: BrokerId) -> Option<Candidate> {
+pub(super) fn candidate(entry: PartitionEntry<'_>, id: BrokerId, validation: Validation) -> Option<Candidate> {
     if may_be_set_aside(entry, id) && !is_set_aside(entry, id) {
         return None;
     }
-    let Some(kept) = kept_log(entry, id) else {
+    let Some(kept) = loaded_log(entry, id, validation) else {
         let is_down = entry.history.is_down_or_unknown(id);
         let is_empty = entry.partition.lack(id) == Some(EmptyLogCause::NewDisk) && is_down;
         return is_empty.then(|| Candidate {

@@ -16,6 +16,7 @@ use serde::Serialize;
 use crate::history::{Change, ElectionRisk, EmptyLogCause, PartitionEntry, Step, Stop, doubted_epochs};
 use crate::stored_log::Damage;
 use crate::time::{MINUTE, Time};
+use comparison::Validation;
 pub(crate) use comparison::{Comparison, is_set_aside};
 pub(crate) use replica::LogEnd;
 use replica::{DropCause, ReplicaHistory, Term};
@@ -180,12 +181,25 @@ impl<'h> Logs<'h> {
     /// Compares the logs of these replicas.
     ///
     /// # Errors
-    /// Returns the replicas whose logs the files do not have.
+    /// Returns the replicas whose logs the files do not have, or the damaged ones if the choice depends on where a start cuts them.
     pub fn compare(&self, replicas: &[BrokerId]) -> Result<Comparison, Brokers> {
+        let comparison = self.compare_after(replicas, Validation::Full)?;
+        let best_if_uncut = self.compare_after(replicas, Validation::Skipped)?.best();
+        if comparison.best().iter().all(|id| best_if_uncut.contains(id)) {
+            return Ok(comparison);
+        }
+        Err(replicas
+            .iter()
+            .copied()
+            .filter(|id| self.first_damage(*id).is_some())
+            .collect())
+    }
+
+    fn compare_after(&self, replicas: &[BrokerId], validation: Validation) -> Result<Comparison, Brokers> {
         let is_current = |id: &&BrokerId| self.walks.get(id).is_none_or(|walk| !walk.has_outdated_copy);
         let read = replicas.iter().filter(is_current);
         let read: BTreeMap<_, _> = read
-            .filter_map(|id| Some((*id, comparison::candidate(self.entry, *id)?)))
+            .filter_map(|id| Some((*id, comparison::candidate(self.entry, *id, validation)?)))
             .collect();
         match read.len() == replicas.len() {
             true => Ok(Comparison::of(&read)),

@@ -162,7 +162,7 @@ pub(super) fn verify_segment(
     stored.has_topic_id |= given.contains(&folder.join(TOPIC_ID_FILE));
     stored.has_marker |= given.contains(&directory.join(MARKER_FILE));
     let own_row = format!("\n{topic} {index} ");
-    stored.recovery_point = recovery_points.and_then(|text| value(&text, &own_row)).unwrap_or(0);
+    stored.recovery_point = recovery_points.map(|text| value(&text, &own_row).unwrap_or(0));
     Ok(())
 }
 

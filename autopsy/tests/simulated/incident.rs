@@ -133,8 +133,21 @@ pub struct Site {
 }
 
 impl Site {
-    /// Returns the cluster at the end of an incident.
+    /// Returns the cluster at the end of an incident, with a quorum, so that the tools give a table.
     pub fn of(incident: &Incident) -> Self {
+        let mut site = Self::as_left(incident);
+        site.ensure_quorum();
+        site
+    }
+
+    fn ensure_quorum(&mut self) {
+        if !self.has_controller() {
+            self.start(2);
+        }
+    }
+
+    /// Returns the cluster at the end of an incident.
+    pub fn as_left(incident: &Incident) -> Self {
         let control = match incident.control {
             Control::Dedicated => schema::Control::kraft([100]),
             Control::Combined => schema::Control::KraftCombined {
@@ -161,10 +174,6 @@ impl Site {
             acknowledged: Default::default(),
         };
         incident.events.iter().for_each(|event| site.apply(*event));
-        // Without a quorum, the tools give no table.
-        if !site.has_controller() {
-            site.apply(Event::Start(2));
-        }
         site
     }
 
@@ -204,6 +213,16 @@ impl Site {
                 self.change(id, ProcessChange::Start);
             }
         }
+    }
+
+    pub fn start_together(&mut self, ids: &[u32]) {
+        for id in ids {
+            if !self.cluster().runs(BrokerId(*id)) {
+                self.terminal.cluster_mut().change(BrokerId(*id), ProcessChange::Start);
+            }
+        }
+        self.settle();
+        ids.iter().for_each(|id| self.start(*id));
     }
 
     /// Waits for longer than a session. A follower that is stuck at a damaged batch keeps the cluster from settling.
@@ -273,6 +292,9 @@ impl Site {
             let others = self.replicas[topic].iter().filter(|other| *other != id);
             others.for_each(|other| drop(copy.try_line(&format!(".cut kafka{id} kafka{other}"))));
             copy.start(*id);
+            copy.ensure_quorum();
+            // A broker gives up if it finds no quorum in time.
+            copy.start(*id);
             copy.intact_records(topic, BrokerId(*id))
         };
         self.replicas[topic].iter().map(records).max().unwrap()
@@ -289,7 +311,13 @@ impl Site {
         ];
         let quorum = "kafka-metadata-quorum --bootstrap-server kafka4:9092 describe --replication".to_owned();
         outputs.extend((self.control == Control::Combined).then(|| ("quorum.txt".to_owned(), quorum)));
-        let logs = BROKERS.map(|id| (format!("broker-{id}/server.log"), format!("docker logs kafka{id}")));
+        // The follower of a log with a damaged epoch truncates again and again, and logs more than the shell prints.
+        let logs = BROKERS.map(|id| {
+            (
+                format!("broker-{id}/server.log"),
+                format!("docker logs --tail 3000 kafka{id}"),
+            )
+        });
         outputs.extend(logs.into_iter().filter(|_| has_logs));
         let mut files = Files::new();
         for (name, command) in outputs {

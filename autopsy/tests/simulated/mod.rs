@@ -280,3 +280,51 @@ fn a_log_without_a_shutdown_does_not_show_that_its_broker_runs() {
     let text = answer(&files).text(20);
     assert!(text.contains("kcat -L") && !text.contains("lect broker"), "{text}");
 }
+
+#[test]
+fn without_a_quorum_neither_an_unseen_elr_nor_a_waiting_process_elects_a_damaged_log() {
+    use Event::{Damage, Start, Stop, Write};
+    let unseen_elr = vec![Write(3), Stop(1, true), Stop(2, false), Stop(3, false), Damage(1, 0)];
+    let waiting = vec![
+        Write(3),
+        Stop(3, false),
+        Stop(1, false),
+        Stop(2, false),
+        Damage(1, 0),
+        Start(1),
+    ];
+    for (min_isr, events) in [(2, unseen_elr), (1, waiting)] {
+        let mut site = Site::as_left(&Incident {
+            preset: "kraft-4.4",
+            control: Control::Combined,
+            replicas: [vec![1, 3], vec![2, 3]],
+            min_isr,
+            events,
+            has_logs: true,
+        });
+        let files = partial::files(&mut site, Control::Combined, partial::Enabled::Nowhere);
+        assert_eq!(follow(site, &files, true), Ok(Outcome::Recovered));
+    }
+}
+
+#[test]
+fn the_recovery_point_is_asked_for_if_it_decides_which_log_is_the_best() {
+    use Event::{Damage, Roll, Stop, Write};
+    let mut site = Site::of(&Incident {
+        preset: "kraft-4.4",
+        control: Control::Dedicated,
+        replicas: [vec![1, 3], vec![2]],
+        min_isr: 1,
+        events: vec![Write(3), Roll, Stop(3, false), Write(2), Stop(1, false), Damage(1, 1)],
+        has_logs: false,
+    });
+    let all = site.files(false);
+    let mut files = all.clone();
+    files.retain(|path, _| !path.contains("recovery-point"));
+    crate::outages::assert_says(
+        &answer(&files),
+        &["recovery-point-offset-checkpoint"],
+        &["Start broker", "lect broker"],
+    );
+    assert_eq!(follow(site, &all, true), Ok(Outcome::Recovered));
+}

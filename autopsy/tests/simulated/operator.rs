@@ -14,6 +14,7 @@ pub fn carry_out(site: &mut Site, answer: &str) -> Result<(), String> {
         let served: Vec<usize> = (0..TOPICS.len())
             .filter(|topic| site.leader(*topic).is_some())
             .collect();
+        let had_controller = site.has_controller();
         let sentence = line.trim().to_lowercase();
         let order = OPENINGS
             .iter()
@@ -30,8 +31,14 @@ pub fn carry_out(site: &mut Site, answer: &str) -> Result<(), String> {
             site.change(id, ProcessChange::Stop);
         } else if let Some(id) = broker_after(order, "start broker ") {
             site.start(id);
+        } else if let Some(ids) = nodes_after(order, "end any process of ") {
+            ids.into_iter().for_each(|id| site.change(id, ProcessChange::Kill));
+        } else if let Some(ids) = nodes_after(order, "start controller") {
+            site.start_together(&ids);
+            site.settle();
         }
-        if !site.has_controller() || served.iter().any(|topic| site.leader(*topic).is_none()) {
+        // A leader whose shutdown has waited for the quorum ends when that is back, which is no fault of the step.
+        if had_controller && (!site.has_controller() || served.iter().any(|topic| site.leader(*topic).is_none())) {
             return Err(format!("this step has ended the quorum or a leadership: {line}"));
         }
     }
@@ -43,4 +50,9 @@ fn broker_after(order: &str, verb: &str) -> Option<u32> {
         .strip_prefix(verb)
         .or_else(|| Some(order.split_once(&format!(", and {verb}"))?.1))?;
     rest.split(|letter: char| !letter.is_ascii_digit()).next()?.parse().ok()
+}
+
+fn nodes_after(order: &str, verb: &str) -> Option<Vec<u32>> {
+    let nodes = order.strip_prefix(verb)?.split([':', '.']).next()?;
+    Some(nodes.split([' ', ',']).filter_map(|word| word.parse().ok()).collect())
 }

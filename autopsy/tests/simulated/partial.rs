@@ -18,7 +18,7 @@ const GROUPS_MAX: usize = 32;
 
 /// The place at which unclean elections are turned on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Enabled {
+pub enum Enabled {
     Nowhere,
     Topics,
     /// In the files of all nodes that can be the controller, but not in that of broker 1, which responds to the tools.
@@ -33,21 +33,22 @@ fn settings() -> impl Strategy<Value = Enabled> {
 
 /// Returns the cluster after an incident. The model has one value for each topic, so that stands for the controller's, too.
 fn site(incident: &Incident, enabled: Enabled) -> Site {
-    let mut site = Site::of(incident);
-    if matches!(enabled, Enabled::Topics | Enabled::Controllers) {
-        for topic in TOPICS {
-            let entity = format!("--entity-type topics --entity-name {topic}");
-            site.type_in(&format!(
-                "kafka-configs --bootstrap-server kafka4:9092 {entity} --alter --add-config {UNCLEAN}=true"
-            ));
-        }
-        site.settle();
+    if matches!(enabled, Enabled::Nowhere | Enabled::Broker) {
+        return Site::as_left(incident);
     }
+    let mut site = Site::of(incident);
+    for topic in TOPICS {
+        let entity = format!("--entity-type topics --entity-name {topic}");
+        site.type_in(&format!(
+            "kafka-configs --bootstrap-server kafka4:9092 {entity} --alter --add-config {UNCLEAN}=true"
+        ));
+    }
+    site.settle();
     site
 }
 
 /// Returns all files, in which the setting shows only where Kafka would show it.
-fn files(site: &mut Site, control: Control, enabled: Enabled) -> Files {
+pub fn files(site: &mut Site, control: Control, enabled: Enabled) -> Files {
     let mut files = site.files(true);
     for id in 1..=3 {
         let log = String::from_utf8(files[&format!("broker-{id}/server.log")].clone()).unwrap();
@@ -63,6 +64,19 @@ fn files(site: &mut Site, control: Control, enabled: Enabled) -> Files {
         Enabled::Controllers => table.replace(&format!("{UNCLEAN}=true"), &format!("{UNCLEAN}=false")),
         Enabled::Broker => table.replace("Configs: ", &format!("Configs: {UNCLEAN}=true,")),
     });
+    if control == Control::Combined {
+        let voters = r#"{"leaderEpoch":1,"votedId":-1,"currentVoters":[{"voterId":2},{"voterId":3},{"voterId":4}]}"#;
+        files.insert("broker-4/quorum-state".to_owned(), voters.into());
+        files.insert(
+            "broker-4/server.log".to_owned(),
+            site.type_in("docker logs kafka4")
+                .lines()
+                .filter(|line| !line.contains(UNCLEAN))
+                .flat_map(|line| [line, "\n"])
+                .collect::<String>()
+                .into(),
+        );
+    }
     for id in [1, 2, 3, 4, 100] {
         let (roles, can_control) = match (control, id) {
             (Control::Dedicated, 100) => ("controller", true),

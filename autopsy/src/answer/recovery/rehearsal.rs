@@ -142,7 +142,7 @@ impl<'r> Rehearsal<'r> {
         let command = |rehearsal: &mut Self, at: usize, input: Input| {
             let mut outcomes = Outcomes::default();
             for variant in rehearsal.variants[at].iter() {
-                rehearsal.controller(at).command(variant, &input, &mut outcomes);
+                rehearsal.controller().command(variant, &input, &mut outcomes);
             }
             let lacks_leader = |variant: &Variant| variant.is_expected && variant.leader().is_none();
             outcomes.has_failed |= input == Input::Force && outcomes.variants.iter().any(lacks_leader);
@@ -231,17 +231,16 @@ impl<'r> Rehearsal<'r> {
         harms
     }
 
-    fn controller(&self, at: usize) -> Controller<'r> {
+    fn controller(&self) -> Controller<'r> {
         Controller {
             rules: &self.situation.rules,
-            min_isr: self.situation.subjects[at].min_isr,
         }
     }
 
     fn race(&self, at: usize, arrivals: &[Arrival]) -> Outcomes {
         let mut outcomes = Outcomes::default();
         for variant in self.variants[at].iter() {
-            self.controller(at).race(variant, arrivals, &mut outcomes);
+            self.controller().race(variant, arrivals, &mut outcomes);
         }
         outcomes
     }

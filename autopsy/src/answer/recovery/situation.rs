@@ -19,6 +19,8 @@ pub(in crate::answer) enum Need {
     Nothing,
     /// The logs of these replicas, because the choice of the leader depends on them.
     Logs(Brokers),
+    /// The files that decide where a start cuts the damaged logs of these replicas.
+    RecoveryPoints(Brokers),
     /// The knowledge whether these brokers run, because an election takes the first one that does.
     Processes(Brokers),
     /// One of these replicas, whose election loses the fewest records.
@@ -55,7 +57,7 @@ impl<'h> Subject<'h> {
         let need = need(health, has_quorum);
         let is_unfit = |id: &BrokerId| match &need {
             Need::Leader(best) => !best.contains(id),
-            Need::Nothing | Need::Logs(_) | Need::Processes(_) => health.is_incomplete(*id),
+            Need::Nothing | Need::Logs(_) | Need::RecoveryPoints(_) | Need::Processes(_) => health.is_incomplete(*id),
         };
         let unfit = state.replicas.iter().copied().filter(is_unfit);
         let is_eligibility_seen = health.is_eligibility_seen();
@@ -110,7 +112,7 @@ impl<'h> Subject<'h> {
 
     /// Whether the files are not enough to choose its leader.
     pub fn is_undecided(&self) -> bool {
-        matches!(self.need, Need::Logs(_) | Need::Processes(_))
+        matches!(self.need, Need::Logs(_) | Need::RecoveryPoints(_) | Need::Processes(_))
     }
 }
 
@@ -118,6 +120,7 @@ fn need(health: &PartitionHealth<'_>, has_quorum: bool) -> Need {
     let (history, state) = (health.entry.history, health.state);
     let is_voter = |id: &BrokerId| history.control.voters().is_some_and(|voters| voters.contains(id));
     let is_gone = |id: &BrokerId| match history.activity(*id).known() {
+        _ if !has_quorum && history.is_starting(*id) => true,
         Some(activity) => activity.is_down(),
         None => !has_quorum && is_voter(id),
     };
@@ -133,6 +136,9 @@ fn need(health: &PartitionHealth<'_>, has_quorum: bool) -> Need {
     match &health.comparison {
         // There is no choice, and no other copy that a start could cut.
         _ if state.replicas.len() == 1 => Need::Leader(state.replicas.clone()),
+        Err(unread) if unread.iter().all(|id| health.logs.first_damage(*id).is_some()) => {
+            Need::RecoveryPoints(unread.clone())
+        }
         Err(unread) => Need::Logs(unread.clone()),
         Ok(_) if !unknown.is_empty() => Need::Processes(unknown),
         Ok(comparison) => Need::Leader(comparison.best()),
@@ -177,6 +183,7 @@ impl<'h> Situation<'h> {
             _ if has_quorum && node.is_broker && history.has_all_running && !history.is_seen_up(node.id) => {
                 Presence::Down
             }
+            _ if !has_quorum && node.is_broker && history.is_starting(node.id) => Presence::Down,
             NodeState::Running => Presence::Running,
             NodeState::CutOff if !has_quorum => Presence::Running,
             NodeState::CutOff | NodeState::Stopped | NodeState::Silent | NodeState::Failed => Presence::Down,

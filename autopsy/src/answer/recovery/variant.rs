@@ -20,6 +20,7 @@ const STATES_MAX: usize = 100_000;
 pub(super) struct Variant {
     pub state: PartitionState,
     pub unclean: UncleanElection,
+    min_isr: usize,
     /// The replicas whose brokers run and are unfenced.
     live: BTreeSet<BrokerId>,
     /// The replicas whose processes have ended, and that the controller has not fenced yet.
@@ -52,7 +53,7 @@ pub(super) struct Outcomes {
 }
 
 impl Variant {
-    /// Returns each combination of the eligible replicas, the running brokers and the setting that the files allow.
+    /// Returns each combination of the eligible replicas, the running brokers and the settings that the files allow.
     pub fn all(situation: &Situation<'_>, subject: &Subject<'_>) -> Vec<Self> {
         let (state, history) = (subject.state, situation.history);
         let running = brokers_where(&state.replicas, |id| {
@@ -69,21 +70,34 @@ impl Variant {
         };
         let fit = match &subject.need {
             Need::Leader(best) => best.clone(),
-            Need::Logs(_) | Need::Processes(_) => Brokers::new(),
+            Need::Logs(_) | Need::RecoveryPoints(_) | Need::Processes(_) => Brokers::new(),
             Need::Nothing => brokers_where(&state.replicas, |id| {
                 let is_serving = running.contains(id) && state.isr.contains(id);
                 let is_sound = is_serving && (state.leader == Some(*id) || !subject.unfit.contains_key(id));
                 is_sound || subject.best.contains(id)
             }),
         };
+        // The minimum decides which replicas enter the ELR.
+        let minimums = if subject.entry.are_settings_seen() {
+            subject.min_isr..=subject.min_isr
+        } else {
+            1..=state.replicas.len().max(1)
+        };
+        let with_minimum = |min_isr| {
+            possible_states(subject, &situation.rules, min_isr)
+                .into_iter()
+                .map(move |state| (state, min_isr))
+        };
+        let states: Vec<(PartitionState, usize)> = minimums.flat_map(with_minimum).collect();
         let mut variants = Vec::new();
         for (live, is_expected) in possibly_live(situation, subject, &running) {
             let ended = state.replicas.iter().copied().filter(|id| !live.contains(id));
             let unnoticed: BTreeSet<BrokerId> = ended.filter(is_unnoticed).collect();
-            for state in possible_states(subject, &situation.rules) {
+            for (state, min_isr) in &states {
                 variants.extend(settings.iter().map(|unclean| Self {
                     state: state.clone(),
                     unclean: *unclean,
+                    min_isr: *min_isr,
                     live: live.clone(),
                     unnoticed: unnoticed.clone(),
                     fit: fit.clone(),
@@ -136,17 +150,26 @@ fn possibly_live(
 }
 
 /// Returns the state in the files. If they do not show the eligible replicas, returns a state for each that may be the last one.
-fn possible_states(subject: &Subject<'_>, rules: &RulesInForce) -> Vec<PartitionState> {
+fn possible_states(subject: &Subject<'_>, rules: &RulesInForce, min_isr: usize) -> Vec<PartitionState> {
     let seen = subject.state;
-    if subject.is_eligibility_seen || seen.leader.is_some() || subject.eligible.is_empty() {
-        return vec![seen.clone()];
-    }
     let with = |isr: &[BrokerId], elr: &[BrokerId], last_known_elr: &[BrokerId]| PartitionState {
         isr: isr.into(),
         elr: elr.into(),
         last_known_elr: last_known_elr.into(),
         ..seen.clone()
     };
+    let is_elr_seen = subject.entry.partition.steps.last().is_some_and(|step| step.seen.elr);
+    if seen.leader.is_some() && rules.has_elr() && !is_elr_seen && seen.isr.len() < min_isr {
+        let behind = brokers_where(&seen.replicas, |id| !seen.isr.contains(id));
+        return behind
+            .chunks(1)
+            .chain([&[][..]])
+            .map(|elr| with(&seen.isr, elr, &[]))
+            .collect();
+    }
+    if subject.is_eligibility_seen || seen.leader.is_some() || subject.eligible.is_empty() {
+        return vec![seen.clone()];
+    }
     let mut states = Vec::new();
     for eligible in subject.eligible.chunks(1) {
         if rules.has_elr() {
@@ -158,10 +181,9 @@ fn possible_states(subject: &Subject<'_>, rules: &RulesInForce) -> Vec<Partition
     states
 }
 
-/// The controller of the model, for one partition.
+/// The controller of the model.
 pub(super) struct Controller<'c> {
     pub rules: &'c RulesInForce,
-    pub min_isr: usize,
 }
 
 impl Controller<'_> {
@@ -268,7 +290,7 @@ impl Controller<'_> {
         let context = DecisionContext {
             state: &variant.state,
             rules: self.rules,
-            min_isr: self.min_isr,
+            min_isr: variant.min_isr,
             unclean: variant.unclean,
             acceptable: &acceptable,
             registration: &|_| Some(Broker::new(BrokerState::Unfenced).registration()),

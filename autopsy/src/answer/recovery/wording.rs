@@ -25,6 +25,7 @@ pub(super) fn advice(situation: &Situation<'_>, plan: &Plan) -> Vec<String> {
     advice.extend(words.missing_facts());
     advice.extend(words.copies());
     advice.extend(words.unseen_elections());
+    advice.extend(words.waiting_processes());
     advice.extend(plan.steps.iter().enumerate().map(|(at, step)| words.step(at, step)));
     advice.extend(words.cancellation());
     advice.extend(words.dead_ends());
@@ -66,12 +67,23 @@ impl<'w> Wording<'w> {
             ));
             advice.extend(self.dumps(&undecided));
         }
+        let damaged = by_broker(&undecided, |subject| {
+            if let Need::RecoveryPoints(ids) = &subject.need {
+                ids.clone()
+            } else {
+                Brokers::new()
+            }
+        });
+        advice.extend(damaged.iter().map(|(id, partitions)| format!(
+"Ask again with the whole folder of {} on broker {id}, and beside it recovery-point-offset-checkpoint (an empty file if it is gone) and any .kafka_cleanshutdown: they decide whether a start cuts the log at its damaged batch.",
+some(partitions)
+)));
         let unknown = by_broker(&undecided, |subject| match &subject.need {
             Need::Processes(unknown) => unknown.clone(),
             Need::Logs(_) if self.situation.history.control.has_table => brokers_where(&subject.state.replicas, |id| {
                 self.situation.presence.get(id) == Some(&Presence::Unknown)
             }),
-            Need::Nothing | Need::Logs(_) | Need::Leader(_) => Brokers::new(),
+            Need::Nothing | Need::Logs(_) | Need::RecoveryPoints(_) | Need::Leader(_) => Brokers::new(),
         });
         if !unknown.is_empty() {
             let ids: Brokers = unknown.into_keys().collect();
@@ -127,7 +139,7 @@ impl<'w> Wording<'w> {
     fn dumps(&self, undecided: &[&Subject<'_>]) -> Vec<String> {
         let unread = |subject: &Subject<'_>| match &subject.need {
             Need::Logs(unread) => unread.clone(),
-            Need::Nothing | Need::Processes(_) | Need::Leader(_) => Brokers::new(),
+            Need::Nothing | Need::Processes(_) | Need::RecoveryPoints(_) | Need::Leader(_) => Brokers::new(),
         };
         let subjects: Vec<&Subject<'_>> = undecided
             .iter()
@@ -153,6 +165,26 @@ impl<'w> Wording<'w> {
             .map(|(id, partitions)| commands::dump(*id, partitions));
         let by_hand = "To compare the logs by hand, take from each the last batch before the first `isvalid: false`. The highest partitionLeaderEpoch wins, and then the highest lastOffset. Copy the folders of all replicas before you act on that.";
         vec![with_commands(ask, dumps), by_hand.to_owned()]
+    }
+
+    /// Makes sure of what the steps suppose. Without a quorum, no file need show that a broker was started again.
+    fn waiting_processes(&self) -> Option<String> {
+        let started = self.plan.steps.iter().find(|step| step.brings_quorum)?.started();
+        let leaderless = self
+            .situation
+            .subjects
+            .iter()
+            .filter(|subject| subject.need != Need::Nothing);
+        let at_stake = leaderless.filter(|subject| subject.best.len() < subject.state.replicas.len());
+        let replicas: BTreeSet<BrokerId> = at_stake.flat_map(|subject| &subject.state.replicas).copied().collect();
+        let down: Brokers = replicas
+            .into_iter()
+            .filter(|id| !self.situation.runs(*id) && !started.contains(id))
+            .collect();
+        (!down.is_empty()).then(|| format!(
+"End any process of {}, and let nothing restart it: a broker that waits for the quorum registers as soon as that is back, out of turn.",
+brokers(&down)
+))
     }
 
     /// Warns that a follower can have the only copy of records, if the files would not show the election that has replaced them.
@@ -303,7 +335,7 @@ impl<'w> Wording<'w> {
                 each(commands::topic_in_zookeeper),
             ),
             Channel::Files => (
-                " No tool works without the quorum, so set it to false in the configuration file of each controller.",
+                " No tool works without the quorum, so set it to false in the configuration file of each controller. One that already runs with `true` needs a restart.",
                 Vec::new(),
             ),
         };
@@ -334,9 +366,12 @@ impl<'w> Wording<'w> {
     /// Returns the order to start nodes, or to remove what keeps them out.
     fn order(&self, nodes: &[BrokerId]) -> String {
         let (situation, history) = (self.situation, self.situation.history);
-        let who = match situation.has_quorum() && nodes.iter().all(|id| situation.has_replica(*id)) {
-            true => brokers(nodes),
-            false => controllers(nodes),
+        let is_for_vote =
+            |id: &BrokerId| situation.voters().contains(id) && !(situation.has_quorum() && situation.has_replica(*id));
+        let who = if nodes.iter().any(is_for_vote) {
+            controllers(nodes)
+        } else {
+            brokers(nodes)
         };
         let has_failed_directory = |id: &BrokerId| {
             let mut hosted = situation

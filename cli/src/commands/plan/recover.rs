@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use autopsy::{Answer, History, Options};
+use autopsy::{Answer, History, Options, Verdict};
 use models::decisions::partition_change::Choice;
 use serde_json::{Value, json};
 use sim_advisor::import::{Files, ImportResult};
@@ -25,7 +25,7 @@ use crate::{input, live, pasted};
 
 /// Number of partitions that a line lists.
 const NAMES_MAX: usize = 3;
-/// Number of groups of partitions that the answer lists.
+/// Number of groups of partitions, and of steps, that the answer lists.
 const ROWS_MAX: usize = 20;
 
 pub fn run(call: &mut Call<'_>, args: &Recover) -> CommandResult {
@@ -78,14 +78,23 @@ impl Report for RecoveryPlan<'_> {
             out.line("all partitions have a leader");
         }
         print_refusing(out, &self.plan);
+        let grave = self
+            .answer
+            .partitions
+            .iter()
+            .filter(|trouble| trouble.verdict >= Verdict::AtRisk);
+        grave.take(ROWS_MAX).for_each(|trouble| out.line(&trouble.sentence));
         if !self.answer.advice.is_empty() {
             out.line("\nWhat to do now");
         }
-        for step in &self.answer.advice {
+        for step in self.answer.advice.iter().take(ROWS_MAX) {
             writeln!(out, "  {}", step.replace('\n', "\n      "));
         }
+        if let Some(more @ 1..) = self.answer.advice.len().checked_sub(ROWS_MAX) {
+            writeln!(out, "  {}: `--format json` lists all", counted(more, "more step"));
+        }
         if !self.answer.check_first.is_empty() {
-            out.line("  To ask again, give `sim autopsy` this table together with those files. It prints the starts and elections.");
+            out.line("  To ask again, give a folder with this table and those files.");
         }
         if has_outage {
             out.line("");
