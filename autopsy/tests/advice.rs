@@ -7,7 +7,7 @@ use sim_shell::Shell;
 use sim_shell::terminal::{Pause, Terminal};
 
 use crate::outages::assert_says;
-use crate::recorded::{CASES, FOLLOWED, Files, answer, case, edit, files};
+use crate::recorded::{BLACKOUTS, CASES, FOLLOWED, Files, answer, case, edit, files};
 
 fn followed(name: &str) -> Answer {
     answer(&FOLLOWED[name].0)
@@ -162,7 +162,7 @@ fn a_setting_that_is_on_is_turned_off_before_any_start() {
         let answer = answer(&case(name));
         assert_order(
             &answer,
-            &["it is on, so", command, "tart broker", "elect brokers 2 and 3"],
+            &["it is on for", command, "tart broker", "elect brokers 2 and 3"],
         );
         assert_eq!(json!(answer.keep_stopped), json!([1, 4]));
         assert_says(&answer, &["start broker 2", "start broker 3"], &["No harmless way"]);
@@ -217,4 +217,49 @@ fn an_added_replica_in_the_elr_may_have_the_best_log() {
         "kafka-dump-log --files > broker-3.txt",
     ];
     assert_says(&answer(&table), &said, &["probably", "restore", "broker 3 would lose"]);
+}
+
+fn blackout(name: &str) -> Answer {
+    answer(&BLACKOUTS[name].0)
+}
+
+/// The three brokers have 12, 20 and 30 records of aa-0, and 30, 9 and 22 of bb-0.
+#[test]
+fn where_each_start_elects_a_shorter_log_the_best_one_is_copied_first() {
+    for name in ["combined-power-loss", "zookeeper-power-loss"] {
+        let answer = blackout(name);
+        let copies = [
+            "aa-0-of-1 && scp -rp HOST_OF_BROKER_3",
+            "aa-0-of-2 && scp -rp HOST_OF_BROKER_3",
+            "bb-0-of-2 && scp -rp HOST_OF_BROKER_1",
+            "bb-0-of-3 && scp -rp HOST_OF_BROKER_1",
+            "can elect broker 3 for bb-0",
+        ];
+        assert_says(&answer, &copies, &["tart broker", "tart controller"]);
+        assert!(answer.obstacle_to_starts().is_some(), "{name}");
+    }
+    assert_says(
+        &blackout("combined-replaced"),
+        &["Start controllers 1, 2 and 3"],
+        &["Replace"],
+    );
+}
+
+#[test]
+fn the_records_that_only_a_stopped_broker_has_are_named_before_its_start() {
+    let said = ["as its last known leader, and bb-0 would lose offsets 22 to 29"];
+    assert_says(&blackout("combined-half-started"), &said, &["lose nothing"]);
+    let elected = blackout("zookeeper-half-started");
+    assert_eq!(elected.verdict, Verdict::MaybeLost);
+    assert_order(&elected, &["Copy the folder of bb-0 on broker 1", "Start broker 1"]);
+}
+
+#[test]
+fn a_controller_that_may_still_run_gets_the_setting_by_a_command() {
+    let steps = [
+        "Start controller 9 (if it is down)",
+        "--entity-name bb",
+        "start broker 2",
+    ];
+    assert_order(&blackout("running-controller"), &steps);
 }

@@ -24,6 +24,8 @@ pub static INCIDENTS: LazyLock<Incidents> = LazyLock::new(|| match std::env::var
 pub static OUTAGES: LazyLock<Incidents> = LazyLock::new(|| incidents(include_bytes!("outages.tar.gz")));
 /// Incidents with damaged disks, on which advice was carried out.
 pub static FOLLOWED: LazyLock<Incidents> = LazyLock::new(|| incidents(include_bytes!("followed.tar.gz")));
+/// Outages of all brokers, before and during their recovery. They have no `what.json`.
+pub static BLACKOUTS: LazyLock<Incidents> = LazyLock::new(|| incidents(include_bytes!("blackouts.tar.gz")));
 /// Folders and single files without a `what.json`.
 pub static CASES: LazyLock<Files> = LazyLock::new(|| unpack(include_bytes!("cases.tar.gz")));
 

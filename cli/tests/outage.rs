@@ -140,8 +140,8 @@ fn a_recovery_names_brokers_and_partitions_although_all_have_a_leader() {
     assert!(plan.starts_with(expected), "{plan}");
     for words in [
         "copy the log directories of brokers 1 and 2",
-        "Start broker 1 if it is down",
-        "start broker 2 if it is down",
+        "Start broker 1 (if it is down)",
+        "start broker 2 (if it is down)",
     ] {
         assert!(plan.contains(words), "{plan}");
     }

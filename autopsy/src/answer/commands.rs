@@ -1,4 +1,4 @@
-//! The command lines of the advice. The reader replaces only `HOST:PORT`, `LOG_DIR` and `BACKUP_DIR`.
+//! The command lines of the advice. The reader replaces only `HOST:PORT`, `HOST_OF_BROKER_1`, `LOG_DIR` and `BACKUP_DIR`.
 
 use models::terms::ids::{BrokerId, Brokers};
 use serde_json::{Value, json};
@@ -103,6 +103,13 @@ pub(super) fn dump(broker: BrokerId, partitions: &[String]) -> String {
 pub(super) fn copy(broker: BrokerId, partitions: &[String]) -> String {
     let folders = joined(partitions.iter().map(|name| format!("LOG_DIR/{name}")), " ");
     format!("cp -a {folders} BACKUP_DIR/  # broker {broker}")
+}
+
+/// Returns the line that gives a stopped broker the log of another one. Without indexes, a start validates each segment.
+pub(super) fn replace(broker: BrokerId, source: BrokerId, partition: &str) -> String {
+    let folder = format!("LOG_DIR/{partition}");
+    let fetch = format!("scp -rp HOST_OF_BROKER_{source}:{folder} LOG_DIR/ && rm -f {folder}/*index");
+    format!("mkdir -p {folder} && mv {folder} BACKUP_DIR/{partition}-of-{broker} && {fetch}  # broker {broker}")
 }
 
 /// Returns a sentence with its commands, each on a line of its own.

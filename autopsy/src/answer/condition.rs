@@ -139,6 +139,11 @@ impl<'h> PartitionHealth<'h> {
             && self.logs.first_damage(id).is_none()
     }
 
+    /// Whether a copy of a log has all records that are left, even after its new broker has validated it.
+    pub fn can_be_copied(&self, id: BrokerId) -> bool {
+        self.comparison.as_ref().is_ok_and(|logs| logs.lacks(id).is_empty()) && self.logs.is_intact_to_end(id)
+    }
+
     /// Returns another replica whose checkpoint is ahead of that of the last leader, with both high watermarks.
     ///
     /// A leader that stops cleanly writes its last high watermark, and its followers learn theirs from it.

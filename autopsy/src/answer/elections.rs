@@ -82,13 +82,13 @@ impl PartitionHealth<'_> {
         Some(self.election(best))
     }
 
-    /// Returns the election of a replica that lacks records before the end of its log.
+    /// Returns the election of a replica that lacks records before the end of its log, or that only the segments show.
     fn election_with_holes(&self, broker: BrokerId) -> Option<Election> {
         let (lacks, end) = (self.comparison.as_ref().ok()?.lacks(broker), self.logs.end(broker)?);
         let (first, last) = lacks
             .first()
             .zip(lacks.last())
-            .filter(|(first, _)| first.end < end.offset)?;
+            .filter(|(first, last)| first.end < end.offset || last.end > self.logs.longest().offset)?;
         let range = |range: &Range<u64>| offsets(range.start, LogEnd::exact(range.end));
         Some(Election {
             broker,

@@ -151,7 +151,8 @@ impl Loss {
             (Some(defect), ..) => format!("This would be {}.", defect_name(defect)),
             (None, Cause::CleanElection, Certainty::Lost) => "This fits no known defect.".to_owned(),
             (None, Cause::Unknown, certainty)
-                if self.may_be_of_disk && (certainty == Certainty::Lost || self.missed.is_some()) =>
+                if self.may_be_of_disk
+                    && (certainty == Certainty::Lost || self.missed.is_some() || self.step.is_some()) =>
             {
                 "The files do not show why. A power loss or an empty disk of the new leader would explain it."
                     .to_owned()

@@ -21,6 +21,8 @@
 //!   `recreated-topic`, because it does not compare records.
 //! - It advises a start or an election only after it has read the segments of all replicas, unless there is only one
 //!   replica. It does not read indexes, so it misses an index that points beyond a shortened segment.
+//! - No checksum covers the leader epoch of a batch. If that of the last batch is damaged, and its broker has recovered the log
+//!   since, this log looks like the newest one.
 //! - It tells a lost first segment from retention only in a copy of the whole folder.
 //! - Steps are played on the decisions of the controller. That assumes that a started broker stays up and catches up, and that
 //!   nothing else fails meanwhile.

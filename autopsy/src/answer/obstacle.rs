@@ -1,7 +1,7 @@
 //! Says why a plan or an audit of the rows of a table would mislead.
 
 use super::commands::DESCRIBE_QUORUM;
-use super::{Answer, Quorum, QuorumState, Trouble, Verdict};
+use super::{Answer, NodeState, Quorum, QuorumState, Trouble, Verdict};
 
 impl Answer {
     /// Returns the reason why no broker may be restarted on the strength of the leaders and ISRs alone.
@@ -39,6 +39,8 @@ impl Answer {
             Some("the quorum has to be back first")
         } else if self.is_zookeeper_silent() {
             Some("ZooKeeper may be down")
+        } else if self.has_stopped_leader() {
+            Some("a leader is down, and no controller has replaced it")
         } else if self.has_lost_metadata {
             Some("the metadata of the cluster is lost")
         } else if self.partitions.iter().any(|trouble| trouble.is_beyond_table) {
@@ -48,5 +50,17 @@ impl Answer {
         } else {
             (self.unknown_count > 0).then_some("the files do not show the state of all partitions")
         }
+    }
+
+    fn has_stopped_leader(&self) -> bool {
+        let mut stopped = self
+            .nodes
+            .iter()
+            .filter(|node| matches!(node.state, NodeState::Stopped | NodeState::Silent | NodeState::Failed));
+        stopped.any(|node| {
+            self.partitions
+                .iter()
+                .any(|trouble| trouble.leader == Some(node.id) && trouble.verdict >= Verdict::Offline)
+        })
     }
 }

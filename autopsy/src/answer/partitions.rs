@@ -72,7 +72,11 @@ impl<'h> Parts<'h> {
             .map_or_else(|| Logs::of(entry).losses(), |health| health.logs.losses());
         for loss in &losses {
             self.lost.push(LostRecords::of(entry, loss));
-            let keeps = |id: &BrokerId| !loss.cuts.contains_key(id) && entry.history.is_up(*id) == Some(false);
+            let is_behind = |id: &BrokerId| health.as_ref().is_some_and(|health| health.behind().contains(id));
+            let may_be_down = |id: &BrokerId| {
+                entry.history.is_up(*id) == Some(false) || is_behind(id) && !entry.history.is_seen_up(*id)
+            };
+            let keeps = |id: &BrokerId| !loss.cuts.contains_key(id) && may_be_down(id);
             let mut keepers: Vec<BrokerId> = loss.holders.keys().copied().filter(keeps).collect();
             let old = loss.step.and_then(|at| entry.partition.last_leader(at));
             if keepers.is_empty() {

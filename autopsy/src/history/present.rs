@@ -3,7 +3,7 @@
 use models::metadata::PartitionState;
 use models::terms::ids::BrokerId;
 
-use super::{Change, History, PartitionEntry, Source, Stop};
+use super::{Change, History, PartitionEntry, Silence, Source, Stop};
 use crate::evidence::{Failure, Latest, LogTime, Phase, Process, ProcessEvent};
 use crate::fact::Fact;
 use crate::time::{MINUTE, SECOND, Time};
@@ -97,6 +97,10 @@ impl History {
             _ if is_fetching => Fact::Bounded(Activity::Running),
             _ if is_recent(|process| &process.refused, REFUSAL_TIME) => Fact::Bounded(Activity::Silent),
             _ if is_lagging => Fact::Bounded(Activity::Silent),
+            // With ZooKeeper, no controller is left to note the end of the last brokers.
+            _ if self.control.has_zookeeper && self.control.unanswered() == Some(Silence::Cluster) => {
+                Fact::Bounded(Activity::Silent)
+            }
             Some(true) | None => Fact::Unknown,
         }
     }

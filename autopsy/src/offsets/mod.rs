@@ -217,6 +217,12 @@ impl<'h> Logs<'h> {
         comparison::kept_log(self.entry, id)?.first_damage
     }
 
+    /// Whether no intact batch of a replica follows a damaged one.
+    pub fn is_intact_to_end(&self, id: BrokerId) -> bool {
+        comparison::kept_log(self.entry, id)
+            .is_some_and(|log| log.first_damage.is_none_or(|(offset, _)| offset >= log.end))
+    }
+
     /// Returns the ends of all replicas.
     pub fn ends(&self) -> impl Iterator<Item = (BrokerId, LogEnd)> + '_ {
         self.walks.keys().filter_map(|id| Some((*id, self.end(*id)?)))
@@ -456,6 +462,7 @@ impl<'h> Logs<'h> {
             (Some(DropCause::ShorterLog), None | Some(ElectionRisk::Restarted)) => Cause::ShorterLog,
             (_, Some(doubt)) => self.cause(doubt, &loss),
             (_, None) if loss.may_be_of_disk && (loss.missed.is_some() || loss.committed > from) => Cause::Unknown,
+            (_, None) if loss.may_be_of_disk && self.has_crashed_in_sync(&loss) => Cause::Unknown,
             (_, None) if loss.missed.is_some() => Cause::MissedDeposition,
             (_, None) if self.is_seen_clean(&loss) || self.is_covered(loss.epoch) => Cause::CleanElection,
             (_, None) => Cause::Unknown,
@@ -491,6 +498,20 @@ impl<'h> Logs<'h> {
         });
         let would_be_seen = history.log.is_whole || history.has_server_log(id) || history.has_state_changes(id);
         is_logged || has_registered || !would_be_seen
+    }
+
+    /// Whether the new leader has stayed in the ISR through a crash. Its election is then clean, whatever its disk has lost.
+    fn has_crashed_in_sync(&self, loss: &Loss) -> bool {
+        let Some((id, at)) = loss.leader.zip(loss.step) else {
+            return false;
+        };
+        let steps = &self.entry.partition.steps[..=at];
+        let in_sync = steps.iter().rev().take_while(|step| step.state.isr.contains(&id));
+        let Some(first) = in_sync.last() else { return false };
+        let mut changes = self.entry.history.changes(id).iter();
+        changes.any(|(time, change)| {
+            matches!(change, Change::Down(Stop::Crash | Stop::Unknown)) && (first.time..=steps[at].time).contains(time)
+        })
     }
 
     /// Whether the files would have shown it if an election was unclean. Only the controller and the new leader log that.

@@ -19,7 +19,7 @@ enum Outcome {
     /// All partitions had a leader, so there was nothing to choose.
     Served,
     Recovered,
-    /// The answer gave no order, and listed the cost of each choice.
+    /// The answer found no order of starts, and asked for a copy of a log or listed the cost of each choice.
     NoHarmlessWay,
     /// The answer asked for a check before its orders, and the check failed.
     FailedCheck,
@@ -34,7 +34,7 @@ fn follow(mut site: Site, files: &Files, must_recover: bool) -> Result<Outcome, 
     let text = answer(files).text(usize::MAX);
     let failure = |what: String| format!("{what}\n{text}");
     operator::carry_out(&mut site, &text).map_err(failure)?;
-    let has_way = must_recover && !text.contains("No harmless way");
+    let has_way = must_recover && !text.contains("No harmless way") && !text.contains("Replace the shorter logs");
     if has_way && leaderless.iter().any(|topic| site.leader(*topic).is_none()) {
         // The controller tries again every five minutes, for example after a broker has reported a new directory.
         site.type_in("sleep 310");
@@ -137,7 +137,7 @@ fn where_each_start_elects_a_damaged_log_the_answer_lists_the_choices() {
     let files = site.files(false);
     let text = answer(&files).text(20);
     for words in [
-        "No harmless way gives a-0 and b-0 a leader",
+        "Replace the shorter logs of a-0 and b-0",
         "A start of node 1 can elect broker 1 for a-0, and a-0 would lose at least offsets 1 to",
         "A start of node 2 can elect broker 2 for b-0, and b-0 would lose at least offsets 3 to",
     ] {

@@ -22,6 +22,9 @@ pub fn carry_out(site: &mut Site, answer: &str) -> Result<(), String> {
         if order.starts_with("check that the offsets") {
             // No record expires here, so the check fails.
             return Ok(());
+        } else if order.starts_with("replace the shorter logs") {
+            // The model cannot copy files between brokers, so recordings of real clusters test this step.
+            return Ok(());
         } else if line.starts_with("      ") {
             site.try_line(&line.trim().replace("HOST:PORT", "kafka4:9092"))?;
             if line.contains("HOST:PORT") {

@@ -36,12 +36,14 @@ pub(super) struct Step {
 #[derive(Clone)]
 pub(super) struct Refusal {
     pub action: Action,
-    pub harm: Harm,
+    pub harms: Vec<Harm>,
 }
 
 #[derive(Clone, Default)]
 pub(super) struct Plan {
     pub steps: Vec<Step>,
+    /// The stopped replicas of each partition that need a copy of its best log before any start is harmless.
+    pub replacements: BTreeMap<usize, Brokers>,
     /// The partitions for which no harmless step was found.
     pub stuck: Vec<usize>,
     /// The steps that were tried for them, for the quorum, or for a replica.
@@ -52,6 +54,49 @@ pub(super) struct Plan {
 
 impl Plan {
     pub fn of<'p>(situation: &'p Situation<'p>, beginning: &Rehearsal<'p>) -> Self {
+        let plan = Self::by_elections(situation, beginning);
+        let blocked = plan.blocked(situation);
+        let mut replacements = BTreeMap::new();
+        let mut replaced = beginning.clone();
+        for &at in &blocked {
+            let subject = &situation.subjects[at];
+            let shorter = brokers_where(&subject.state.replicas, |id| {
+                !situation.runs(*id) && !subject.best.contains(id)
+            });
+            if subject.source.is_some() && !shorter.is_empty() {
+                replaced.replace_logs(at, &shorter);
+                replacements.insert(at, shorter);
+            }
+        }
+        if replacements.is_empty() || Self::by_elections(situation, &replaced).blocked(situation).len() >= blocked.len()
+        {
+            return plan;
+        }
+        // A copy by hand can go wrong, so the starts wait until the new segments were compared.
+        let is_at_beginning = plan.steps.iter().all(|step| matches!(step.action, Action::TurnOff(..)));
+        Self {
+            replacements,
+            refusals: if is_at_beginning { plan.refusals } else { Vec::new() },
+            ..Self::default()
+        }
+    }
+
+    /// Returns the partitions whose best replica is known, and that these steps leave without a leader.
+    fn blocked(&self, situation: &Situation<'_>) -> Vec<usize> {
+        if self.ends_with_quorum(situation) {
+            return self.stuck.clone();
+        }
+        (0..situation.subjects.len())
+            .filter(|at| !situation.subjects[*at].wanted().is_empty())
+            .collect()
+    }
+
+    pub fn ends_with_quorum(&self, situation: &Situation<'_>) -> bool {
+        situation.has_quorum() || self.steps.iter().any(|step| step.brings_quorum)
+    }
+
+    /// Returns the plan that leaves the files of all logs alone.
+    fn by_elections<'p>(situation: &'p Situation<'p>, beginning: &Rehearsal<'p>) -> Self {
         let withheld = &situation.undecided() | &situation.unexplored();
         let mut planner = Planner {
             situation,
@@ -61,7 +106,7 @@ impl Plan {
             is_repairing: false,
         };
         planner.plan.cancellable = planner.cancellable();
-        if beginning.has_quorum || planner.start_majority() {
+        if beginning.has_quorum || planner.start_majority() || planner.start_majority_with_new_files() {
             planner.turn_off();
             planner = planner.with_most_leaders();
             planner.repair();
@@ -77,7 +122,9 @@ impl Plan {
         let harms = others.flat_map(|action| rehearsal.play(action));
         let mut needed: BTreeSet<usize> = harms.filter_map(|harm| harm.subject()).collect();
         // The choices at a dead end were played with the setting off.
-        needed.extend(&self.stuck);
+        if !self.refusals.is_empty() {
+            needed.extend(self.blocked(situation));
+        }
         self.steps.retain_mut(|step| {
             let Action::TurnOff(subjects, _) = &mut step.action else {
                 return true;
@@ -123,7 +170,7 @@ impl Plan {
             Action::Elect(subjects) => &subjects[..],
             _ => &[],
         });
-        elected.chain(&self.stuck).copied()
+        elected.chain(&self.stuck).chain(self.replacements.keys()).copied()
     }
 }
 
@@ -221,10 +268,13 @@ impl<'p> Planner<'p> {
         for action in actions {
             let before = rehearsal.clone();
             let harms = rehearsal.play(action);
-            if let Some(&harm) = harms.first() {
+            if !harms.is_empty() {
                 if self.plan.refusals.iter().all(|refusal| refusal.action != *action) {
                     let action = action.clone();
-                    self.plan.refusals.push(Refusal { action, harm });
+                    self.plan.refusals.push(Refusal {
+                        action,
+                        harms: harms.clone(),
+                    });
                 }
                 return Err(harms);
             }
@@ -289,17 +339,23 @@ impl<'p> Planner<'p> {
         if needed == 0 || able.len() < needed {
             return false;
         }
-        // No tool can change a setting yet, and a controller reads its file only when it starts.
-        let mut running = voters.iter().filter(|id| self.situation.runs(**id));
-        let can_edit = running.all(|id| history.unclean_of_node(*id) == Some(false));
-        let editable = self.subjects(|_, subject| can_edit && subject.entry.is_unclean_left_to_controllers());
-        self.take(&[Action::TurnOff(editable, Channel::Files)]);
         let all = (1_u32 << able.len()) - 1;
         let fewest = (1..all).filter(|bits| bits.count_ones() as usize == needed);
         [all].into_iter().chain(fewest).any(|bits| {
             let chosen = able.iter().enumerate().filter(|(at, _)| bits >> at & 1 == 1);
             self.take(&[Action::Start(chosen.map(|(_, id)| *id).collect())])
         })
+    }
+
+    fn start_majority_with_new_files(&mut self) -> bool {
+        let (voters, history) = (self.situation.voters(), self.situation.history);
+        // No tool can change a setting yet, and a controller reads its file only when it starts.
+        let mut running = voters.iter().filter(|id| self.situation.runs(**id));
+        let can_edit = running.all(|id| history.unclean_of_node(*id) == Some(false));
+        let editable = self.subjects(|_, subject| can_edit && subject.entry.is_unclean_left_to_controllers());
+        self.take(&[Action::TurnOff(editable, Channel::Files)]);
+        self.plan.refusals.clear();
+        self.start_majority()
     }
 
     /// Returns the absent brokers with the best log of a partition, the most useful one first.
@@ -361,12 +417,12 @@ impl<'p> Planner<'p> {
 
     /// Tries each refused step again, after a stop of the running brokers that it would elect.
     fn stop_and_retry(&mut self) -> bool {
-        for Refusal { action, mut harm } in self.plan.refusals.clone() {
+        for Refusal { action, mut harms } in self.plan.refusals.clone() {
             let mut actions = match action {
                 Action::Reassign(orders) => vec![Action::Elect(orders.into_keys().collect())],
                 other => vec![other],
             };
-            while let Harm::Elects(_, id, _) = harm {
+            while let Harm::Elects(_, id, _) = harms[0] {
                 let mut earlier = self.plan.steps.iter().map(|step| &step.action).chain(&actions);
                 if !self.rehearsal.runs(id) || earlier.any(|action| *action == Action::Stop(id)) {
                     break;
@@ -374,7 +430,7 @@ impl<'p> Planner<'p> {
                 actions.insert(0, Action::Stop(id));
                 match self.try_steps(&actions) {
                     Ok(()) => return true,
-                    Err(harms) => harm = harms[0],
+                    Err(remaining) => harms = remaining,
                 }
             }
         }

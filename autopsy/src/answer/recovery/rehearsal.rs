@@ -2,6 +2,7 @@
 //!
 //! The controller decides about each partition by itself, so the variants of different partitions need not be combined.
 
+use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
@@ -60,6 +61,9 @@ impl Harm {
     }
 }
 
+/// The outcomes of the arrivals that were played, by the variants before them. Many partitions of a large cluster are alike.
+type Races = BTreeMap<(Rc<[Variant]>, Vec<Arrival>), Outcomes>;
+
 /// The cluster after the steps so far.
 #[derive(Clone)]
 pub(super) struct Rehearsal<'r> {
@@ -70,6 +74,7 @@ pub(super) struct Rehearsal<'r> {
     voting: BTreeSet<BrokerId>,
     /// The variants of each subject.
     variants: Vec<Rc<[Variant]>>,
+    races: Rc<RefCell<Races>>,
 }
 
 impl<'r> Rehearsal<'r> {
@@ -82,6 +87,7 @@ impl<'r> Rehearsal<'r> {
         let subjects = situation.subjects.iter();
         Self {
             situation,
+            races: Rc::default(),
             has_quorum: situation.has_quorum(),
             running: situation
                 .presence
@@ -157,15 +163,15 @@ impl<'r> Rehearsal<'r> {
             Action::Stop(id) => self.stop(*id),
             Action::Reassign(orders) => orders
                 .iter()
-                .filter_map(|(at, replicas)| command(self, *at, Input::Reassign(replicas.clone())))
+                .flat_map(|(at, replicas)| command(self, *at, Input::Reassign(replicas.clone())))
                 .collect(),
             Action::Elect(subjects) => subjects
                 .iter()
-                .filter_map(|at| command(self, *at, Input::Force))
+                .flat_map(|at| command(self, *at, Input::Force))
                 .collect(),
             Action::Cancel(subjects) => subjects
                 .iter()
-                .filter_map(|at| command(self, *at, Input::Cancel))
+                .flat_map(|at| command(self, *at, Input::Cancel))
                 .collect(),
         }
     }
@@ -177,6 +183,13 @@ impl<'r> Rehearsal<'r> {
         }
         variants.dedup();
         self.variants[at] = variants.into();
+    }
+
+    /// Gives stopped replicas a copy of the best log.
+    pub fn replace_logs(&mut self, at: usize, replicas: &[BrokerId]) {
+        for variant in Rc::make_mut(&mut self.variants[at]) {
+            variant.fit.extend(replicas.iter().copied());
+        }
     }
 
     /// Returns what the start of these nodes can do to one partition, once the quorum works.
@@ -238,20 +251,29 @@ impl<'r> Rehearsal<'r> {
     }
 
     fn race(&self, at: usize, arrivals: &[Arrival]) -> Outcomes {
+        let key = (Rc::clone(&self.variants[at]), arrivals.to_vec());
+        if let Some(known) = self.races.borrow().get(&key) {
+            return known.clone();
+        }
         let mut outcomes = Outcomes::default();
         for variant in self.variants[at].iter() {
             self.controller().race(variant, arrivals, &mut outcomes);
         }
+        self.races.borrow_mut().insert(key, outcomes.clone());
         outcomes
     }
 
     /// Makes the outcomes the new variants of a partition, unless one of them is a harm.
-    fn adopt(&mut self, at: usize, outcomes: Outcomes) -> Option<Harm> {
-        if let Some((id, choice)) = outcomes.elected.first() {
-            return Some(Harm::Elects(at, *id, *choice));
+    fn adopt(&mut self, at: usize, outcomes: Outcomes) -> Vec<Harm> {
+        if !outcomes.elected.is_empty() {
+            let by_broker: BTreeMap<BrokerId, Choice> = outcomes.elected.into_iter().rev().collect();
+            return by_broker
+                .into_iter()
+                .map(|(id, choice)| Harm::Elects(at, id, choice))
+                .collect();
         }
         if outcomes.has_failed {
-            return Some(Harm::Fails(at));
+            return vec![Harm::Fails(at)];
         }
         let (was_led, was_accepting) = (self.is_led(at), self.accepts_writes(at));
         let before = std::mem::replace(&mut self.variants[at], outcomes.variants.into_iter().collect());
@@ -260,10 +282,10 @@ impl<'r> Rehearsal<'r> {
         } else if was_accepting && !self.accepts_writes(at) {
             Harm::RefusesWrites(at)
         } else {
-            return None;
+            return Vec::new();
         };
         self.variants[at] = before;
-        Some(harm)
+        vec![harm]
     }
 
     /// Returns how a broker comes back: with the marker of a clean shutdown, without it, or in either way.

@@ -37,6 +37,8 @@ pub(in crate::answer) struct Subject<'h> {
     pub unclean: Option<bool>,
     /// The replicas with the most complete log, if all logs were compared.
     pub best: Brokers,
+    /// A replica that has all records of the others, and no damage before its end.
+    pub source: Option<BrokerId>,
     /// The replicas whose disks have lost records.
     pub damaged: Brokers,
     /// The replicas that the controller elects without an unclean election.
@@ -78,6 +80,7 @@ impl<'h> Subject<'h> {
                 Ok(comparison) => comparison.best(),
                 Err(_) => Brokers::new(),
             },
+            source: state.replicas.iter().copied().find(|id| health.can_be_copied(*id)),
             damaged: brokers_where(&state.replicas, |id| health.is_incomplete(*id)),
             eligible: if is_eligibility_seen {
                 health.eligible()

@@ -26,7 +26,7 @@ pub(super) struct Variant {
     /// The replicas whose processes have ended, and that the controller has not fenced yet.
     unnoticed: BTreeSet<BrokerId>,
     /// The replicas whose election is known to destroy no record that another choice would keep.
-    fit: Brokers,
+    pub fit: Brokers,
     /// False if it supposes a failure of which the files have no sign. A step must do no harm in it, but need not help.
     pub is_expected: bool,
 }
@@ -43,7 +43,7 @@ pub(super) enum Arrival {
 }
 
 /// The ends of all orders of some arrivals.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(super) struct Outcomes {
     pub variants: BTreeSet<Variant>,
     /// The replicas that get to lead although they are not fit, each with the kind of its election.

@@ -17,6 +17,8 @@ use crate::judge::brokers_where;
 
 /// Partitions in one command that dumps segments.
 const DUMPED_MAX: usize = 10;
+/// Harms that are listed for one refused step.
+const HARMS_MAX: usize = 6;
 
 /// Returns the entries of the advice.
 pub(super) fn advice(situation: &Situation<'_>, plan: &Plan) -> Vec<String> {
@@ -27,6 +29,7 @@ pub(super) fn advice(situation: &Situation<'_>, plan: &Plan) -> Vec<String> {
     advice.extend(words.unseen_elections());
     advice.extend(words.waiting_processes());
     advice.extend(plan.steps.iter().enumerate().map(|(at, step)| words.step(at, step)));
+    advice.extend(words.replacements());
     advice.extend(words.cancellation());
     advice.extend(words.dead_ends());
     advice
@@ -111,7 +114,7 @@ some(partitions)
 
     /// Asks for the facts for lack of which a step was refused.
     fn missing_facts(&self) -> BTreeSet<String> {
-        let question = |refusal: &Refusal| match refusal.harm {
+        let question = |refusal: &Refusal| match refusal.harms[0] {
             Harm::MayEndQuorum => Some(format!(
                 "Ask again with the output of {DESCRIBE_QUORUM}: a broker has to stop, and the files do not show whether the quorum needs it."
             )),
@@ -157,7 +160,7 @@ some(partitions)
             false => String::new(),
         };
         let ask = format!(
-            "Ask again with the folders of these partitions on {}, or with this output{share}. For a log that is gone, give an empty file as its segment.",
+            "Ask again with the folders of these partitions on {}, or with this output{share}. For a log that is gone, give an empty file as its segment: broker-ID/TOPIC-PARTITION/00000000000000000000.log.",
             brokers(&ids)
         );
         let dumps = partitions
@@ -319,9 +322,9 @@ impl<'w> Wording<'w> {
             .map(|at| self.subject(*at).entry.topic_label())
             .collect();
         let why = if subjects.iter().all(|at| self.subject(*at).unclean == Some(true)) {
-            "it is on, so the controller can elect"
+            "it is on for the topic or for a node that can be the controller, so the controller can elect"
         } else {
-            "only the value that the controller uses counts, and the files do not show it. If it is on, the controller can elect"
+            "only the value that the controller uses counts, and the files do not show it (a table can have that of a broker). If it is on, the controller can elect"
         };
         let each = |command: fn(&str) -> String| topics.iter().map(|topic| command(topic)).collect();
         let (how, lines) = match channel {
@@ -390,7 +393,8 @@ impl<'w> Wording<'w> {
                 format!("repair the failed log directory with its data, and start {who}")
             }
             [id] if situation.is_cut_off(*id) => format!("reconnect {who}"),
-            [id] if situation.presence.get(id) == Some(&Presence::Unknown) => format!("start {who} if it is down"),
+            [id] if situation.presence.get(id) == Some(&Presence::Unknown) => format!("start {who} (if it is down)"),
+            [id] if is_for_vote(id) && !history.is_down(*id) => format!("start {who} (if it is down)"),
             _ => format!("start {who}"),
         }
     }
@@ -462,6 +466,19 @@ impl<'w> Wording<'w> {
         format!("gives {}", gains.collect::<Vec<_>>().join(", and "))
     }
 
+    fn replacements(&self) -> Option<String> {
+        let mut lines = Vec::new();
+        for (at, shorter) in &self.plan.replacements {
+            let (source, label) = (self.subject(*at).source?, self.subject(*at).entry.label());
+            lines.extend(shorter.iter().map(|id| commands::replace(*id, source, &label)));
+        }
+        let sentence = format!(
+            "Replace the shorter logs of {} by the best one while their brokers are stopped, because no order of starts was found that keeps all records. Run this as the user of Kafka, and ask again with the new folders before any start.",
+            self.names(self.plan.replacements.keys())
+        );
+        (!lines.is_empty()).then(|| with_commands(sentence, lines))
+    }
+
     fn cancellation(&self) -> Option<String> {
         let subjects = Some(&self.plan.cancellable).filter(|subjects| !subjects.is_empty())?;
         let sentence = format!(
@@ -480,7 +497,7 @@ impl Wording<'_> {
     fn dead_ends(&self) -> Vec<String> {
         let (plan, situation) = (self.plan, self.situation);
         let mut advice = Vec::new();
-        let has_quorum = situation.has_quorum() || plan.steps.iter().any(|step| step.brings_quorum);
+        let has_quorum = plan.ends_with_quorum(situation);
         let withheld = &situation.undecided() | &situation.unexplored();
         let needed = brokers_where(situation.voters(), |id| withheld.contains(id));
         if !has_quorum && !needed.is_empty() {
@@ -489,7 +506,18 @@ impl Wording<'_> {
                 controllers(&needed)
             ));
         }
-        if !plan.stuck.is_empty() {
+        if plan.refusals.is_empty() {
+            if !plan.stuck.is_empty() {
+                advice.push(format!(
+                    "The leader of {} waits for these answers, too, because its broker has other partitions.",
+                    self.names(&plan.stuck)
+                ));
+            }
+        } else if !plan.replacements.is_empty() {
+            advice.push(format!(
+                "Without that replacement, these are the choices. With {UNCLEAN} on, they can cost more."
+            ));
+        } else if !plan.stuck.is_empty() {
             advice.push(format!(
                 "No harmless way gives {} a leader. These are the choices.",
                 self.names(&plan.stuck)
@@ -499,7 +527,7 @@ impl Wording<'_> {
                 by_best.entry(self.subject(*at).wanted()).or_default().push(*at);
             }
             advice.extend(by_best.values().map(|subjects| self.best_logs(subjects)));
-        } else if !has_quorum && !plan.refusals.is_empty() {
+        } else if !has_quorum {
             advice.push("No harmless way gives the quorum an active controller. These are the choices.".to_owned());
         }
         advice.extend(plan.refusals.iter().map(|refusal| self.refusal(refusal)));
@@ -523,7 +551,7 @@ impl Wording<'_> {
         format!("The most complete log of {} is on {best}.{costs}", self.names(subjects))
     }
 
-    fn refusal(&self, Refusal { action, harm }: &Refusal) -> String {
+    fn refusal(&self, Refusal { action, harms }: &Refusal) -> String {
         let choice = match action {
             Action::TurnOff(..) => format!("A change of {UNCLEAN}"),
             Action::Start(nodes) if nodes.iter().all(|id| self.situation.runs(*id)) => {
@@ -535,7 +563,27 @@ impl Wording<'_> {
             Action::Elect(subjects) => format!("An unclean election of {}", self.names(subjects)),
             Action::Cancel(subjects) => format!("A cancellation of the reassignment of {}", self.names(subjects)),
         };
-        let cost = match harm {
+        let (losses, others): (Vec<&Harm>, Vec<&Harm>) = harms
+            .iter()
+            .partition(|harm| matches!(harm, Harm::Elects(..) | Harm::Fails(_)));
+        let costs: Vec<String> = losses
+            .iter()
+            .chain(&others)
+            .take(HARMS_MAX)
+            .map(|harm| self.cost(action, harm))
+            .collect();
+        let mut sentence = format!("{choice} {}.", costs.join(". It also "));
+        if harms.len() > HARMS_MAX {
+            sentence += &format!(" These are {HARMS_MAX} of its {} effects.", harms.len());
+        }
+        if losses.is_empty() && matches!(action, Action::Stop(_)) {
+            sentence += " It loses no record, so if you can bear that downtime, choose it and ask again.";
+        }
+        sentence
+    }
+
+    fn cost(&self, action: &Action, harm: &Harm) -> String {
+        match harm {
             Harm::EndsQuorum => "would end the quorum".to_owned(),
             Harm::MayEndQuorum => format!("may end the quorum, which {DESCRIBE_QUORUM} would show"),
             Harm::TakesOffline(at) => format!("would leave {} without a leader while it is down", self.names(&[*at])),
@@ -554,7 +602,6 @@ impl Wording<'_> {
                 format!("can elect broker {id} for {label}{how}, and {loss}")
             }
             Harm::Fails(at) => format!("could not be shown to work for {}", self.names(&[*at])),
-        };
-        format!("{choice} {cost}.")
+        }
     }
 }
