@@ -6,7 +6,7 @@ use sim_tools::tools::TopicId;
 
 use crate::bounded;
 use crate::record::DirectoryId;
-use crate::stored_log::StoredLog;
+use crate::stored_log::{StoredLog, StoredSegment};
 use crate::time::Time;
 
 /// A log file, by its index among the logs.
@@ -129,6 +129,11 @@ pub(crate) struct Replica {
 }
 
 impl Replica {
+    /// Returns the segments that were verified, with their base offsets.
+    pub fn segments(&self) -> impl Iterator<Item = (&u64, &StoredSegment)> {
+        self.stored.iter().flat_map(|log| &log.segments)
+    }
+
     /// Adds an observation. `doubted` returns the leader epochs whose elections may have lost records.
     pub fn observe(&mut self, at: LogTime, seen: ReplicaEvent, doubted: impl FnOnce() -> Vec<u32>) {
         self.seen.push((at, seen));

@@ -36,6 +36,10 @@ pub(crate) struct StoredSegment {
     /// The offset at which a recovery ends the segment.
     invalid_from: Option<u64>,
     has_gaps: bool,
+    /// The intact batches behind an unreadable one, by the position at which each unbroken row of them begins.
+    pub islands: BTreeMap<u64, Vec<Run>>,
+    /// Whether a dump has ended at an unreadable batch, so that such batches are not known.
+    pub has_unread_rest: bool,
 }
 
 impl StoredSegment {
@@ -125,7 +129,7 @@ impl StoredSegment {
     }
 }
 
-fn append(runs: &mut Vec<Run>, run: Run) {
+pub(crate) fn append(runs: &mut Vec<Run>, run: Run) {
     match runs.last_mut() {
         Some(last) if last.epoch == run.epoch && last.offsets.end == run.offsets.start => {
             last.offsets.end = run.offsets.end;

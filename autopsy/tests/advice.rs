@@ -263,3 +263,57 @@ fn a_controller_that_may_still_run_gets_the_setting_by_a_command() {
     ];
     assert_order(&blackout("running-controller"), &steps);
 }
+
+/// The last leader has a wrong checksum at offset 4, where its start cuts the log. The next best log ends at offset 20.
+#[test]
+fn intact_records_behind_a_damaged_batch_are_saved_before_any_start() {
+    let answer = blackout("wrong-checksum");
+    let steps = [
+        "Save offsets 20 to 29 of bb-0",
+        "--print-data-log --files > bb-0-of-1.txt",
+        "start broker 2",
+    ];
+    assert_order(&answer, &steps);
+    assert_says(
+        &answer,
+        &["costs offsets 20 to 29 on broker 1"],
+        &["no record that these files show", "of aa-0 before"],
+    );
+}
+
+/// Zeros cover the batches 15 and 16 of bb-0 on broker 1.
+#[test]
+fn intact_records_behind_an_unreadable_header_are_found_or_asked_for() {
+    assert_order(
+        &blackout("zeroed-header"),
+        &["Save offsets 17 to 29 of bb-0", "tail -c +", "Replace the shorter logs"],
+    );
+    assert_says(
+        &blackout("zeroed-header-dumps"),
+        &["Ask again with the whole folder", "bb-0 on broker 3"],
+        &["tart broker"],
+    );
+}
+
+/// Broker 1 has 40 records of the deleted topic, and broker 2 has 15 of the new one.
+#[test]
+fn the_log_of_a_deleted_topic_with_the_same_name_is_not_the_best_one() {
+    assert_says(
+        &blackout("recreated-topic"),
+        &["broker 2: it has the best log of aa-0", "another topic id"],
+        &["broker 1: it has the best log of aa-0"],
+    );
+}
+
+#[test]
+fn a_leader_that_has_died_with_the_controller_is_not_taken_to_run() {
+    assert_order(
+        &blackout("leader-and-controller"),
+        &[
+            "Copy the folder",
+            "Save offsets",
+            "--bootstrap-controller",
+            "start broker 3",
+        ],
+    );
+}

@@ -4,6 +4,7 @@ use models::terms::ids::{BrokerId, Brokers};
 use serde_json::{Value, json};
 use sim_core::words::joined;
 
+use crate::evidence::Replica;
 use crate::history::UNCLEAN;
 
 pub(super) const DESCRIBE_TOPICS: &str = "`kafka-topics --bootstrap-server HOST:PORT --describe`";
@@ -97,6 +98,25 @@ pub(super) fn topic_in_zookeeper(topic: &str) -> String {
 pub(super) fn dump(broker: BrokerId, partitions: &[String]) -> String {
     let segments = joined(partitions.iter().map(|name| format!("LOG_DIR/{name}/*.log")), " ");
     format!("ls {segments} | xargs -n1 kafka-dump-log --files > broker-{broker}.txt 2>&1  # broker {broker}")
+}
+
+/// Returns the lines that print the keys and values of a replica. The tool passes a wrong checksum, but stops at a damaged header.
+pub(super) fn print_records(broker: BrokerId, partition: &str, replica: &Replica) -> Vec<String> {
+    let (print, output) = (
+        "kafka-dump-log --print-data-log --files",
+        format!("{partition}-of-{broker}.txt 2>&1  # broker {broker}"),
+    );
+    let mut lines = vec![format!("ls LOG_DIR/{partition}/*.log | xargs -n1 {print} > {output}")];
+    for (base, segment) in replica.segments() {
+        lines.extend(segment.islands.keys().map(|position| {
+            let rest = format!("BACKUP_DIR/{base:020}.log");
+            format!(
+                "tail -c +{} LOG_DIR/{partition}/{base:020}.log > {rest} && {print} {rest} >> {output}",
+                position + 1
+            )
+        }));
+    }
+    lines
 }
 
 /// Returns the line that copies the folders of these partitions on one broker.

@@ -1,5 +1,6 @@
 //! Determines the records that the election of each replica would lose.
 
+use std::collections::BTreeMap;
 use std::ops::Range;
 
 use models::terms::ids::BrokerId;
@@ -7,7 +8,7 @@ use serde::Serialize;
 
 use super::condition::PartitionHealth;
 use super::words::{brokers, offsets, some};
-use crate::offsets::LogEnd;
+use crate::offsets::{Comparison, LogEnd};
 
 /// The cost if the files do not show where a log parts from the others. That may be before its end, so no offset is given.
 const UNKNOWN_COST: &str = "the records that it has not copied";
@@ -38,8 +39,35 @@ impl PartitionHealth<'_> {
         all
     }
 
+    /// Returns the intact records that even a best leader would lack, in words, by the broker whose disk has them.
+    pub(super) fn left_behind(&self) -> BTreeMap<BrokerId, String> {
+        let best = self.comparison.as_ref().map(Comparison::best).unwrap_or_default();
+        let of_holder = |holder: &BrokerId| {
+            let mut ranges: Vec<Range<u64>> = best
+                .iter()
+                .flat_map(|leader| self.logs.left_behind(*holder, *leader))
+                .collect();
+            ranges.sort_by_key(|range| (range.start, range.end));
+            ranges.dedup();
+            (!ranges.is_empty()).then(|| (*holder, in_words(&ranges)))
+        };
+        self.state.replicas.iter().filter_map(of_holder).collect()
+    }
+
     /// Describes the records that only a damaged log had, if no complete replica is left.
     pub(super) fn stranded(&self) -> Option<String> {
+        let left_behind = self.left_behind();
+        if !left_behind.is_empty() {
+            let places: Vec<String> = left_behind
+                .iter()
+                .map(|(id, records)| format!("{records} on broker {id}"))
+                .collect();
+            return Some(format!(
+                "{}: no replica has all records after its start. Unless you save them first, that costs {}.",
+                self.entry.label(),
+                some(&places)
+            ));
+        }
         let eligible = self.eligible();
         if eligible.is_empty() || !self.complete().is_empty() {
             return None;
@@ -52,10 +80,6 @@ impl PartitionHealth<'_> {
         };
         match (best.first, best.last) {
             _ if best.loses == NO_COST => None,
-            _ if self.election_with_holes(best.broker).is_some() => Some(format!(
-                "{label}: no replica has all records. The best one, broker {}, lacks {}, which stay in the copy of another replica.",
-                best.broker, best.loses
-            )),
             (_, Some(_)) => Some(format!(
                 "{label}: {}, unless the data of {damaged} is restored. No other replica has them.",
                 best.loses
@@ -89,13 +113,13 @@ impl PartitionHealth<'_> {
             .first()
             .zip(lacks.last())
             .filter(|(first, last)| first.end < end.offset || last.end > self.logs.longest().offset)?;
-        let range = |range: &Range<u64>| offsets(range.start, LogEnd::exact(range.end));
+
         Some(Election {
             broker,
             first: Some(first.start),
             last: Some(last.end - 1),
             exact: lacks.len() == 1,
-            loses: some(&lacks.iter().map(range).collect::<Vec<_>>()),
+            loses: in_words(lacks),
         })
     }
 
@@ -141,4 +165,9 @@ impl PartitionHealth<'_> {
             loses,
         }
     }
+}
+
+fn in_words(ranges: &[Range<u64>]) -> String {
+    let range = |range: &Range<u64>| offsets(range.start, LogEnd::exact(range.end));
+    some(&ranges.iter().map(range).collect::<Vec<_>>())
 }

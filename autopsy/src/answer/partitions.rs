@@ -132,6 +132,9 @@ impl<'h> Parts<'h> {
     fn present(&mut self, health: &PartitionHealth<'h>) -> (Option<(Verdict, String)>, Vec<Election>) {
         let conditions = health.conditions();
         let subject = Subject::of(health, &conditions, self.has_quorum);
+        if health.state.leader.is_none() && !conditions.is_empty() || !subject.left_behind.is_empty() {
+            self.stranded.extend(health.stranded());
+        }
         conditions.iter().for_each(|condition| self.advise(health, condition));
         self.advice.add_leaderless(health, &subject);
         self.subjects.push(subject);
@@ -149,7 +152,6 @@ impl<'h> Parts<'h> {
         };
         if health.state.leader.is_none() {
             self.unknown.ends(health);
-            self.stranded.extend(health.stranded());
         }
         let may_elect = health.state.leader.is_none() || worst.verdict() == Verdict::AtRisk;
         let mut sentence = health.sentence(worst);

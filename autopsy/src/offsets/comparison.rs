@@ -26,22 +26,27 @@ pub(super) struct Candidate {
     pub unseen_below: u64,
 }
 
-impl Comparison {
-    pub(super) fn of(candidates: &BTreeMap<BrokerId, Candidate>) -> Self {
-        let all = || candidates.values().flat_map(|candidate| &candidate.runs);
+impl Candidate {
+    /// Returns the offsets that it lacks, and that one of these logs has. It must be among them.
+    pub fn lacks(&self, logs: &[&Self]) -> Vec<Range<u64>> {
+        let all = || logs.iter().flat_map(|log| &log.runs);
         // A later leader epoch has replaced all older records from its first offset on.
         let replaced_from = |epoch: u32| {
             let later = all().filter(|run| run.epoch > epoch);
             later.map(|run| run.offsets.start).min().unwrap_or(u64::MAX)
         };
         let current = |run: &Run| run.offsets.start..run.offsets.end.min(replaced_from(run.epoch));
-        let anywhere = united(all().map(current));
-        let lacks = candidates.iter().map(|(id, candidate)| {
-            let first_epoch = candidate.runs.first().map_or(0, |run| run.epoch);
-            let unseen = 0..candidate.unseen_below.min(replaced_from(first_epoch));
-            let own = united(candidate.runs.iter().map(current).chain([unseen]));
-            (*id, without(&anywhere, &own))
-        });
+        let first_epoch = self.runs.first().map_or(0, |run| run.epoch);
+        let unseen = 0..self.unseen_below.min(replaced_from(first_epoch));
+        let own = united(self.runs.iter().map(current).chain([unseen]));
+        without(&united(all().map(current)), &own)
+    }
+}
+
+impl Comparison {
+    pub(super) fn of(candidates: &BTreeMap<BrokerId, Candidate>) -> Self {
+        let all: Vec<&Candidate> = candidates.values().collect();
+        let lacks = candidates.iter().map(|(id, candidate)| (*id, candidate.lacks(&all)));
         Self { lacks: lacks.collect() }
     }
 
@@ -95,12 +100,15 @@ pub(super) fn kept_log(entry: PartitionEntry<'_>, id: BrokerId) -> Option<KeptLo
 pub(super) enum Validation {
     Full,
     Skipped,
+    /// The broker does not start, so each intact batch on its disk counts.
+    NoStart,
 }
 
 fn loaded_log(entry: PartitionEntry<'_>, id: BrokerId, validation: Validation) -> Option<KeptLog> {
     let (history, partition) = (entry.history, entry.partition);
     let stored = partition.replicas.get(&id)?.stored.as_ref()?;
-    if is_set_aside(entry, id) {
+    let starts = validation != Validation::NoStart;
+    if starts && is_set_aside(entry, id) {
         return Some(KeptLog::default());
     }
     let runs = !history.is_down_or_unknown(id);
@@ -113,7 +121,7 @@ fn loaded_log(entry: PartitionEntry<'_>, id: BrokerId, validation: Validation) -
         .flat_map(|replica| replica.epochs.iter().flatten());
     let of_state = Some(partition.epochs.leader).filter(|_| partition.source == Source::Metadata);
     Some(stored.kept(Loading {
-        recovers: !runs && !is_clean || entry.has_failed_directory(id),
+        recovers: starts && (!runs && !is_clean || entry.has_failed_directory(id)),
         is_compacted: entry.settings().is_compacted == Some(true)
             || entry.topic_name.starts_with("__")
             || partition.stored_logs().any(StoredLog::has_gaps),
@@ -145,7 +153,7 @@ pub(super) fn candidate(entry: PartitionEntry<'_>, id: BrokerId, validation: Val
     if may_be_set_aside(entry, id) && !is_set_aside(entry, id) {
         return None;
     }
-    let Some(kept) = loaded_log(entry, id, validation) else {
+    let Some(mut kept) = loaded_log(entry, id, validation) else {
         let is_down = entry.history.is_down_or_unknown(id);
         let is_empty = entry.partition.lack(id) == Some(EmptyLogCause::NewDisk) && is_down;
         return is_empty.then(|| Candidate {
@@ -160,6 +168,14 @@ pub(super) fn candidate(entry: PartitionEntry<'_>, id: BrokerId, validation: Val
         None if kept.runs.is_empty() && kept.start > 0 && kept.first_damage.is_none() => return None,
         None => kept.start,
     };
+    if validation == Validation::NoStart {
+        kept.runs.extend(
+            replica
+                .segments()
+                .flat_map(|(_, segment)| segment.islands.values().flatten())
+                .cloned(),
+        );
+    }
     Some(Candidate {
         runs: kept.runs,
         unseen_below,

@@ -7,6 +7,7 @@ mod comparison;
 mod replica;
 
 use std::collections::BTreeMap;
+use std::ops::Range;
 
 use models::metadata::PartitionState;
 use models::rules::defects::{MISSED_DEPOSITION, MOVED_DIRECTORY, MOVED_ELR};
@@ -181,11 +182,18 @@ impl<'h> Logs<'h> {
     /// Compares the logs of these replicas.
     ///
     /// # Errors
-    /// Returns the replicas whose logs the files do not have, or the damaged ones if the choice depends on where a start cuts them.
+    /// Returns the replicas whose logs the files do not have, or the damaged ones if the choice depends on where a start cuts them,
+    /// or if a dump hides what follows the damage.
     pub fn compare(&self, replicas: &[BrokerId]) -> Result<Comparison, Brokers> {
         let comparison = self.compare_after(replicas, Validation::Full)?;
         let best_if_uncut = self.compare_after(replicas, Validation::Skipped)?.best();
-        if comparison.best().iter().all(|id| best_if_uncut.contains(id)) {
+        let mut segments = replicas
+            .iter()
+            .filter_map(|id| self.entry.partition.replicas.get(id))
+            .flat_map(|replica| replica.segments());
+        if segments.all(|(_, segment)| !segment.has_unread_rest)
+            && comparison.best().iter().all(|id| best_if_uncut.contains(id))
+        {
             return Ok(comparison);
         }
         Err(replicas
@@ -207,6 +215,16 @@ impl<'h> Logs<'h> {
         }
     }
 
+    /// Returns the intact records on the disk of `holder` that the partition lacks under this leader, which may be the same broker.
+    pub fn left_behind(&self, holder: BrokerId, leader: BrokerId) -> Vec<Range<u64>> {
+        let on_disk = comparison::candidate(self.entry, holder, Validation::NoStart);
+        let served = comparison::candidate(self.entry, leader, Validation::Full);
+        served
+            .zip(on_disk)
+            .map(|(served, on_disk)| served.lacks(&[&served, &on_disk]))
+            .unwrap_or_default()
+    }
+
     /// Returns the first offset in the segments of a replica.
     pub fn first_stored(&self, id: BrokerId) -> Option<u64> {
         Some(comparison::kept_log(self.entry, id)?.runs.first()?.offsets.start)
@@ -215,6 +233,11 @@ impl<'h> Logs<'h> {
     /// Returns the offset of the first damaged batch of a replica.
     pub fn first_damage(&self, id: BrokerId) -> Option<(u64, Damage)> {
         comparison::kept_log(self.entry, id)?.first_damage
+    }
+
+    /// Returns the offset of a damaged batch that a replica keeps when it starts, before intact ones.
+    pub fn served_damage(&self, id: BrokerId) -> Option<u64> {
+        Some(self.first_damage(id).filter(|_| !self.is_intact_to_end(id))?.0)
     }
 
     /// Whether no intact batch of a replica follows a damaged one.

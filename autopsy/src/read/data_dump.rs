@@ -17,6 +17,8 @@ pub(super) struct DumpedLog {
     log: StoredLog,
     /// Whether a filter such as `tail` or `cut` has removed batches or fields.
     is_filtered: bool,
+    /// The size of its largest batch.
+    batch_bytes: u64,
 }
 
 impl DumpedLog {
@@ -31,7 +33,10 @@ impl DumpedLog {
             .segments
             .entry(base)
             .or_insert_with(|| StoredSegment::new(base));
+        self.batch_bytes = self.batch_bytes.max(value(line, " size: ").unwrap_or(0));
         if is_end_of_readable_part(line) {
+            // Fewer bytes are the write that a crash has interrupted.
+            segment.has_unread_rest |= value::<u64>(line, "Found ").is_none_or(|invalid| invalid > self.batch_bytes);
             return segment.add_damaged(Damage::Unreadable);
         }
         let end = value::<u64>(line, "lastOffset: ").map(|last| last.saturating_add(1));

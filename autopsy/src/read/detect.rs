@@ -36,7 +36,8 @@ pub(crate) fn kind(path: &Path) -> io::Result<Option<FileKind>> {
     if !is_utf16(&bytes) && segment::Header::of(&bytes).is_some() {
         // A topic's own records may look like those of the metadata log.
         let folder = path.parent().map_or("", name);
-        let is_of_topic = partition(folder).is_some() && path.with_file_name("partition.metadata").exists();
+        let is_of_topic = (partition(folder).is_some() || folder.ends_with("-stray"))
+            && path.with_file_name("partition.metadata").exists();
         let kind = segment::kind(&bytes).filter(|_| !is_of_topic || folder.contains("metadata"));
         return Ok(Some(kind.unwrap_or(FileKind::Data)));
     }

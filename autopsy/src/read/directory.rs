@@ -18,6 +18,7 @@ use crate::evidence::Replica;
 use crate::file_kind::FileKind;
 use crate::history::{History, Stray};
 use crate::record::DirectoryId;
+use crate::stored_log::{StoredLog, StoredSegment};
 
 /// Reads `meta.properties`.
 pub(super) fn identity(
@@ -147,7 +148,31 @@ pub(super) fn verify_segment(
     let Some(((topic, index), id)) = files::partition(files::name(folder)).zip(owners.of(directory)) else {
         return Ok(());
     };
-    if history.entry_of(topic, index).is_none_or(|entry| entry.seems_served()) {
+    let Some(entry) = history.entry_of(topic, index).filter(|entry| !entry.seems_served()) else {
+        return Ok(());
+    };
+    let metadata = given
+        .get(&folder.join(TOPIC_ID_FILE))
+        .and_then(|path| files::text(path).ok());
+    let own_id = metadata.and_then(|text| value::<TopicId>(&text, "topic_id:"));
+    let is_foreign =
+        !history.log.is_overtaken && own_id.zip(entry.topic.id).is_some_and(|(own, current)| own != current);
+    if is_foreign {
+        // The broker was down while its topic was deleted and created again, so it has no record of the new one.
+        let empty = StoredLog {
+            segments: [(0, StoredSegment::new(0))].into(),
+            ..StoredLog::default()
+        };
+        let replica = Replica {
+            data_end: Some(0),
+            stored: Some(empty),
+            ..Replica::default()
+        };
+        history.partition_in_line(topic, index).replicas.insert(id, replica);
+        history.note_file(
+            path,
+            "has another topic id than its topic has now, so its records do not count",
+        );
         return Ok(());
     }
     let Some((base, segment)) = segment::verified(path)? else {

@@ -1,5 +1,6 @@
 //! Reads binary segments and snapshots, one batch at a time.
 
+use std::collections::BTreeMap;
 use std::fs::File;
 use std::io::{self, BufReader, Read};
 use std::path::Path;
@@ -11,7 +12,7 @@ use super::files;
 use super::schema;
 use crate::file_kind::FileKind;
 use crate::record::{Batch, Record};
-use crate::stored_log::{Damage, Run, StoredSegment};
+use crate::stored_log::{Damage, Run, StoredSegment, append};
 use crate::time::Time;
 
 /// The size of the header of a batch, and the size of the fields that its length does not count.
@@ -21,6 +22,8 @@ const UNCOUNTED_BYTES: usize = 12;
 const CHECKSUM_AT: usize = 17;
 /// Maximum size of a batch. Kafka writes batches of metadata of at most 8 MiB.
 const BATCH_BYTES_MAX: usize = 64 << 20;
+/// Kafka keeps the size of a segment in a signed number of 32 bits.
+const SEGMENT_BYTES_MAX: u64 = 1 << 31;
 /// `ControlRecordType`: 0 and 1 end a transaction, higher ones belong to the quorum.
 const LEADER_CHANGE: u8 = 2;
 const SNAPSHOT_HEADER: u8 = 3;
@@ -234,13 +237,13 @@ pub(super) fn verified(path: &Path) -> io::Result<Option<(u64, StoredSegment)>> 
     let Some(base) = base.and_then(|base| u64::try_from(base).ok()) else {
         return Ok(None);
     };
-    let mut segment = StoredSegment::new(base);
+    let (mut segment, mut intact_bytes) = (StoredSegment::new(base), 0);
     while let Ok((header, bytes)) = &next {
-        let (stored, covered) = bytes[CHECKSUM_AT..].split_at(4);
-        match (
-            crc32c::crc32c(covered).to_be_bytes() == stored,
-            u32::try_from(header.epoch),
-        ) {
+        let is_intact = has_valid_checksum(bytes);
+        if is_intact {
+            intact_bytes = batches.position;
+        }
+        match (is_intact, u32::try_from(header.epoch)) {
             (true, Ok(epoch)) => segment.add_batch(Run {
                 offsets: header.first as u64..header.end as u64,
                 epoch,
@@ -253,6 +256,36 @@ pub(super) fn verified(path: &Path) -> io::Result<Option<(u64, StoredSegment)>> 
     }
     if next.err() != Some(EndOfBatches::End) || !batches.has_only_zeros_left() {
         segment.add_damaged(Damage::Unreadable);
+        segment.islands = islands(path, intact_bytes)?;
     }
     Ok(Some((base, segment)))
+}
+
+fn has_valid_checksum(batch: &[u8]) -> bool {
+    let (stored, covered) = batch[CHECKSUM_AT..].split_at(4);
+    crc32c::crc32c(covered).to_be_bytes() == stored
+}
+
+/// Searches the rest of a damaged segment for intact batches, which neither a broker nor its tools would reach.
+fn islands(path: &Path, from: u64) -> io::Result<BTreeMap<u64, Vec<Run>>> {
+    let (mut reader, mut rest) = (files::open(path)?, Vec::new());
+    io::copy(&mut reader.by_ref().take(from), &mut io::sink())?;
+    // A compressed copy that is cut still has its first bytes.
+    reader.take(SEGMENT_BYTES_MAX).read_to_end(&mut rest).ok();
+    let mut islands: BTreeMap<u64, Vec<Run>> = BTreeMap::new();
+    let (mut start, mut at) = (0, 0);
+    while at < rest.len() {
+        if let Some(header) = Header::of(&rest[at..])
+            && let Ok(epoch) = u32::try_from(header.epoch)
+            && rest[at..].get(..header.bytes).is_some_and(has_valid_checksum)
+        {
+            let offsets = header.first as u64..header.end as u64;
+            append(islands.entry(from + start as u64).or_default(), Run { offsets, epoch });
+            at += header.bytes;
+        } else {
+            at += 1;
+            start = at;
+        }
+    }
+    Ok(islands)
 }

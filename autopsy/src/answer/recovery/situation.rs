@@ -9,7 +9,7 @@ use models::terms::ids::{BrokerId, Brokers};
 use crate::answer::condition::{Condition, PartitionHealth};
 use crate::answer::nodes::{Node, NodeState};
 use crate::answer::quorum::Quorum;
-use crate::history::{History, PartitionEntry};
+use crate::history::{History, PartitionEntry, Silence};
 use crate::judge::brokers_where;
 
 /// What a partition needs before it can have a leader that runs.
@@ -39,6 +39,10 @@ pub(in crate::answer) struct Subject<'h> {
     pub best: Brokers,
     /// A replica that has all records of the others, and no damage before its end.
     pub source: Option<BrokerId>,
+    /// The intact records on each disk that no election keeps, in words.
+    pub left_behind: BTreeMap<BrokerId, String>,
+    /// The best replicas that would serve a damaged batch, each with its offset.
+    pub flawed: Vec<(BrokerId, u64)>,
     /// The replicas whose disks have lost records.
     pub damaged: Brokers,
     /// The replicas that the controller elects without an unclean election.
@@ -81,6 +85,18 @@ impl<'h> Subject<'h> {
                 Err(_) => Brokers::new(),
             },
             source: state.replicas.iter().copied().find(|id| health.can_be_copied(*id)),
+            left_behind: if matches!(need, Need::Leader(_)) {
+                health.left_behind()
+            } else {
+                BTreeMap::new()
+            },
+            flawed: match &need {
+                Need::Leader(best) => best
+                    .iter()
+                    .filter_map(|id| Some((*id, health.logs.served_damage(*id)?)))
+                    .collect(),
+                _ => Vec::new(),
+            },
             damaged: brokers_where(&state.replicas, |id| health.is_incomplete(*id)),
             eligible: if is_eligibility_seen {
                 health.eligible()
@@ -119,13 +135,18 @@ impl<'h> Subject<'h> {
     }
 }
 
+/// Whether no node has answered a tool. A leader may then have died together with the controller that would have fenced it.
+fn is_silent(history: &History) -> bool {
+    history.control.unanswered() == Some(Silence::Cluster)
+}
+
 fn need(health: &PartitionHealth<'_>, has_quorum: bool) -> Need {
     let (history, state) = (health.entry.history, health.state);
     let is_voter = |id: &BrokerId| history.control.voters().is_some_and(|voters| voters.contains(id));
     let is_gone = |id: &BrokerId| match history.activity(*id).known() {
         _ if !has_quorum && history.is_starting(*id) => true,
         Some(activity) => activity.is_down(),
-        None => !has_quorum && is_voter(id),
+        None => !has_quorum && (is_voter(id) || is_silent(history)),
     };
     // A table from a working controller is newer than the end of a process in its log.
     let is_served = has_quorum && health.entry.partition.is_in_table || !state.isr.iter().all(is_gone);
@@ -190,7 +211,7 @@ impl<'h> Situation<'h> {
             NodeState::Running => Presence::Running,
             NodeState::CutOff if !has_quorum => Presence::Running,
             NodeState::CutOff | NodeState::Stopped | NodeState::Silent | NodeState::Failed => Presence::Down,
-            NodeState::Unknown if node.is_voter && !has_quorum => Presence::Down,
+            NodeState::Unknown if !has_quorum && (node.is_voter || is_silent(history)) => Presence::Down,
             NodeState::Unknown if has_quorum && history.is_seen_up(node.id) => Presence::Running,
             NodeState::Unknown if in_sync.contains(&node.id) || history.is_seen_up(node.id) => Presence::Presumed,
             NodeState::Unknown if awaited.contains(&node.id) => Presence::Down,

@@ -26,6 +26,8 @@ pub(super) fn advice(situation: &Situation<'_>, plan: &Plan) -> Vec<String> {
     let mut advice = words.questions();
     advice.extend(words.missing_facts());
     advice.extend(words.copies());
+    advice.extend(words.rescues());
+    advice.extend(words.flaws());
     advice.extend(words.unseen_elections());
     advice.extend(words.waiting_processes());
     advice.extend(plan.steps.iter().enumerate().map(|(at, step)| words.step(at, step)));
@@ -78,7 +80,7 @@ impl<'w> Wording<'w> {
             }
         });
         advice.extend(damaged.iter().map(|(id, partitions)| format!(
-"Ask again with the whole folder of {} on broker {id}, and beside it recovery-point-offset-checkpoint (an empty file if it is gone) and any .kafka_cleanshutdown: they decide whether a start cuts the log at its damaged batch.",
+"Ask again with the whole folder of {} on broker {id}, and beside it recovery-point-offset-checkpoint (an empty file if it is gone) and any .kafka_cleanshutdown: they decide whether a start cuts the log at its damaged batch, and show which records follow that.",
 some(partitions)
 )));
         let unknown = by_broker(&undecided, |subject| match &subject.need {
@@ -217,6 +219,29 @@ brokers(&followers)
 ))
     }
 
+    /// Returns the steps that save the records behind a damaged batch, or in a hole of the best log.
+    fn rescues(&self) -> impl Iterator<Item = String> {
+        self.situation.subjects.iter().flat_map(|subject| {
+subject.left_behind.iter().map(|(id, records)| {
+let label = subject.entry.label();
+let sentence = format!(
+"Save {records} of {label} before any start: broker {id} has them intact, but the best log lacks them once its broker has loaded it. Check that this output has them, and send them again when {label} has a leader."
+);
+with_commands(sentence, commands::print_records(*id, &label, &subject.entry.partition.replicas[id]))
+})
+})
+    }
+
+    /// Warns of each best log whose damage no start removes.
+    fn flaws(&self) -> impl Iterator<Item = String> {
+        self.situation.subjects.iter().flat_map(|subject| {
+subject.flawed.iter().map(|(id, offset)| format!(
+"Broker {id} keeps a damaged batch of {} at offset {offset}. While it leads, consumers can stop there until you move their offsets past it, and a follower that lacks it may never get in sync.",
+subject.entry.label()
+))
+})
+    }
+
     /// Returns the step before all elections, which makes a mistake reversible.
     fn copies(&self) -> Option<String> {
         let is_elected =
@@ -343,7 +368,7 @@ impl<'w> Wording<'w> {
             ),
         };
         let sentence = format!(
-            "turn {UNCLEAN} off for {}: {why} a replica that lacks records.{how}",
+            "turn {UNCLEAN} off for {}: {why} a replica that lacks records.{how} Go on only if this has succeeded.",
             self.names(subjects)
         );
         (sentence, lines)
