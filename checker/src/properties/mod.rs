@@ -141,7 +141,7 @@ pub const PROPERTIES: &[Entry] = &[
     ends(leader_returns::ABOUT, leader_returns::check, &[], Stuck).outage(NO_LEADER),
     ends(write_answered::ABOUT, write_answered::check, &[Answers], Stuck).outage("leave a write without a response"),
     ends(reads_catch_up::ABOUT, reads_catch_up::check, &[Writes, Consumer, NoClock], Stuck).outage(UNREADABLE),
-    ends(isr_recovers::ABOUT, isr_recovers::check, &[Followers], Stuck).outage(OUT_OF_SYNC),
+    ends(isr_recovers::ABOUT, isr_recovers::check, &[Followers], Stuck).outage("keep the ISR from recovering"),
     ends(reassignment_completes::ABOUT, reassignment_completes::check, &[Reassignment], Stuck)
         .outage("keep a reassignment from completing"),
     ends(shutdown_ends::ABOUT, shutdown_ends::check, &[Shutdown], Stuck).outage("keep a broker from shutting down"),

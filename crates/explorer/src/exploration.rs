@@ -5,7 +5,7 @@ use checker::losses::records_gone;
 use checker::witness::Reached;
 use models::Kafka;
 use models::config::Config;
-use sim_core::Action;
+
 use sim_core::Purpose;
 use sim_core::trace::Decision;
 
@@ -17,6 +17,7 @@ use crate::random::Random;
 use crate::scope::Scope;
 use crate::simulation::{Simulation, Snapshot, Step};
 use crate::symptoms::Diagnosis;
+use crate::timeouts::can_cause_timeouts;
 
 /// A run has at most this many moves. One from the settled cluster has three times as many.
 const MOVES_MAX: usize = 4;
@@ -60,8 +61,8 @@ pub struct Options<'o> {
     pub events: Option<u64>,
     /// Each run begins with these steps, and has the faults that they leave.
     pub start: &'o [Decision<Kafka>],
-    /// Selects the faults that a run may inject.
-    pub may_inject: fn(&Action<Kafka>) -> bool,
+    /// Whether cut links and stalled disks cause their timeouts. A run can then have more of them than the fault budget.
+    pub causes_timeouts: bool,
     /// Selects the violations that end only their own run.
     pub is_ignored: &'o dyn Fn(&Found) -> bool,
     /// It is called between the runs, and ends the exploration.
@@ -73,7 +74,8 @@ impl Default for Options<'_> {
         Self {
             events: None,
             start: &[],
-            may_inject: |_| true,
+
+            causes_timeouts: false,
             is_ignored: &|_| false,
             is_stopped: &|| false,
         }
@@ -104,7 +106,7 @@ pub fn explore_with(config: &Config, plan: &Plan<'_>, seed: u64, options: Option
         Some(events) => Scope::whole(config, seed, events),
         None => Scope::of(config, seed),
     };
-    scope.may_inject = options.may_inject;
+    scope.causes_timeouts = options.causes_timeouts && can_cause_timeouts(config);
     let mut outcome = explore_scope(config, plan, (seed, &scope), options);
     if scope.is_smallest && outcome.found.is_none() && !(options.is_stopped)() {
         let config = &scope.narrowed(config);

@@ -1,15 +1,18 @@
 //! Selects the next fault or operator's command: first its kind, and then one of that kind.
 
 use models::state::slots::Slot;
+use models::terms::Faults;
 use models::terms::faults::FaultTarget;
 use models::terms::{Event, Fault, Node, Timer};
 use models::{Kafka, World, authority};
+use sim_core::Budget;
 use sim_core::{Action, Model};
 
 use crate::aim;
 use crate::random::Random;
 use crate::scope::Scope;
 use crate::simulation::{ActionId, Simulation};
+use crate::timeouts::{Obstacle, is_caused};
 
 /// A fault that concerns the partition of the scope is this many times as likely as another one.
 const RELEVANT_WEIGHT: u32 = 5;
@@ -65,6 +68,59 @@ impl FaultSites {
             }
         }
         false
+    }
+
+    /// Lets a timeout fire that a cut link or a stalled disk causes, and begins that fault first if it does not last already.
+    /// Returns whether it has begun one.
+    pub fn cause_timeout(&self, simulation: &mut Simulation<'_>, scope: &Scope, random: &mut Random) -> bool {
+        let mut armed = Vec::new();
+        for &place in &self.0[Fault::Expiry as usize] {
+            simulation.list_faults(place, Fault::Expiry, &mut armed);
+        }
+        let config = simulation.world.shared_config();
+        let mut ways = Vec::new();
+        for (place, id) in armed {
+            let timeout = simulation.action(id).clone();
+            let slots = |slot| simulation.world.get(slot);
+            if is_caused(&config, &timeout, &slots) {
+                ways.push((place, id, None));
+                continue;
+            }
+            let mut obstacles = Obstacle::all(&config, &timeout);
+            obstacles.retain(|obstacle| obstacle.is_in_way_of(&config, &timeout, &slots));
+            let causes = obstacles.iter().flat_map(|obstacle| obstacle.faults());
+            let causes: Vec<_> = causes
+                .filter(|(fault, _)| simulation.budget.left(*fault).allows())
+                .collect();
+            ways.extend(random.pick(&causes).map(|cause| (place, id, Some(cause))));
+        }
+        let Some((place, timeout, cause)) = random.pick(&ways) else {
+            return false;
+        };
+        if let Some((fault, event)) = cause {
+            let action = Action::Environment(event);
+            let mut offered = Vec::new();
+            simulation.list_faults(
+                simulation.world.index(Kafka::offered_by(&config, &action)),
+                fault,
+                &mut offered,
+            );
+            let begin = offered
+                .into_iter()
+                .find(|(_, id)| *simulation.action(*id) == action && scope.allows(&action));
+            let Some((site, id)) = begin else { return false };
+            simulation.inject(site, fault, id, random);
+        }
+        simulation.time_out(place, timeout, random);
+        cause.is_some()
+    }
+}
+
+/// Returns how many faults of a kind a budget has.
+pub fn number(budget: &Faults, fault: Fault) -> u8 {
+    match budget.left(fault) {
+        Budget::Left(number) => number,
+        Budget::Unlimited => u8::MAX,
     }
 }
 

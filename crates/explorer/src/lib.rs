@@ -17,30 +17,48 @@
 //! | `symptoms` | how a state differs from a healthy cluster |
 //! | `archive` | the states from which runs start. It sees symptoms only as numbers |
 //! | `shrink` | smaller traces |
+//! | `bounded`, `stepper` | all runs with at most one delay |
+//! | `deep` | from a broken invariant on to a loss |
+//! | `timeouts`, `timeout_proof` | the timeouts that faults cause, and the search of all states with them |
+//! | `aftermath`, `delays`, `prompt` | whether a harm lasts, and what must be late for it |
 
+mod aftermath;
 mod aim;
 mod archive;
+mod bounded;
+mod deep;
+mod delays;
 mod ending;
 mod exact;
 mod exploration;
 mod faults;
 mod moves;
+mod prompt;
 mod random;
 mod scope;
 mod shrink;
 mod simulation;
+mod stepper;
 mod symptoms;
 #[cfg(test)]
 mod tests;
+mod timeout_proof;
+mod timeouts;
 
 use std::sync::atomic::{AtomicU64, Ordering};
 
 use checker::explore::{OnViolation, Plan, SeedRunner, Source};
 use models::config::Config;
 
+pub use aftermath::{Relief, relief};
+pub use bounded::{Bound, Bounded, Hit, continue_to_loss, search_with_few_delays};
+pub use deep::search_past_invariants;
+pub use delays::{Delay, DelayTrial};
 pub use exact::{Exact, search_exactly, search_exactly_until};
 pub use exploration::{Options, explore, explore_whole, explore_with, ways_to_rare_states};
-pub use shrink::{shrink, shrink_until};
+pub use shrink::{shrink, shrink_keeping, shrink_until};
+pub use timeout_proof::{TimeoutProof, prove_with_timeouts};
+pub use timeouts::{CAUSES_OF_TIMEOUTS, Timeouts, can_cause_timeouts};
 
 /// The name of this strategy among the samplers.
 pub const NAME: &str = "explorer";

@@ -91,7 +91,12 @@ impl<'c, 's> Walk<'c, 's> {
         let has_client = possible().any(|free| free.class == Class::Client);
         let has_fault =
             self.departures.faults < FAULTS_MAX && self.simulation.budget.iter().any(|(_, left)| left.allows());
-        let weights = [(has_fault, 5), (!held.is_empty(), 3), (has_client, 2)];
+        let weights = [
+            (has_fault, 5),
+            (!held.is_empty(), 3),
+            (has_client, 2),
+            (self.scope.causes_timeouts, 3),
+        ];
         let kind = self
             .random
             .weighted(&weights.map(|(is_possible, weight)| u32::from(is_possible) * weight));
@@ -104,6 +109,13 @@ impl<'c, 's> Walk<'c, 's> {
         match kind {
             Some(0) => self.inject_fault(),
             Some(1) => self.release(),
+            Some(3) => {
+                self.departures.faults += u32::from(self.sites.cause_timeout(
+                    &mut self.simulation,
+                    self.scope,
+                    &mut self.random,
+                ))
+            }
             _ => return self.let_a_client_act(schedule),
         }
         self.deliver_promptly(schedule);

@@ -22,7 +22,8 @@ const DOUBLINGS_MAX: u32 = 6;
 
 pub struct Scope {
     pub faults: Faults,
-    pub may_inject: fn(&Action<Kafka>) -> bool,
+
+    pub causes_timeouts: bool,
     /// The operator's commands that are left out.
     omitted: Vec<Command>,
     /// The partition whose replicas the symptoms describe.
@@ -62,7 +63,8 @@ impl Scope {
             .flatten();
         Self {
             faults: config.faults.clone(),
-            may_inject: |_| true,
+
+            causes_timeouts: false,
             omitted: Vec::new(),
             partition: written.or_else(|| random.pick(&partitions)).unwrap_or(Partition(0)),
             is_aimed,
@@ -129,8 +131,7 @@ impl Scope {
     }
 
     pub fn allows(&self, action: &Action<Kafka>) -> bool {
-        (self.may_inject)(action)
-            && !matches!(action, Action::Command(Node::Controller | Node::Broker(_), command) if self.omitted.contains(command))
+        !matches!(action, Action::Command(Node::Controller | Node::Broker(_), command) if self.omitted.contains(command))
     }
 }
 

@@ -4,6 +4,7 @@
 //! that arrives in order. This module tries that, too.
 
 use checker::explore::Found;
+use checker::shrink::Experiment;
 use checker::shrink::{LenientReplay, Shrinker, Shrunk};
 use checker::watch::Watch;
 use models::Kafka;
@@ -41,6 +42,49 @@ pub fn shrink_until(
             Some(simpler) => shrunk = round(&simpler),
             None => return shrunk,
         }
+    }
+}
+
+/// Like [`shrink_until`], but each smaller trace must also meet a condition.
+pub fn shrink_keeping(
+    config: &Config,
+    watch: &Watch,
+    found: &Found,
+    tries_max: u64,
+    is_stopped: &(dyn Fn() -> bool + Sync),
+    condition: &dyn Fn(&Found) -> bool,
+) -> Shrunk {
+    let shrinker = Shrinker::new(config, settled(config).into_values(), watch, tries_max).until(is_stopped);
+    checker::shrink::shrink(&Keeping { shrinker, condition }, found, tries_max)
+}
+
+struct Keeping<'k> {
+    shrinker: Shrinker<'k>,
+    condition: &'k dyn Fn(&Found) -> bool,
+}
+
+impl Experiment for Keeping<'_> {
+    type Input = Decision<Kafka>;
+    type Failing = Found;
+
+    fn inputs(run: &Found) -> &[Decision<Kafka>] {
+        &run.decisions
+    }
+
+    fn attempt(&self, decisions: &[Decision<Kafka>], wanted: &Found) -> Option<Found> {
+        self.shrinker.attempt(decisions, wanted).filter(self.condition)
+    }
+
+    fn is_fault(decision: &Decision<Kafka>) -> bool {
+        Shrinker::is_fault(decision)
+    }
+
+    fn undoes(fault: &Decision<Kafka>, later: &Decision<Kafka>) -> bool {
+        Shrinker::undoes(fault, later)
+    }
+
+    fn plainer(decision: &Decision<Kafka>) -> Option<Decision<Kafka>> {
+        Shrinker::plainer(decision)
     }
 }
 

@@ -7,7 +7,7 @@ use checker::watch::{Checked, Violation, Watch};
 use checker::witness::Reached;
 use indexmap::IndexSet;
 use models::config::Config;
-use models::settle::{ends_a_fault, settled};
+use models::settle::ends_a_fault;
 use models::state::slots::{Slot, Value};
 use models::terms::{Event, Fault, Faults, Timer};
 use models::{Kafka, World};
@@ -16,6 +16,7 @@ use sim_core::trace::Decision;
 use sim_core::{Action, Candidate, Enabled, Model, Offer, Offers, Recorded, Scratch, SmallVec};
 
 use crate::random::Random;
+use crate::timeouts::without_budget;
 
 /// The effects of an action are kept for so many values of its slot.
 const OFFERS_MAX: usize = 8;
@@ -143,14 +144,17 @@ pub struct Simulation<'c> {
 impl<'c> Simulation<'c> {
     /// Starts with the settled cluster after the steps of `start`, which spend a part of the budget.
     pub fn new(config: &'c Config, plan: &Plan<'_>, mut budget: Faults, start: &[Decision<Kafka>]) -> Self {
-        let mut world = settled(config);
+        let mut world = without_budget(config);
         let mut scratch = Scratch::watching(plan.step_properties.to_vec());
         for decision in start {
             let offer = world.find(&decision.action).expect("the caller has taken these steps");
-            world.apply(&offer, &mut Recorded::new(&decision.choices), &mut scratch);
-            if let Some(fault) = offer.spends {
+            // A run can have more timeouts than its budget, if other faults have caused them.
+            if let Some(fault) = offer.spends
+                && budget.left(fault).allows()
+            {
                 budget.spend(fault);
             }
+            world.apply(&offer, &mut Recorded::new(&decision.choices), &mut scratch);
         }
         world.set(world.index(Slot::Faults), Value::Faults(Faults::default()));
         let watch = Watch::new(&world, plan.properties, plan.step_properties).ending(plan.liveness);
@@ -263,6 +267,12 @@ impl<'c> Simulation<'c> {
         self.fired |= 1 << fault as u32;
         self.record(id);
         true
+    }
+
+    /// Fires a timeout that another fault has caused.
+    pub fn time_out(&mut self, place: usize, id: ActionId, random: &mut Random) {
+        self.apply_without_spending(place, id, random);
+        self.record(id);
     }
 
     fn record(&mut self, action: ActionId) {
