@@ -87,7 +87,7 @@ pub fn object<R: Report>(report: &R, exit: Option<Exit>) -> Value {
     };
     let mut object = Map::from_iter([("schema".to_owned(), R::SCHEMA.into())]);
     if let Some(verdict) = report.verdict() {
-        object.insert("answer".to_owned(), verdict.to_string().into());
+        object.insert("answer".to_owned(), verdict.word().into());
     }
     object.extend(keys);
     object.extend(exit.map(|exit| ("exit".to_owned(), exit.code().into())));

@@ -19,7 +19,7 @@ use crate::settings::Settings;
 use crate::traces;
 
 /// Shrinking may last so much longer than `--budget`, because only a shrunk trace tells its cause.
-const TIME_TO_SHRINK: Duration = Duration::from_secs(1);
+const TIME_TO_SHRINK: Duration = Duration::from_millis(600);
 /// From this size on, the search for fair cycles can take long enough to announce the verdict on safety before it.
 const STATES_WORTH_A_WAIT: u128 = 1_000_000;
 
@@ -82,6 +82,10 @@ impl Host for SearchHost<'_> {
         } else {
             Stop::Deadline
         })
+    }
+
+    fn time_left(&self) -> Option<Duration> {
+        Some(self.deadline?.saturating_duration_since(Instant::now()))
     }
 
     fn progress(&self, progress: Progress<'_>) -> ControlFlow<Stop> {

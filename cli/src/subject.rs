@@ -118,7 +118,10 @@ const LOSS: &str = "no-committed-loss";
 pub fn expect_on_tour(scenario: &mut Scenario) {
     let features = models::rules::preset(&scenario.preset).map(|preset| preset.features);
     let loses = features.is_some_and(|features| features.truncation == Truncation::HighWatermark);
-    scenario.expect = if loses && meets_need(scenario, TimeModel::Free, Need::AcksAll) {
+    scenario.expect = if loses
+        && scenario.properties.iter().any(|name| name == LOSS)
+        && meets_need(scenario, TimeModel::Free, Need::AcksAll)
+    {
         Expectation::Violates(LOSS.to_owned())
     } else {
         Expectation::Holds

@@ -26,6 +26,8 @@ fn an_explanation_names_the_rule_and_the_first_step_that_goes_otherwise() {
              faults     step 3   broker 2 lags for longer than replica.lag.time.max.ms: broker 1 requests ISR
                                  1,3
 
+             known               kip-497, a defect of Kafka: the high watermark advances without a member of the
+                                 ISR. See scenarios/bugs/kip-497/story.md
              cause               maximal_isr is off. With it on the same steps violate nothing: until the
                                  controller responds to an ISR proposal, the leader counts the members of the
                                  old and of the proposed ISR (KIP-497).
@@ -50,6 +52,8 @@ fn an_explanation_names_the_rule_and_the_first_step_that_goes_otherwise() {
              faults     step 4   the session of broker 1 ends
                         step 12  the session of broker 2 ends
 
+             known               kip-279, a defect of Kafka: the leader returns an end offset for an epoch that
+                                 it never had. See scenarios/bugs/kip-279/story.md
              cause               truncation is end-of-epoch. With epoch-and-end the same steps violate nothing.
                                  It says how a follower determines the offset to which it truncates its log
                                  (KIP-101, KIP-279, KIP-595).
@@ -75,7 +79,7 @@ fn the_story_is_printed_before_the_searches_begin() {
     let text = folder.read("both");
     let (before, after) = text.split_once("searching for causes").unwrap();
     assert!(before.contains("isr-complete does not hold"), "{text}");
-    assert!(after.trim_start().starts_with("cause "), "{text}");
+    assert!(after.trim_start().starts_with("known "), "{text}");
 }
 
 #[test]

@@ -118,7 +118,7 @@ fn a_search_begins_anew_where_another_build_kept_it() {
 #[test]
 fn a_search_ends_within_its_memory_and_can_be_stopped() {
     let folder = Folder::new();
-    let tight = check(&folder, "tour --max-mem 6MiB", 3);
+    let tight = check(&folder, "tour --faults kill=2 --max-mem 6MiB", 3);
     assert!(tight.stdout.contains("(--max-mem)"), "{}", tight.stdout);
     for (line, text) in [
         ("--max-mem 12", "512MiB"),

@@ -141,7 +141,7 @@ fn unusable_input_is_4() {
 #[test]
 fn a_trace_with_one_choice_flipped_is_5_and_the_step_is_named() {
     let folder = Folder::new();
-    check(&folder, "explore tour --release hw-truncation", 0);
+    check(&folder, "explore tour --release hw-truncation --seed 7", 0);
     let name = only_file(&folder, "out");
     let text = folder.read(&name);
     check(&folder, &format!("replay {name}"), 0);

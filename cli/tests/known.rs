@@ -250,7 +250,10 @@ fn a_sweep_says_nothing_about_a_switch_that_no_run_reads() {
 fn an_exploration_that_exercises_nothing_is_inconclusive() {
     let folder = folder_with("never-acknowledged.ron");
     let row = answer(&folder, "explore never-acknowledged.ron --sampler explorer --runs 2", 3)["results"][0].take();
-    assert_eq!(row["hollow"], "no run reaches record-acked");
+    assert_eq!(
+        row["hollow"],
+        "no run has a record acknowledged with acks=all, so none can be lost (record-acked)"
+    );
     folder.write(
         "idle.ron",
         r#"(name: "idle", control: Kraft(controllers: [101]), brokers: [1])"#,

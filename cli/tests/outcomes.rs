@@ -22,7 +22,7 @@ use crate::known::answer;
 const SHORT: &str = "--sampler explorer --runs 3";
 
 /// Returns a folder with the files of `cli/tests/outcomes`.
-fn folder() -> Folder {
+pub fn folder() -> Folder {
     let folder = Folder::new();
     for entry in std::fs::read_dir(root().join("cli/tests/outcomes")).unwrap() {
         let entry = entry.unwrap();
@@ -42,7 +42,7 @@ fn result(folder: &Folder, line: &str, code: i32) -> Value {
 }
 
 /// Returns each outcome with its cause, such as `lost: acks=1`.
-fn causes(result: &Value) -> Vec<String> {
+pub fn causes(result: &Value) -> Vec<String> {
     let with_cause = |outcome: &Value| {
         let cause = ["allowed_by", "name", "cause"]
             .iter()
@@ -78,10 +78,8 @@ fn acks_one_loses_a_record_with_one_crash_and_keeps_its_verdict_and_exit_code() 
         let line = format!("{verb} orders.ron --set acks=1 --faults kill=1");
         let result = check(&line, 0, &["lost: acks=1", "duplicated: enable.idempotence=false"]);
         assert_eq!(result["verdict"], verdict);
-        assert_eq!(
-            result["helps"],
-            json!({ "flags": "--set acks=all", "exhaustive": true })
-        );
+        assert_eq!(result["helps"]["flags"], "--set acks=all");
+        assert_eq!(result["helps"]["exhaustive"], true);
     }
     check(
         "explore orders.ron --set acks=1 --faults kill=1 --runs 300",
@@ -308,8 +306,7 @@ fn a_known_bug_that_the_seeds_miss_is_found_and_announced() {
             ran.stdout
         );
         assert!(
-            ran.stderr
-                .contains("found so far: one power loss and two timeouts can lose"),
+            ran.stderr.contains("found so far: one power loss, two timeouts and"),
             "{}",
             ran.stderr
         );

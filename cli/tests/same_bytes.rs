@@ -50,10 +50,10 @@ fn a_second_time_leaves_the_same_traces_and_says_the_same() {
 #[test]
 fn a_trace_is_never_written_over_by_another_one() {
     let folder = Folder::new();
-    folder.line("explore tour --release hw-truncation");
+    folder.line("explore tour --release hw-truncation --seed 7");
     let (name, text) = files(&folder, "out").remove(0);
     folder.write(&format!("out/{name}"), "mine");
-    let again = folder.line("explore tour --release hw-truncation -v");
+    let again = folder.line("explore tour --release hw-truncation --seed 7 -v");
     assert!(
         again.stderr.contains("is another trace and is not replaced"),
         "{}",

@@ -67,7 +67,10 @@ fn a_raised_minimum_is_found_in_the_world_with_every_command() {
     let faults = r#"faults: (expiry: 1, admin: [AlterConfig(topic: "t", key: "min.insync.replicas", value: 3)]),"#;
     folder.write("case.ron", [&world[..start], faults, &world[end..]].concat());
     let (text, answer) = check(&folder, "case.ron --expect violates", 0);
-    assert_first_line(&text, "VIOLATED: two more crashes would lose an acknowledged record");
+    assert_first_line(
+        &text,
+        "VIOLATED: one timeout and one changed setting can violate a property",
+    );
     assert_eq!(answer["known"]["violations"][0]["known"]["name"], "raised-min-isr");
 }
 

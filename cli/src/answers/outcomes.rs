@@ -5,7 +5,7 @@ use std::fmt::Display;
 use clap::ValueEnum;
 use serde_json::{Value, json};
 use sim_diagnosis::answer::text::Line;
-use sim_diagnosis::answer::{Answer, Cause, Outcome, Verdict};
+use sim_diagnosis::answer::{Answer, Cause, Outcome, Verdict, phrases};
 use sim_diagnosis::case::Case;
 use sim_text::input::quote::quoted;
 
@@ -73,6 +73,17 @@ pub fn print(out: &mut Output, lines: &[Line]) {
     }
 }
 
+/// Says which losses the searches themselves have missed.
+pub fn print_stored(out: &mut Output, answer: &Answer) {
+    for outcome in answer
+        .outcomes
+        .iter()
+        .filter(|outcome| outcome.is_from_stored_trace && outcome.is_loss())
+    {
+        writeln!(out, "Only a stored trace has found this: {}.", outcome.summary());
+    }
+}
+
 /// Prints a verdict without a label, as the answers about steps begin. Only the expected one is green.
 pub fn print_headline(out: &mut Output, verdict: Verdict, sentence: &str) {
     let tone = if verdict.exit() == Exit::Expected {
@@ -106,11 +117,13 @@ pub fn label_and_text(line: Line) -> (&'static str, String) {
 /// `outcomes` lists what can happen to the records, the worst first (see `docs/checking.md`). It also has what Kafka allows, which
 /// `verdict` does not count. Each has these keys.
 ///
-/// - `outcome`: `lost`, `duplicated`, `reordered`, `read-then-gone`, `broken-transaction`, `skipped-offset` or `stuck`. It is
+/// - `outcome`: `lost`, `duplicated`, `reordered`, `read-then-gone`, `broken-transaction`, `skipped-offset`, `stuck` or `delayed`. It is
 ///   `broken-invariant` if no search has reached a harm from a violation.
 /// - `cause`, `name`, `allowed_by`: `allowed`, `known-bug` or `new`, the name of the bug or the accepted risk, and what allows it.
 /// - `counts`: Whether `--fail-on` counts it. False if the scenario's properties ask about something else, unless it is a loss or new.
 /// - `faults`, `further_crashes`: The faults of its run by kind, and how many of its crashes exceed the fault budget.
+/// - `delays`: What must be late for a loss. Null for other outcomes, and if no search has found that out.
+/// - `only_by_stored_trace`: Whether the searches have missed it, and only the steps of a known bug have shown it.
 /// - `property`, `reason`, `story`, `trace`: The property that its run violates and how, its main steps, and the path of its trace.
 pub fn json(outcomes: &[Outcome]) -> Value {
     each(outcomes, |outcome| {
@@ -127,6 +140,8 @@ pub fn json(outcomes: &[Outcome]) -> Value {
             "counts": outcome.counts(),
             "faults": faults_json(&Vec::from_iter(outcome.faults.listed())),
             "further_crashes": outcome.further_crashes,
+            "delays": outcome.delays.as_ref().map(|delays| each(delays, |delay| phrases::delay(*delay).into())),
+            "only_by_stored_trace": outcome.is_from_stored_trace,
             "property": outcome.property,
             "reason": outcome.reason,
             "story": outcome.story,
@@ -140,9 +155,17 @@ pub fn json(outcomes: &[Outcome]) -> Value {
 /// # JSON: Outcomes
 ///
 /// Beside them, `helps` has the `flags` with which a search no longer finds the first outcome, and whether it was `exhaustive`.
+/// `remains` has an outcome with the same harm and another cause, `not_ruled_out` the known bugs for which the faults suffice, and
+/// `prices` what the change costs.
 pub fn remedy_json(answer: &Answer) -> Option<Value> {
     let remedy = answer.remedy.as_ref()?;
-    Some(json!({ "flags": remedy.flags, "exhaustive": remedy.is_exhaustive }))
+    Some(json!({
+        "flags": remedy.flags,
+        "exhaustive": remedy.is_exhaustive,
+        "remains": remedy.remaining.as_deref().map(|remaining| json(std::slice::from_ref(remaining))[0].take()),
+        "not_ruled_out": remedy.open_bugs,
+        "prices": remedy.prices,
+    }))
 }
 
 /// The command that repeats a search. It spells out what variables and `sim.ron` have set, so it also works elsewhere.

@@ -52,7 +52,7 @@ pub fn print_wrapped(out: &mut Output, heading: &str, text: &str) {
 /// `sim explore`, `sim check` and `sim sweep` list as `gaps` what a search without a violation has not exercised. Each has these keys.
 ///
 /// - `kind`: `fault`, `command` or `mechanism` if it never happened, succeeded or was used. `unjudged` for states in which liveness
-///   was not judged. `bug` for a bug of the release that needs a switch, or that the model lacks. `ended-runs` if runs ended at a known
+///   was not judged. `bug` for a bug of the release that needs a switch, that the model lacks, or that is not ruled out. `ended-runs` if runs ended at a known
 ///   bug without a fix. With `--kafka`, `without-property` if the search gave one up to get past a known bug.
 ///   `omitted` for a property that the scenario omits without naming a known bug.
 /// - `name`, `text`: Its subject, and the sentence that the text has. The mechanism `partial-commit` is a transaction that commits

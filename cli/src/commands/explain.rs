@@ -7,7 +7,9 @@ use checker::narrate::{Layout, ReplayedTrace, Step, entry, short};
 use models::terms::ids::{Node, RecordId};
 use serde_json::{Value, json};
 use sim_core::Action;
+use sim_diagnosis::answer::Cause;
 use sim_diagnosis::cause::{Diagnosis, diagnose};
+use sim_diagnosis::known::Known;
 use sim_diagnosis::search::Effort;
 use sim_text::input::quote::quoted;
 use wire::Purpose;
@@ -61,6 +63,9 @@ pub fn run(call: &mut Call<'_>, args: &Explain) -> CommandResult {
         }
         printed = print_before_searches(call.out, args, &sections);
         diagnosis = diagnose(&opened.trace, &replayed_trace, &explanation, Effort::USUAL);
+        if let Some(diagnosis) = &mut diagnosis {
+            diagnosis.known = bug_of(&opened, &explanation).or(diagnosis.known);
+        }
         sections.extend(diagnosis.as_ref().map(|diagnosis| ("cause", diagnosis.text())));
         if args.counterfactuals {
             sections.push(counterfactual_section(&opened, &replayed_trace, &explanation)?);
@@ -75,6 +80,14 @@ pub fn run(call: &mut Call<'_>, args: &Explain) -> CommandResult {
     };
     call.answer(&report, opened.exit())?;
     Ok(opened.end(call))
+}
+
+/// Returns the bug that a search and a replay name for the same violation.
+fn bug_of(opened: &LoadedTrace, explanation: &Explanation) -> Option<&'static Known> {
+    opened.outcomes()?.iter().find_map(|outcome| match outcome.cause {
+        Cause::Bug { known, .. } if outcome.property == explanation.finding.property => Some(known),
+        _ => None,
+    })
 }
 
 /// Lets the user read the story while the searches run. Returns the number of sections that it has printed.

@@ -15,6 +15,7 @@ use models::terms::RecordId;
 use models::{Kafka, World};
 use sim_core::Scratch;
 use sim_core::trace::{Decision, perform};
+use sim_explorer::{Relief, Timeouts, can_cause_timeouts, relief};
 use sim_formats::build::{ClusterSetup, build, meets_need};
 use sim_formats::scenario::changes::changed;
 use sim_formats::scenario::config_value::ConfigValue;
@@ -151,12 +152,64 @@ impl Case {
     }
 
     /// Removes the steps that the violation does not need. Each round of shrinking gives up after `tries_max` replays.
+    ///
+    /// A harm that lasts still does so afterwards, and a timeout keeps the fault that has caused it.
     pub fn shrink(&mut self, tries_max: u64, is_stopped: &(dyn Fn() -> bool + Sync)) -> Minimal {
+        self.shrink_keeping(tries_max, is_stopped, &|_| true)
+    }
+
+    /// Like [`shrink`](Self::shrink), but the trace also keeps a condition.
+    pub(crate) fn shrink_keeping(
+        &mut self,
+        tries_max: u64,
+        is_stopped: &(dyn Fn() -> bool + Sync),
+        condition: &dyn Fn(&Found) -> bool,
+    ) -> Minimal {
         let built = self.built();
-        let watch = built.watch(&settled(&built.config));
-        let shrunk = sim_explorer::shrink_until(&built.config, &watch, &self.found, tries_max, is_stopped);
+        let config = &built.config;
+        let watch = built.watch(&settled(config));
+        let spurious_max = can_cause_timeouts(config).then(|| {
+            let timeouts = Timeouts::of(config, &self.found.decisions);
+            timeouts
+                .spurious
+                .max(self.scenario.faults.expiry.saturating_sub(timeouts.caused))
+        });
+        let has_relief = std::cell::LazyCell::new(|| relief(config, &self.found).is_some());
+        let is_faithful = |found: &Found| {
+            spurious_max.is_none_or(|most| Timeouts::of(config, &found.decisions).spurious <= most)
+                && condition(found)
+                && (relief(config, found).is_none() || *has_relief)
+        };
+        // The conditions are slow, and the smallest trace usually meets them.
+        let mut shrunk = sim_explorer::shrink_until(config, &watch, &self.found, tries_max, is_stopped);
+        if !is_faithful(&shrunk.found) {
+            shrunk = sim_explorer::shrink_keeping(config, &watch, &self.found, tries_max, is_stopped, &is_faithful);
+        }
+        drop(has_relief);
         self.found = shrunk.found;
         shrunk.minimal
+    }
+
+    /// Whether its steps have no violation with `unclean.leader.election.enable=false`.
+    pub(crate) fn needs_unclean_setting(&self) -> bool {
+        let mut clean = self.scenario.clone();
+        clean.set("unclean.leader.election.enable", "false")
+            && self.repeated_in(&clean).is_none()
+            && self.repeated_in(&self.scenario).is_some()
+    }
+
+    /// Returns what ends its harm, unless that lasts.
+    pub fn relief(&self) -> Option<Relief> {
+        relief(&self.built().config, &self.found)
+    }
+
+    /// Gives its scenario room for so many spurious timeouts, and for those that its faults cause.
+    pub(crate) fn make_room_for_timeouts(&mut self, spurious_max: u8) {
+        let config = self.built().config;
+        if can_cause_timeouts(&config) {
+            let caused = Timeouts::of(&config, &self.found.decisions).caused;
+            self.scenario.faults.expiry = spurious_max.saturating_add(caused);
+        }
     }
 
     /// Whether the steps violate their property no more under these rules. The reason may only be that a step has become impossible.
@@ -172,13 +225,19 @@ impl Case {
     }
 
     pub(crate) fn is_possible_in(&self, scenario: &Scenario) -> bool {
-        let Ok(built) = build(scenario, Some(TimeModel::Free)) else {
-            return false;
-        };
+        let built = build(scenario, Some(TimeModel::Free));
+        built.is_ok_and(|built| self.possible_steps_in(&built).len() == self.found.decisions.len())
+    }
+
+    /// Returns those of its steps that another cluster can take.
+    pub(crate) fn possible_steps_in(&self, built: &ClusterSetup) -> Vec<Decision<Kafka>> {
         let world = settled(&built.config);
         let watch = built.watch(&world);
         let mut replay = LenientReplay::new(&built.config, world.values(), &watch);
-        self.found.decisions.iter().all(|decision| replay.apply(decision))
+        for decision in &self.found.decisions {
+            replay.apply(decision);
+        }
+        replay.applied
     }
 
     /// Takes the same steps in another scenario, and skips those that are not possible there. Returns the case if it violates the same

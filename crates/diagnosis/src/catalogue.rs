@@ -9,7 +9,7 @@ use sim_formats::scenario::changes::{changed, switch_of};
 use sim_formats::scenario::schema::Scenario;
 use sim_formats::trace::TraceFile;
 
-use crate::case::{Case, checking};
+use crate::case::Case;
 use crate::known::{Known, KnownKind, has_fix};
 
 /// Returns all bugs. It is a function because most answers need none of them, and reading them takes time.
@@ -103,18 +103,7 @@ impl Repeatable for Case {
     }
 }
 
-/// Returns the bug that a shrunk trace shows: that of its own scenario, or one of its release whose fix cures it.
-pub fn attribute(catalogue: Catalogue, case: &Case) -> Option<&'static Known> {
-    // A bug is listed with its first invariant, which the run has then broken on its way to the harm.
-    let of_invariant = || {
-        let earlier = case.with_properties_of(&checking(&case.scenario, &[]))?;
-        let bug = (earlier.property() != case.property()).then(|| of_release(catalogue, &earlier))?;
-        bug.filter(|bug| case.is_cured_by_fix_of(bug))
-    };
-    attribute_run(catalogue, case, &|| of_release(catalogue, case).or_else(of_invariant))
-}
-
-/// Like [`attribute`], for any run. It calls `find` only if the release is to blame.
+/// Returns the bug of the scenario itself if its fix cures a run. It calls `find` only if the release is to blame.
 pub(crate) fn attribute_run(
     catalogue: Catalogue,
     run: &dyn Repeatable,
@@ -127,9 +116,13 @@ pub(crate) fn attribute_run(
     }
     // No release is to blame for a run that needs a rule which the scenario has changed.
     let is_fix = |switch: &String| {
-        let mut of_switch = catalogue().iter().filter(|bug| bug.known.fix().contains_key(switch));
-        of_switch
-            .any(|bug| bug.presets.contains(&scenario.preset.as_str()) && bug.known.missing_fixes(scenario).is_empty())
+        let of_release = catalogue()
+            .iter()
+            .filter(|bug| bug.presets.contains(&scenario.preset.as_str()));
+        // The fix with which a search goes on can have more switches than the card of its bug.
+        let listed = crate::known::all().iter().filter(|known| known.is_historic());
+        let mut entries = of_release.map(|bug| &bug.known).chain(listed);
+        entries.any(|known| known.fix().contains_key(switch) && known.missing_fixes(scenario).is_empty())
     };
     let mut stock = scenario.clone();
     stock

@@ -10,8 +10,9 @@ use models::message::Command;
 use models::rules::defects::behind_closed_races;
 use models::rules::{Exercised, plane};
 use models::terms::Fault;
-use sim_core::Scratch;
 use sim_core::trace::perform;
+use sim_core::{Budget, Scratch};
+use sim_explorer::CAUSES_OF_TIMEOUTS;
 use sim_formats::build::{ClusterSetup, commands};
 use sim_formats::scenario::event::AdminCommand;
 use sim_formats::scenario::schema::Scenario;
@@ -45,9 +46,6 @@ const MECHANISMS: [Mechanism; 3] = [
     },
 ];
 
-/// The faults that keep a follower from fetching, while its session goes on.
-pub(crate) const CAUSES_OF_LAG: [Fault; 3] = [Fault::Cut, Fault::CutOneWay, Fault::SlowDisk];
-
 /// Something that a verdict does not cover, although its scenario suggests so.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Gap {
@@ -74,6 +72,10 @@ pub enum Gap {
         bug: &'static str,
         title: &'static str,
     },
+    /// The release has this bug, which loses a record, and the faults suffice for it.
+    NotRuledOut(&'static str),
+    /// A leader has lacked an acknowledged record that then returned. The search has tried no further fault in between.
+    ReturningRecord,
     /// Each run that met this known bug or accepted risk ended there, because it has no fix.
     EndedRuns(&'static str),
     /// The scenario omits this property, and its reason names no known defect.
@@ -103,8 +105,9 @@ impl Gaps {
         exercise.reached.0 |= reached_by_prelude(scenario).unwrap_or(0);
         let allowed = Fault::ALL.iter().copied();
         let allowed = allowed.filter(|fault| *fault != Fault::Admin && config.faults.left(*fault).allows());
-        let (fired, unused): (Vec<Fault>, Vec<Fault>) =
-            allowed.partition(|fault| exercise.fired & 1 << *fault as u32 != 0);
+        let (fired, unused): (Vec<Fault>, Vec<Fault>) = allowed.partition(|fault| {
+            exercise.fired & 1 << *fault as u32 != 0 && (*fault != Fault::Restore || can_stop_twice(config))
+        });
         let admin = scenario.faults.admin.iter();
         let (refused, others): (Vec<_>, Vec<_>) = admin.partition(|command| is_refused(config, command, exercise));
         let is_checked = |mechanism: &Mechanism| built.properties.iter().any(|own| own.name == mechanism.property);
@@ -116,9 +119,9 @@ impl Gaps {
         all.extend(idle.iter().copied().map(Gap::Mechanism));
         let has_writes =
             exercise.reached.has("record-acked") || scenario.clients.iter().any(|it| it.writes().is_some());
-        let delays_writes = has_writes && fired.iter().any(|fault| CAUSES_OF_LAG.contains(fault));
-        let lacks_timeouts = config.pace == TimeModel::Free && scenario.faults.expiry == 0;
-        all.extend((delays_writes && lacks_timeouts).then_some(Gap::Timeouts));
+        let delays_writes = has_writes && fired.iter().any(|fault| CAUSES_OF_TIMEOUTS.contains(fault));
+        let has_no_timeouts = config.pace == TimeModel::Free && scenario.faults.expiry == 0;
+        all.extend((delays_writes && has_no_timeouts).then_some(Gap::Timeouts));
         let is_disturbed = !fired.is_empty() || !others.is_empty();
         all.extend((is_disturbed && can_miss_partial_commit(built)).then_some(Gap::PartialCommit));
         all.extend(unjudged(exercise.reached).filter(|_| !built.liveness.is_empty()));
@@ -150,6 +153,23 @@ impl Gaps {
             .iter()
             .any(|gap| matches!(gap, Gap::NoController | Gap::OutdatedBrokers))
     }
+}
+
+/// A search copies and restores the disk of a stopped broker. Within one stop, that changes nothing.
+fn can_stop_twice(config: &Config) -> bool {
+    let stops = [
+        Fault::Kill,
+        Fault::Stop,
+        Fault::Power,
+        Fault::PowerAll,
+        Fault::DirFail,
+        Fault::FullDisk,
+    ];
+    let number = |fault| match config.faults.left(fault) {
+        Budget::Left(number) => usize::from(number),
+        Budget::Unlimited => 2,
+    };
+    stops.into_iter().map(number).sum::<usize>() >= 2
 }
 
 /// Returns the witnesses of the steps that a search has continued, as bits. A record that they have acknowledged can be lost later.
@@ -238,6 +258,8 @@ impl Gap {
             Self::OutdatedBrokers => ("unjudged", "outdated-brokers"),
             Self::ClosedRace { bug, .. } | Self::Unmodelled { bug, .. } => ("bug", bug),
             Self::EndedRuns(known) => ("ended-runs", known),
+            Self::NotRuledOut(bug) => ("bug", bug),
+            Self::ReturningRecord => ("unjudged", "returning-record"),
             Self::Omitted(property) => ("omitted", property),
         }
     }
@@ -265,6 +287,13 @@ impl fmt::Display for Gap {
             Self::Unmodelled { bug, title } => {
                 write!(f, "this release has the bug {bug}, which the model lacks: {title}")
             }
+            Self::NotRuledOut(bug) => write!(
+                f,
+                "these faults may be enough for a loss by a known bug: `sim list bugs {bug}`"
+            ),
+            Self::ReturningRecord => {
+                f.write_str("a record can be missing until the cluster settles, and faults in that time were not tried")
+            }
             Self::EndedRuns(known) => write!(f, "each run that met {known} ended there"),
             Self::Omitted(property) => {
                 write!(f, "the scenario omits {property}, and its reason names no known defect")
@@ -288,4 +317,11 @@ pub fn unmodelled_bugs(scenario: &Scenario, catalogue: Catalogue) -> impl Iterat
             bug: &known.name,
             title: &known.title,
         })
+}
+
+/// Whether faults of a scenario cause timeouts, which the model alone charges to the fault budget.
+pub fn lacks_timeouts(scenario: &Scenario) -> bool {
+    CAUSES_OF_TIMEOUTS
+        .iter()
+        .any(|fault| scenario.faults.number(*fault) > 0)
 }

@@ -5,8 +5,9 @@ use checker::shrink::Minimal;
 use sim_explorer::Options;
 use sim_formats::scenario::schema::Scenario;
 
+use crate::attribution::attribute;
 use crate::case::Case;
-use crate::catalogue::{Catalogue, attribute};
+use crate::catalogue::Catalogue;
 use crate::known::{Known, identify};
 
 /// Maximum replays in a round of shrinking.
@@ -97,8 +98,10 @@ impl<'j> Judge<'j> {
     }
 
     fn identify(&self, case: &Case) -> Option<&'static Known> {
-        let of_catalogue = || attribute(self.catalogue.filter(|_| !case.is_allowed())?, case);
-        identify(case).or_else(of_catalogue)
+        match self.catalogue {
+            Some(catalogue) if !case.is_allowed() => attribute(catalogue, case),
+            Some(_) | None => identify(case),
+        }
     }
 }
 

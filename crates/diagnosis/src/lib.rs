@@ -7,23 +7,27 @@
 //! | [`catalogue`] | the bugs of each release, with their traces |
 //! | [`known`] | the known defects and accepted risks with their signatures, from `known.ron` |
 //! | [`case`], [`mark`], [`skips`], [`small`] | a violation with its scenario, the events of its trace, and the scenario that has only these |
-//! | [`judge`] | a shrunk violation with the known bug that it shows |
+//! | [`attribution`], [`judge`] | a shrunk violation with the known bug that it shows |
 //! | [`search`], [`remaining`] | a bounded search that goes on past known defects |
-//! | [`gaps`], [`unmodelled`], [`witnesses`] | what a search without a violation has not exercised |
+//! | [`gaps`], [`unmodelled`], [`witnesses`], `within_reach` | what a search without a violation has not exercised |
+//! | [`kinds`], `roles` | small clusters that stand for a large one, and the steps of one cluster in another |
 //! | [`triage`] | the seeds of `sim explore`, which go on past them, too |
 //! | [`cause`] | the rules that cause a violation |
 //! | [`sweep`] | all small combinations of commands and faults, under two sets of rules |
 
 pub mod answer;
+pub mod attribution;
 pub mod case;
 pub mod catalogue;
 pub mod cause;
 pub mod gaps;
 pub mod judge;
+pub mod kinds;
 pub mod known;
 pub mod mark;
 pub mod migration_marks;
 pub mod remaining;
+mod roles;
 pub mod search;
 pub mod skips;
 pub mod small;
@@ -31,4 +35,5 @@ pub mod survey;
 pub mod sweep;
 pub mod triage;
 pub mod unmodelled;
+mod within_reach;
 pub mod witnesses;

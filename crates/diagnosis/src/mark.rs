@@ -95,7 +95,7 @@ pub enum Mark {
     AdmittedBehind,
     /// A replica joins the ISR without a committed record, after a loss on its disk.
     AdmittedAfterLoss,
-    /// A replica joins the ISR although its broker is not registered, is fenced, or shuts down.
+    /// A replica joins the ISR although its broker is down, is not registered, is fenced, or shuts down.
     AdmittedInactive,
     /// The cluster has ZooKeeper.
     ZooKeeper,
@@ -241,15 +241,17 @@ impl Marks {
     fn follow(&mut self, before: &World<'_>, action: &Action<Kafka>, scratch: &Scratch<Kafka>, after: &World<'_>) {
         let outsiders = replicas_outside_isrs(before);
         let damaged_outsiders = Vec::from_iter(outsiders.iter().copied().filter(|id| self.damaged.contains(id)));
-        let has_registered = lossy_members_of_isrs(before)
-            .iter()
-            .any(|id| !ledger(after).is_lossy(*id));
+        let mut registered = lossy_members_of_isrs(before);
+        registered.retain(|id| !ledger(after).is_lossy(*id));
         let conditions = [
-            (Mark::LossyMemberOfIsr, has_registered && after.config().has_zookeeper()),
+            (
+                Mark::LossyMemberOfIsr,
+                !registered.is_empty() && after.config().has_zookeeper(),
+            ),
             (
                 Mark::LossyMemberWithoutElr,
                 match is_kraft_without_elr(after) {
-                    true => has_registered,
+                    true => self.damaged.iter().any(|(_, id)| registered.contains(id)),
                     false => is_kraft_without_elr(before) && has_lossy_last_member(before),
                 },
             ),
@@ -470,7 +472,9 @@ fn admits_offline_replica(before: &World<'_>, after: &World<'_>) -> bool {
 }
 
 fn admits_inactive_broker(before: &World<'_>, after: &World<'_>) -> bool {
-    admits(before, after, |id, _| !authority(after).is_active(id))
+    admits(before, after, |id, _| {
+        !authority(after).is_active(id) || !life(after, id).is_up()
+    })
 }
 
 /// Whether a log has lost records in this step, and still ends behind them.

@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 
 use models::Kafka;
 use models::message::Command;
-use models::terms::{ClientId, Node};
+use models::terms::disks::{DirectoryChange, DiskEvent};
+use models::terms::{ClientId, Event, Fault, Node};
 use sim_core::trace::{Decision, perform};
 use sim_core::{Action, Scratch};
 use sim_formats::build::{ClusterSetup, commands};
@@ -38,7 +39,13 @@ pub(crate) fn spent(built: &ClusterSetup, decisions: &[Decision<Kafka>]) -> Faul
     let (mut world, mut scratch) = (crate::case::first_world(built), Scratch::default());
     let mut faults = Faults::default();
     for decision in decisions {
-        let fault = world.find(&decision.action).and_then(|offer| offer.spends);
+        let fault = match decision.action {
+            // The budget pays only for the copy of a stopped broker, but shrinking can leave one of a running broker.
+            Action::Environment(Event::Disk(_, DiskEvent::Directory(_, DirectoryChange::Save(_)))) => {
+                Some(Fault::Restore)
+            }
+            _ => world.find(&decision.action).and_then(|offer| offer.spends),
+        };
         if perform(&mut world, decision, &mut scratch).is_err() {
             break;
         }

@@ -1,6 +1,7 @@
 //! The program around a search: it has the clock, shows the progress, and saves what must not be lost.
 
 use std::ops::ControlFlow;
+use std::time::Duration;
 
 use checker::exact::ExactProgress;
 use models::Kafka;
@@ -14,6 +15,12 @@ pub trait Host: Sync {
     /// Returns why the search should end now. It is called often.
     #[doc(hidden)]
     fn stop(&self) -> Option<Stop> {
+        None
+    }
+
+    /// Returns the time until the deadline, for work that cannot be ended in its middle.
+    #[doc(hidden)]
+    fn time_left(&self) -> Option<Duration> {
         None
     }
 

@@ -2,6 +2,7 @@
 //!
 //! A search has no clock, and saves no trace. Its [`Host`] does both, and with one job it starts no thread.
 
+mod by_kind;
 #[doc(hidden)]
 pub mod check;
 #[doc(hidden)]

@@ -21,6 +21,9 @@ use crate::bugs::trial::TrialLimits;
 const PLAYS: u64 = 200;
 /// The default number of explorations. Together they take some seconds.
 const EXPLORATIONS: u64 = 63;
+/// So few faults have far fewer runs, and the search with few delays covers the usual ones.
+const FAULTS_FEW: usize = 2;
+const EXPLORATIONS_OF_FEW_FAULTS: u64 = 15;
 /// The default memory of a search of all states.
 const BYTES_MAX: u64 = 2 << 30;
 
@@ -60,6 +63,8 @@ pub struct Sampling {
     pub shard: (u64, u64),
     /// The runs of all parts, which replace the seeds.
     pub saved_runs: Option<Vec<Run>>,
+    /// Whether the default strategy looks for all outcomes even if one violation is expected.
+    pub asks_for_all: bool,
     /// Whether a violation is shrunk.
     pub shrinks: bool,
     /// Whether a seed that meets a known bug runs again with its fix. Otherwise that violation ends the search.
@@ -148,11 +153,18 @@ impl Question {
     #[doc(hidden)]
     pub fn expecting(scenario: Scenario, expected: Expected) -> Self {
         let has_script = !scenario.script.is_empty();
+        let faults: usize = scenario.faults.listed().map(|(_, number)| usize::from(number)).sum();
+
+        let seeds = match faults {
+            _ if has_script => PLAYS,
+            ..=FAULTS_FEW if !expected.expects_violation() => EXPLORATIONS_OF_FEW_FAULTS,
+            _ => EXPLORATIONS,
+        };
         Self {
             scenario,
             expected,
             first_seed: 0,
-            seeds: if has_script { PLAYS } else { EXPLORATIONS },
+            seeds,
             jobs: 1,
             tries_max: 20_000,
             has_deadline: false,
@@ -166,6 +178,7 @@ impl Question {
                 sampler: SamplerKind::Swarm,
                 shard: (0, 1),
                 saved_runs: None,
+                asks_for_all: false,
                 shrinks: true,
                 passes_known_bugs: true,
                 repeats: Repeats::Some,
@@ -182,6 +195,12 @@ impl Question {
                 kills_only_brokers: false,
             },
         }
+    }
+
+    /// Whether [`explore`](super::explore()) has its short searches beside the seeds.
+    pub(super) fn has_short_searches(&self) -> bool {
+        self.sampling.strategy == Strategy::Default
+            && (self.sampling.asks_for_all || !self.expected.expects_violation())
     }
 
     /// Returns the seed at a place among those of the search.

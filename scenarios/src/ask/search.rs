@@ -4,7 +4,7 @@ use std::sync::Once;
 
 use sim_diagnosis::answer::{Answer, Exit, Outcome};
 use sim_diagnosis::judge::Judge;
-use sim_diagnosis::survey::Survey;
+use sim_diagnosis::survey::{Depth, Survey};
 use sim_formats::build::ClusterSetup;
 
 use super::host::{Host, Stop};
@@ -62,7 +62,23 @@ impl<'s> Search<'s> {
         self.first_loss.call_once(|| self.host.found_loss(&loss()));
     }
 
-    pub fn announce_loss_of(&self, survey: &Survey<'_>) {
+    /// Random runs rarely meet a narrow race. The stored traces of known bugs come last, as a safety net.
+    pub fn look_for_narrow_losses(&self, survey: &mut Survey<'_>) {
+        self.announce_loss_of(survey);
+        // Beside a loss that needs less, a narrow one changes only the exit code of a threshold.
+        if self.question.expected.threshold.is_some() {
+            survey.search_for_narrow_loss(Depth::PastKnownBugs);
+        } else if survey.loss().is_none() {
+            survey.search_for_narrow_loss(Depth::Usual);
+        }
+        survey.replay_known_bugs();
+        if survey.has_bug_within_reach() {
+            survey.search_for_narrow_loss(Depth::Longer);
+        }
+        self.announce_loss_of(survey);
+    }
+
+    fn announce_loss_of(&self, survey: &Survey<'_>) {
         if let Some(loss) = survey.loss() {
             self.announce(|| loss.clone());
         }

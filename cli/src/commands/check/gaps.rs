@@ -16,7 +16,10 @@ use crate::process::output::Output;
 
 /// Returns the limits that could change the answer.
 pub fn lines(searched: &CheckReport<'_>) -> Vec<Line> {
-    let mut lines = Vec::from_iter(decided(searched));
+    let mut lines = Vec::new();
+    if searched.answer.violated.is_none() {
+        lines.extend(decided(searched));
+    }
     let outcome = &searched.checked.outcome;
     let mut add = |label, text: &str| lines.push(Line::Prose(label, text.to_owned()));
     if outcome.reductions.contains(&"coarse") {
@@ -28,7 +31,10 @@ pub fn lines(searched: &CheckReport<'_>) -> Vec<Line> {
     if searched.question.exhaustive.kills_only_brokers {
         add("only", "crashes of brokers, and none of a controller or of ZooKeeper");
     }
-    if outcome.report.verdict == SearchVerdict::Holds && !searched.answer.outcomes.iter().any(Outcome::is_loss) {
+    if outcome.report.verdict == SearchVerdict::Holds
+        && searched.answer.violated.is_none()
+        && !searched.answer.outcomes.iter().any(Outcome::is_loss)
+    {
         let others = if searched.subject.scenario.properties.is_empty() {
             "more brokers or records"
         } else {

@@ -13,7 +13,7 @@ use crate::settings::{Settings, Source, samplers};
 use crate::{expected, input, traces, trials};
 
 /// The default number of explorations of the tour. Together they take about a second.
-const EXPLORATIONS_OF_TOUR: u64 = 12;
+const EXPLORATIONS_OF_TOUR: u64 = 7;
 /// With the faults of the tour, each release with KRaft loses a record by this bug.
 const BUG_OF_TOUR: &str = "forgotten-proposal";
 
@@ -33,6 +33,7 @@ pub(super) fn question(call: &Call<'_>, args: &Explore, scenario: Scenario) -> Q
     question.keeps_going = args.keep_going;
     question.exhaustive.bounds.max_states = Some(settings.number("max-states"));
     let has_script = !question.scenario.script.is_empty();
+    let is_release = models::rules::plane(&question.scenario.preset).is_some();
     let sampling = &mut question.sampling;
     if !has_script {
         sampling.strategy = strategy(settings, args);
@@ -45,6 +46,8 @@ pub(super) fn question(call: &Call<'_>, args: &Explore, scenario: Scenario) -> Q
     sampling.sampler = sampler(call);
     sampling.shard = args.shard.unwrap_or((0, 1));
     sampling.shrinks = !args.no_shrink;
+    // The tour expects a loss under old rules, but a user who names a release or faults has a question of their own.
+    sampling.asks_for_all = is_tour(args) && args.expect.is_none() && (is_release || !args.faults.is_empty());
     // The small world of a bug has the faults of the catalogue.
     sampling.small_world = (args.shard.is_none() && args.faults.is_empty()).then(|| trials::limits(settings));
     if args.property.is_empty() {

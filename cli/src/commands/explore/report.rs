@@ -261,6 +261,7 @@ fn print_violations(out: &mut Output, row: &Row) {
         let extent = format!(" in {seeds} of {all}, first with seed {}", row.first_seed_of(position));
         saved.print(out, saved.label(), &extent);
     }
+    outcomes::print_stored(out, &row.answer);
     if let Some((losing, seed)) = tried.losing {
         writeln!(
             out,
@@ -357,6 +358,8 @@ fn suggest_exhaustive_search(args: &Explore, row: &Row) -> Option<Line> {
 ///   applies.
 /// - `outcomes`, `helps`: See `docs/json.md#outcomes`.
 /// - `all_states`: Their number, if a search of all states has replaced the runs.
+/// - `bounded`: No run with one record loses it with up to `faults_without_delay` faults, or with up to `faults_with_one_delay` and a
+///   delay (see `docs/checking.md#how-a-search-works`).
 /// - `hollow`: The reason for `inconclusive`.
 /// - `gaps`: See `docs/json.md#gaps`.
 /// - `expected`: Whether the scenario expects this verdict.
@@ -374,6 +377,7 @@ fn suggest_exhaustive_search(args: &Explore, row: &Row) -> Option<Line> {
 /// - `explorations`: The number of runs, if the strategy is the explorer.
 /// - `token`: Always null. It remains for scripts of the first release.
 fn row_json(row: &Row) -> Value {
+    let bound = row.answer.bound;
     let lost = row.explored.first.as_ref();
     let play = row.files.first_play.as_ref();
     let most_lost = row.explored.notable.lost.as_ref().map(|(play, _)| &play.played);
@@ -388,7 +392,7 @@ fn row_json(row: &Row) -> Value {
         |searched: &SmallWorldSearch| json!({ "distinct_states": searched.states, "complete": searched.is_complete });
     let json = json!({
         "rule_set": row.set.label,
-        "answer": row.answer.verdict().to_string(),
+        "answer": row.answer.verdict().word(),
         "verdict": match lost {
             Some(_) => "violated",
             None if checks_nothing(row) => "not-applicable",
@@ -418,6 +422,9 @@ fn row_json(row: &Row) -> Value {
         "known": lost.and_then(|lost| lost.known),
         "violations": each(row.files.groups.iter().enumerate(), group),
         "hollow": row.explored.vacuous,
+        "bounded": (bound.faults_without_delay > 0).then(|| {
+            json!({ "faults_without_delay": bound.faults_without_delay, "faults_with_one_delay": bound.faults_with_delay })
+        }),
         "gaps": each(&row.answer.gaps, gap_json),
         "explorations": is_explored(row).then_some(row.explored.tried.runs),
         "all_states": match &row.explored.coverage {
@@ -431,7 +438,8 @@ fn row_json(row: &Row) -> Value {
 }
 
 /// The keys that the JSON of a row has only with a value.
-const OPTIONAL: [&str; 17] = [
+const OPTIONAL: [&str; 18] = [
+    "bounded",
     "all_states",
     "helps",
     "harmed",

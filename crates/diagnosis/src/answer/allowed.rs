@@ -16,6 +16,7 @@ pub enum Allowed {
     CopiesDestroyed,
     UncleanShutdowns,
     NoEligibleReplica,
+
     /// No setting prevents it.
     SilentDamage,
     /// The name of a risk that Kafka accepts with any settings.

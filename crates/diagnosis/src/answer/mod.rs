@@ -28,6 +28,7 @@ pub use exit::Exit;
 pub use expected::{Claim, Expected, Threshold};
 pub use goal::{SearchEnd, SearchGoal};
 pub use outcome::{Cause, NO_EXCEPTION, Outcome, STEP_ENDS};
+use sim_explorer::Bound;
 use sim_formats::scenario::schema::Scenario;
 pub use verdict::Verdict;
 
@@ -43,6 +44,12 @@ pub struct Answer {
     /// The harms that were looked for within the extent.
     pub watched: Vec<Harm>,
     pub extent: Extent,
+    /// The runs with one record and few delays that lose none.
+    pub bound: Bound,
+    /// The harms that lead the answer even if the settings allow them, because the user has asked about them.
+    pub also_asked: &'static [Harm],
+    /// The partitions that were searched in place of a large cluster, in words.
+    pub stand_ins: Option<String>,
     /// The first violation of a property that the scenario checks.
     pub violated: Option<String>,
     /// All such violations, which a [`Claim`] has to accept.
@@ -89,7 +96,7 @@ pub struct Violation {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Extent {
     AllStates(u128),
-    /// Random runs, such as `63 seeds`.
+    /// Random runs, such as `63 random runs`.
     Sample(String),
     /// The search has ended at its first violation.
     FirstViolation,
@@ -111,11 +118,17 @@ pub enum Doubt {
 }
 
 /// A change with which a search no longer finds the first outcome.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default)]
 pub struct Remedy {
     /// The flags, such as `--set acks=all`.
     pub flags: String,
     pub is_exhaustive: bool,
+    /// The same harm by another cause.
+    pub remaining: Option<Box<Outcome>>,
+    /// The known bugs for which the faults still suffice.
+    pub open_bugs: Vec<&'static str>,
+    /// What the change costs, in sentences.
+    pub prices: Vec<&'static str>,
 }
 
 impl Answer {
@@ -128,11 +141,40 @@ impl Answer {
             outcomes,
             watched: Vec::new(),
             extent,
+            bound: Bound::default(),
+            also_asked: &[],
+            stand_ins: None,
             violated: None,
             violations: Vec::new(),
             gaps: Vec::new(),
             remedy: None,
             is_interrupted: false,
+        }
+    }
+
+    /// Adds what a search of another part of the same cluster has found.
+    pub fn include(&mut self, other: Self) {
+        if other
+            .head()
+            .map(Outcome::rank)
+            .is_some_and(|rank| self.head().is_none_or(|head| rank < head.rank()))
+        {
+            self.remedy = other.remedy;
+        }
+        for outcome in other.outcomes {
+            if !self.outcomes.iter().any(|earlier| earlier.is_like(&outcome)) {
+                self.outcomes.push(outcome);
+            }
+        }
+        self.outcomes.sort_by_key(Outcome::rank);
+        self.gaps.retain(|gap| !other.gaps.contains(gap));
+        self.gaps.extend(other.gaps);
+        self.violations.extend(other.violations);
+        self.bound.faults_with_delay = self.bound.faults_with_delay.min(other.bound.faults_with_delay);
+        self.bound.faults_without_delay = self.bound.faults_without_delay.min(other.bound.faults_without_delay);
+        self.is_interrupted |= other.is_interrupted;
+        if matches!(other.extent, Extent::Inconclusive(..)) {
+            self.extent = other.extent;
         }
     }
 

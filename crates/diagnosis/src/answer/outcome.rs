@@ -2,11 +2,13 @@
 
 use checker::losses::Premise;
 use models::state::ledger::Excuse;
+use sim_explorer::{Delay, Relief, Timeouts};
 use sim_formats::scenario::schema::{FailOn, Faults};
 
 use super::Harm;
 use super::allowed::Allowed;
 use super::story::Story;
+use crate::attribution::{attribute, behind_settings};
 use crate::case::Case;
 use crate::catalogue::Catalogue;
 use crate::judge::Judged;
@@ -54,8 +56,12 @@ pub struct Outcome {
     pub further_crashes: u8,
     /// Whether the properties of the scenario ask about it.
     pub is_asked: bool,
-    /// Whether a search has reached it only with a guide: the steps of a known bug, or a broken invariant.
-    pub needs_guide: bool,
+    /// Whether only the stored trace of a known bug has shown it.
+    pub is_from_stored_trace: bool,
+    /// What must be late for a loss, if a search has found that out.
+    pub delays: Option<Vec<Delay>>,
+    /// What brings the record back, or ends the wait.
+    pub relief: Option<Relief>,
     pub story: Story,
     /// The run, if it is one of the model without a clock.
     pub case: Option<Case>,
@@ -69,6 +75,28 @@ impl Cause {
             by,
             why: why.to_owned(),
             risk: None,
+        }
+    }
+
+    fn of(judged: &Judged, catalogue: Catalogue) -> Self {
+        let case = &judged.case;
+        let allowed = Self::of_settings(case);
+        if let Some(Self::Allowed {
+            by: Allowed::OneCopyPromised,
+            ..
+        }) = allowed
+            && let Some(bug) = behind_settings(catalogue, case)
+        {
+            return Self::of_known(Some(bug), catalogue);
+        }
+        match (allowed, judged.known) {
+            (Some(allowed), Some(risk)) if risk.kind != KnownKind::Defect => allowed.with_risk(risk),
+            (Some(allowed), _) => allowed,
+            // A search may have met the risk with the fix of a bug, without which the same steps show that bug.
+            (None, Some(risk)) if risk.kind == KnownKind::Accepted => {
+                Self::of_known(identify(case).or(Some(risk)), catalogue)
+            }
+            (None, known) => Self::of_known(known.or_else(|| attribute(catalogue, case)), catalogue),
         }
     }
 
@@ -190,7 +218,9 @@ impl Outcome {
             faults: Faults::default(),
             further_crashes: 0,
             is_asked: true,
-            needs_guide: false,
+            is_from_stored_trace: false,
+            delays: None,
+            relief: None,
             story: Story::default(),
             case: None,
             trace: None,
@@ -200,19 +230,11 @@ impl Outcome {
     /// Returns the outcome that a judged trace ends with.
     pub fn of(judged: &Judged, catalogue: Catalogue) -> Self {
         let case = &judged.case;
-        let mut cause = match (Cause::of_settings(case), judged.known) {
-            (Some(allowed), Some(risk)) if risk.kind != KnownKind::Defect => allowed.with_risk(risk),
-            (Some(allowed), _) => allowed,
-            // A search may have met the risk with the fix of a bug, without which the same steps show that bug.
-            (None, Some(risk)) if risk.kind == KnownKind::Accepted => {
-                Cause::of_known(identify(case).or(Some(risk)), catalogue)
-            }
-            (None, known) => Cause::of_known(
-                known.or_else(|| crate::catalogue::attribute(catalogue, case)),
-                catalogue,
-            ),
-        };
-        let faults = small_scenario(case).faults;
+        let mut cause = Cause::of(judged, catalogue);
+        let mut faults = small_scenario(case).faults;
+        if faults.expiry > 0 {
+            faults.expiry = Timeouts::of(&case.built().config, &case.found.decisions).spurious;
+        }
         let is_unflushed = faults.power.max(faults.power_all) > 0 && faults.wipe == 0;
         if let (Cause::Allowed { why, .. }, Some(Premise::Committed(Excuse::CopiesDestroyed { .. }))) =
             (&mut cause, case.premise())
@@ -228,6 +250,39 @@ impl Outcome {
             case: Some(case.clone()),
             ..Self::new(case.property(), &case.found.violation.failure.about, &reason, cause)
         }
+        .with_relief(case.relief())
+    }
+
+    /// A record that is back at the end was not lost, and a cluster that has recovered by then was not stuck.
+    pub(super) fn with_relief(self, relief: Option<Relief>) -> Self {
+        let harm = match (relief, self.harm) {
+            (None, harm) => harm,
+            (Some(_), Harm::Stuck) => Harm::Delayed,
+            (Some(_), _) => Harm::BrokenInvariant,
+        };
+        Self { harm, relief, ..self }
+    }
+
+    /// Returns what it is if the processes that are down never return.
+    pub(super) fn without_restart(self) -> Self {
+        if self.relief == Some(Relief::Restart) {
+            self.without_relief()
+        } else {
+            self
+        }
+    }
+
+    pub(super) fn without_relief(self) -> Self {
+        Self {
+            harm: Harm::of(&self.property),
+            relief: None,
+            ..self
+        }
+    }
+
+    /// Whether it needs several delays.
+    pub fn is_narrow(&self) -> bool {
+        self.delays.as_ref().is_some_and(|delays| delays.len() > 1)
     }
 
     /// Whether both have the same harm and the same cause. Two broken invariants also need the same property.
@@ -256,18 +311,20 @@ impl Outcome {
         self.faults.listed().map(|(_, number)| usize::from(number)).sum()
     }
 
-    /// Orders the outcomes of an answer. Of two with the same harm, a bug that needs a guide is the less likely, and then the one with more faults.
-    pub(crate) fn rank(&self) -> impl Ord + use<> {
+    /// Orders the outcomes of an answer. Of two with the same harm, a bug in a narrow race is the less likely, and then the one with more faults.
+    pub fn rank(&self) -> impl Ord + use<> {
         // If the settings let a record vanish, the fix of a bug with the same harm would not help.
         let is_minor = self.is_minor() && self.harm != Harm::ReadThenGone;
-        let relevance = (self.cause != Cause::New, !self.is_asked, is_minor);
+        let is_delay = self.harm == Harm::Delayed;
+        let relevance = (self.cause != Cause::New || is_delay, !self.is_asked, is_delay, is_minor);
         (
             relevance,
             self.harm,
             self.further_crashes,
-            self.needs_guide && !self.cause.is_allowed(),
+            self.is_narrow() && !self.cause.is_allowed(),
             self.fault_count(),
             !self.cause.is_allowed(),
+            self.delays.as_ref().map_or(usize::MAX, Vec::len),
         )
     }
 }

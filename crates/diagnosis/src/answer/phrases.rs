@@ -4,7 +4,9 @@ use std::collections::BTreeSet;
 
 use models::rules::{plane, preset};
 use models::terms::Fault;
+use models::terms::{Lane, Node, Timer};
 use sim_core::words::{counted, joined, prose_list};
+use sim_explorer::{Delay, Relief};
 use sim_formats::build::corrected;
 use sim_formats::scenario::changes::switch_of;
 use sim_formats::scenario::event::AdminCommand;
@@ -57,7 +59,10 @@ fn phrases(faults: &Faults, numeral: fn(u8) -> String) -> Vec<String> {
 }
 
 fn spelled(number: u8) -> String {
-    let word = ["no", "one", "two", "three", "four", "five", "six"].get(usize::from(number));
+    let word = [
+        "no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine",
+    ]
+    .get(usize::from(number));
     word.map_or_else(|| number.to_string(), ToString::to_string)
 }
 
@@ -66,6 +71,53 @@ pub fn spent(faults: &Faults) -> String {
     match phrases(faults, spelled) {
         none if none.is_empty() => "the order of events alone".to_owned(),
         some => prose_list(some, "and"),
+    }
+}
+
+/// Returns the faults of a race: `three crashes and four delays`.
+pub(super) fn spent_with_delays(faults: &Faults, delays: usize) -> String {
+    let delays = format!("{} delays", spelled(delays.try_into().unwrap_or(u8::MAX)));
+    prose_list(phrases(faults, spelled).into_iter().chain([delays]), "and")
+}
+
+/// Returns what is late, such as `metadata for broker 1`.
+pub fn delay(delay: Delay) -> String {
+    let name = |node| match node {
+        Node::Controller => "the controller".to_owned(),
+        Node::Client(_) => "the client".to_owned(),
+        Node::ZooKeeper => "ZooKeeper".to_owned(),
+        Node::Broker(_) | Node::Voter(_) | Node::Server(_) => node.to_string(),
+    };
+    match delay {
+        Delay::Timer(node, Timer::Checkpoint(_)) => format!("the high watermark checkpoint of {node}"),
+        Delay::Timer(node, Timer::FetchBackoff(_)) => format!("the next fetch of {node}"),
+        Delay::Client(_) => "a request of the client".to_owned(),
+        Delay::Timer(node, Timer::Propose(_) | Timer::LookAgain(_)) => format!("the next ISR request of {node}"),
+        Delay::Timer(node, Timer::Continue(..)) => format!("a thread of {node}"),
+        Delay::Timer(node, timer) => format!("a timer of {} ({timer})", name(node)),
+        Delay::Connection(Lane::Fetch(_), Node::Broker(one), Node::Broker(other)) => {
+            format!("a fetch between brokers {one} and {other}")
+        }
+        Delay::Connection(Lane::Metadata, broker @ Node::Broker(_), _)
+        | Delay::Connection(Lane::Metadata, _, broker) => format!("metadata for {broker}"),
+        Delay::Connection(Lane::Alter(_), Node::Controller, broker)
+        | Delay::Connection(Lane::Alter(_), broker, Node::Voter(_) | Node::ZooKeeper) => {
+            format!("an ISR request of {broker}")
+        }
+        Delay::Connection(Lane::Control, Node::Controller, broker)
+        | Delay::Connection(Lane::Control, broker, Node::Voter(_)) => format!("a heartbeat of {broker}"),
+        Delay::Connection(Lane::Channel, one, other) if one == other => format!("the controller's request to {one}"),
+        Delay::Connection(_, one, other) => format!("a message between {} and {}", name(one), name(other)),
+    }
+}
+
+/// Returns how long a harm lasts: `until the next write`.
+pub(super) fn until(relief: Relief) -> &'static str {
+    match relief {
+        Relief::Settling => "until the cluster has settled",
+        Relief::Timeout => "until a timeout",
+        Relief::NextWrite => "until the next write",
+        Relief::Restart => "until the stopped brokers return",
     }
 }
 
@@ -181,12 +233,19 @@ pub fn cluster(scenario: &Scenario, catalogue: Catalogue) -> String {
     )
 }
 
+/// Whether a scenario sets `min.insync.replicas` for a release without it.
+pub(super) fn predates_minimum(scenario: &Scenario) -> bool {
+    scenario.preset == "zk-0.8.1" && values_of(scenario, "min.insync.replicas").any(|value| value != "1")
+}
+
+fn values_of(scenario: &Scenario, key: &str) -> impl Iterator<Item = String> {
+    let of_topics = scenario.topics.iter().filter_map(move |topic| topic.config.get(key));
+    of_topics.chain(scenario.settings.get(key)).map(ToString::to_string)
+}
+
 /// Whether a scenario enables unclean elections under a KRaft controller that performs them only on request.
 pub(super) fn ignores_unclean_setting(scenario: &Scenario) -> bool {
-    const KEY: &str = "unclean.leader.election.enable";
-    let of_topics = scenario.topics.iter().filter_map(|topic| topic.config.get(KEY));
-    let mut values = of_topics.chain(scenario.settings.get(KEY));
     !matches!(scenario.control, Control::ZooKeeper { .. })
         && switch_of(scenario, "unclean_setting").as_deref() == Some("off")
-        && values.any(|value| value.to_string() == "true")
+        && values_of(scenario, "unclean.leader.election.enable").any(|value| value == "true")
 }

@@ -8,6 +8,7 @@ use checker::losses::{Removal, can_read};
 use checker::properties::{self, Kept};
 use models::broker::Stage;
 use models::fact::{Ending, Fact, Progress};
+use models::state::replica::{Replica, Role};
 use models::state::slots::{Slot, Value};
 use models::terms::disks::DiskEffect;
 use models::terms::{self, BrokerId, Choice, Node, Offset, Partition, RecordId};
@@ -50,16 +51,27 @@ pub enum Event {
     Sent(RecordId),
     Appended(BrokerId, RecordId),
     AppendedAgain(BrokerId, RecordId),
-    Acknowledged(Node, RecordId),
+    Acknowledged {
+        leader: Node,
+        record: RecordId,
+        /// The other replicas with it and without it.
+        holders: Vec<BrokerId>,
+        others: Vec<BrokerId>,
+    },
+    /// All brokers lose power, and these lose the record.
+    Blackout(Vec<BrokerId>, RecordId),
+    /// A broker is stopped before its start is complete.
+    StoppedWhileStarting(BrokerId),
     Read(RecordId),
     Truncated(Node, RecordId),
     Emptied(Node, RecordId),
     Committed,
-    ProposalDropped,
+    /// Metadata makes the leader forget its request for an ISR with these new members.
+    ProposalDropped(Vec<BrokerId>),
     ElectedWhileDown(BrokerId),
     Elected {
         broker: BrokerId,
-        is_unclean: bool,
+        choice: Choice,
         lacks: Option<RecordId>,
     },
     NoLeader,
@@ -68,6 +80,8 @@ pub enum Event {
         lacks: Option<RecordId>,
     },
     Left(Vec<BrokerId>),
+    /// They leave the ELR, and do not join the ISR.
+    Ineligible(Vec<BrokerId>),
 }
 
 /// Follows a trace, and notes its events.
@@ -81,6 +95,8 @@ struct Narrator<'c> {
     place: Option<(Partition, Offset, RecordId)>,
     /// The step in which each connection got its last message.
     last_sent: BTreeMap<Slot, usize>,
+    /// After each step: the replicas with the record of the violation, and those without it.
+    copies: Vec<(Vec<BrokerId>, Vec<BrokerId>)>,
 }
 
 impl Story {
@@ -100,6 +116,7 @@ impl Story {
             events: Vec::new(),
             place: None,
             last_sent: BTreeMap::new(),
+            copies: Vec::new(),
         };
         let mut world = built.initial();
         let mut scratch = Scratch::default();
@@ -108,24 +125,23 @@ impl Story {
             let before = world.clone();
             perform(&mut world, decision, &mut scratch).expect("each step with a sentence has been taken before");
             narrator.step += 1;
-            match fault {
-                Some(sentence) if is_repair(&decision.action) => narrator.tell(None, Event::Repair(sentence)),
-                Some(sentence) => narrator.tell(None, Event::Fault(sentence)),
-                None => {}
+            if let Some(sentence) = fault {
+                narrator.tell(None, narrator.fault(sentence, &before, &decision.action, &world));
             }
             narrator.tell_appends(&before, &decision.action, &world);
+            narrator.copies.push(narrator.copies_in(&world));
             narrator.tell_facts(&decision.action, &scratch, &world);
             for partition in built.config.all_partitions() {
                 narrator.tell_decision(partition, &before, &scratch, &world);
             }
             if drops_proposal(&before, &decision.action, &world) {
-                narrator.tell(None, Event::ProposalDropped);
+                narrator.tell(None, Event::ProposalDropped(proposed_members(&before)));
             }
         }
         narrator.finish(&world, reason)
     }
 
-    pub(super) fn of_case(case: &Case, reason: &str) -> Self {
+    pub fn of_case(case: &Case, reason: &str) -> Self {
         let case = case.whole();
         let (decisions, subject) = (&case.found.decisions, &case.found.violation.failure.about);
         Self::of(
@@ -162,6 +178,22 @@ fn is_repair(action: &Action<Kafka>) -> bool {
     matches!(action, Action::Environment(Heal(..) | Resume(_) | ResumeController(_)))
 }
 
+/// Returns the replicas that a leader has asked to add to an ISR.
+fn proposed_members(world: &World<'_>) -> Vec<BrokerId> {
+    let mut members = Vec::new();
+    for value in world.values() {
+        if let Value::Replica(Replica {
+            role: Role::Leader(leading),
+            ..
+        }) = value
+            && let Some(proposal) = &leading.pending
+        {
+            members.extend(proposal.brokers().filter(|id| !leading.isr.contains(id)));
+        }
+    }
+    members
+}
+
 fn is_down(world: &World<'_>, broker: BrokerId) -> bool {
     matches!(world.get(Slot::Life(broker)), Value::Life(life) if life.stage == Stage::Down)
 }
@@ -188,6 +220,35 @@ impl Narrator<'_> {
         let (place, offset, record) = self.place?;
         let log = log(world, broker, partition)?;
         (place == partition && !can_read(world, partition, log, offset, record)).then_some(record)
+    }
+
+    fn copies_in(&self, world: &World<'_>) -> (Vec<BrokerId>, Vec<BrokerId>) {
+        let Some((partition, ..)) = self.place else {
+            return Default::default();
+        };
+        let replicas = authority(world)
+            .partition(partition)
+            .into_iter()
+            .flat_map(|state| state.replicas.iter().copied());
+        replicas.partition(|id| self.lack(world, *id, partition).is_none())
+    }
+
+    fn fault(&self, sentence: String, before: &World<'_>, action: &Action<Kafka>, after: &World<'_>) -> Event {
+        let (mut losers, _) = self.copies_in(before);
+        losers.retain(|id| self.copies_in(after).1.contains(id));
+        match (action, self.place) {
+            (Action::Environment(terms::Event::PowerAll), Some((.., record))) if !losers.is_empty() => {
+                Event::Blackout(losers, record)
+            }
+            (Action::Environment(terms::Event::Stop(broker)), _) if is_down(after, *broker) => {
+                Event::StoppedWhileStarting(*broker)
+            }
+            (Action::Environment(terms::Event::FillDisk(_) | terms::Event::FailDisk(_)), _) => {
+                Event::Fault(sentence + ", which halts it")
+            }
+            _ if is_repair(action) => Event::Repair(sentence),
+            _ => Event::Fault(sentence),
+        }
     }
 
     fn tell_appends(&mut self, before: &World<'_>, action: &Action<Kafka>, after: &World<'_>) {
@@ -253,7 +314,19 @@ impl Narrator<'_> {
             && let Some(record) = self.subject_among(records.iter().copied())
         {
             let step = self.last_sent.get(queue).copied().unwrap_or(self.step);
-            self.events.push((step, None, Event::Acknowledged(*leader, record)));
+            let (mut holders, mut others) = self.copies[step - 1].clone();
+            holders.retain(|id| Node::Broker(*id) != *leader);
+            others.retain(|id| Node::Broker(*id) != *leader);
+            self.events.push((
+                step,
+                None,
+                Event::Acknowledged {
+                    leader: *leader,
+                    record,
+                    holders,
+                    others,
+                },
+            ));
         }
     }
 
@@ -264,16 +337,30 @@ impl Narrator<'_> {
         else {
             return;
         };
-        let is_unclean = scratch.ops.iter().any(|(_, op)| {
-            matches!(op, Op::Record(_, Fact::Decided { partition: own, choice: Choice::Unclean, .. }) if *own == partition)
+        let choice = scratch.ops.iter().find_map(|(_, op)| match op {
+            Op::Record(
+                _,
+                Fact::Decided {
+                    partition: decided,
+                    choice,
+                    ..
+                },
+            ) if *decided == partition && *choice != Choice::Clean => Some(*choice),
+            _ => None,
         });
         let left: Vec<BrokerId> = old.isr.iter().copied().filter(|id| !new.isr.contains(id)).collect();
         let joined = new.isr.iter().copied().find(|id| !old.isr.contains(id));
+        let has_record = |id: &BrokerId| self.place.is_some() && self.lack(after, *id, partition).is_none();
+        let is_dropped = |id: &BrokerId| !new.elr.contains(id) && !new.isr.contains(id) && has_record(id);
+        let ineligible: Vec<BrokerId> = old.elr.iter().copied().filter(is_dropped).collect();
+        if !ineligible.is_empty() && joined.is_none() {
+            self.tell(Some(partition), Event::Ineligible(ineligible));
+        }
         let event = match (new.leader, joined) {
             (Some(broker), _) if old.leader != new.leader && is_down(after, broker) => Event::ElectedWhileDown(broker),
             (Some(broker), _) if old.leader != new.leader => Event::Elected {
                 broker,
-                is_unclean,
+                choice: choice.unwrap_or(Choice::Clean),
                 lacks: self.lack(after, broker, partition),
             },
             (None, _) if old.leader.is_some() => Event::NoLeader,

@@ -1,18 +1,21 @@
 //! Words an answer.
 
+mod coverage;
+mod remedy;
 mod second_line;
 
 use std::fmt;
 
 use checker::properties::{self, Kept, no_committed_loss};
-use models::terms::Fault;
-use sim_core::words::{counted, grouped};
+
+use sim_core::words::counted;
 use sim_text::input::quote::quoted;
 use sim_text::input::wrap;
 
 use super::outcome::{NO_EXCEPTION, STEP_ENDS};
 use super::phrases::{self, bug_name};
 use super::{Allowed, Answer, Cause, Extent, Harm, Origin, Outcome, Threshold, Verdict};
+use crate::case::Case;
 use crate::catalogue::Catalogue;
 use crate::gaps::Gap;
 
@@ -21,13 +24,15 @@ const LINES_MAX: usize = 20;
 const COLUMNS_MAX: usize = 100;
 const LABEL_WIDTH: usize = 11;
 /// A story may have this many lines, however long the rest of the answer is.
-const STORY_LINES_MIN: usize = 6;
+const STORY_LINES_MIN: usize = 5;
+const STORY_LINES_MAX: usize = 7;
 
 /// A paragraph of an answer, behind its label.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Line {
     /// The first line: its word, and the sentence behind it.
     Verdict(Verdict, String),
+
     /// It is wrapped.
     Prose(&'static str, String),
     /// It has a command or a path, and stays in one line.
@@ -40,6 +45,7 @@ impl fmt::Display for Line {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Verdict(verdict, sentence) => Self::Prose("verdict", format!("{verdict}: {sentence}")).fmt(f),
+
             Self::Prose(label, text) => {
                 let lines = wrap::lines(text, COLUMNS_MAX - LABEL_WIDTH);
                 write!(
@@ -76,18 +82,6 @@ impl Cause {
             || self.label(),
             |release| format!("{}, fixed in {release}", self.label()),
         )
-    }
-
-    /// Returns the end of a verdict.
-    fn ending(&self) -> String {
-        match self {
-            Self::Allowed {
-                by: Allowed::SilentDamage | Allowed::Risk(_),
-                ..
-            } => ". Kafka does not promise otherwise.".to_owned(),
-            Self::Allowed { .. } => ". Your settings allow this.".to_owned(),
-            Self::Bug { .. } | Self::New => format!(" ({})", self.label()),
-        }
     }
 
     /// Returns the lines `why` and `fixed`.
@@ -133,21 +127,69 @@ impl Outcome {
             (Harm::Stuck | Harm::Delayed, property) => {
                 properties::find(property).map_or("keep the cluster from recovering", |entry| entry.outage)
             }
+            (Harm::BrokenInvariant, _) if self.relief.is_some() => "leave a leader without a record",
             (Harm::BrokenInvariant, property) => return format!("break the property {property}"),
         };
-        effect.to_owned()
+        self.relief.map_or(effect.to_owned(), |relief| {
+            format!("{effect} {}", phrases::until(relief))
+        })
     }
 
-    /// Words it as the result of a search: `one crash can lose an acknowledged record. Your settings allow this.`
+    /// Returns the end of a verdict: the bug, or the setting to blame.
+    fn ending(&self) -> String {
+        let Cause::Allowed { by, .. } = self.cause else {
+            return format!(" ({})", self.cause.label());
+        };
+        let has_followers = |case: &Case| {
+            case.scenario
+                .topics
+                .iter()
+                .any(|topic| case.scenario.replication_of(topic) > 1)
+        };
+        let setting = match by {
+            Allowed::SilentDamage | Allowed::Risk(_) => return ". Kafka does not promise otherwise.".to_owned(),
+            Allowed::AcksNone | Allowed::AcksOne | Allowed::NoIdempotence | Allowed::ResetToLatest => &by.to_string(),
+            Allowed::UncleanElection if self.faults.admin.is_empty() => "unclean.leader.election.enable=true",
+            Allowed::UncleanElection => "An unclean election",
+            // No number of copies helps if all brokers lose power.
+            Allowed::OneCopyPromised if self.faults.power_all == 0 => match &self.case {
+                Some(case) if !has_followers(case) => "replication.factor=1",
+                Some(case) if case.needs_unclean_setting() => {
+                    "With unclean.leader.election.enable=true, min.insync.replicas=1"
+                }
+                Some(_) | None => "min.insync.replicas=1",
+            },
+            _ => return ". Kafka does not promise to survive this.".to_owned(),
+        };
+        format!(". {setting} allows this.")
+    }
+
+    /// Returns its faults. Only a narrow race also names its delays, because one message is often under way.
+    fn needs(&self) -> String {
+        match &self.delays {
+            Some(delays) if self.is_narrow() => phrases::spent_with_delays(&self.faults, delays.len()),
+            Some(_) | None => phrases::spent(&self.faults),
+        }
+    }
+
+    /// Words it as the result of a search: `one crash can lose an acknowledged record. acks=1 allows this.`
     pub fn possibility(&self) -> String {
         let has_prelude = self.case.as_ref().is_some_and(|case| case.scenario.prelude.is_some());
         let subject = match self.further_crashes {
             0 if self.case.is_none() && self.fault_count() == 0 => "a run can".to_owned(),
             0 if has_prelude => format!("after these steps, {} can", phrases::spent(&self.faults)),
-            0 => format!("{} can", phrases::spent(&self.faults)),
-            further => format!("{} would", phrases::further_crashes(further)),
+            0 => format!("{} can", self.needs()),
+            further => {
+                let mut within_budget = self.faults.clone();
+                within_budget.kill -= further;
+                format!(
+                    "{} can violate a property, and {} would",
+                    phrases::spent(&within_budget),
+                    phrases::further_crashes(further)
+                )
+            }
         };
-        format!("{subject} {}{}", self.effect(), self.cause.ending())
+        format!("{subject} {}{}", self.effect(), self.ending())
     }
 
     /// Words it as the result of a single run: `LOST: m1 was acknowledged, and is gone (known bug KIP-101, fixed in 0.11.0)`.
@@ -157,9 +199,10 @@ impl Outcome {
 
     /// Like [`event`](Self::event), without the first word.
     pub fn happening(&self) -> String {
-        let what = match self.kept() {
-            Some(Kept::Acknowledged) => format!("{} was acknowledged, and is gone", self.subject),
-            _ => self.reason.clone(),
+        let what = match (self.relief, self.kept()) {
+            (Some(relief), _) => format!("{}. That lasts {}", self.reason, phrases::until(relief)),
+            (None, Some(Kept::Acknowledged)) => format!("{} was acknowledged, and is gone", self.subject),
+            (None, _) => self.reason.clone(),
         };
         format!("{what} ({})", self.cause.label_with_fix())
     }
@@ -225,7 +268,13 @@ impl Answer {
     /// Like [`lines`](Self::lines), for a cluster that is not the model.
     pub fn lines_about(&self, cluster: String, closing: Vec<Line>) -> Vec<Line> {
         let head = self.head();
-        let sentence = head.map_or_else(|| self.without_outcome(), Outcome::possibility);
+        let sentence = match head {
+            None => self.without_outcome(),
+            Some(head) if head.relief.is_some() && !self.outcomes.iter().any(Outcome::is_loss) => {
+                format!("no loss was found, but {}", head.possibility())
+            }
+            Some(head) => head.possibility(),
+        };
         let verdict = self.verdict();
         let mut top = match self.other_harms(head) {
             None => vec![Line::Verdict(verdict, sentence)],
@@ -239,8 +288,14 @@ impl Answer {
         };
         top.extend(self.interruption_line());
         top.push(Line::Prose("cluster", self.cluster(head, cluster)));
+        top.extend(
+            self.stand_ins
+                .iter()
+                .map(|stand_ins| Line::Prose("", stand_ins.clone())),
+        );
 
-        let mut rest = head.map(|head| head.cause.lines()).unwrap_or_default();
+        let mut rest = head.map(|head| self.race_lines(head)).unwrap_or_default();
+        rest.extend(head.iter().flat_map(|head| head.cause.lines()));
         rest.extend(self.remedy_line(head));
         let others = self
             .outcomes
@@ -250,11 +305,8 @@ impl Answer {
         rest.extend(self.violation_line());
         rest.extend(self.extent_line(head));
         // Another bug or an unused fault cannot undo a loss that was found.
-        let matters = |gap: &&Gap| {
-            !head.is_some_and(Outcome::is_loss)
-                || matches!(gap, Gap::EndedRuns(_) | Gap::Omitted(_))
-                || **gap == Gap::Timeouts && self.proof_lacks_timeouts()
-        };
+        let matters =
+            |gap: &&Gap| !head.is_some_and(Outcome::is_loss) || matches!(gap, Gap::EndedRuns(_) | Gap::Omitted(_));
         rest.extend(under(
             "gaps",
             self.gaps.iter().filter(matters).map(Gap::to_string),
@@ -269,7 +321,9 @@ impl Answer {
             .chain(&rest)
             .map(|line| line.to_string().lines().count())
             .sum();
-        let room = LINES_MAX.saturating_sub(used + 2).max(STORY_LINES_MIN);
+        let room = LINES_MAX
+            .saturating_sub(used + 2)
+            .clamp(STORY_LINES_MIN, STORY_LINES_MAX);
         [top, head.map(|head| head.story_lines(room)).unwrap_or_default(), rest].concat()
     }
 
@@ -279,58 +333,13 @@ impl Answer {
         is_cut_short.then(|| Line::Prose("stopped", "interrupted before the end of the search".to_owned()))
     }
 
-    fn asks_about_losses(&self) -> bool {
-        let named = &self.scenario.properties;
-        self.watched.contains(&Harm::Lost)
-            && (named.is_empty() || named.iter().any(|name| Harm::of(name) == Harm::Lost))
-    }
-
-    fn unused_faults(&self) -> impl Iterator<Item = Fault> {
-        self.gaps.iter().filter_map(|gap| match gap {
-            Gap::Fault(fault) => Some(*fault),
-            _ => None,
-        })
-    }
-
-    fn claim(&self) -> String {
-        match &self.scenario.properties[..] {
-            _ if self.asks_about_losses() => "no acknowledged record is lost".to_owned(),
-            [only] => match properties::find(only).and_then(|entry| entry.promise) {
-                Some(promise) => promise.to_owned(),
-                None => format!("{only} is not violated"),
-            },
-            _ => "no checked property is violated".to_owned(),
-        }
-    }
-
-    fn without_outcome(&self) -> String {
-        let claim = self.claim();
-        let mut happened = self.scenario.faults.clone();
-        for fault in self.unused_faults() {
-            happened.number_mut(fault).into_iter().for_each(|number| *number = 0);
-        }
-        let budget = phrases::budget(&happened);
-        match &self.extent {
-            Extent::AllStates(_) => format!("with {budget}, {claim}, in any order of events"),
-            Extent::Sample(_) => format!("with {budget}, {claim} in random runs"),
-            Extent::FirstViolation => unreachable!("a violation has an outcome"),
-            Extent::Inconclusive(_, why) => why.clone(),
-        }
-    }
-
-    fn proof_lacks_timeouts(&self) -> bool {
-        matches!(self.extent, Extent::AllStates(_)) && self.violated.is_none() && self.gaps.contains(&Gap::Timeouts)
-    }
-
     fn cluster(&self, head: Option<&Outcome>, cluster: String) -> String {
         let scenario = &self.scenario;
         let mut parts = vec![cluster];
-        let records: u64 = scenario
-            .clients
-            .iter()
-            .filter_map(|client| Some(client.writes()?.1))
-            .sum();
-        parts.extend((head.is_none() && records > 0).then(|| counted(records, "record")));
+        let records = self.records();
+        // The verdict of a proof has the records itself.
+        let is_proof = matches!(self.extent, Extent::AllStates(_));
+        parts.extend((head.is_none() && records > 0 && !is_proof).then(|| counted(records, "record")));
         // The verdict names the budget of a green, and the faults of an outcome. Beside those, the budget is worth no second line.
         let budget = phrases::budget(&scenario.faults);
         let fits = LABEL_WIDTH + parts[0].len() + ", ".len() + budget.len() <= COLUMNS_MAX;
@@ -342,8 +351,9 @@ impl Answer {
             .map(|prelude| counted(prelude.decisions.len(), "step"));
         parts.extend(steps.map(|steps| format!("after the {steps} of its lines")));
         let shown = head.and_then(|head| head.case.as_ref()).map(|case| &case.scenario);
-        let is_simpler =
-            shown.is_some_and(|shown| shown.control != scenario.control || shown.clients != scenario.clients);
+        let is_simpler = shown.is_some_and(|shown| {
+            shown.control != scenario.control || shown.clients != scenario.clients || shown.topics != scenario.topics
+        });
         parts.join(", ")
             + if is_simpler {
                 ". The trace has a simpler cluster"
@@ -352,60 +362,16 @@ impl Answer {
             }
     }
 
-    fn remedy_line(&self, head: Option<&Outcome>) -> Option<Line> {
-        let (remedy, head) = self.remedy.as_ref().zip(head)?;
-        let result = match remedy.is_exhaustive {
-            true => format!("no {} in any order of events", noun(head.harm)),
-            false => format!("no {} in a short random search", noun(head.harm)),
-        };
-        Some(Line::Prose("helps", format!("{}: {result}", remedy.flags)))
-    }
-
     /// Names the violated property, which decides the exit code, unless the verdict has said as much.
     fn violation_line(&self) -> Option<Line> {
         let property = self.violated.as_ref()?;
         let is_loss = property == no_committed_loss::ABOUT.name;
-        let word = if is_loss && self.origin != Origin::Check {
+        let word = if is_loss && self.origin != Origin::Check && self.outcomes.iter().any(Outcome::is_loss) {
             Verdict::Harm(Harm::Lost)
         } else {
             Verdict::Violated
         };
-        (!is_loss || self.verdict() != word).then(|| Line::Prose("property", format!("{word} {property}")))
-    }
-
-    fn extent_line(&self, head: Option<&Outcome>) -> Option<Line> {
-        const NO_PROOF: &str = "A random search is not a proof";
-        let has_bug = self.counted().any(|outcome| matches!(outcome.cause, Cause::Bug { .. }));
-        let (label, text) = match (&self.extent, head) {
-            (_, Some(head)) if head.cause == Cause::New => return None,
-            (Extent::Inconclusive(..) | Extent::FirstViolation, None) => return None,
-            (Extent::Inconclusive(_, why), Some(_)) => ("new bugs", format!("INCONCLUSIVE: {why}")),
-            (Extent::FirstViolation, Some(_)) => (
-                "new bugs",
-                "not searched, because the search ended here. `--fail-on new` searches on".to_owned(),
-            ),
-            (Extent::AllStates(states), None) => ("searched", format!("all {}", counted(*states, "state"))),
-            (Extent::AllStates(states), Some(_)) if self.origin == Origin::Check && self.violated.is_none() => (
-                "searched",
-                format!("all {} states. Each checked property HOLDS", grouped(states)),
-            ),
-            (Extent::AllStates(states), Some(_)) => {
-                let fixes = if self.gaps.contains(&Gap::Timeouts) {
-                    ", without the timeouts behind these faults"
-                } else if has_bug && self.violated.is_some() {
-                    ", with the known bugs fixed"
-                } else {
-                    ""
-                };
-                (
-                    "new bugs",
-                    format!("none found in all {} states{fixes}", grouped(states)),
-                )
-            }
-            (Extent::Sample(runs), None) => ("searched", format!("{runs}. {NO_PROOF}")),
-            (Extent::Sample(runs), Some(_)) => ("new bugs", format!("none found in {runs}. {NO_PROOF}")),
-        };
-        Some(Line::Prose(label, text))
+        (!is_loss || self.verdict().plain() != word).then(|| Line::Prose("property", format!("{word} {property}")))
     }
 }
 
@@ -414,6 +380,7 @@ impl Threshold {
     pub fn line(&self, answer: &Answer) -> Option<Line> {
         let text = match (self.failing(answer), &self.expected) {
             (Some(outcome), Some(expected)) => format!("{expected}, and not: {}", outcome.summary()),
+            (Some(outcome), None) if answer.head().is_none() => format!("no harm, and not: {}", outcome.summary()),
             (Some(_), None) => return None,
             (None, _) => format!("{}, which was not found", self.missing(answer)?),
         };
@@ -458,7 +425,6 @@ fn with_trace(outcome: &Outcome) -> Vec<String> {
 
 /// Returns the lines for one scenario under several sets of rules, each with its name: a table, and the steps of its first outcome.
 pub fn comparison(answers: &[(&str, &Answer)], closing: Vec<Line>) -> Vec<Line> {
-    const STORY_LINES_MAX: usize = 7;
     let Some((_, first)) = answers.first() else {
         return closing;
     };
@@ -476,7 +442,7 @@ pub fn comparison(answers: &[(&str, &Answer)], closing: Vec<Line>) -> Vec<Line> 
                 count.to_string()
             };
             let sentence = format!("faults can {} under {share} of these rules", worst.effect());
-            Line::Verdict(worst.verdict(), sentence)
+            Line::Verdict(worst.verdict().plain(), sentence)
         }
         None if is_open => Line::Verdict(Verdict::Inconclusive, "see the table".to_owned()),
         None => Line::Verdict(Verdict::NoneFound, format!("{} under these rules", first.claim())),
@@ -516,12 +482,19 @@ fn table(answers: &[(&str, &Answer)]) -> Vec<Line> {
     let mut rows = vec![["rules", "verdict", "after", "cause"].map(str::to_owned)];
     for (name, answer) in answers {
         let [after, cause] = match (answer.head(), &answer.extent) {
+            (Some(head), _) if head.is_narrow() => {
+                let delays = head.delays.iter().flatten().count();
+                [
+                    format!("{}, {delays} delays", phrases::spent(&head.faults)),
+                    head.cause.label_with_fix(),
+                ]
+            }
             (Some(head), _) => [phrases::spent(&head.faults), head.cause.label_with_fix()],
             (None, Extent::AllStates(_)) => ["any order of events".to_owned(), "-".to_owned()],
             (None, Extent::Sample(runs)) => [runs.clone(), "a random search is not a proof".to_owned()],
             (None, _) => ["-".to_owned(), answer.without_outcome()],
         };
-        let row = [(*name).to_owned(), answer.verdict().to_string(), after, cause];
+        let row = [(*name).to_owned(), answer.verdict().word(), after, cause];
         match rows.iter_mut().find(|earlier| earlier[1..] == row[1..]) {
             Some(earlier) => earlier[0] += &format!(", {name}"),
             None => rows.push(row),

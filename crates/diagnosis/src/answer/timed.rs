@@ -19,7 +19,7 @@ use sim_formats::scenario::schema::{Scenario, Start};
 use sim_formats::trace::TraceFile;
 
 use super::{Cause, Harm, Outcome};
-use crate::case::{Case, checking};
+use crate::case::Case;
 use crate::catalogue::Catalogue;
 use crate::judge::Judge;
 pub use answers::{answer, answer_of_steps};
@@ -67,6 +67,10 @@ pub fn of_trace(trace: &TraceFile, catalogue: Catalogue) -> Vec<Outcome> {
     if let Some(violated) = &trace.header.violated
         && let Some(entry) = checker::properties::find(&violated.property)
     {
+        let violation = Violation {
+            property: entry.about.name,
+            failure: Failure::new(violated.about.clone(), violated.reason.clone()),
+        };
         // The catalogue knows the cause of its own traces. Only a loss can have a more precise one, if it is allowed.
         let named = catalogue().iter().find(|bug| bug.known.name == trace.scenario.name);
         let is_same = |other: &TraceFile| other.scenario == trace.scenario && other.steps == trace.steps;
@@ -76,6 +80,11 @@ pub fn of_trace(trace: &TraceFile, catalogue: Catalogue) -> Vec<Outcome> {
             let listed = crate::known::all().iter().find(|known| known.name == bug.known.name);
             let cause = Cause::of_known(listed.or(Some(&bug.known)), catalogue);
             let outcome = Outcome::new(&violated.property, &violated.about, &violated.reason, cause);
+            let found = Found {
+                violation: violation.clone(),
+                decisions,
+            };
+            let outcome = outcome.with_relief(sim_explorer::relief(&run.built.config, &found));
             if run
                 .losses
                 .iter()
@@ -96,10 +105,7 @@ pub fn of_trace(trace: &TraceFile, catalogue: Catalogue) -> Vec<Outcome> {
                     .collect();
             }
         }
-        let violation = Violation {
-            property: entry.about.name,
-            failure: Failure::new(violated.about.clone(), violated.reason.clone()),
-        };
+
         run.lead_with(violated.step, violation);
     }
     run.outcomes(None, catalogue)
@@ -193,16 +199,13 @@ impl Run {
                 violation: violation.clone(),
             },
         };
-        let judge = |case: &Case| Outcome::of(&Judge::of(&case.scenario).judge_whole(case), catalogue);
-        let mut outcome = judge(&case);
-        // A signature can list only the invariants of its bug, which the run has broken on its way to the harm.
-        if outcome.cause == Cause::New
-            && let Some(earlier) = case.with_properties_of(&checking(&self.scenario, &[]))
-            && let cause @ Cause::Bug { known, .. } = judge(&earlier).cause
-            && (known.fix().is_empty() || case.is_cured_by(&known.fix()))
-        {
-            outcome.cause = cause;
-        }
-        Some(outcome)
+        let outcome = Outcome::of(&Judge::of(&case.scenario).judge_whole(&case), catalogue);
+        // The later steps of the run can take away what would have ended the harm.
+        let whole = Found {
+            decisions: self.decisions.clone(),
+            ..case.found
+        };
+        let lasts = outcome.relief.is_some() && sim_explorer::relief(&self.built.config, &whole).is_none();
+        Some(if lasts { outcome.without_relief() } else { outcome })
     }
 }

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use super::{Answer, Doubt, Exit, Extent, Harm, Origin, Outcome, SearchEnd};
+use super::{Answer, Cause, Doubt, Exit, Extent, Harm, Origin, Outcome, SearchEnd};
 
 /// The first word of an answer, in its text and in the key `answer` of its JSON.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -10,6 +10,8 @@ use super::{Answer, Doubt, Exit, Extent, Harm, Origin, Outcome, SearchEnd};
 pub enum Verdict {
     /// The faults can do this harm, such as `LOST`.
     Harm(Harm),
+    /// They can lose a record, but only together with several delays.
+    NarrowLoss,
     /// A checked property is violated.
     Violated,
     /// A search of all states has found no violation.
@@ -40,6 +42,21 @@ pub enum Verdict {
 }
 
 impl Verdict {
+    /// Returns it without a remark on its race.
+    #[must_use]
+    pub fn plain(self) -> Self {
+        if self == Self::NarrowLoss {
+            Self::Harm(Harm::Lost)
+        } else {
+            self
+        }
+    }
+
+    /// Returns the word that the JSON has.
+    pub fn word(self) -> String {
+        self.plain().to_string()
+    }
+
     /// Returns the verdict of a search of all states.
     pub fn of_proof(ending: SearchEnd) -> Self {
         match ending {
@@ -64,7 +81,9 @@ impl Verdict {
         match self {
             Self::Holds | Self::NoneFound | Self::AsExpected | Self::AsInModel => Exit::Expected,
             Self::Seen | Self::AsPlanClaims | Self::Passed | Self::NotJudged => Exit::Expected,
-            Self::Harm(_) | Self::Violated | Self::NotAsExpected | Self::NotAsInModel => Exit::Unexpected,
+            Self::Harm(_) | Self::NarrowLoss | Self::Violated | Self::NotAsExpected | Self::NotAsInModel => {
+                Exit::Unexpected
+            }
             Self::NotSeen | Self::NotSafe | Self::Failed => Exit::Unexpected,
             Self::Inconclusive | Self::NotForced => Exit::Inconclusive,
         }
@@ -75,6 +94,7 @@ impl fmt::Display for Verdict {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Harm(harm) => f.pad(&harm.word().to_uppercase()),
+            Self::NarrowLoss => f.pad("LOST in a narrow race"),
             Self::Violated => f.pad("VIOLATED"),
             Self::Holds => f.pad("HOLDS"),
             Self::NoneFound => f.pad("none found"),
@@ -101,24 +121,45 @@ impl Outcome {
         if self.further_crashes > 0 || self.harm == Harm::BrokenInvariant {
             return Verdict::Violated;
         }
-        Verdict::Harm(self.harm)
+        if self.is_narrow() {
+            Verdict::NarrowLoss
+        } else {
+            Verdict::Harm(self.harm)
+        }
     }
 }
 
 impl Answer {
-    /// Returns the outcome of the first line. A limit comes before it, unless random runs have a loss, and a proof before a minor one.
+    /// Returns the outcome of the first line. A limit comes before it, unless there is a loss, and a green before a minor one.
     pub fn head(&self) -> Option<&Outcome> {
         let first = self.counted().next();
         match (&self.extent, self.origin) {
+            (_, Origin::Explore | Origin::Check) if self.violated.is_some() => {
+                let is_violation = |outcome: &&Outcome| {
+                    self.violations
+                        .iter()
+                        .any(|violation| violation.property == outcome.property)
+                };
+                self.counted()
+                    .find(|outcome| self.can_lead(outcome) || is_violation(outcome))
+                    .or(first)
+            }
             _ if self.violated.is_some() => first,
             (Extent::Inconclusive(Doubt::Unfinished, _), Origin::Servers) => None,
             // What has happened in a run stands, however that run has ended.
             (_, Origin::Run | Origin::PartOfRun | Origin::Servers) => first,
-            (Extent::Inconclusive(..), Origin::Check) => None,
+
             (Extent::Inconclusive(..), _) => first.filter(|outcome| outcome.is_loss()),
-            (_, Origin::Check) => first.filter(|outcome| !outcome.is_minor()),
+            (_, Origin::Explore | Origin::Check) => self.counted().find(|outcome| self.can_lead(outcome)),
             _ => first,
         }
+    }
+
+    /// A delay stands under `also`, and so does a harm other than a loss if the settings allow it.
+    fn can_lead(&self, outcome: &Outcome) -> bool {
+        let is_named = self.also_asked.contains(&outcome.harm) || !self.scenario.properties.is_empty();
+        outcome.cause == Cause::New
+            || outcome.harm != Harm::Delayed && (!outcome.is_minor() || is_named && self.origin == Origin::Explore)
     }
 
     pub fn verdict(&self) -> Verdict {
@@ -127,9 +168,10 @@ impl Answer {
             (_, _, Origin::Steps(sim_steps::Verdict::Unexpected)) => Verdict::NotAsExpected,
             (_, _, Origin::Steps(_)) => Verdict::Inconclusive,
             (_, _, Origin::Check) if self.violated.is_some() => Verdict::Violated,
+            (Some(head), _, Origin::Explore) if head.harm == Harm::Delayed => Verdict::Violated,
             (Some(head), ..) => head.verdict(),
             (None, Extent::Inconclusive(..), _) => Verdict::Inconclusive,
-            (None, _, Origin::Check) => Verdict::Holds,
+            (None, _, Origin::Check) | (None, Extent::AllStates(_), Origin::Explore) => Verdict::Holds,
             (None, ..) => Verdict::NoneFound,
         }
     }

@@ -2,19 +2,23 @@
 
 use std::ops::ControlFlow;
 
+use checker::exact::Question;
 use checker::exact::{self, ExactOptions};
 use checker::witness::{self, Reached};
 use models::Kafka;
 use models::terms::Fault;
 use sim_core::trace::Decision;
+use sim_explorer::{can_cause_timeouts, prove_with_timeouts};
 use sim_formats::build::ClusterSetup;
 use sim_formats::scenario::schema::{Acks, Client};
 use sim_search::engine::SearchVerdict;
 use sim_search::symbolic::FairCycles;
+use sim_search::symbolic::SymbolicProgress;
 
 use super::Survey;
 use crate::case::{checking, shortened};
 use crate::gaps::Exercise;
+use crate::gaps::Gap;
 use crate::judge::TRIES_MAX;
 use crate::remaining::Remaining;
 
@@ -85,14 +89,52 @@ impl Survey<'_> {
             .filter(|(_, (name, _))| !unreached.contains(name));
         let holds =
             symbolic.verdict == SearchVerdict::Holds && (built.liveness.is_empty() || cycles == FairCycles::None);
-        holds.then(|| Proof {
-            states: symbolic.states,
+        let mut states = holds.then_some(symbolic.states)?;
+        if can_cause_timeouts(&built.config) {
+            let is_stopped = self.judge.is_stopped;
+            let mut watch = |reached: SymbolicProgress| {
+                if is_stopped() || Some(reached.work) > options.max_work {
+                    ControlFlow::Break(())
+                } else {
+                    ControlFlow::Continue(())
+                }
+            };
+            states = self.prove_with_timeouts(&question, others, &mut watch)?;
+        }
+        // The search has only one run for each property, and another one may lose the record for good.
+        let is_open = self.gaps.contains(&Gap::ReturningRecord) && self.loss().is_none();
+        (!is_open).then(|| Proof {
+            states,
             exercise: Exercise {
                 reached: Reached(reached.fold(exercised, |bits, (position, _)| bits | 1 << position)),
                 fired: exact::fired(&built.config, &symbolic.decided),
             },
             watched: options.tolerated.iter().map(|property| property.name).collect(),
         })
+    }
+
+    /// Searches all states once more, now with the timeouts that faults cause, and adds the outcomes that it meets. Returns the number
+    /// of states if it has seen all, and only the `others` are violated.
+    pub fn prove_with_timeouts(
+        &mut self,
+        question: &Question<'_>,
+        others: &[&str],
+        watch: &mut dyn FnMut(SymbolicProgress) -> ControlFlow<()>,
+    ) -> Option<u128> {
+        let mut properties = question.properties.to_vec();
+        properties.extend(others.iter().filter_map(|name| checker::properties::find(name)?.states));
+        let question = Question {
+            properties: &properties,
+            ..*question
+        };
+        let proof = prove_with_timeouts(&question, others, self.judge.bytes_max, watch);
+        for (property, decisions) in &proof.violations {
+            let mut scenario = checking(self.scenario(), &[property]);
+            scenario.faults.expiry = u8::MAX;
+            let found = Remaining::of(&scenario).built().violation_of(decisions);
+            self.add_found(found.expect("a search replays its own trace to the violation"));
+        }
+        proof.states
     }
 
     /// Returns the work that a proof may take, or `None` if it has no chance to end soon.
@@ -127,7 +169,7 @@ impl Survey<'_> {
     }
 
     /// Returns the size of the fault budget. A power loss of all brokers counts once for each.
-    fn failures(&self, brokers: usize) -> usize {
+    pub(super) fn failures(&self, brokers: usize) -> usize {
         let hosts = |fault| if fault == Fault::PowerAll { brokers } else { 1 };
         let listed = self.scenario().faults.listed();
         listed.map(|(fault, number)| hosts(fault) * usize::from(number)).sum()

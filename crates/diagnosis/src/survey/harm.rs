@@ -1,15 +1,18 @@
 //! Searches on from a broken invariant to its harm, and from a harm to a run with fewer faults.
 
+use checker::properties::isr_complete;
 use models::config::TimeModel;
 use models::terms::Fault;
-use sim_explorer::{Options, explore_with};
+use sim_explorer::Options;
 use sim_formats::build::build;
-use sim_formats::scenario::schema::Scenario;
+use sim_formats::scenario::schema::{Faults, Scenario};
 
+use super::bounded::{Depth, WORK};
 use super::{ALLOWABLE, EVENTS, Survey};
 use crate::answer::{Cause, Harm, Outcome};
 use crate::case::{Case, checking};
 use crate::remaining::NO_PROMISED_LOSS;
+use crate::remaining::Remaining;
 
 /// The events of a search that continues a run. The harm is only a few moves away. The loss behind a verdict gets more.
 const EVENTS_TO_HARM: u64 = 3_000;
@@ -22,7 +25,7 @@ impl Survey<'_> {
         if let Some(known) = self
             .outcomes
             .iter()
-            .find(|outcome| outcome.cause == *cause && outcome.is_loss())
+            .find(|outcome| outcome.cause.is_same_as(cause) && outcome.is_loss())
         {
             return Some(known.clone());
         }
@@ -43,7 +46,7 @@ impl Survey<'_> {
             .into_iter()
             .chain(beyond)
             .chain([(&outages, 0)]);
-        attempts.find_map(|(properties, further)| {
+        let harm = attempts.find_map(|(properties, further)| {
             let mut scenario = checking(&case.scenario, properties);
             scenario.faults.kill = scenario.faults.kill.saturating_add(further);
             let is_long = may_exceed && *properties == losses;
@@ -53,27 +56,65 @@ impl Survey<'_> {
             };
             // With a larger budget, a step can have other choices, so the run may no longer be the same.
             let is_possible = !properties.is_empty() && case.is_possible_in(&scenario);
-            let mut outcome = is_possible.then(|| self.first_outcome(&scenario, options))??;
-            outcome.further_crashes = outcome.faults.kill.saturating_sub(self.scenario().faults.kill);
-            // A signature can list only the invariants of its bug. The harm is then that bug's if the run still breaks one on its way.
-            let passes_invariant = || {
-                outcome
-                    .case
-                    .iter()
-                    .any(|harm| case.repeated_with(&scenario, &harm.found.decisions).is_some())
+            let with_one_delay = || {
+                if is_long {
+                    self.loss_after(case, &scenario)
+                } else {
+                    None
+                }
             };
-            if outcome.cause != *cause && !(outcome.cause == Cause::New && passes_invariant()) {
+            let mut outcome = is_possible.then(|| self.first_outcome(&scenario, options).or_else(with_one_delay))??;
+            outcome.further_crashes = outcome.faults.kill.saturating_sub(self.scenario().faults.kill);
+            if !outcome.cause.is_same_as(cause) {
                 return (cause.is_allowed() && outcome.cause.is_allowed()).then_some(outcome);
             }
-            outcome.cause = cause.clone();
+
             Some(outcome)
+        });
+        // In this run, the replica may lack only the second copy of a retried record.
+        let lacks_record =
+            may_exceed && case.property() == isr_complete::ABOUT.name && matches!(cause, Cause::Bug { .. });
+        harm.or_else(|| lacks_record.then(|| self.narrow_loss(&self.scenario().faults, cause))?)
+    }
+
+    /// Returns a loss with this cause in a new run, which has one crash more than the scenario, and otherwise these faults.
+    fn narrow_loss(&self, faults: &Faults, cause: &Cause) -> Option<Outcome> {
+        let crashes = self.scenario().faults.kill;
+        let mut scenario = self.scenario().clone();
+        scenario.faults = faults.clone();
+        scenario.faults.kill = crashes.saturating_add(1);
+        let mut survey = self.of(&scenario);
+        survey.search_for_narrow_loss(Depth::Usual);
+        let loss = survey
+            .outcomes
+            .into_iter()
+            .find(|outcome| outcome.is_loss() && outcome.cause.is_same_as(cause))?;
+        Some(Outcome {
+            further_crashes: loss.faults.kill.saturating_sub(crashes),
+            ..loss
         })
+    }
+
+    /// Tries all ways on from a run in which at most one more connection is late.
+    fn loss_after(&self, case: &Case, scenario: &Scenario) -> Option<Outcome> {
+        let mut asked = scenario.clone();
+        asked.faults.expiry = self.scenario().faults.expiry;
+        let built = Remaining::of(&asked).built();
+        let found = sim_explorer::continue_to_loss(
+            &built.config,
+            *built.properties.first()?,
+            &case.found.decisions,
+            self.judge.is_stopped,
+        )?;
+        Some(Outcome::of(&self.judged(found, scenario), self.catalogue))
     }
 
     fn first_outcome(&self, scenario: &Scenario, options: Options<'_>) -> Option<Outcome> {
         let built = build(scenario, Some(TimeModel::Free)).ok()?;
-        let found = explore_with(&built.config, &built.plan(), self.seed, options).found?;
-        Some(Outcome::of(&self.judged(found, scenario), self.catalogue))
+        let found = super::explore(&Remaining::of(scenario), &built, self.seed, options)?;
+        let outcome = Outcome::of(&self.judged(found, scenario), self.catalogue);
+        // A broken invariant says more than the delay that follows it.
+        outcome.relief.is_none().then_some(outcome)
     }
 
     /// Looks for the worst outcome with fewer faults. Shrinking cannot find such a run if it has another order of events.
@@ -81,14 +122,49 @@ impl Survey<'_> {
         while let Some(fewer) = self.with_one_fault_less() {
             self.keep(fewer);
         }
+        if let Some(sooner) = self.with_one_further_crash().or_else(|| self.with_few_delays()) {
+            self.keep(sooner);
+        }
+    }
+
+    fn worst(&self) -> Option<&Outcome> {
+        self.outcomes
+            .iter()
+            .filter(|outcome| outcome.counts())
+            .min_by_key(|outcome| outcome.rank())
+    }
+
+    /// The search with few delays comes further with only the faults of a narrow race.
+    fn with_few_delays(&self) -> Option<Outcome> {
+        let worst = self.worst().filter(|worst| worst.is_loss() && worst.is_narrow())?;
+        let is_covered = usize::from(self.bound.faults_with_delay) >= worst.fault_count();
+        if is_covered || self.has_searched_few_delays && worst.faults == self.scenario().faults {
+            return None;
+        }
+        let scenario = Scenario {
+            faults: worst.faults.clone(),
+            ..self.scenario().clone()
+        };
+        let mut survey = self.of(&scenario);
+        survey.search_with_few_delays_for(|harm| harm == Harm::Lost, WORK);
+        let wider = survey.outcomes.into_iter().find(|outcome| outcome.is_like(worst))?;
+        Some(Outcome {
+            is_asked: worst.is_asked,
+            ..wider
+        })
+    }
+
+    /// The replica that one run has left behind may be the last to be elected, and that of another run the first.
+    fn with_one_further_crash(&self) -> Option<Outcome> {
+        let worst = self.worst().filter(|worst| worst.further_crashes > 1)?;
+        Some(Outcome {
+            is_asked: worst.is_asked,
+            ..self.narrow_loss(&worst.faults, &worst.cause)?
+        })
     }
 
     fn with_one_fault_less(&self) -> Option<Outcome> {
-        let worst = self
-            .outcomes
-            .iter()
-            .filter(|outcome| outcome.counts())
-            .min_by_key(|outcome| outcome.rank())?;
+        let worst = self.worst().filter(|worst| worst.relief.is_none())?;
         let case = worst
             .case
             .as_ref()
@@ -98,7 +174,15 @@ impl Survey<'_> {
             let mut scenario = checking(&case.scenario, &[case.property()]);
             scenario.faults = worst.faults.clone();
             *scenario.faults.number_mut(fault)? -= 1;
-            let fewer = self.first_outcome(&scenario, self.judge.exploring(2 * EVENTS))?;
+            let fewer = self
+                .first_outcome(&scenario, self.judge.exploring(2 * EVENTS))
+                .or_else(|| {
+                    let mut survey = self.of(&scenario);
+                    if worst.is_narrow() && !worst.cause.is_allowed() {
+                        survey.search_for_narrow_loss(Depth::Usual);
+                    }
+                    survey.outcomes.pop()
+                })?;
             let is_same = fewer.harm == worst.harm && fewer.cause.is_same_as(&worst.cause);
             (is_same && fewer.fault_count() < worst.fault_count()).then_some(Outcome {
                 is_asked: worst.is_asked,

@@ -3,29 +3,36 @@
 //!
 //! | module | job |
 //! |---|---|
+//! | `bounded` | all runs with few delays, and those that continue a broken invariant |
 //! | `exact` | all states of a small scenario |
 //! | `harm` | from a broken invariant on to its harm, and from a harm to fewer faults |
 //! | `known_steps` | the steps of the known bugs of the release |
-//! | `timeouts` | the timeouts that a cut link or a stalled disk causes |
 //! | `remedy` | a setting or a release that prevents the first outcome |
 
+mod bounded;
 mod exact;
 mod harm;
 mod known_steps;
 mod remedy;
-mod timeouts;
+
+use std::collections::BTreeSet;
 
 use checker::explore::Found;
 use checker::properties::PROPERTIES;
+use checker::shrink::Minimal;
 use models::config::TimeModel;
+use sim_explorer::{Bound, Options, relief};
 use sim_formats::build::{ClusterSetup, meets_need};
 use sim_formats::scenario::schema::Scenario;
 
+pub use bounded::Depth;
 pub use exact::Proof;
 
 use crate::answer::{Answer, Cause, Extent, Harm, Outcome};
+use crate::case::Case;
 use crate::case::{checking, property_names};
 use crate::catalogue::Catalogue;
+use crate::gaps::Gap;
 use crate::judge::{Judge, Judged};
 use crate::remaining::{NO_PROMISED_LOSS, Remaining};
 
@@ -55,6 +62,13 @@ pub struct Survey<'s> {
     outcomes: Vec<Outcome>,
     /// The violations behind them, as they were found.
     violations: Vec<Judged>,
+    /// The runs with few delays that lose no record.
+    bound: Bound,
+    /// Whether that search has run.
+    has_searched_few_delays: bool,
+    counts_delays: bool,
+    /// What a green does not cover.
+    gaps: BTreeSet<Gap>,
 }
 
 impl<'s> Survey<'s> {
@@ -70,12 +84,25 @@ impl<'s> Survey<'s> {
             also_asked: &[],
             outcomes: Vec::new(),
             violations: Vec::new(),
+            bound: Bound::default(),
+            has_searched_few_delays: false,
+            counts_delays: false,
+            gaps: BTreeSet::new(),
         }
     }
 
     #[must_use]
     pub fn asking(self, also_asked: &'static [Harm]) -> Self {
         Self { also_asked, ..self }
+    }
+
+    /// Lets each loss have its delays. A race counts as narrow only after [`minimise_faults`](Self::minimise_faults) has tried fewer.
+    #[must_use]
+    pub fn counting_delays(self, counts_delays: bool) -> Self {
+        Self {
+            counts_delays: counts_delays && self.scenario().prelude.is_none(),
+            ..self
+        }
     }
 
     fn scenario(&self) -> &'s Scenario {
@@ -85,6 +112,11 @@ impl<'s> Survey<'s> {
     /// Returns the first loss so far.
     pub fn loss(&self) -> Option<&Outcome> {
         self.outcomes.iter().find(|outcome| outcome.is_loss())
+    }
+
+    /// Whether there is no loss so far, although the faults suffice for that of a known bug.
+    pub fn has_bug_within_reach(&self) -> bool {
+        self.loss().is_none() && self.gaps.iter().any(|gap| matches!(gap, Gap::NotRuledOut(_)))
     }
 
     /// Returns the properties that apply to the scenario, and that it does not omit.
@@ -127,10 +159,17 @@ impl<'s> Survey<'s> {
 
         self.violations.push(judged.clone());
         if outcome.harm == Harm::BrokenInvariant {
-            match self.harm_after(&judged.case, &outcome.cause, is_selected) {
+            // A trace ends at its first violation, so no search can continue one in which a record returns.
+            let harm = if outcome.relief.is_some() {
+                self.gaps.insert(Gap::ReturningRecord);
+                None
+            } else {
+                self.harm_after(&judged.case, &outcome.cause, is_selected)
+            };
+            match harm {
                 Some(harm) => {
                     outcome = Outcome {
-                        needs_guide: true,
+                        is_from_stored_trace: outcome.is_from_stored_trace || harm.is_from_stored_trace,
                         ..harm
                     }
                 }
@@ -142,6 +181,19 @@ impl<'s> Survey<'s> {
         self.keep(outcome);
     }
 
+    /// Adds one of the [`selected_violations`](Self::selected_violations), unless an outcome that counts has its run.
+    pub fn add_selected(&mut self, judged: &Judged) {
+        let has_run = |outcome: &Outcome| {
+            outcome
+                .case
+                .iter()
+                .any(|case| case.found.decisions == judged.case.found.decisions)
+        };
+        if !self.outcomes.iter().any(|outcome| outcome.counts() && has_run(outcome)) {
+            self.add(judged);
+        }
+    }
+
     /// Shrinks and adds a violation in the cluster of the scenario, whichever property it has.
     pub fn add_found(&mut self, found: Found) {
         let searched = checking(self.scenario(), &[found.violation.property]);
@@ -150,13 +202,28 @@ impl<'s> Survey<'s> {
 
     /// Judges a violation of the scenario `searched`. Its case checks only the violated property, so that its trace ends there.
     fn judged(&self, found: Found, searched: &Scenario) -> Judged {
-        let only = [found.violation.property];
+        let case = self.case_of(found, searched);
         let original = Scenario {
             switches: self.scenario().switches.clone(),
-            ..checking(searched, &only)
+            ..case.scenario.clone()
         };
-        let judge = self.judge.for_scenario(&original);
-        judge.judge(found, &checking(searched, &only))
+        let mut judged = self.judge.for_scenario(&original).judge(case.found, &case.scenario);
+        judged.case.make_room_for_timeouts(self.scenario().faults.expiry);
+        judged
+    }
+
+    fn case_of(&self, found: Found, searched: &Scenario) -> Case {
+        let mut case = Case::new(&checking(searched, &[found.violation.property]), found);
+        case.make_room_for_timeouts(self.scenario().faults.expiry);
+        case
+    }
+
+    /// Returns a survey of another scenario, with the same limits.
+    fn of<'o>(&self, other: &'o Scenario) -> Survey<'o>
+    where
+        's: 'o,
+    {
+        Survey::new(self.judge.for_scenario(other), self.catalogue, self.seed).counting_delays(self.counts_delays)
     }
 
     fn asks_about(&self, harm: Harm) -> bool {
@@ -164,17 +231,21 @@ impl<'s> Survey<'s> {
         named.is_empty() || self.also_asked.contains(&harm) || named.iter().any(|name| Harm::of(name) == harm)
     }
 
-    /// Keeps one outcome for each harm and cause: the one with the fewest faults, and of those the latest.
+    /// Keeps one outcome for each harm and cause: the one with the fewest faults and delays, and of those the latest.
     fn keep(&mut self, mut outcome: Outcome) {
+        if self.counts_delays && outcome.harm == Harm::Lost && outcome.delays.is_none() {
+            outcome = self.with_fewest_delays(&outcome).unwrap_or(outcome);
+        }
         let is_same = |other: &&mut Outcome| other.harm == outcome.harm && other.cause.is_same_as(&outcome.cause);
         let Some(earlier) = self.outcomes.iter_mut().find(is_same) else {
             return self.outcomes.push(outcome);
         };
         outcome.is_asked |= earlier.is_asked;
-        outcome.needs_guide &= earlier.needs_guide;
+        outcome.is_from_stored_trace &= earlier.is_from_stored_trace;
         earlier.is_asked = outcome.is_asked;
-        earlier.needs_guide = outcome.needs_guide;
-        if outcome.rank() <= earlier.rank() {
+        earlier.is_from_stored_trace = outcome.is_from_stored_trace;
+        let price = |outcome: &Outcome| (outcome.further_crashes, outcome.fault_count(), outcome.rank());
+        if price(&outcome) <= price(earlier) {
             *earlier = outcome;
         }
     }
@@ -205,9 +276,7 @@ impl<'s> Survey<'s> {
     fn search_for(&mut self, properties: Vec<&'static str>, events: u64) {
         let seed = self.seed;
         let options = self.judge.exploring(events);
-        self.search_with(properties, &|remaining, built| {
-            remaining.explore(built, &built.plan(), seed, options).found
-        });
+        self.search_with(properties, &|remaining, built| explore(remaining, built, seed, options));
     }
 
     /// Looks for records that are lost, duplicated, reordered, or gone after they were read.
@@ -215,25 +284,9 @@ impl<'s> Survey<'s> {
         self.search_for(self.open_properties(), EVENTS);
     }
 
-    /// Gives the outcomes other than a loss a longer search, because the main one does not watch for them.
-    pub fn search_longer_for_other_harms(&mut self) {
-        let mut properties = self.open_properties();
-        properties.retain(|name| {
-            Harm::of(name) != Harm::Lost && self.outcomes.iter().all(|outcome| outcome.property != *name)
-        });
-        self.search_for(properties, 8 * EVENTS);
-    }
-
     /// Like [`search_for_harms`](Self::search_for_harms), but only for lost records.
     pub fn search_for_losses(&mut self) {
         self.search_for(self.open_losses(), EVENTS);
-    }
-
-    /// Searches for some seconds if there is no loss so far, because a run is known to have lost a record.
-    pub fn search_longer_for_losses(&mut self) {
-        if self.loss().is_none() {
-            self.search_for(self.open_losses(), 50 * EVENTS);
-        }
     }
 
     /// Returns the open properties that are about lost records.
@@ -267,9 +320,15 @@ impl<'s> Survey<'s> {
         cases
             .chain(self.violations.iter().map(|judged| &judged.case))
             .filter_map(|case| {
-                let case = case.with_properties_of(self.scenario())?;
-                let judge = self.judge.for_scenario(&case.scenario);
-                Some(judge.judge(case.found.clone(), &case.scenario))
+                let first = case.with_properties_of(self.scenario())?;
+                let judge = self.judge.for_scenario(&first.scenario);
+                if first.found.decisions == case.found.decisions {
+                    return Some(Judged {
+                        minimal: Minimal::Proved,
+                        ..judge.judge_whole(&first)
+                    });
+                }
+                Some(judge.judge(first.found.clone(), &first.scenario))
             })
     }
 
@@ -279,7 +338,7 @@ impl<'s> Survey<'s> {
         let has_harm = |cause: &Cause| {
             self.outcomes
                 .iter()
-                .any(|other| other.cause == *cause && other.harm != Harm::BrokenInvariant && other.is_asked)
+                .any(|other| other.cause.is_same_as(cause) && other.harm < Harm::BrokenInvariant && other.is_asked)
         };
         let mut outcomes = self.outcomes.clone();
         outcomes.retain(|outcome| outcome.harm != Harm::BrokenInvariant || !has_harm(&outcome.cause));
@@ -299,6 +358,28 @@ impl<'s> Survey<'s> {
             .retain(|harm| *harm != Harm::Stuck || self.scenario().properties.is_empty());
         answer.watched.sort_unstable();
         answer.watched.dedup();
+        answer.bound = self.bound;
+        answer.also_asked = self.also_asked;
+        if self.loss().is_none() {
+            let is_proved = matches!(answer.extent, Extent::AllStates(_)) && answer.watched.contains(&Harm::Lost);
+            let is_open = |gap: &&Gap| !is_proved || **gap == Gap::ReturningRecord;
+            answer.gaps = self.gaps.iter().filter(is_open).cloned().collect();
+        }
         answer
     }
+}
+
+/// Returns the first violation of a short search, in which a record that returns is not lost. Faults cause their timeouts, unless it
+/// continues a run, which then only needs an election.
+fn explore(remaining: &Remaining, built: &ClusterSetup, seed: u64, options: Options<'_>) -> Option<Found> {
+    let is_ignored = |found: &Found| {
+        let is_about_record = Harm::of(found.violation.property) != Harm::Stuck;
+        is_about_record && relief(&built.config, found).is_some() || remaining.ends_at_known(built, found)
+    };
+    let options = Options {
+        causes_timeouts: options.start.is_empty(),
+        is_ignored: &is_ignored,
+        ..options
+    };
+    sim_explorer::explore_with(&built.config, &built.plan(), seed, options).found
 }

@@ -1,4 +1,4 @@
-//! Tries the usual advice against the worst outcome, and keeps the first change with which a search no longer finds its harm.
+//! Tries the usual advice against the worst outcome, and keeps the first change with which a search no longer finds it.
 
 use models::config::TimeModel;
 use models::rules::NEWEST;
@@ -6,32 +6,68 @@ use sim_cluster::compare::Plane;
 use sim_formats::build::{build, names};
 use sim_formats::scenario::load;
 use sim_formats::scenario::schema::{Control, Scenario};
+use sim_text::input::diagnostic::Severity;
 
+use super::bounded::{Depth, WORK};
 use super::{ALLOWABLE, EVENTS, Survey};
 use crate::answer::{Allowed, Cause, Harm, Outcome, Remedy};
 use crate::case::checking;
-use crate::gaps::CAUSES_OF_LAG;
+use crate::gaps::Gap;
 
-const FLUSH: (&str, &str) = ("flush.messages", "1");
-const TWO_COPIES: (&str, &str) = ("min.insync.replicas", "2");
 const RELEASE: &str = "--release";
+const MIN_ISR: &str = "min.insync.replicas";
+/// A second change may answer what the first one leaves.
+const CHANGES_MAX: usize = 2;
 
-/// Returns the changes to try, each as settings with their values.
-fn advice(outcome: &Outcome) -> &'static [&'static [(&'static str, &'static str)]] {
-    let has_power_loss = outcome.faults.power > 0 || outcome.faults.power_all > 0;
-    match &outcome.cause {
+/// A setting with its new value.
+type Change = (&'static str, String);
+
+/// Returns the changes to try, the cheapest first.
+fn advice(outcome: &Outcome, scenario: &Scenario) -> Vec<Vec<Change>> {
+    let set = |key, value: &str| vec![(key, value.to_owned())];
+    let mut all = match &outcome.cause {
         Cause::Allowed { by, .. } => match by {
-            Allowed::AcksNone | Allowed::AcksOne => &[&[("acks", "all")]],
-            Allowed::NoIdempotence => &[&[("enable.idempotence", "true")]],
-            Allowed::UncleanElection => &[&[("unclean.leader.election.enable", "false")]],
-            Allowed::OneCopyPromised => &[&[TWO_COPIES], &[("replication.factor", "3"), TWO_COPIES], &[FLUSH]],
-            _ if has_power_loss => &[&[FLUSH]],
-            _ => &[],
+            Allowed::AcksNone | Allowed::AcksOne => return vec![set("acks", "all")],
+            Allowed::NoIdempotence => return vec![set("enable.idempotence", "true")],
+            Allowed::UncleanElection => return vec![set("unclean.leader.election.enable", "false")],
+            Allowed::OneCopyPromised if outcome.faults.power_all > 0 => Vec::new(),
+            Allowed::OneCopyPromised if replicas(scenario) < 3 => {
+                vec![[set("replication.factor", "3"), set(MIN_ISR, "2")].concat()]
+            }
+            Allowed::OneCopyPromised => vec![set(MIN_ISR, "2")],
+            _ => Vec::new(),
         },
-        Cause::Bug { fixed_in: Some(_), .. } => &[&[(RELEASE, NEWEST)]],
-        Cause::Bug { .. } if has_power_loss => &[&[FLUSH]],
-        Cause::Bug { .. } | Cause::New => &[],
+        Cause::Bug { fixed_in: Some(_), .. } => vec![set(RELEASE, NEWEST)],
+        Cause::Bug { .. } if outcome.is_narrow() => vec![set(MIN_ISR, &replicas(scenario).to_string())],
+        Cause::Bug { .. } => Vec::new(),
+        Cause::New => return Vec::new(),
+    };
+    if (outcome.faults.power > 0 || outcome.faults.power_all > 0) && !outcome.is_narrow() {
+        all.push(set("flush.messages", "1"));
     }
+    all
+}
+
+fn replicas(scenario: &Scenario) -> u64 {
+    scenario
+        .topics
+        .iter()
+        .map(|topic| scenario.replication_of(topic))
+        .min()
+        .unwrap_or(1)
+}
+
+/// Returns what a change of this scenario costs.
+fn price((key, value): &Change, scenario: &Scenario) -> Option<&'static str> {
+    Some(match *key {
+        "acks" => "Each write waits for the followers",
+        "unclean.leader.election.enable" => "A partition then has no leader until a replica that was in sync returns",
+        "flush.messages" => "Each write waits for the disks",
+        "replication.factor" => "Each record takes the space of three copies",
+        MIN_ISR if *value == replicas(scenario).to_string() => "Writes stop if a broker is down",
+        MIN_ISR => "Writes stop while only one replica is in sync",
+        _ => return None,
+    })
 }
 
 impl Survey<'_> {
@@ -43,50 +79,92 @@ impl Survey<'_> {
         if outcome.further_crashes > 0 || outcome.harm > Harm::ReadThenGone || !is_plain {
             return None;
         }
-        advice(outcome).iter().find_map(|changes| {
-            let flag = |(key, value): &(&str, &str)| match *key {
+        self.remedy_after(&[], outcome, CHANGES_MAX)
+    }
+
+    fn remedy_after(&self, earlier: &[Change], outcome: &Outcome, changes_left: usize) -> Option<Remedy> {
+        let changes_left = changes_left.checked_sub(1)?;
+        advice(outcome, self.scenario()).into_iter().find_map(|further| {
+            let mut changes = earlier.to_vec();
+            changes.retain(|(key, _)| further.iter().all(|(other, _)| other != key));
+            changes.extend(further);
+            let scenario = changed(self.scenario(), &changes)?;
+            let remedy = self.what_remains(outcome.harm, &scenario)?;
+            if let Some(remaining) = &remedy.remaining {
+                let needs_more = remaining.fault_count() > outcome.fault_count()
+                    || remaining.is_narrow() && !remaining.cause.is_allowed();
+                if remaining.cause.is_same_as(&outcome.cause) {
+                    return None;
+                } else if !needs_more && let Some(better) = self.remedy_after(&changes, remaining, changes_left) {
+                    return Some(better);
+                }
+            }
+            let flag = |(key, value): &Change| match *key {
                 RELEASE => format!("{RELEASE} {value}"),
                 _ => format!("--set {key}={value}"),
             };
+            let mut prices: Vec<&str> = changes.iter().filter_map(|change| price(change, &scenario)).collect();
+            if scenario.control != self.scenario().control {
+                prices.push("That needs a migration to KRaft");
+            }
             Some(Remedy {
-                is_exhaustive: self.rules_out(outcome.harm, &changed(self.scenario(), changes)?)?,
                 flags: changes.iter().map(flag).collect::<Vec<String>>().join(" "),
+                prices,
+                ..remedy
             })
         })
     }
 
-    /// Returns whether the search was exhaustive, or `None` if the scenario has the harm.
-    fn rules_out(&self, harm: Harm, scenario: &Scenario) -> Option<bool> {
-        let survey_of = |original| Survey::new(self.judge.for_scenario(original), self.catalogue, self.seed);
+    /// Searches a changed scenario for a harm. Returns `None` if that says nothing.
+    fn what_remains(&self, harm: Harm, scenario: &Scenario) -> Option<Remedy> {
         let is_about_harm =
             |name: &str| Harm::of(name) == harm && (ALLOWABLE.contains(&name) || harm == Harm::Duplicated);
-        let properties = survey_of(scenario).applicable(is_about_harm);
+        let properties = self.of(scenario).applicable(is_about_harm);
         let narrowed = checking(scenario, &properties);
-        let mut survey = survey_of(&narrowed);
-        let is_clean = |survey: &Survey<'_>| {
-            let has_harm = survey.outcomes.iter().any(|outcome| outcome.harm == harm);
-            (!has_harm && !(self.judge.is_stopped)()).then_some(())
+        let mut survey = self.of(&narrowed);
+        let worst = |survey: &Survey<'_>| {
+            let within_budget = survey
+                .outcomes
+                .iter()
+                .filter(|outcome| outcome.harm == harm && outcome.further_crashes == 0);
+            within_budget
+                .min_by_key(|outcome| outcome.rank())
+                .cloned()
+                .map(Box::new)
         };
-        survey.search_for(properties.clone(), EVENTS / 4);
-        is_clean(&survey)?;
-        survey.replay_known_bugs();
-        is_clean(&survey)?;
-        // No search of all states covers the timeouts that these faults cause.
-        let can_lag = scenario
-            .faults
-            .listed()
-            .any(|(fault, _)| CAUSES_OF_LAG.contains(&fault));
-        if !can_lag && let Some(proof) = survey.prove_with(&[]) {
+        survey.search_with_few_delays_for(|other| other == harm, WORK / 4);
+        if worst(&survey).is_none()
+            && let Some(proof) = survey.prove_with(&[])
+        {
             // A cluster that refuses all writes is no remedy.
-            return proof.exercise.reached.has("record-acked").then_some(true);
+            return proof.exercise.reached.has("record-acked").then(|| Remedy {
+                is_exhaustive: true,
+                ..Remedy::default()
+            });
         }
-        survey.search_for(properties, 5 * EVENTS);
-        is_clean(&survey).map(|()| false)
+        if worst(&survey).is_none() {
+            survey.search_for(properties, 2 * EVENTS);
+        }
+        if worst(&survey).is_none() && harm == Harm::Lost {
+            survey.search_for_narrow_loss(Depth::Usual);
+        }
+        if worst(&survey).is_none() {
+            survey.replay_known_bugs();
+        }
+        let open_bugs = survey.gaps.iter().filter_map(|gap| match gap {
+            Gap::NotRuledOut(bug) if harm != Harm::Duplicated && harm != Harm::Reordered => Some(*bug),
+            _ => None,
+        });
+        (!(self.judge.is_stopped)()).then(|| Remedy {
+            remaining: worst(&survey),
+            open_bugs: open_bugs.collect(),
+            ..Remedy::default()
+        })
     }
 }
 
-/// Returns a scenario with these changes, unless they change nothing, or cause a new warning or error.
-fn changed(original: &Scenario, changes: &[(&str, &str)]) -> Option<Scenario> {
+/// Returns a scenario with these changes, unless they change nothing, or are not valid.
+fn changed(original: &Scenario, changes: &[Change]) -> Option<Scenario> {
     let mut scenario = original.clone();
     for (key, value) in changes {
         if *key != RELEASE {
@@ -96,11 +174,11 @@ fn changed(original: &Scenario, changes: &[(&str, &str)]) -> Option<Scenario> {
         if matches!(scenario.control, Control::ZooKeeper { .. }) {
             Plane::Kraft.apply(&mut scenario);
         }
-        (*value).clone_into(&mut scenario.preset);
+        value.clone_into(&mut scenario.preset);
     }
-    let problems = load::check(original, &names());
+
     let is_valid = load::check(&scenario, &names())
         .iter()
-        .all(|problem| problems.contains(problem));
+        .all(|problem| problem.severity != Severity::Error);
     (scenario != *original && is_valid && build(&scenario, Some(TimeModel::Free)).is_ok()).then_some(scenario)
 }

@@ -30,6 +30,13 @@ impl Checked {
         Some(&self.past_known.violations[self.past_known.decisive()?].case)
     }
 
+    pub(super) fn cases(&mut self) -> Vec<&mut Case> {
+        let violations = self.past_known.violations.iter_mut().map(|judged| &mut judged.case);
+        violations
+            .chain(self.unchecked_loss.iter_mut().map(|loss| &mut loss.case))
+            .collect()
+    }
+
     /// Returns how far the search has looked for violations that are neither allowed nor known.
     pub(super) fn extent(&self, search: &Search<'_>) -> Extent {
         if self.counterexample().is_none() {
@@ -63,7 +70,8 @@ impl Checked {
     fn why_inconclusive(&self, search: &Search<'_>) -> Option<String> {
         let (outcome, verdicts) = (&self.outcome, &self.verdicts);
         let is_interrupted = search.host.stop() == Some(Stop::Interrupt);
-        let has_time_limit = search.question.has_deadline && !is_interrupted;
+        let has_time_limit =
+            (search.question.has_deadline || search.host.stop() >= Some(Stop::Deadline)) && !is_interrupted;
         Some(match &outcome.report.verdict {
             _ if verdicts.overall().is_none() => "NOT APPLICABLE: no property was checked".to_owned(),
             SearchVerdict::Inconclusive(stopped) => {

@@ -19,11 +19,13 @@ use models::config::TimeModel;
 use models::rules::Exercised;
 use sim_core::trace::Decision;
 use sim_diagnosis::answer::Exit;
+use sim_diagnosis::answer::{Doubt, Extent};
 use sim_formats::build::{ClusterSetup, Refusal, build};
 use sim_search::engine::{SearchReport, SearchVerdict, Stopped};
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 
 use super::Question;
+use super::by_kind;
 use super::host::{Host, Stop};
 use super::question::{Exhaustive, refuse_ignored_fields};
 use super::search::{Findings, Search};
@@ -43,6 +45,29 @@ const PROPERTIES_MAX: usize = 32;
 /// # Errors
 /// If the scenario has a script or cannot be simulated, or if the search cannot write what exceeds its memory.
 pub fn check(question: &Question, host: &dyn Host) -> Result<Findings<Checked>, Refusal> {
+    let built = setup(question)?;
+    let is_open = question.exhaustive.is_unbounded() && !question.expected.expects_violation();
+    if is_open && let Some(mut of_kinds) = by_kind::ask(question, &built, host, check_whole, Checked::cases)? {
+        let is_decided = of_kinds.answer.violated.is_some() && of_kinds.exit == Exit::Unexpected;
+        let is_hopeless = built.config.partitions.len() > by_kind::PARTITIONS_SEARCHED_MAX || host.stop().is_some();
+        if !is_decided && !is_hopeless {
+            let mut of_whole = check_whole(question, host)?;
+            of_whole.answer.include(of_kinds.answer);
+            of_whole.exit = question.expected.exit(&of_whole.answer);
+            return Ok(of_whole);
+        }
+        if let Extent::AllStates(_) = of_kinds.answer.extent {
+            let why = "all states of single partitions were searched, but not those of the whole cluster";
+            of_kinds.answer.extent = Extent::Inconclusive(Doubt::Incomplete, why.to_owned());
+        }
+        of_kinds.details.verdicts.leave_open();
+        of_kinds.exit = question.expected.exit(&of_kinds.answer);
+        return Ok(of_kinds);
+    }
+    check_whole(question, host)
+}
+
+fn check_whole(question: &Question, host: &dyn Host) -> Result<Findings<Checked>, Refusal> {
     let built = setup(question)?;
     let is_overdue = || host.stop() >= Some(Stop::Overdue);
     let mut search = Search::new(question, &built, host, &is_overdue);

@@ -105,7 +105,9 @@ impl PastKnown {
 fn search_all_states(search: &Search<'_>, remaining: &mut Remaining, searched: &mut Searched) -> Result<(), Refusal> {
     while matches!(searched.coverage, Some(Coverage::Events(_))) && !searched.is_reduced() {
         let built = remaining.built();
-        let outcome = symbolic::search(search, &built.question(), &[], &[], &mut || None)?;
+        let outcome = symbolic::search(search, &built.question(), &[], &[], &mut || {
+            std::ops::ControlFlow::Continue(())
+        })?;
         let found = match (&outcome.report.verdict, outcome.cycles) {
             (SearchVerdict::Violated { trace, .. }, Cycles::Found(_)) => {
                 built.violation_of(trace).expect("a search replays its own trace")

@@ -3,6 +3,8 @@
 //! Such a fault has dozens of variants, and does harm only after several restarts, so the symbolic search reaches the loss late.
 //! Its work decides when each seed runs, never the clock.
 
+use std::ops::ControlFlow;
+
 use checker::exact::Question;
 use checker::explore::{Found, Plan};
 use models::terms::Fault;
@@ -11,17 +13,19 @@ use models::terms::Fault;
 const WORK_OF_SEED: u64 = 1_000_000;
 /// After so many seeds, the symbolic search goes on alone.
 const SEEDS_MAX: u64 = 300;
-/// The work at which the shortcut is tried. By then, a breadth-first search has had its chance to find the shortest trace.
-const WORK_BEFORE_SHORTCUT: u64 = 32_000_000;
+/// The work at which the shortcut is tried. A search that ends sooner takes about a second.
+const WORK_BEFORE_SHORTCUT: u64 = 5_000_000;
 
-/// Returns a violation of safety that is known without a search, such as the steps of a known bug.
-pub(super) type Shortcut<'s> = &'s mut dyn FnMut() -> Option<Found>;
+/// Runs the short searches, and breaks if they violate safety. The run comes with it, unless it has timeouts that this search lacks.
+pub(super) type Shortcut<'s> = &'s mut dyn FnMut() -> ControlFlow<Option<Found>>;
 
 /// The seeds that have run for a question.
 pub(super) struct RandomRuns<'q> {
     question: &'q Question<'q>,
     next_seed: u64,
     shortcut: Option<Shortcut<'q>>,
+    /// Whether the shortcut has a violation.
+    is_decided: bool,
     /// The first violation of a safety property.
     pub found: Option<Found>,
 }
@@ -37,6 +41,7 @@ impl<'q> RandomRuns<'q> {
                 SEEDS_MAX
             },
             shortcut: Some(shortcut),
+            is_decided: false,
             found: None,
         }
     }
@@ -59,9 +64,11 @@ impl<'q> RandomRuns<'q> {
         if self.found.is_none()
             && work >= WORK_BEFORE_SHORTCUT
             && let Some(shortcut) = self.shortcut.take()
+            && let ControlFlow::Break(found) = shortcut()
         {
-            self.found = shortcut();
+            self.found = found;
+            self.is_decided = true;
         }
-        self.found.is_some()
+        self.is_decided || self.found.is_some()
     }
 }

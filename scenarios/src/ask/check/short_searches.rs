@@ -1,15 +1,22 @@
 //! The short searches beside an exhaustive one, which turn its violations into outcomes.
 
+use std::ops::ControlFlow;
+
+use checker::exact::ExactProgress;
 use checker::explore::Found;
 use checker::properties::no_acked_loss;
 use models::Kafka;
 use sim_core::Registered;
+use sim_diagnosis::answer::Doubt;
 use sim_diagnosis::answer::{Answer, Extent, Harm, Origin, Violation};
 use sim_diagnosis::gaps::Gap;
+use sim_diagnosis::gaps::lacks_timeouts;
 use sim_diagnosis::judge::Judged;
 use sim_diagnosis::survey::Survey;
 
+use super::monitor::Monitor;
 use super::{AcceptedLoss, Checked};
+use crate::ask::host::Progress;
 use crate::ask::search::Search;
 
 pub(super) struct ShortSearches<'s> {
@@ -17,7 +24,7 @@ pub(super) struct ShortSearches<'s> {
     survey: Survey<'s>,
     /// Whether they may look for outcomes of their own.
     may_search: bool,
-    has_replayed_known_bugs: bool,
+    has_looked_for_narrow_losses: bool,
 }
 
 impl<'s> ShortSearches<'s> {
@@ -27,7 +34,10 @@ impl<'s> ShortSearches<'s> {
         let is_open = !question.expected.expects_violation();
         let may_search = is_open && options.is_unbounded();
         let has_all_runs = !options.kills_only_brokers && options.bounds.max_depth.is_none();
-        let mut survey = Survey::new(search.judge, crate::catalogued, question.first_seed);
+        let mut survey = Survey::new(search.judge, crate::catalogued, question.first_seed).counting_delays(may_search);
+        if may_search {
+            survey.search_with_few_delays(|harm| harm == Harm::Lost || question.scenario.properties.is_empty());
+        }
         if may_search && question.scenario.properties.is_empty() {
             survey.search_for_harms();
         } else if may_search || is_open && options.is_shared() && has_all_runs {
@@ -37,7 +47,7 @@ impl<'s> ShortSearches<'s> {
             search,
             survey,
             may_search,
-            has_replayed_known_bugs: false,
+            has_looked_for_narrow_losses: false,
         }
     }
 
@@ -53,40 +63,79 @@ impl<'s> ShortSearches<'s> {
             .collect()
     }
 
-    /// Returns a violation of safety by the steps of a known bug. It also announces a loss, because the search may go on for long.
-    pub(super) fn known_violation(&mut self) -> Option<Found> {
-        if self.may_search {
-            self.survey.replay_known_bugs();
-            self.has_replayed_known_bugs = true;
+    fn look_for_narrow_losses(&mut self) {
+        if self.may_search && !std::mem::replace(&mut self.has_looked_for_narrow_losses, true) {
+            self.search.look_for_narrow_losses(&mut self.survey);
         }
-        self.search.announce_loss_of(&self.survey);
-        let is_usable = |judged: &Judged| {
+    }
+
+    /// Breaks if a short search violates safety within the fault budget, which decides the question.
+    pub(super) fn known_violation(&mut self) -> ControlFlow<Option<Found>> {
+        let is_of_safety = |judged: &Judged| {
             let entry = checker::properties::find(judged.case.property());
-            let is_safety = entry.is_some_and(|entry| entry.end.or(entry.hosted.end).is_none());
-            is_safety && judged.case.scenario == self.search.question.scenario
+            entry.is_some_and(|entry| entry.end.or(entry.hosted.end).is_none())
         };
-        self.survey
-            .selected_violations()
-            .find(is_usable)
-            .map(|judged| judged.case.found)
+        self.look_for_narrow_losses();
+        let question = self.search.question;
+        let violations: Vec<Judged> = self.survey.selected_violations().filter(is_of_safety).collect();
+        match violations
+            .iter()
+            .find(|judged| judged.case.scenario == question.scenario)
+        {
+            Some(judged) => ControlFlow::Break(Some(judged.case.found.clone())),
+            // A threshold also asks whether there is a violation with another cause.
+            None if violations.is_empty() || question.expected.threshold.is_some() => ControlFlow::Continue(()),
+            None => ControlFlow::Break(None),
+        }
+    }
+
+    /// Extends a proof to the timeouts that its faults cause, unless a short search has a violation behind one.
+    fn with_timeouts(&mut self, checked: &mut Checked, watched: &[&str]) -> Option<Extent> {
+        self.look_for_narrow_losses();
+        if self.survey.selected_violations().next().is_some() {
+            return None;
+        }
+        let cluster = self.search.question.exhaustive.cluster(self.search.built);
+        let mut monitor = Monitor::begin(self.search.host);
+        let mut watch = |reached| monitor.tick(Progress::States(ExactProgress::Symbolic(reached)));
+        let states = self.survey.prove_with_timeouts(&cluster, watched, &mut watch);
+        if self.survey.selected_violations().next().is_some() {
+            return None;
+        }
+        let Some(states) = states else {
+            checked.verdicts.leave_open();
+            let why = "nothing is violated without the timeouts that these faults cause, but the search with them has not ended";
+            return Some(Extent::Inconclusive(Doubt::Incomplete, why.to_owned()));
+        };
+        checked.verdicts.gaps.all.retain(|gap| *gap != Gap::Timeouts);
+        Some(Extent::AllStates(states))
     }
 
     /// Returns the answer of a finished search. A violation that only the short searches find goes into its verdicts, too.
     pub(super) fn finish(mut self, checked: &mut Checked) -> Answer {
-        let extent = checked.extent(self.search);
+        let mut extent = checked.extent(self.search);
         let watched = self.add_violations_of(checked);
         let counterexample = checked.counterexample().map(|case| case.property());
-        if !self.has_replayed_known_bugs && self.survey.loss().is_none() {
-            if counterexample.is_none() && !matches!(extent, Extent::Inconclusive(..)) {
-                self.survey
-                    .try_timeouts(self.search.question.exhaustive.cluster(self.search.built).is_omitted);
-            } else if self.may_search {
-                // The search has ended before it has seen all states of the release, so a known bug may still lose a record.
-                self.survey.replay_known_bugs();
-            }
+        let is_proved = counterexample.is_none() && matches!(extent, Extent::AllStates(_));
+        if is_proved && lacks_timeouts(&self.search.question.scenario) {
+            extent = self.with_timeouts(checked, &watched).unwrap_or(extent);
+        } else if !is_proved && self.survey.loss().is_none() {
+            // The search has ended before it has seen all states of the release, so a known bug may still lose a record.
+            self.look_for_narrow_losses();
         }
         if self.may_search {
             self.survey.minimise_faults();
+        }
+        let beside = if counterexample.is_none() {
+            self.survey.selected_violations().next()
+        } else {
+            None
+        };
+        if let Some(judged) = &beside {
+            self.survey.add_selected(judged);
+            if !is_proved && self.search.question.expected.threshold.is_none() {
+                extent = Extent::FirstViolation;
+            }
         }
         let mut answer = self.survey.answer(extent, &watched);
         answer.origin = Origin::Check;
@@ -95,15 +144,12 @@ impl<'s> ShortSearches<'s> {
         if let Some(property) = checked.past_known.accepted {
             property.clone_into(&mut answer.violations[0].property);
         }
-        if counterexample.is_none()
-            && checked.verdicts.gaps.all.contains(&Gap::Timeouts)
-            && let Some(behind_timeout) = self.survey.selected_violations().next()
-        {
-            checked.verdicts.add_violation(behind_timeout.case.property());
-            answer.violated = Some(behind_timeout.case.property().to_owned());
-            answer.violations.push(violation(&behind_timeout));
+        if let Some(beside) = beside {
+            checked.verdicts.add_violation(beside.case.property());
+            answer.violated = Some(beside.case.property().to_owned());
+            answer.violations.push(violation(&beside));
         }
-        answer.gaps = [&checked.verdicts.gaps.all[..], &checked.past_known.gaps].concat();
+        answer.gaps = [&checked.verdicts.gaps.all[..], &checked.past_known.gaps, &answer.gaps].concat();
         if self.may_search {
             answer.remedy = answer.head().and_then(|head| self.survey.remedy(head));
         }

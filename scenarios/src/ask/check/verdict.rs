@@ -95,6 +95,14 @@ impl Verdicts {
     pub(super) fn add_violation(&mut self, name: &str) {
         for property in self.properties.iter_mut().filter(|it| it.counted.name == name) {
             property.verdict = Verdict::Violated;
+            property.counted.violating_states = 1;
+        }
+    }
+
+    /// Takes back each verdict that holds, because the search has covered only a part of the question.
+    pub(super) fn leave_open(&mut self) {
+        for property in &mut self.properties {
+            property.verdict = property.verdict.max(Verdict::Inconclusive);
         }
     }
 

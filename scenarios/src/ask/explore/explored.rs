@@ -10,18 +10,22 @@ use sim_cluster::play::Played;
 use sim_core::words::counted;
 use sim_diagnosis::answer::{Answer, Doubt, Extent, Outcome, Violation};
 use sim_diagnosis::case::Case;
-use sim_diagnosis::gaps::{Exercise, Gaps, unmodelled_bugs};
+use sim_diagnosis::gaps::{Exercise, Gap, Gaps, unmodelled_bugs};
 use sim_diagnosis::judge::Judged;
 use sim_diagnosis::known::Known;
 use sim_diagnosis::remaining::Remaining;
 use sim_diagnosis::survey::{Proof, Survey};
 use sim_diagnosis::triage::Group;
-use sim_diagnosis::witnesses::required_witnesses;
+use sim_diagnosis::witnesses::{RECORD_ACKED, required_witnesses};
 
 use super::SmallWorldSearch;
 use crate::ask::Question;
+use crate::ask::host::Stop;
 use crate::ask::question::Strategy;
 use crate::ask::search::Search;
+
+/// The shortest exploration of a seed has so many events.
+const EVENTS_MIN: u64 = 10_000;
 
 /// The runs and the counts behind an answer of [`explore`](super::explore).
 pub struct Explored {
@@ -136,6 +140,18 @@ impl Explored {
         &self.runs[..self.tried.runs as usize]
     }
 
+    pub(super) fn cases(&mut self) -> Vec<&mut Case> {
+        let mut cases: Vec<&mut Case> = self.groups.iter_mut().map(|group| &mut group.first.case).collect();
+        if let Some(FirstViolation {
+            run: ViolatingRun::WithoutClock(run),
+            ..
+        }) = &mut self.first
+        {
+            cases.extend([&mut run.0, &mut run.1.case]);
+        }
+        cases
+    }
+
     /// Returns each violation without a clock once.
     pub(super) fn violations(&self) -> impl Iterator<Item = &Judged> {
         let of_groups = self.groups.iter().map(|group| &group.first);
@@ -152,7 +168,7 @@ impl Explored {
     }
 
     /// Adds a violation that only the short searches have found, if it changes the verdict or the exit code, or is unknown.
-    pub(super) fn add_violation_that_seeds_missed(&mut self, question: &Question, survey: &Survey<'_>) {
+    pub(super) fn add_violation_that_seeds_missed(&mut self, question: &Question, survey: &mut Survey<'_>) {
         let weight = |judged: &Judged| {
             (
                 judged.known.is_none(),
@@ -164,6 +180,7 @@ impl Explored {
             .selected_violations()
             .min_by_key(|judged| Reverse(weight(judged)));
         if let Some(judged) = worst.filter(|judged| self.tried.first.is_none() && Some(weight(judged)) > of_seeds) {
+            survey.add_selected(&judged);
             self.first = Some(FirstViolation::shrunk(Some(question.first_seed), judged.clone()));
             self.groups.insert(
                 0,
@@ -196,9 +213,7 @@ impl Explored {
             (_, Some(why)) => Extent::Inconclusive(Doubt::Incomplete, why.clone()),
             (Coverage::Proved(proof), None) => Extent::AllStates(proof.states),
             (Coverage::Seeds, None) if has_ended_early => Extent::FirstViolation,
-            (Coverage::Seeds, None) => {
-                Extent::Sample(counted(self.tried.runs, search.question.sampling.strategy.unit()))
-            }
+            (Coverage::Seeds, None) => Extent::Sample(counted(self.tried.runs, "random run")),
         });
         if let Some((_, seed)) = self.tried.losing
             && !answer.outcomes.iter().any(Outcome::is_loss)
@@ -225,7 +240,7 @@ impl Explored {
             })
             .collect();
         answer.violated = self.first.as_ref().map(|first| first.property.to_owned());
-        answer.gaps = gaps.all;
+        answer.gaps.splice(0..0, gaps.all);
         answer
     }
 
@@ -269,6 +284,10 @@ impl Explored {
         if search.question.sampling.strategy == Strategy::SingleRuns {
             gaps.main_question = None;
         }
+        // Its proof and its short searches have these timeouts.
+        if search.question.has_short_searches() {
+            gaps.all.retain(|gap| *gap != Gap::Timeouts);
+        }
         gaps.all.extend(unmodelled_bugs(scenario, crate::catalogued));
         for group in &self.groups {
             let mut remaining = Remaining::of(scenario);
@@ -285,13 +304,25 @@ impl Explored {
             Coverage::Proved(proof) => proof.states == 1,
             Coverage::Seeds => self.tried.events == 0 && self.tried.runs > 0,
         };
+        let is_cut_short = matches!(search.host.stop(), Some(Stop::Deadline | Stop::Overdue));
+        if matches!(self.coverage, Coverage::Seeds) && is_cut_short && self.tried.events < EVENTS_MIN {
+            return Some(format!(
+                "the time ended before a real search, after {} (--budget)",
+                counted(self.tried.events, "random event")
+            ));
+        }
         if is_idle {
             return Some("nothing can happen in this scenario".to_owned());
         }
         let mut missing = required_witnesses(&search.question.scenario, search.built);
         missing.retain(|name| !self.exercise().reached.has(name));
         let is_explored = search.question.sampling.strategy != Strategy::SingleRuns;
-        (is_explored && !missing.is_empty()).then(|| format!("no run reaches {}", missing.join(", ")))
+        (is_explored && !missing.is_empty()).then(|| {
+            if missing == [RECORD_ACKED] {
+                return "no run has a record acknowledged with acks=all, so none can be lost (record-acked)".to_owned();
+            }
+            format!("no run reaches {}", missing.join(", "))
+        })
     }
 }
 

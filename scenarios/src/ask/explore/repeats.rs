@@ -1,6 +1,7 @@
 //! Runs some seeds a second time, for the outcomes that violate no selected property.
 
 use checker::explore::{Found, Plan, Run, Runner};
+use sim_diagnosis::answer::Harm;
 use sim_diagnosis::remaining::Remaining;
 use sim_diagnosis::survey::Survey;
 use sim_explorer::Options;
@@ -53,8 +54,8 @@ pub(super) fn add_outcomes(
         survey.search_for_losses();
     }
     explored.violations().for_each(|judged| survey.add(judged));
-    if !losing.is_empty() {
-        survey.search_longer_for_losses();
+    if !losing.is_empty() && !has_searched_records && survey.loss().is_none() {
+        survey.search_with_few_delays(|harm| harm == Harm::Lost);
     }
 }
 

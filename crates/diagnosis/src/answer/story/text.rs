@@ -2,6 +2,8 @@
 
 use std::fmt;
 
+use models::terms::BrokerId;
+use models::terms::Choice;
 use serde::{Serialize, Serializer};
 use sim_core::words::{labelled_list, plural};
 
@@ -16,34 +18,79 @@ impl fmt::Display for StoryStep {
             Event::Sent(record) => write!(f, "the producer sends {record}, and waits for no response"),
             Event::Appended(broker, record) => write!(f, "broker {broker} appends {record}"),
             Event::AppendedAgain(broker, record) => write!(f, "broker {broker} appends a retry of {record}"),
-            Event::Acknowledged(node, record) => write!(f, "{node} acknowledges {record}"),
+            Event::Acknowledged {
+                leader,
+                record,
+                holders,
+                others,
+            } => write!(f, "{leader} acknowledges {record}{}", copies(holders, others)),
+            Event::Blackout(brokers, record) => {
+                let verb = plural(brokers.len(), "loses", "lose");
+                write!(
+                    f,
+                    "all brokers lose power, and {} {verb} the unflushed {record}",
+                    labelled_list("broker", brokers)
+                )
+            }
+            Event::StoppedWhileStarting(broker) => {
+                write!(f, "broker {broker} is stopped before it has finished its start")
+            }
             Event::Read(record) => write!(f, "a consumer reads {record}"),
             Event::Truncated(node, record) => write!(f, "{node} truncates {record} from its log"),
             Event::Emptied(node, record) => write!(f, "{node} empties the segment with {record}"),
             Event::Committed => f.write_str("the producer's commit succeeds"),
-            Event::ProposalDropped => f.write_str("the leader forgets that it has asked for another ISR"),
+            Event::ProposalDropped(added) if added.is_empty() => {
+                f.write_str("late metadata makes the leader forget its request for a smaller ISR")
+            }
+            Event::ProposalDropped(added) => write!(
+                f,
+                "late metadata makes the leader forget that it has asked to add {} to the ISR",
+                labelled_list("broker", added)
+            ),
             Event::ElectedWhileDown(broker) => {
                 write!(
                     f,
                     "the controller elects broker {broker} before it notices that this broker is down"
                 )
             }
-            Event::Elected {
-                broker,
-                is_unclean,
-                lacks,
-            } => {
-                let how = if *is_unclean { " in an unclean election" } else { "" };
+            Event::Elected { broker, choice, lacks } => {
+                let how = match choice {
+                    Choice::Clean => "",
+                    Choice::LastKnown => " again, as the last known one",
+                    Choice::Unclean => " in an unclean election",
+                };
                 write!(f, "broker {broker} becomes the leader{how}{}", without(lacks))
             }
             Event::NoLeader => f.write_str("the partition has no leader"),
             Event::Joined { broker, lacks } => write!(f, "broker {broker} joins the ISR{}", without(lacks)),
+            Event::Ineligible(brokers) => {
+                let verb = plural(brokers.len(), "is", "are");
+                write!(
+                    f,
+                    "{} {verb} no longer eligible to lead (ELR)",
+                    labelled_list("broker", brokers)
+                )
+            }
             Event::Left(brokers) => {
                 let verb = plural(brokers.len(), "leaves", "leave");
                 write!(f, "{} {verb} the ISR", labelled_list("broker", brokers))
             }
         }?;
         self.partition.iter().try_for_each(|name| write!(f, " ({name})"))
+    }
+}
+
+/// Says which followers have a record.
+fn copies(holders: &[BrokerId], others: &[BrokerId]) -> String {
+    match (holders, others) {
+        ([], []) => String::new(),
+        (_, []) => " when all followers have it".to_owned(),
+        ([], _) => " while no follower has it".to_owned(),
+        _ => format!(
+            " while {} {} it",
+            labelled_list("broker", others),
+            plural(others.len(), "lacks", "lack")
+        ),
     }
 }
 
@@ -58,11 +105,18 @@ impl Story {
             if let Some(last) = sentences.last_mut()
                 && let Some(predicate) = after_same_broker(&last.0, &text)
             {
-                let is_same_record = matches!((last.1, event), (
-                    Some(Event::Appended(_, appended) | Event::AppendedAgain(_, appended)),
-                    Some(Event::Acknowledged(_, acknowledged)),
-                ) if appended == acknowledged);
-                let predicate = if is_same_record { "acknowledges it" } else { predicate };
+                let predicate = match (last.1, event) {
+                    (
+                        Some(Event::Appended(_, appended) | Event::AppendedAgain(_, appended)),
+                        Some(Event::Acknowledged {
+                            record,
+                            holders,
+                            others,
+                            ..
+                        }),
+                    ) if appended == record => &format!("acknowledges it{}", copies(holders, others)),
+                    _ => predicate,
+                };
                 *last = (format!("{}, and {predicate}", last.0), None);
             } else {
                 sentences.push((text, event));

@@ -12,13 +12,23 @@ impl Answer {
     /// Names what the scenario asks for, and what has had less effect than a user would expect.
     fn without_effect(&self) -> Vec<String> {
         let never = |fault| match fault {
-            Fault::Wipe | Fault::Shorten | Fault::RemoveFile | Fault::SpoilFile | Fault::Restore => {
+            Fault::Wipe | Fault::Shorten | Fault::RemoveFile | Fault::SpoilFile => {
                 format!("The fault {fault} NEVER HAPPENED: it needs a stopped broker, as with kill=1 or stop=1.")
+            }
+            Fault::Restore => {
+                format!("The fault {fault} NEVER HAPPENED: it needs two stops of a broker, as with kill=2.")
             }
             _ => format!("The fault {fault} NEVER HAPPENED."),
         };
         let mut sentences: Vec<String> = self.unused_faults().take(1).map(never).collect();
 
+        if self.scenario.faults.restore > 0 && self.unused_faults().all(|fault| fault != Fault::Restore) {
+            sentences.push("The search takes no backup of a running broker.".to_owned());
+        }
+        if phrases::predates_minimum(&self.scenario) {
+            sentences
+                .push("Real 0.8.1 has NO min.insync.replicas, but the model applies it, so set it to 1.".to_owned());
+        }
         if phrases::ignores_unclean_setting(&self.scenario) {
             sentences.push(
                 "Unlike ZooKeeper, KRaft IGNORES unclean.leader.election.enable in this release (KAFKA-12670)."
@@ -34,10 +44,8 @@ impl Answer {
             return self.beside_a_loss();
         }
         if head.is_some_and(|head| head.further_crashes > 0) && !self.outcomes.iter().any(Outcome::is_loss) {
-            return Some(format!(
-                "With {}, no loss was found.",
-                phrases::budget(&self.scenario.faults)
-            ));
+            let within_budget = format!("With {}, no loss was found.", phrases::budget(&self.scenario.faults));
+            return Some([vec![within_budget], self.about_gaps(head)].concat().join(" "));
         }
         let mut possible: Vec<&Outcome> = self
             .outcomes
@@ -47,12 +55,13 @@ impl Answer {
         let mut absent = self.watched.clone();
         absent.retain(|harm| possible.iter().all(|outcome| outcome.harm != *harm) && *harm != Harm::BrokenInvariant);
         absent.retain(|harm| *harm != Harm::BrokenTransaction || !self.gaps.contains(&Gap::PartialCommit));
-        absent.retain(|harm| *harm != Harm::Lost || head.is_some() || !self.asks_about_losses());
+        absent
+            .retain(|harm| *harm != Harm::Lost || head.map_or(!self.asks_about_losses(), |head| head.relief.is_none()));
         possible.retain(|outcome| {
-            head.is_none_or(|head| head.harm != outcome.harm) && outcome.harm != Harm::BrokenInvariant
+            head.is_none_or(|head| head.harm != outcome.harm) && outcome.harm < Harm::BrokenInvariant
         });
-        // The first lines are for the records. An outage that nobody has asked about stands under `also`.
-        possible.retain(|outcome| outcome.harm != Harm::Stuck || outcome.counts());
+        // An outage that nobody has asked about stands only under `also`, and so does what the settings allow.
+        possible.retain(|outcome| (outcome.harm != Harm::Stuck || outcome.counts()) && !outcome.is_minor());
         possible.sort_by_key(|outcome| outcome.harm);
         possible.dedup_by_key(|outcome| outcome.harm);
         let mut sentences = self.without_effect();
@@ -73,12 +82,18 @@ impl Answer {
         }
         let nouns = prose_list(absent.iter().map(|harm| noun(*harm)), "or");
         // A search past a known bug has its fix, so it proves nothing about the release.
-        let is_proved =
-            matches!(self.extent, Extent::AllStates(_)) && self.violated.is_none() && !self.proof_lacks_timeouts();
+        let is_proved = matches!(self.extent, Extent::AllStates(_)) && self.violated.is_none();
         match &self.extent {
             Extent::FirstViolation | Extent::Inconclusive(..) => {}
-            _ if absent.is_empty() || self.gaps.iter().any(|gap| matches!(gap, Gap::Unmodelled { .. })) => {}
+            _ if absent.is_empty()
+                || self
+                    .gaps
+                    .iter()
+                    .any(|gap| matches!(gap, Gap::Unmodelled { .. } | Gap::NotRuledOut(_))) => {}
             _ if is_proved => sentences.push(format!("There is no {nouns}.")),
+            _ if head.is_some_and(|head| head.harm == Harm::BrokenInvariant) => sentences.push(format!(
+                "No {nouns} was found. The search behind this violation was short."
+            )),
             Extent::AllStates(_) | Extent::Sample(_) => sentences.push(format!("No {nouns} was found.")),
         }
         sentences.extend(self.about_gaps(head));
@@ -103,7 +118,21 @@ impl Answer {
     }
 
     fn about_gaps(&self, head: Option<&Outcome>) -> Vec<String> {
+        let open: Vec<String> = self
+            .gaps
+            .iter()
+            .filter_map(|gap| match gap {
+                Gap::NotRuledOut(bug) => Some(bug_name(bug)),
+                _ => None,
+            })
+            .collect();
         let mut sentences = Vec::new();
+        if !open.is_empty() {
+            sentences.push(format!(
+                "A loss by the {} is NOT RULED OUT.",
+                labelled_list("bug", open)
+            ));
+        }
         if self.gaps.contains(&Gap::Timeouts) {
             sentences.push("Timeouts are searched only in part.".to_owned());
         }
@@ -117,7 +146,12 @@ impl Answer {
         let bugs: Vec<String> = self.gaps.iter().filter_map(bug_of).collect();
         if !bugs.is_empty() {
             sentences.push(format!("The search cannot reach the {}.", labelled_list("bug", bugs)));
-        } else if head.is_none_or(Outcome::is_minor) && self.gaps.iter().any(|gap| *gap != Gap::Timeouts) {
+        } else if head.is_none_or(Outcome::is_minor)
+            && self
+                .gaps
+                .iter()
+                .any(|gap| !matches!(gap, Gap::Timeouts | Gap::NotRuledOut(_)))
+        {
             sentences.push(format!("See the {} below.", plural(self.gaps.len(), "gap", "gaps")));
         }
         sentences

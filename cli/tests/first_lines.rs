@@ -1,0 +1,282 @@
+//! Tests that a green says what was searched, and that a loss says how narrow it is, why it happens, and what helps.
+
+use crate::outcomes::folder;
+
+/// Asserts the exit code, the beginning of the verdict, and further phrases of an answer.
+#[track_caller]
+fn check(line: &str, code: i32, verdict: &str, phrases: &[&str]) -> String {
+    let ran = folder().line(line);
+    let text = ran.stdout.split_whitespace().collect::<Vec<_>>().join(" ");
+    let has_all = text.contains(&format!("verdict {verdict}")) && phrases.iter().all(|phrase| text.contains(phrase));
+    assert!(
+        ran.code == code && has_all,
+        "{line}: {}\n{}{}",
+        ran.code,
+        ran.stdout,
+        ran.stderr
+    );
+    text
+}
+
+#[test]
+#[ignore = "slow"]
+fn the_search_itself_finds_a_narrow_race_in_an_old_release_and_with_four_replicas() {
+    for flags in [
+        "--release 3.6",
+        "--release 4.4",
+        "--release 4.4 --set replication.factor=4",
+    ] {
+        let phrases = [
+            "forgotten-proposal",
+            "late metadata makes the leader forget",
+            "lacks it",
+            "Writes stop if a broker is down",
+        ];
+        let text = check(
+            &format!("explore tour {flags} --faults kill=3 -v"),
+            1,
+            "LOST in a narrow race: three crashes and",
+            &phrases,
+        );
+        assert!(!text.contains("Only a stored trace"), "{text}");
+    }
+}
+
+#[test]
+#[ignore = "slow"]
+fn a_check_has_the_timeouts_that_its_faults_cause() {
+    check(
+        "check tour --release 3.6 --faults slow-disk=1,kill=1",
+        1,
+        "VIOLATED: one crash, one stalled disk and",
+        &["forgotten-proposal"],
+    );
+    // One record is enough, because the stalled disk of the leader makes both followers lag.
+    check(
+        "check two-kills --release 3.9 --faults slow-disk=2,power=1",
+        1,
+        "VIOLATED",
+        &["KIP-966"],
+    );
+}
+
+#[test]
+fn a_proof_names_its_records_and_has_no_gap_for_timeouts() {
+    for verb in ["explore", "check"] {
+        let text = check(
+            &format!("{verb} two-kills --faults slow-disk=1"),
+            0,
+            "HOLDS",
+            &["in any order of events with one record", "none found"],
+        );
+        assert!(!text.contains("imeouts"), "{text}");
+    }
+}
+
+#[test]
+fn a_green_without_a_proof_names_its_bound() {
+    let bound = "nor in any run with one record and at most one delay. That is no proof.";
+    check("explore tour --release 4.4 --faults kill=2", 0, "none found", &[bound]);
+}
+
+#[test]
+fn advice_says_what_remains() {
+    let verdict = "LOST: one crash can lose an acknowledged record. acks=1 allows this.";
+    let phrases = [
+        "--set acks=all: prevents this loss, but three crashes",
+        "forgotten-proposal",
+        "Each write waits",
+    ];
+    check(
+        "explore tour --release 3.6 --set acks=1 --faults kill=3",
+        0,
+        verdict,
+        &phrases,
+    );
+}
+
+#[test]
+#[ignore = "slow"]
+fn advice_against_unclean_elections_names_the_outage() {
+    let settings = "--set replication.factor=2 --set min.insync.replicas=1 --set unclean.leader.election.enable=true";
+    check(
+        &format!("explore tour --release zk-3.9 {settings} --faults kill=2"),
+        1,
+        "LOST: two crashes",
+        &["then has no leader until"],
+    );
+}
+
+#[test]
+#[ignore = "slow"]
+fn no_bug_of_the_catalogue_is_new() {
+    for (question, bug) in [
+        (
+            "tour --release 3.3 --set min.insync.replicas=3 --faults power=1,stop=2 --seed 7",
+            "KAFKA-15375",
+        ),
+        (
+            "reader.ron --release 4.2 --set min.insync.replicas=1 --faults cut=2,dir-fail=2",
+            "late-directory",
+        ),
+    ] {
+        assert!(!check(&format!("explore {question}"), 1, "LOST", &[bug]).contains("NEW"));
+    }
+}
+
+#[test]
+fn a_power_loss_that_loses_nothing_is_not_the_cause() {
+    check(
+        "run flushed-blackout.steps",
+        0,
+        "LOST",
+        &["forgotten-proposal", "it forgets its ISR request here"],
+    );
+}
+
+#[test]
+#[ignore = "slow"]
+fn a_record_that_returns_is_not_lost() {
+    for (verb, verdict) in [("explore", "none found"), ("check", "HOLDS")] {
+        check(
+            &format!("{verb} tour --release 4.4 --faults kill=1,shorten=1"),
+            0,
+            verdict,
+            &["can be missing until"],
+        );
+    }
+}
+
+#[test]
+fn a_write_that_times_out_is_not_stuck() {
+    let line =
+        "explore tour --release 4.4 --faults kill=2 --property write-answered --sampler explorer --seed 2 --runs 1";
+    check(
+        line,
+        1,
+        "VIOLATED: no loss was found, but",
+        &["until a timeout", "refused-expansion"],
+    );
+}
+
+#[test]
+fn a_weak_setting_hides_no_bug_that_the_recommended_ones_have() {
+    let line = "explore two-kills --release zk-3.9 --set min.insync.replicas=1 --faults power=1 --fail-on bug";
+    check(
+        line,
+        1,
+        "LOST: one power loss can lose an acknowledged record (known bug lossy-restart)",
+        &[],
+    );
+}
+
+#[test]
+#[ignore = "slow"]
+fn a_blackout_alone_is_the_first_loss() {
+    let verdict =
+        "LOST: one power loss of all brokers can lose an acknowledged record. Kafka does not promise to survive this.";
+    for flags in [
+        "3.3 --set max.in.flight.requests.per.connection=5 --faults power-all=1,power=1",
+        "3.6 --faults power-all=1,pause=2",
+    ] {
+        check(
+            &format!("explore tour --release {flags}"),
+            1,
+            verdict,
+            &["lose the unflushed m1"],
+        );
+    }
+}
+
+#[test]
+#[ignore = "slow"]
+fn a_broken_invariant_stands_in_the_first_line_with_the_fewest_further_crashes() {
+    for question in [
+        "reader.ron --release 3.5 --set unclean.leader.election.enable=true --faults stop=2,reset=1",
+        "tour --release 4.4 --faults kill=2 --property isr-complete",
+    ] {
+        check(
+            &format!("explore {question}"),
+            1,
+            "VIOLATED: two",
+            &["and one more crash would lose"],
+        );
+    }
+}
+
+#[test]
+#[ignore = "slow"]
+fn a_trace_within_the_fault_budget_decides_a_check() {
+    check(
+        "check tour --release 4.4 --faults kill=3",
+        1,
+        "VIOLATED: three crashes",
+        &[],
+    );
+}
+
+#[test]
+fn a_large_cluster_is_searched_by_its_kinds_of_partition_and_keeps_its_trace() {
+    for (line, trace, size) in [
+        ("explore twelve.ron", "twelve-0", "partitions: 120"),
+        ("check thousand.ron", "thousand-check-accepted-loss", "partitions: 1000"),
+    ] {
+        let folder = folder();
+        let ran = folder.line(&format!("{line} --fail-on any"));
+        assert!(
+            ran.code == 1
+                && ran.stdout.starts_with("verdict    LOST: one crash")
+                && ran.stdout.contains("searched: t-0"),
+            "{}",
+            ran.stdout
+        );
+        assert!(folder.read(&format!("out/{trace}.trace.ron")).contains(size));
+    }
+}
+
+#[test]
+fn a_time_limit_that_ends_before_a_search_is_inconclusive() {
+    check(
+        "explore twelve.ron --set acks=all --faults kill=2 --budget 1ms",
+        3,
+        "INCONCLUSIVE: the time ended",
+        &[],
+    );
+}
+
+#[test]
+fn a_restored_backup_counts_only_if_the_search_can_take_one() {
+    let flags = "tour --release 4.1 --set replication.factor=1 --faults restore=1";
+    check(
+        &format!("check {flags},kill=1"),
+        0,
+        "HOLDS: one crash loses",
+        &["restore NEVER HAPPENED"],
+    );
+    check(
+        &format!("check {flags},kill=2"),
+        0,
+        "LOST",
+        &["and one restored backup can lose"],
+    );
+}
+
+#[test]
+fn a_setting_that_the_release_lacks_stands_in_the_verdict() {
+    check(
+        "explore tour --release 0.8.1 --set replication.factor=1 --faults kill=1",
+        3,
+        "INCONCLUSIVE",
+        &["Real 0.8.1 has NO min.insync.replicas"],
+    );
+}
+
+#[test]
+fn the_number_of_replicas_is_not_blamed_if_all_brokers_lose_power() {
+    check(
+        "check tour --release 4.3 --set replication.factor=1 --faults power-all=1",
+        0,
+        "LOST",
+        &["Kafka does not promise to survive this"],
+    );
+}

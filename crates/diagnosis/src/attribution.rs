@@ -1,0 +1,109 @@
+//! Finds the known bug behind a violation without a clock. Each command that names a cause asks here.
+
+use models::config::TimeModel;
+use sim_explorer::{Options, explore_with};
+use sim_formats::build::build;
+use sim_formats::scenario::changes::changed;
+use sim_formats::scenario::schema::Scenario;
+
+use crate::case::{Case, checking};
+use crate::catalogue::{Catalogue, Repeatable, attribute_run, of_release};
+use crate::known::{self, Known, KnownKind, identify, newest_preset};
+use crate::small::small_scenario;
+
+/// The events of a search with the faults of a trace. It takes about a tenth of a second.
+const EVENTS: u64 = 30_000;
+
+/// Returns the bug of the release that explains a violation which the settings do not allow, or the risk that Kafka accepts.
+pub fn attribute(catalogue: Catalogue, case: &Case) -> Option<&'static Known> {
+    // A bug is listed with its first invariant, which the run has then broken on its way to the harm.
+    let of_invariant = || {
+        let earlier = case.with_properties_of(&checking(&case.scenario, &[]))?;
+        if earlier.property() == case.property() {
+            return None;
+        }
+        let bug = identify(&earlier).or_else(|| of_release(catalogue, &earlier))?;
+        (bug.kind == KnownKind::Defect && (bug.fix().is_empty() || case.is_cured_by_fix_of(bug))).then_some(bug)
+    };
+    let find = || {
+        of_release(catalogue, case)
+            .or_else(of_invariant)
+            .or_else(|| as_in_newest_release(catalogue, case))
+            .or_else(|| by_search(catalogue, case))
+    };
+    identify(case).or_else(|| attribute_run(catalogue, case, &find))
+}
+
+/// Returns the bug by which the same steps also lose the record with the recommended settings.
+pub(crate) fn behind_settings(catalogue: Catalogue, case: &Case) -> Option<&'static Known> {
+    // They allow a loss in a blackout, too.
+    if small_scenario(case).faults.power_all > 0 {
+        return None;
+    }
+    let mut recommended = case.scenario.clone();
+    let config = case.built().config;
+    if config.partitions.iter().all(|partition| partition.assignment.len() < 2)
+        || config.topics.iter().all(|topic| topic.settings.min_isr > 1)
+    {
+        return None;
+    }
+    if !recommended.set("min.insync.replicas", "2") {
+        return None;
+    }
+    let same = case.repeated_in(&recommended)?;
+    if same.is_allowed() {
+        return None;
+    }
+    attribute(catalogue, &same).filter(|bug| bug.kind == KnownKind::Defect)
+}
+
+/// Returns the bug that the same steps show in the newest release, if this one has it, too. Its fix may build on later fixes.
+fn as_in_newest_release(catalogue: Catalogue, case: &Case) -> Option<&'static Known> {
+    let newest = Scenario {
+        preset: newest_preset(case.built().config.control).to_owned(),
+        ..case.scenario.clone()
+    };
+    let known = identify(&case.repeated_in(&newest)?)?;
+    catalogue()
+        .iter()
+        .any(|bug| bug.known.name == known.name && bug.is_in_release(&case.scenario))
+        .then_some(known)
+}
+
+/// Returns a bug of the release with whose fix neither the steps nor a search have the violation. A fix can also just make a step
+/// impossible, so the search counts only if it finds the violation without the fix.
+fn by_search(catalogue: Catalogue, case: &Case) -> Option<&'static Known> {
+    let of_release = catalogue().iter().filter(|bug| bug.is_in_release(&case.scenario));
+    let with_fixes = of_release.map(|bug| {
+        let listed = known::all().iter().find(|known| known.name == bug.known.name);
+        listed.unwrap_or(&bug.known)
+    });
+    let mut suspects = with_fixes
+        .filter(|bug| bug.kind == KnownKind::Defect && case.is_cured_by_fix_of(bug))
+        .peekable();
+    suspects.peek()?;
+    let small = checking(&small_scenario(case), &[case.property()]);
+    is_found_in(&small, case).then(|| suspects.find(|bug| !is_found_in(&changed(&small, &bug.fix()), case)))?
+}
+
+/// Whether a search finds the violation of a case without another explanation. It also continues each part of its run.
+fn is_found_in(scenario: &Scenario, case: &Case) -> bool {
+    let Ok(built) = build(scenario, Some(TimeModel::Free)) else {
+        return true;
+    };
+    let is_explained = |found: &checker::explore::Found| {
+        let other = Case::new(scenario, found.clone());
+        other.is_allowed() || identify(&other).is_some()
+    };
+    let possible = case.possible_steps_in(&built);
+    (0..4).rev().any(|quarters| {
+        let start = &possible[..possible.len() * quarters / 4];
+        let options = Options {
+            events: Some(EVENTS / 4),
+            start,
+            is_ignored: &is_explained,
+            ..Options::default()
+        };
+        explore_with(&built.config, &built.plan(), 0, options).found.is_some()
+    })
+}
