@@ -317,3 +317,14 @@ fn a_leader_that_has_died_with_the_controller_is_not_taken_to_run() {
         ],
     );
 }
+
+/// Broker 3 has the longest log of bb-0 without `partition.metadata`, and the copies have no indexes.
+#[test]
+fn a_folder_that_a_start_would_put_aside_is_not_elected() {
+    let steps = [
+        "Keep broker 3 stopped",
+        "Save offsets 20 to 29 of bb-0",
+        "elect broker 2",
+    ];
+    assert_order(&blackout("missing-topic-id"), &steps);
+}

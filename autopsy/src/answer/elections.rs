@@ -1,6 +1,6 @@
 //! Determines the records that the election of each replica would lose.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use models::terms::ids::BrokerId;
@@ -51,7 +51,9 @@ impl PartitionHealth<'_> {
             ranges.dedup();
             (!ranges.is_empty()).then(|| (*holder, in_words(&ranges)))
         };
-        self.state.replicas.iter().filter_map(of_holder).collect()
+        let mut named = BTreeSet::new();
+        let all = self.state.replicas.iter().filter_map(of_holder);
+        all.filter(|(_, records)| named.insert(records.clone())).collect()
     }
 
     /// Describes the records that only a damaged log had, if no complete replica is left.

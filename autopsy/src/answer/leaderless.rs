@@ -76,7 +76,7 @@ impl Advice {
             .is_ok_and(|logs| logs.lacks(id).first().is_some_and(|lack| lack.start < own));
         if lowest < own && !is_trimmed && !is_counted {
             let sentence = format!(
-                "Check that the offsets of {THEM} below {own} have expired on broker {id}, or that you have left out its older segments. Broker {other} has them, and would delete them as its follower."
+                "Check that the offsets of {THEM} below {own} have expired on broker {id}, or that you have left out its older segments. Broker {other} has them, and would delete them as its follower. If neither is so, take no further step, and ask again with the whole folders, including their indexes."
             );
             self.add_sentence(health.entry, Urgency::Prevent, sentence);
         }

@@ -143,7 +143,7 @@ fn may_be_set_aside(entry: PartitionEntry<'_>, id: BrokerId) -> bool {
     let finds_strays = !history.control.has_zookeeper && level.is_none_or(|level| level > LAST_LEVEL_WITHOUT_STRAYS);
     let own = replicas.get(&id).and_then(|replica| replica.stored.as_ref());
     // The other files show that the person has not left this kind of file out.
-    let is_missing = own.is_some_and(|own| own.has_index && !own.has_topic_id)
+    let is_missing = own.is_some_and(|own| (own.has_index || replicas[&id].epochs.is_some()) && !own.has_topic_id)
         && entry.partition.stored_logs().any(|other| other.has_topic_id);
     finds_strays && is_missing && history.is_down_or_unknown(id)
 }

@@ -244,8 +244,10 @@ subject.entry.label()
 
     /// Returns the step before all elections, which makes a mistake reversible.
     fn copies(&self) -> Option<String> {
-        let is_elected =
-            |subject: &&Subject<'_>| matches!(subject.need, Need::Leader(_)) && subject.state.replicas.len() > 1;
+        let is_elected = |subject: &&Subject<'_>| {
+            matches!(subject.need, Need::Leader(_))
+                && (subject.state.replicas.len() > 1 || !subject.left_behind.is_empty())
+        };
         let subjects: Vec<&Subject<'_>> = self.situation.subjects.iter().filter(is_elected).collect();
         let with_folder = |subject: &Subject<'_>| {
             brokers_where(&subject.state.replicas, |id| {
