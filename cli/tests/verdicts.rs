@@ -54,7 +54,7 @@ fn a_raised_minimum_loses_a_record_unless_the_elr_is_off() {
     let (text, _) = check(&folder, "case.ron", 1);
     assert_first_line(
         &text,
-        "VIOLATED: one crash, one timeout and one changed setting can lose",
+        "VIOLATED: one crash, one timeout, one changed setting and two delays can lose",
     );
     assert_eq!(answer(&folder, "case.ron --set elr=off")["verdict"], "holds");
 }
@@ -194,7 +194,8 @@ fn a_depth_first_search_decides_liveness_too() {
 #[ignore = "slow"]
 fn a_search_at_its_memory_limit_names_the_largest_budget_that_it_has_decided() {
     let folder = Folder::with_scenarios();
-    let line = "scenarios/worlds/two-records.ron --faults kill=3 --max-mem 192MiB";
+    // Without this fix, a short search finds a loss, which decides the question.
+    let line = "scenarios/worlds/two-records.ron --set proposal_kept=on --faults kill=3 --max-mem 192MiB";
     let (text, answer) = check(&folder, &format!("{line} --jobs 1"), 3);
     assert_first_line(&text, "INCONCLUSIVE: stopped at ");
     assert!(text.contains("in runs with at most kill=1\n"), "{text}");
@@ -217,7 +218,20 @@ fn the_memory_limit_holds_for_the_whole_process_with_each_engine() {
         &["--search", "dfs"],
     ] {
         let folder = Folder::new();
-        let words = [&["check", "tour", "--max-mem", "128MiB", "--jobs", "1"], engine].concat();
+        let words = [
+            &[
+                "check",
+                "tour",
+                "--set",
+                "proposal_kept=on",
+                "--max-mem",
+                "128MiB",
+                "--jobs",
+                "1",
+            ],
+            engine,
+        ]
+        .concat();
         let mut command = folder.command(&words);
         let mut child = command.stdout(std::process::Stdio::null()).spawn().unwrap();
         let (path, mut peak) = (format!("/proc/{}/status", child.id()), 0);

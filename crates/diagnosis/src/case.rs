@@ -185,7 +185,6 @@ impl Case {
         if !is_faithful(&shrunk.found) {
             shrunk = sim_explorer::shrink_keeping(config, &watch, &self.found, tries_max, is_stopped, &is_faithful);
         }
-        drop(has_relief);
         self.found = shrunk.found;
         shrunk.minimal
     }
