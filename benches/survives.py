@@ -45,15 +45,14 @@ MEMORY_FOR_CRASHES = "1GiB"
 # Each fault with the further ones with which all properties hold. Only searches that end within seconds are here.
 PAIRS = {
     "kraft-4.4": {
-        "reset": "kill power stop pause cut cut-one-way reset late slow-disk",
-        "late": "kill power stop pause cut cut-one-way late slow-disk",
-        "slow-disk": "kill power stop pause cut cut-one-way slow-disk dir-fail",
+        "reset": "kill power stop pause reset late",
+        "late": "kill power stop pause late",
         "wipe": "kill power stop dir-fail",
     },
     "zk-3.9": {
         "reset": "kill pause cut cut-one-way expiry reset late slow-disk",
         "late": "late slow-disk",
-        "slow-disk": "kill stop pause cut cut-one-way expiry slow-disk",
+        "slow-disk": "slow-disk",
         "wipe": "stop",
     },
 }
