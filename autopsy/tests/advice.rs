@@ -324,7 +324,7 @@ fn a_folder_that_a_start_would_put_aside_is_not_elected() {
     let steps = [
         "Keep broker 3 stopped",
         "Save offsets 20 to 29 of bb-0",
-        "elect broker 2",
+        "bb-0-of-3 && scp -rp HOST_OF_BROKER_2",
     ];
     assert_order(&blackout("missing-topic-id"), &steps);
 }
