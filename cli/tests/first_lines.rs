@@ -280,3 +280,15 @@ fn the_number_of_replicas_is_not_blamed_if_all_brokers_lose_power() {
         &["Kafka does not promise to survive this"],
     );
 }
+
+#[test]
+#[ignore = "slow"]
+fn the_search_for_a_harm_stays_within_the_timeouts_of_a_smaller_scenario() {
+    let ran = folder().line("explore kafka-15221 --runs 1");
+    assert!(
+        ran.code == 0 && ran.stdout.contains("isr-complete"),
+        "{}{}",
+        ran.stdout,
+        ran.stderr
+    );
+}

@@ -98,7 +98,8 @@ impl Survey<'_> {
     /// Tries all ways on from a run in which at most one more connection is late.
     fn loss_after(&self, case: &Case, scenario: &Scenario) -> Option<Outcome> {
         let mut asked = scenario.clone();
-        asked.faults.expiry = self.scenario().faults.expiry;
+        // The scenario of a run has room for its caused timeouts, but that of a small world can have fewer than the question.
+        asked.faults.expiry = self.scenario().faults.expiry.min(scenario.faults.expiry);
         let built = Remaining::of(&asked).built();
         let found = sim_explorer::continue_to_loss(
             &built.config,
