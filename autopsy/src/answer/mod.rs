@@ -23,6 +23,10 @@
 //!   replica. It does not read indexes, so it misses an index that points beyond a shortened segment.
 //! - No checksum covers the leader epoch of a batch. If that of the last batch is damaged, and its broker has recovered the log
 //!   since, this log looks like the newest one.
+//! - It tells the log of a deleted topic from that of a new one with the same name only by `partition.metadata`, which a dump lacks,
+//!   and only if the metadata log or a table has the id of the topic.
+//! - It does not compare a `-stray` folder with the other logs, and does not repair a damaged batch that a leader keeps. Consumers and
+//!   followers can stop at such a batch, although the partition counts as working.
 //! - It tells a lost first segment from retention only in a copy of the whole folder.
 //! - Steps are played on the decisions of the controller. That assumes that a started broker stays up and catches up, and that
 //!   nothing else fails meanwhile.
