@@ -237,7 +237,9 @@ impl<'h> Logs<'h> {
 
     /// Returns the offset of a damaged batch that a replica keeps when it starts, before intact ones.
     pub fn served_damage(&self, id: BrokerId) -> Option<u64> {
-        Some(self.first_damage(id).filter(|_| !self.is_intact_to_end(id))?.0)
+        let log = comparison::kept_log(self.entry, id)?;
+        let (offset, _) = log.first_damage?;
+        (offset < log.end).then_some(offset)
     }
 
     /// Whether no intact batch of a replica follows a damaged one.

@@ -154,9 +154,11 @@ pub(super) fn verify_segment(
     let metadata = given
         .get(&folder.join(TOPIC_ID_FILE))
         .and_then(|path| files::text(path).ok());
-    let own_id = metadata.and_then(|text| value::<TopicId>(&text, "topic_id:"));
-    let is_foreign =
-        !history.log.is_overtaken && own_id.zip(entry.topic.id).is_some_and(|(own, current)| own != current);
+    let stored_id = metadata.and_then(|text| value::<TopicId>(&text, "topic_id:"));
+    let is_foreign = !history.log.is_overtaken
+        && stored_id
+            .zip(entry.topic.id)
+            .is_some_and(|(stored, current)| stored != current);
     if is_foreign {
         // The broker was down while its topic was deleted and created again, so it has no record of the new one.
         let empty = StoredLog {
