@@ -1,4 +1,4 @@
-# Builds `sim` for Linux, macOS and Windows. A tag such as v0.5.0 attaches the programs to a draft release.
+# Builds `sim` for Linux, macOS and Windows. A tag such as v0.6.0 attaches the programs to a draft release.
 # Only the build for Linux is tested. These steps of a release need an account of the owner:
 # - On GitHub: push the tag, and publish the draft release.
 # - On crates.io: rename the crates whose names are taken there, such as `models`, and run `cargo publish --workspace`.

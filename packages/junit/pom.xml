@@ -3,7 +3,7 @@
   <groupId>dev.kafkasim</groupId>
   <artifactId>kafka-sim-junit</artifactId>
   <!-- The version of the Cargo workspace. packages/check compares them. -->
-  <version>0.5.0</version>
+  <version>0.6.0</version>
   <description>A simulated Kafka cluster for JUnit 5</description>
   <licenses>
     <license><name>Apache-2.0</name><url>https://www.apache.org/licenses/LICENSE-2.0</url></license>
