@@ -78,6 +78,13 @@ def stored_script(run: Run) -> None:
     answer.expect(is_allowed and answer.exit == 0, "the script no longer shows a loss that acks=1 allows")
 
 
+def stored_java(run: Run) -> None:
+    run.need("need_jdk25")
+    # The runner is a process of its own here, because only `run.environment` has the JDK that `need_jdk25` has found.
+    for table in ("stored", "shapes"):
+        run.check("python3", COMPAT / "0bef119c" / "java" / "hold.py", run.sim(), table)
+
+
 def renamed_flag(run: Run) -> None:
     lines = [line for line in all_lines() if line.is_slow() and "--keep-going" in line.row["line"]]
     check(run, lines, run.changed_sim('set -- "${@/#--keep-going/--go-on}"'))

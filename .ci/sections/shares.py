@@ -49,6 +49,7 @@ IN_NONE = {
     "findings": "the step `servers` uses the time that .ci/run has for whole servers",
     "java-program": "the step `servers` runs it at size 1",
     "stored-scripts": "it fetches and prepares a second release of Kafka as whole servers",
+    "stored-java": "it starts whole servers three times and builds a Java program, for which no share has time left",
     "fixed-bugs": "it fetches and prepares five releases of Kafka",
     "supervisor": REAL_TIME,
     "responses": REAL_TIME,

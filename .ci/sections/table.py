@@ -55,6 +55,7 @@ SECTIONS = [
             Part("slow-lines", "the slow lines of the tables of all releases hold", compat.slow_lines),
             Part("stored-steps", "the stored steps for Kafka's classes run on them", real.stored_steps),
             Part("stored-scripts", "the stored script of whole servers shows its loss on them", compat.stored_script),
+            Part("stored-java", "saved storms show their loss, and the JSON answers of whole servers keep their keys", compat.stored_java),
             Part("api-user", "a program outside the workspace compiles against the crates, and passes its tests", builds.api_user),
         ],
         Fault("the program has renamed `--keep-going`", compat.renamed_flag, "exit code 2, expected 0"),

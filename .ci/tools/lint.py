@@ -22,7 +22,14 @@ NODE_PROGRAMS = HERE / "node_modules" / ".bin"
 # Only the files of this release can be exempt.
 RELEASE = "a4a986d4"
 # The helpers among the stored files of a release are frozen with them, although its commit does not have them.
-FROZEN = ("compat/a4a986d4/stored/", "compat/fddcc47c/stored/", "compat/faf5ab7e/stored/", "compat/0b83e2bf/stored/")
+FROZEN = (
+    "compat/a4a986d4/stored/",
+    "compat/fddcc47c/stored/",
+    "compat/faf5ab7e/stored/",
+    "compat/0b83e2bf/stored/",
+    "compat/0bef119c/stored/",
+    "compat/0bef119c/java/stored/",
+)
 JAVASCRIPT = (".js", ".mjs", ".cjs")
 PYTHON = (".py",)
 
