@@ -8,6 +8,7 @@ Each line of a table turns one bug on in one of them:
   fix               the rules that cure it
   omit              properties that fail with the fix, too
 
+The column `default` is the command without `--sampler`, and `explorer` is its stage `seeds` alone.
 A bug counts if a violation is found and its trace replays. After a known defect that no switch fixes, the search goes on with the
 next seed. Times are processor times. The script needs Linux.
 """
@@ -27,6 +28,8 @@ from typing import TypedDict
 
 HERE = Path(__file__).resolve().parent
 LIMITS = (1, 5)
+# The command that users run, which has no `--sampler`.
+DEFAULT = "default"
 # The known defects that no switch of these scenarios fixes. They count for no bug. `sim explain` needs searches to name one, so it is
 # asked only if the replay has this error code, request, setting or violated property.
 UNFIXED = {
@@ -70,7 +73,7 @@ def seconds_to_find(sim: Path, text: str, sampler: str, seed: int, seeds: int | 
     """Returns the processor time until the first violation, or None if there is none within the last limit or the seeds."""
     if seeds == 0 or (seeds is None and spent >= LIMITS[-1]):
         return None
-    flags = ["--sampler", sampler, "--seed", str(seed)]
+    flags = ["--seed", str(seed), *([] if sampler == DEFAULT else ["--sampler", sampler])]
     with tempfile.TemporaryDirectory() as folder:
         Path(folder, "world.ron").write_text(text)
         limit = ["--runs", str(seeds)] if seeds else ["--budget", "10min"]
@@ -108,12 +111,14 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("sim", type=Path)
     parser.add_argument("--table", type=Path, default=HERE / "bugs.jsonl")
-    parser.add_argument("--samplers", default="explorer,swarm,pos,pct", help="the strategies, which take turns")
+    parser.add_argument("--samplers", default=f"{DEFAULT},explorer,swarm,pos,pct", help="the strategies, which take turns")
     parser.add_argument("--seed", type=int, default=0, help="the first seed")
     parser.add_argument("--seeds", type=int, help="try so many seeds without a time limit, which finds the same bugs on each machine")
     parser.add_argument("--fixed", action="store_true", help="search each scenario with the fix of the bug")
     parser.add_argument("--at-least", type=int, default=0, metavar="N", help="fail if a strategy finds fewer bugs")
     given = parser.parse_args()
+    if given.seeds and DEFAULT in given.samplers.split(","):
+        parser.error("--seeds needs --samplers without `default`, because --runs turns the default search off")
     bugs: list[Bug] = [json.loads(line) for line in given.table.read_text().splitlines()]
     times: dict[str, list[float]] = {sampler: [] for sampler in given.samplers.split(",")}
     print(f"{'':22}" + "".join(f"{sampler:>10}" for sampler in times))

@@ -1,4 +1,4 @@
-//! Gives a search its time limit and its memory limit, shows its progress on stderr, and saves the loss that it announces.
+//! Gives a search its time limit and its memory limit, shows its progress on stderr, and saves the findings that it announces.
 
 use std::ops::ControlFlow;
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -28,7 +28,7 @@ pub struct SearchHost<'h> {
     deadline: Option<Instant>,
     /// What the lines of progress call the search.
     label: &'h str,
-    /// The base name of the trace of the first loss. A search that answers within seconds announces none.
+    /// The base name of the traces of announced findings. A search that answers within seconds saves none.
     early_name: Option<&'h str>,
     screen: Mutex<Screen<'h>>,
 }
@@ -37,12 +37,12 @@ struct Screen<'h> {
     out: &'h mut Output,
     bar: ProgressBar,
     memory: MemoryLimit,
-    early_trace: EarlyTrace,
+    early_traces: EarlyTraces,
 }
 
-/// The path of the trace that was saved while a search went on.
+/// The paths of the traces that were saved while a search went on.
 #[derive(Default)]
-pub struct EarlyTrace(Option<String>);
+pub struct EarlyTraces(Vec<String>);
 
 impl<'h> SearchHost<'h> {
     pub fn new(call: &'h mut Call<'_>, time: Option<Duration>, label: &'h str, early_name: Option<&'h str>) -> Self {
@@ -56,14 +56,14 @@ impl<'h> SearchHost<'h> {
                 out: call.out,
                 bar: ProgressBar::new(settings.verbosity),
                 memory: MemoryLimit::new(settings.memory()),
-                early_trace: EarlyTrace::default(),
+                early_traces: EarlyTraces::default(),
             }),
         }
     }
 
     /// Erases the progress.
-    pub fn finish(self) -> EarlyTrace {
-        std::mem::take(&mut self.screen().early_trace)
+    pub fn finish(self) -> EarlyTraces {
+        std::mem::take(&mut self.screen().early_traces)
     }
 
     fn screen(&self) -> MutexGuard<'_, Screen<'h>> {
@@ -145,24 +145,27 @@ impl Host for SearchHost<'_> {
         self.stop().map_or(ControlFlow::Continue(()), ControlFlow::Break)
     }
 
-    /// Saves the loss before it is announced, because the process may be killed before the search ends.
-    fn found_loss(&self, loss: &Outcome) {
-        let Some(name) = self.early_name else { return };
+    /// Saves a finding before it is announced, because the process may be killed before the search ends.
+    fn found(&self, outcome: &Outcome) {
         if self.settings.verbosity == Verbosity::Quiet {
             return;
         }
-        let path = loss.case.as_ref().and_then(|case| {
-            let trace = traces::record(&case.scenario, 0, &case.found).ok()?;
-            traces::keep_quietly(&trace, self.settings.out(), &format!("{name}-so-far")).ok()
-        });
         let mut screen = self.screen();
-        screen.out.hint(format_args!("found so far: {}", loss.possibility()));
-        if let Some(path) = &path {
+        let path = self.early_name.zip(outcome.case.as_ref()).and_then(|(name, case)| {
+            let name = match screen.early_traces.0.len() {
+                0 => format!("{name}-so-far"),
+                earlier => format!("{name}-so-far-{}", earlier + 1),
+            };
+            let trace = traces::record(&case.scenario, 0, &case.found).ok()?;
+            traces::keep_quietly(&trace, self.settings.out(), &name).ok()
+        });
+        screen.out.hint(format_args!("found so far: {}", outcome.possibility()));
+        if let Some(path) = path {
             screen
                 .out
                 .hint(format_args!("until the search ends, its trace is {path}"));
+            screen.early_traces.0.push(path);
         }
-        screen.early_trace = EarlyTrace(path);
     }
 }
 
@@ -182,16 +185,12 @@ impl Screen<'_> {
     }
 }
 
-impl EarlyTrace {
-    /// Removes the file if the answer has saved a loss of its own.
+impl EarlyTraces {
+    /// Removes the files if the answer has saved traces of its own.
     pub fn replace_by(self, answer: &Answer) {
-        let is_saved = answer
-            .outcomes
-            .iter()
-            .any(|outcome| outcome.is_loss() && outcome.trace.is_some());
-        if is_saved && let Some(path) = self.0 {
+        if answer.outcomes.iter().any(|outcome| outcome.trace.is_some()) {
             // A file that stays does no harm.
-            drop(std::fs::remove_file(path));
+            self.0.into_iter().for_each(|path| drop(std::fs::remove_file(path)));
         }
     }
 }

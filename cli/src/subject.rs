@@ -133,12 +133,13 @@ fn make_smallest(tour: &mut Scenario) {
 /// The property that a loss on the tour violates.
 const LOSS: &str = "no-committed-loss";
 
-/// Sets the claim for the tour. Rules that truncate logs to the high watermark must lose records. Under all others,
-/// a loss is a bug to report.
-pub fn expect_on_tour(scenario: &mut Scenario) {
+/// Sets the claim for the tour. With its own faults, rules that truncate logs to the high watermark must lose records. Under all other
+/// rules, and with `faults` that the user has chosen, a loss is a bug to report.
+pub fn expect_on_tour(scenario: &mut Scenario, faults: &[String]) {
     let features = models::rules::preset(&scenario.preset).map(|preset| preset.features);
     let loses = features.is_some_and(|features| features.truncation == Truncation::HighWatermark);
     scenario.expect = if loses
+        && faults.is_empty()
         && scenario.properties.iter().any(|name| name == LOSS)
         && meets_need(scenario, TimeModel::Free, Need::AcksAll)
     {

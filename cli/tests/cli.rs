@@ -69,6 +69,7 @@ mod plain_build;
 mod plan;
 mod questions;
 mod quorum;
+mod races;
 mod real_kafka;
 mod released_inputs;
 mod report;

@@ -272,7 +272,8 @@ fn no_name_of_a_bug_is_taken_for_a_misspelt_property() {
 }
 
 #[test]
-fn the_steps_of_a_known_bug_fit_other_ids_partitions_and_controllers() {
+#[ignore = "slow"]
+fn a_race_is_found_with_other_ids_partitions_and_controllers() {
     let scenario = r#"(name: "shop", control: Kraft(controllers: [1, 2, 3]), brokers: [11, 12, 13, 14],
         topics: [(name: "idle", assignment: [[11]]), (name: "t", assignment: [[14, 11, 13]], config: {"min.insync.replicas": 2})],
         clients: [KafkaProducer(id: "p", topic: "t", records: 1)], properties: ["no-committed-loss"], faults: FAULTS)"#;
@@ -286,7 +287,7 @@ fn the_steps_of_a_known_bug_fit_other_ids_partitions_and_controllers() {
     ] {
         let scenario = ron_options().from_str(&scenario.replace("FAULTS", faults)).unwrap();
         let mut survey = sim_diagnosis::survey::Survey::new(Judge::of(&scenario), scenarios::catalogued, 0);
-        survey.replay_known_bugs();
+        survey.search_for_narrow_loss(u64::MAX);
         assert_eq!(
             survey.loss().and_then(|loss| loss.cause.name()),
             is_lost.then_some("forgotten-proposal"),

@@ -594,7 +594,7 @@ fn a_search_finds_a_race_of_two_leaders_with_zookeeper() {
         "tour --release zk-1.1 --set unclean.leader.election.enable=false",
         "kill=1,expiry=2",
     );
-    assert!(found.iter().any(|loss| loss["only_by_stored_trace"] == false));
+    assert!(found.iter().any(|loss| loss["stage"] == "races"));
 }
 
 /// Returns the flags of a cluster.

@@ -7,13 +7,14 @@ use serde_json::{Value, json};
 use sim_diagnosis::answer::text::Line;
 use sim_diagnosis::answer::{Answer, Cause, Outcome, Verdict, phrases};
 use sim_diagnosis::case::Case;
+use sim_diagnosis::survey::SearchStage;
 use sim_text::input::quote::quoted;
 
-use super::pairs::faults_json;
+use super::pairs::{faults_json, joined_or};
 use crate::call::Call;
 use crate::exit::{CallError, Exit};
-use crate::process::output::{Output, Tone};
-use crate::report::each;
+use crate::process::output::{Output, Tone, counted};
+use crate::report::{each, sparse};
 use crate::settings::{Settings, Source, name_of};
 use crate::traces;
 
@@ -73,14 +74,21 @@ pub fn print(out: &mut Output, lines: &[Line]) {
     }
 }
 
-/// Says which losses the searches themselves have missed.
-pub fn print_stored(out: &mut Output, answer: &Answer) {
-    for outcome in answer
-        .outcomes
-        .iter()
-        .filter(|outcome| outcome.is_from_stored_trace && outcome.is_loss())
-    {
-        writeln!(out, "Only a stored trace has found this: {}.", outcome.summary());
+/// Says how many events each stage of the search has used, and which stage has found each outcome.
+pub fn print_stages(out: &mut Output, label: &str, answer: &Answer) {
+    for (stage, events) in &answer.stages {
+        let found = answer.outcomes.iter().filter(|outcome| outcome.stage == Some(*stage));
+        let found = joined_or(found.map(Outcome::summary), "; ", "nothing");
+        writeln!(
+            out,
+            "{label}: stage {} used {}, and found: {found}.",
+            stage.name(),
+            counted(*events, "event")
+        );
+    }
+    let open_bugs = answer.open_bugs();
+    if !open_bugs.is_empty() {
+        writeln!(out, "{label}: not found, and not ruled out: {}.", open_bugs.join(", "));
     }
 }
 
@@ -123,7 +131,8 @@ pub fn label_and_text(line: Line) -> (&'static str, String) {
 /// - `counts`: Whether `--fail-on` counts it. False if the scenario's properties ask about something else, unless it is a loss or new.
 /// - `faults`, `further_crashes`: The faults of its run by kind, and how many of its crashes exceed the fault budget.
 /// - `delays`: What must be late for a loss. Null for other outcomes, and if no search has found that out.
-/// - `only_by_stored_trace`: Whether the searches have missed it, and only the steps of a known bug have shown it.
+/// - `stage`: The stage of `sim explore` that has found it (see `docs/checking.md#how-a-search-works`).
+/// - `only_by_stored_trace`: Always false, because no stored trace takes part in a search. It remains for scripts of earlier releases.
 /// - `property`, `reason`, `story`, `trace`: The property that its run violates and how, its main steps, and the path of its trace.
 pub fn json(outcomes: &[Outcome]) -> Value {
     each(outcomes, |outcome| {
@@ -132,7 +141,7 @@ pub fn json(outcomes: &[Outcome]) -> Value {
             Cause::Bug { .. } => ("known-bug", None),
             Cause::New => ("new", None),
         };
-        json!({
+        let json = json!({
             "outcome": outcome.harm,
             "cause": cause,
             "name": outcome.cause.name(),
@@ -141,12 +150,14 @@ pub fn json(outcomes: &[Outcome]) -> Value {
             "faults": faults_json(&Vec::from_iter(outcome.faults.listed())),
             "further_crashes": outcome.further_crashes,
             "delays": outcome.delays.as_ref().map(|delays| each(delays, |delay| phrases::delay(*delay).into())),
+            "stage": outcome.stage.map(SearchStage::name),
             "only_by_stored_trace": outcome.is_from_stored_trace,
             "property": outcome.property,
             "reason": outcome.reason,
             "story": outcome.story,
             "trace": outcome.trace,
-        })
+        });
+        sparse(&["stage"], json)
     })
 }
 

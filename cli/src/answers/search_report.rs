@@ -52,7 +52,8 @@ pub fn print_wrapped(out: &mut Output, heading: &str, text: &str) {
 ///   was not judged. `bug` for a bug of the release that needs a switch, that the model lacks, or that is not ruled out. `ended-runs` if runs ended at a known
 ///   bug without a fix. With `--kafka`, `without-property` if the search gave one up to get past a known bug.
 ///   `omitted` for a property that the scenario omits without naming a known bug.
-/// - `name`, `text`: Its subject, and the sentence that the text has. The mechanism `partial-commit` is a transaction that commits
+/// - `name`, `text`: Its subject, and the sentence that the text has. The mechanism `lag` says that lagging followers would
+///   lose a record. The mechanism `partial-commit` is a transaction that commits
 ///   only its records or only its offsets. Only the first 12 commands are followed, and none across a checkpoint or several processes.
 pub fn gap_json(gap: &Gap) -> serde_json::Value {
     let (kind, name) = gap.kind_and_name();

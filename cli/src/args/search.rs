@@ -20,9 +20,9 @@ Examples:
 The exit code is 1 if a checked property is violated, and the scenario does not expect that. A loss with acks=1 violates none. With \
 --fail-on, the causes of the outcomes decide instead.
 
-By default, `explore` first searches the runs with few delays, and all states if that is quick. Then it looks for narrow races, tries the \
-steps of the known bugs of the release, and runs up to 63 seeds, each of which starts many runs. With --runs, --sampler, --shard or --save, it only runs the seeds. Each is then a single run of the \
-strategy `swarm`, unless --sampler names another one. -v prints the violated properties, and how much the runs covered.
+By default, four stages take turns: all runs with few delays, all states if that is quick, runs that are guided towards a loss, \
+and up to 63 seeds, each of which starts many runs. With --runs, --sampler, --shard or --save, it only runs the seeds. Each is then a single run of the \
+strategy `swarm`, unless --sampler names another one. -v prints the violated properties, the events of each stage, and how much the runs covered.
 
 A seed that meets a known bug runs again with the fix of that bug, so that it cannot hide another one. If there is no fix, only that run ends.
 

@@ -15,7 +15,7 @@ use sim_cluster::compare::under_preset;
 use sim_cluster::losses::{Loss, State, of_harmed_files};
 use sim_cluster::play::ClientLog;
 use sim_core::trace::{Decision, perform};
-use sim_core::{Offer, Scratch};
+use sim_core::{Action, Scratch};
 use sim_diagnosis::answer::{Outcome, timed};
 use sim_formats::build::{ClusterSetup, build};
 use sim_formats::trace::{Parting, Reach, TraceFile, TraceStep, Violated};
@@ -308,14 +308,22 @@ fn replay_error(stuck: Stuck) -> CallError {
     Diagnostic::error(Kind::Replay, stuck.to_string()).into()
 }
 
-/// Performs the next step that needs no fault. Returns `None` if the cluster is quiescent. `offers` is a reusable buffer.
+/// Performs the next step that needs no fault, after the `earlier` ones of that kind. Returns `None` if the cluster is quiescent.
 pub fn harmless_step(
     world: &mut World<'_>,
     scratch: &mut Scratch<Kafka>,
-    offers: &mut Vec<Offer<Kafka>>,
+    earlier: &[Decision<Kafka>],
 ) -> Option<Decision<Kafka>> {
-    world.enabled(offers);
-    let next = next_harmless(offers)?;
+    const STEPS_REMEMBERED: usize = 200;
+    let recent = &earlier[earlier.len().saturating_sub(STEPS_REMEMBERED)..];
+    let mut offers = Vec::new();
+    world.enabled(&mut offers);
+    // The timers take turns. Otherwise a broker could retry its registration for ever, while the session that blocks it never ends.
+    offers.sort_by_cached_key(|offer| {
+        let is_timer = matches!(offer.action, Action::Fire(..));
+        recent.iter().rposition(|step| is_timer && step.action == offer.action)
+    });
+    let next = next_harmless(&offers)?;
     let action = next.action.clone();
     world.apply_default(next, scratch);
     Some(Decision {

@@ -88,12 +88,24 @@ fn fixed_since(catalogue: Catalogue, case: &Case) -> Option<&'static Known> {
     is_fixed_by_now(case).then_some(bug)
 }
 
-/// Whether a search with the faults of a case finds its violation, but not in the newest release.
-pub(crate) fn is_fixed_by_now(case: &Case) -> bool {
+/// Returns the scenario with only the faults of a case, and the same in the newest release.
+fn small_and_newest(case: &Case) -> [Scenario; 2] {
     let small = checking(&small_scenario(case), &[case.property()]);
     let mut newest = in_newest_release(case, small.clone());
     newest.switches.retain(|switch, _| known::has_fix(&small, switch));
+    [small, newest]
+}
+
+/// Whether a search with the faults of a case finds its violation, but not in the newest release.
+fn is_fixed_by_now(case: &Case) -> bool {
+    let [small, newest] = small_and_newest(case);
     is_found_in(&small, case) && !is_found_in(&newest, case)
+}
+
+/// Whether the release of a case is an old one, and neither its steps nor a search have its violation in the newest release.
+pub(crate) fn is_absent_in_newest(case: &Case) -> bool {
+    let [small, newest] = small_and_newest(case);
+    newest.preset != small.preset && case.repeated_in(&newest).is_none() && !is_found_in(&newest, case)
 }
 
 /// Returns the bug that the same steps show in the newest release, if this one has it, too. Its fix may build on later fixes.

@@ -74,6 +74,8 @@ pub enum Gap {
     },
     /// The release has this bug, which loses a record, and the faults suffice for it.
     NotRuledOut(&'static str),
+    /// No follower lags in the scenario, but with so many timeouts of followers its faults lose a record.
+    LossWithLag(u8),
     /// A leader has lacked an acknowledged record that then returned. The search has tried no further fault in between.
     ReturningRecord,
     /// Each run that met this known bug or accepted risk ended there, because it has no fix.
@@ -155,7 +157,7 @@ impl Gaps {
     }
 }
 
-/// A search copies and restores the disk of a stopped broker. Within one stop, that changes nothing.
+/// Whether the faults can stop a broker twice. A restored disk needs that, because within one stop it equals its copy.
 fn can_stop_twice(config: &Config) -> bool {
     let stops = [
         Fault::Kill,
@@ -164,6 +166,8 @@ fn can_stop_twice(config: &Config) -> bool {
         Fault::PowerAll,
         Fault::DirFail,
         Fault::FullDisk,
+        Fault::RackPower,
+        Fault::RackWipe,
     ];
     let number = |fault| match config.faults.left(fault) {
         Budget::Left(number) => usize::from(number),
@@ -236,8 +240,8 @@ fn closed_races(scenario: &Scenario, config: &Config) -> Vec<Gap> {
         .iter()
         .filter(|_| has_followers && plane(&scenario.preset).is_some());
     let races = brokers.flat_map(|broker| behind_closed_races(&broker.features));
-    // A follower that has fetched without a broker epoch does harm only if it loses records afterwards.
-    let can_register = !config.has_zookeeper() && config.can_lose_data();
+    // A follower fetches without a broker epoch only after a restart, and that does harm only if a second restart loses records.
+    let can_register = !config.has_zookeeper() && config.can_lose_data() && can_stop_twice(config);
     let races = races.filter(|(_, switch)| can_register || *switch != "registration_race");
     let mut gaps: Vec<Gap> = races.map(|(bug, switch)| Gap::ClosedRace { bug, switch }).collect();
     gaps.sort();
@@ -259,6 +263,7 @@ impl Gap {
             Self::ClosedRace { bug, .. } | Self::Unmodelled { bug, .. } => ("bug", bug),
             Self::EndedRuns(known) => ("ended-runs", known),
             Self::NotRuledOut(bug) => ("bug", bug),
+            Self::LossWithLag(_) => ("mechanism", "lag"),
             Self::ReturningRecord => ("unjudged", "returning-record"),
             Self::Omitted(property) => ("omitted", property),
         }
@@ -291,6 +296,7 @@ impl fmt::Display for Gap {
                 f,
                 "these faults may be enough for a loss by a known bug: `sim list bugs {bug}`"
             ),
+            Self::LossWithLag(timeouts) => write!(f, "to let the followers lag, add expiry={timeouts} to --faults"),
             Self::ReturningRecord => {
                 f.write_str("a record can be missing until the cluster settles, and faults in that time were not tried")
             }

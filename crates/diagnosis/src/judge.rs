@@ -5,7 +5,7 @@ use checker::shrink::Minimal;
 use sim_explorer::Options;
 use sim_formats::scenario::schema::Scenario;
 
-use crate::attribution::{attribute, is_fixed_by_now};
+use crate::attribution::{attribute, is_absent_in_newest};
 use crate::case::Case;
 use crate::catalogue::Catalogue;
 use crate::known::{Known, identify};
@@ -100,7 +100,7 @@ impl<'j> Judge<'j> {
                     ..case.scenario.clone()
                 })
                 .is_none()
-            && is_fixed_by_now(case)
+            && is_absent_in_newest(case)
     }
 
     /// Judges a case as it is, without shrinking it.

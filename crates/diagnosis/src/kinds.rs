@@ -20,6 +20,7 @@ const PARTITIONS_MAX: usize = 8;
 const RECORDS_MAX: u32 = 4;
 
 /// A partition that stands for all with the same settings, clients and number of replicas.
+#[derive(Clone)]
 pub struct Kind {
     pub scenario: Scenario,
     partition: Partition,
@@ -40,6 +41,23 @@ pub fn kinds(scenario: &Scenario, built: &ClusterSetup) -> Vec<Kind> {
 
 /// Returns the simplest clusters with the same losses: each has one partition, one controller and no consumer, as far as possible.
 pub(crate) fn simplest(scenario: &Scenario, config: &Config) -> Vec<Kind> {
+    simplified(scenario, config, with_one_controller)
+}
+
+/// Returns the clusters in which the guided search looks for a loss. A race between replicas shows soonest in the simplest ones, but
+/// if the controllers can fail, the search needs them too.
+pub(crate) fn for_races(scenario: &Scenario, config: &Config) -> Vec<Kind> {
+    let mut kinds = simplified(scenario, config, Scenario::clone);
+    for simple in simplest(scenario, config) {
+        if kinds.iter().all(|kind| kind.scenario != simple.scenario) {
+            kinds.push(simple);
+        }
+    }
+    kinds
+}
+
+/// Returns clusters with one partition and no consumer. `control_plane` may also simplify their controllers.
+fn simplified(scenario: &Scenario, config: &Config, control_plane: fn(&Scenario) -> Scenario) -> Vec<Kind> {
     let mut kinds = if config.partitions.len() > 1 {
         of_any_size(scenario, config)
     } else {
@@ -52,7 +70,7 @@ pub(crate) fn simplest(scenario: &Scenario, config: &Config) -> Vec<Kind> {
         });
     }
     for kind in &mut kinds {
-        let mut simple = with_one_controller(&kind.scenario);
+        let mut simple = control_plane(&kind.scenario);
         simple
             .clients
             .retain(|client| !matches!(client, Client::Consumer { .. }));
@@ -95,7 +113,7 @@ pub(crate) fn led_by_controller(scenario: &Scenario, config: &Config) -> Vec<Kin
 }
 
 /// A healthy quorum decides as one controller does.
-pub(crate) fn with_one_controller(scenario: &Scenario) -> Scenario {
+fn with_one_controller(scenario: &Scenario) -> Scenario {
     let mut simple = scenario.clone();
     if let Control::ZooKeeper { protocol, .. } = &mut simple.control {
         *protocol = None;

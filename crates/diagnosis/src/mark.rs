@@ -93,7 +93,7 @@ pub enum Mark {
     TruncatedWithoutEpochs,
     /// A replica joins the ISR without a committed record, although its disk has lost nothing.
     AdmittedBehind,
-    /// A replica joins the ISR without a committed record, after a loss on its disk.
+    /// After a loss on its disk, a replica joins the ISR without a record that is committed, or that its leader believes it has.
     AdmittedAfterLoss,
     /// A replica joins the ISR although its broker is down, is not registered, is fenced, or shuts down.
     AdmittedInactive,
@@ -275,14 +275,13 @@ impl Marks {
             .extend(scratch.ops.iter().filter_map(|(_, op)| of_effect(op)));
         self.note_removals(action, scratch, after);
         self.note_skips(before, after);
-        for replica in outsiders
-            .into_iter()
-            .filter(|replica| is_incomplete_member(after, *replica))
-        {
-            self.found.insert(match self.damaged.contains(&replica) {
-                true => Mark::AdmittedAfterLoss,
-                false => Mark::AdmittedBehind,
-            });
+        for replica in outsiders {
+            let is_incomplete = is_incomplete_member(after, replica);
+            if self.damaged.contains(&replica) && (is_incomplete || is_overrated_member(after, replica)) {
+                self.found.insert(Mark::AdmittedAfterLoss);
+            } else if is_incomplete {
+                self.found.insert(Mark::AdmittedBehind);
+            }
         }
         note_rebuilds(scratch, &mut self.rebuilding);
         if let Some(migration) = &mut self.migration {
@@ -670,6 +669,25 @@ fn is_incomplete_member(world: &World<'_>, (partition, broker): (Partition, Brok
     let last = ledger(world).promises(partition).committed.last_key_value();
     let lacks = |log: &Log| last.is_some_and(|(offset, _)| log.end() <= *offset);
     is_follower && matches!(world.get(Slot::Log(broker, partition)), Value::Log(log) if lacks(log))
+}
+
+/// Whether a follower is in the ISR with a shorter log than its leader has noted. The leader can then commit the missing records.
+fn is_overrated_member(world: &World<'_>, (partition, broker): (Partition, BrokerId)) -> bool {
+    let state = authority(world)
+        .partition(partition)
+        .filter(|state| state.isr.contains(&broker));
+    let of_leader = state
+        .and_then(|state| state.leader)
+        .map(|leader| world.get(Slot::Replica(leader, partition)));
+    let Some(Value::Replica(Replica {
+        role: Role::Leader(leading),
+        ..
+    })) = of_leader
+    else {
+        return false;
+    };
+    let noted_end = leading.peer(broker).and_then(|peer| peer.end);
+    noted_end.is_some_and(|end| matches!(world.get(Slot::Log(broker, partition)), Value::Log(log) if log.end() < end))
 }
 
 fn has_larger_partition(world: &World<'_>) -> bool {

@@ -19,7 +19,7 @@ pub enum Strategy {
     Sampler,
 }
 
-/// A source of runs in which only unknown violations and expected ones count. It keeps the known defects for [`Triage::groups`].
+/// A source of runs in which only unknown violations and expected ones count. It keeps the known defects in its log.
 pub struct Triage<'t> {
     pub judge: Judge<'t>,
     pub plan: &'t Plan<'t>,
@@ -30,7 +30,7 @@ pub struct Triage<'t> {
     pub is_stopped: &'t (dyn Fn() -> bool + Sync),
     /// Gets each violation as soon as it is judged.
     pub announce: &'t (dyn Fn(&Judged) + Sync),
-    pub log: TriageLog,
+    pub log: &'t TriageLog,
 }
 
 /// The violations that the threads have judged so far.
@@ -73,18 +73,12 @@ impl TriageLog {
         }
     }
 
-    fn groups(&self) -> MutexGuard<'_, BTreeMap<&'static str, Group>> {
-        self.groups.lock().expect("no thread panics while it holds the groups")
-    }
-}
-
-impl Triage<'_> {
     /// Returns the groups of the seeds up to this place: unknown violations first, and then in the order of their first seeds.
     ///
     /// # Panics
     /// If a thread has panicked.
-    pub fn groups(&self, last_place: u64) -> Vec<Group> {
-        let mut groups: Vec<Group> = self.log.groups().values().cloned().collect();
+    pub fn groups_until(&self, last_place: u64) -> Vec<Group> {
+        let mut groups: Vec<Group> = self.groups().values().cloned().collect();
         for group in &mut groups {
             group.places.retain(|place| *place <= last_place);
         }
@@ -93,6 +87,12 @@ impl Triage<'_> {
         groups
     }
 
+    fn groups(&self) -> MutexGuard<'_, BTreeMap<&'static str, Group>> {
+        self.groups.lock().expect("no thread panics while it holds the groups")
+    }
+}
+
+impl Triage<'_> {
     /// Joins saved runs, in which a seed with a known defect counts as violated. Each violated seed runs again, to be judged.
     pub fn joined(&self, mut runs: Vec<Run>) -> Part {
         runs.sort_by_key(|run| run.at);

@@ -15,6 +15,7 @@ use models::{Kafka, World};
 use sim_core::trace::perform;
 use sim_core::{Action, Budget, Scratch};
 
+use crate::delays::Delay;
 use crate::prompt::PromptRun;
 use crate::timeouts::without_budget;
 
@@ -30,6 +31,8 @@ pub enum Relief {
     NextWrite,
     /// The processes that are down start again.
     Restart,
+    /// The record is back, but the cluster never settles, so the run does not show that it stays.
+    Undecided,
 }
 
 /// Returns what brings a missing record back, or ends an outage. `None` if nothing does, and for any other violation.
@@ -74,7 +77,16 @@ pub(crate) fn relief_in(mut world: World<'_>, violation: &Violation) -> Option<R
     informed.settle(1, &|action| {
         needs_nobody(action) && !matches!(action, Action::Deliver(Slot::Queue(_, _, Lane::Fetch(_))))
     });
-    first_relief(&informed.world, &[Settling, Restart, NextWrite], &is_back).and(Some(relief))
+    first_relief(&informed.world, &[Settling, Restart, NextWrite], &is_back)?;
+    let has_settled = first_relief(&informed.world, &[Settling, Restart], &have_servers_settled).is_some();
+    Some(if has_settled { relief } else { Relief::Undecided })
+}
+
+/// Whether nothing happens by itself any more, except that clients retry and send heartbeats.
+fn have_servers_settled(world: &World<'_>) -> bool {
+    let is_of_server =
+        |action: &Action<Kafka>| !matches!(Delay::of(world.config(), action), None | Some(Delay::Client(_)));
+    !PromptRun::new(world.clone(), None).free_actions().any(is_of_server)
 }
 
 /// Goes through these stages, and returns the one from which on all is well.
@@ -83,7 +95,7 @@ fn first_relief(world: &World<'_>, stages: &[Relief], is_well: &dyn Fn(&World<'_
     let mut relief = None;
     for (position, stage) in (0..).zip(stages) {
         match stage {
-            Relief::Settling => {}
+            Relief::Settling | Relief::Undecided => {}
             Relief::Timeout => run
                 .timeouts()
                 .iter()

@@ -55,6 +55,8 @@ pub struct Bounded {
     pub bound: Bound,
     /// Whether a run was ended at a leader without a record, which then returns.
     pub has_returning_record: bool,
+    /// The steps that the search has taken.
+    pub events: u64,
 }
 
 /// Searches until the fewest faults that lose a record. The runs without a delay and those with one each get this work.
@@ -295,6 +297,7 @@ impl<'s> Search<'s> {
             self.path.truncate(branch.depth);
             if let Some(step) = branch.step {
                 self.path.push(step);
+                self.result.events += 1;
                 self.stepper.apply(step.outcome);
                 let violated = self.stepper.violated_since(branch.savepoint);
                 self.report(violated & !self.losses, branch.allowance);

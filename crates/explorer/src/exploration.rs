@@ -12,7 +12,6 @@ use sim_core::trace::Decision;
 use crate::archive::{Archive, EntryId};
 use crate::ending;
 use crate::exact::{Exact, search_exactly};
-use crate::focus::Focus;
 use crate::moves::{Departures, Walk};
 use crate::random::Random;
 use crate::scope::Scope;
@@ -103,21 +102,10 @@ pub fn explore_whole(plan: &Plan<'_>, seed: u64, events: u64) -> RunOutcome {
 
 /// Like [`explore`], with all options.
 pub fn explore_with(config: &Config, plan: &Plan<'_>, seed: u64, options: Options<'_>) -> RunOutcome {
-    explore_focused(config, plan, seed, options, Focus::Anything)
-}
-
-pub(crate) fn explore_focused(
-    config: &Config,
-    plan: &Plan<'_>,
-    seed: u64,
-    options: Options<'_>,
-    focus: Focus,
-) -> RunOutcome {
     let mut scope = match options.events {
         Some(events) => Scope::whole(config, seed, events),
         None => Scope::of(config, seed),
     };
-    scope.focus = focus;
     scope.causes_timeouts = options.causes_timeouts && can_cause_timeouts(config);
     let mut outcome = explore_scope(config, plan, (seed, &scope), options);
     if scope.is_smallest && outcome.found.is_none() && !(options.is_stopped)() {
@@ -234,7 +222,7 @@ impl<'c, 's> Exploration<'c, 's> {
             }
             self.offer_state(depth);
         }
-        if !self.walk.is_violated() && !self.walk.is_focused() && self.walk.random.percent(ENDING_PERCENT) {
+        if !self.walk.is_violated() && self.walk.random.percent(ENDING_PERCENT) {
             ending::end(&mut self.walk);
             self.lost = self.lost.max(records_gone(&self.walk.simulation.world));
         }

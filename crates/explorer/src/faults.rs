@@ -9,7 +9,6 @@ use sim_core::Budget;
 use sim_core::{Action, Model};
 
 use crate::aim;
-use crate::focus::{self, Focus};
 use crate::random::Random;
 use crate::scope::Scope;
 use crate::simulation::{ActionId, Simulation};
@@ -34,6 +33,15 @@ impl FaultSites {
         Self(Fault::ALL.iter().map(sites).collect())
     }
 
+    /// Returns the faults of one kind that can happen now, each with the index of the slot that offers it.
+    pub fn possible(&self, simulation: &mut Simulation<'_>, fault: Fault) -> Vec<(usize, ActionId)> {
+        let mut possible = Vec::with_capacity(FAULTS_USUAL);
+        for &place in &self.0[fault as usize] {
+            simulation.list_faults(place, fault, &mut possible);
+        }
+        possible
+    }
+
     /// Performs a fault or a command. Returns false if none is possible, or if none has an effect.
     pub fn inject(&self, simulation: &mut Simulation<'_>, scope: &Scope, random: &mut Random) -> bool {
         let mut kinds: [u32; Fault::ALL.len()] = std::array::from_fn(|index| {
@@ -44,20 +52,19 @@ impl FaultSites {
         while let Some(kind) = random.weighted(&kinds) {
             kinds[kind] = 0;
             let fault = Fault::ALL[kind];
-            let mut possible = Vec::with_capacity(FAULTS_USUAL);
-            for &place in &self.0[kind] {
-                simulation.list_faults(place, fault, &mut possible);
-            }
+            let mut possible = self.possible(simulation, fault);
             possible.retain(|(_, id)| scope.allows(simulation.action(*id)));
             if aims {
                 possible.retain(|(place, id)| {
                     aim::is_aimed(&simulation.world, scope.partition, *place, simulation.action(*id))
                 });
             }
-            let share = |(_, id): &(usize, ActionId)| match scope.focus {
-                Focus::LeaderChanges => focus::weight(&simulation.world, scope.partition, simulation.action(*id)),
-                Focus::Anything if is_relevant(&simulation.world, scope, simulation.action(*id)) => RELEVANT_WEIGHT,
-                Focus::Anything => 1,
+            let share = |(_, id): &(usize, ActionId)| {
+                if is_relevant(&simulation.world, scope, simulation.action(*id)) {
+                    RELEVANT_WEIGHT
+                } else {
+                    1
+                }
             };
             let mut shares: Vec<u32> = possible.iter().map(share).collect();
             while let Some(chosen) = random.weighted(&shares) {
@@ -74,10 +81,7 @@ impl FaultSites {
     /// Lets a timeout fire that another fault causes, and begins that fault first if it does not last already.
     /// Returns whether it has begun one.
     pub fn cause_timeout(&self, simulation: &mut Simulation<'_>, scope: &Scope, random: &mut Random) -> bool {
-        let mut armed = Vec::new();
-        for &place in &self.0[Fault::Expiry as usize] {
-            simulation.list_faults(place, Fault::Expiry, &mut armed);
-        }
+        let armed = self.possible(simulation, Fault::Expiry);
         let config = simulation.world.shared_config();
         let mut ways = Vec::new();
         for (place, id) in armed {

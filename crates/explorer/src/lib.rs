@@ -13,13 +13,12 @@
 //! | `exact` | the search of all states of the smallest parts |
 //! | `moves`, `faults`, `ending` | the departures of a run, and the check of liveness at its end |
 //! | `aim` | the departures that concern the partition, in a large cluster |
-//! | `focus` | the departures that race a write with a change of its leader |
 //! | `simulation` | a world that can be saved and restored |
 //! | `symptoms` | how a state differs from a healthy cluster |
 //! | `archive` | the states from which runs start. It sees symptoms only as numbers |
 //! | `shrink` | smaller traces |
 //! | `bounded`, `stepper` | all runs with at most one delay |
-//! | `deep` | from a broken invariant on to a loss |
+//! | `races` | runs that are guided towards a lost record |
 //! | `timeouts`, `timeout_proof` | the timeouts that faults cause, and the search of all states with them |
 //! | `aftermath`, `delays`, `prompt` | whether a harm lasts, and what must be late for it |
 
@@ -27,15 +26,14 @@ mod aftermath;
 mod aim;
 mod archive;
 mod bounded;
-mod deep;
 mod delays;
 mod ending;
 mod exact;
 mod exploration;
 mod faults;
-mod focus;
 mod moves;
 mod prompt;
+mod races;
 mod random;
 mod scope;
 mod shrink;
@@ -54,12 +52,12 @@ use models::config::Config;
 
 pub use aftermath::{Relief, relief};
 pub use bounded::{Bound, Bounded, Hit, continue_to_loss, search_with_few_delays};
-pub use deep::search_past_invariants;
 pub use delays::{Delay, DelayTrial};
 pub use exact::{Exact, search_exactly, search_exactly_until};
 pub use exploration::{Options, explore, explore_whole, explore_with, ways_to_rare_states};
-pub use focus::Focus;
 pub use prompt::Urgency;
+pub use races::{RoundEnd, search_races};
+pub use scope::events_of_seed;
 pub use shrink::{shrink, shrink_keeping, shrink_until};
 pub use timeout_proof::{TimeoutProof, prove_with_timeouts};
 pub use timeouts::{CAUSES_OF_TIMEOUTS, Timeouts, can_cause_timeouts};

@@ -7,7 +7,6 @@ use sim_core::SmallVec;
 
 use crate::aim;
 use crate::faults::{self, FaultSites};
-use crate::focus::{self, Focus};
 use crate::random::Random;
 use crate::scope::Scope;
 use crate::simulation::{ActionId, Class, FreeAction, Simulation};
@@ -77,10 +76,6 @@ impl<'c, 's> Walk<'c, 's> {
         self.simulation.violation.is_some()
     }
 
-    pub fn is_focused(&self) -> bool {
-        self.scope.focus == Focus::LeaderChanges
-    }
-
     /// Returns the price of this state: two for each fault and command, and one for each action that is held back and must happen.
     pub fn price(&self) -> u32 {
         let inevitable = self.simulation.free_actions().filter(|free| free.class.is_inevitable());
@@ -112,7 +107,7 @@ impl<'c, 's> Walk<'c, 's> {
             rounds: 1,
         };
         match kind {
-            Some(0) => self.inject_fault(schedule),
+            Some(0) => self.inject_fault(),
             Some(1) => self.release(),
             Some(3) => {
                 self.departures.faults += u32::from(self.sites.cause_timeout(
@@ -129,18 +124,7 @@ impl<'c, 's> Walk<'c, 's> {
         }
     }
 
-    fn inject_fault(&mut self, schedule: Schedule) {
-        if self.is_focused() && self.random.percent(50) {
-            let request = self.simulation.free_actions().find(|free| free.class == Class::Client);
-            if let Some(request) = request {
-                self.simulation.perform(request, &mut self.random);
-                self.deliver_promptly(Schedule { hold: 60, ..schedule });
-            }
-            if self.is_violated() {
-                return;
-            }
-        }
-
+    fn inject_fault(&mut self) {
         let has_happened = self.sites.inject(&mut self.simulation, self.scope, &mut self.random);
         self.departures.faults += u32::from(has_happened);
     }
@@ -225,10 +209,6 @@ impl<'c, 's> Walk<'c, 's> {
     fn holds_back(&mut self, free: FreeAction, schedule: Schedule) -> bool {
         if matches!(free.class, Class::Start | Class::Repair | Class::Overdue) {
             return self.random.percent(schedule.hold_repair);
-        }
-        if self.is_focused() {
-            let chance = focus::hold_percent(self.simulation.action(free.id), schedule.hold);
-            return self.random.percent(chance);
         }
         if self.scope.aims(&mut self.random) && !self.is_aimed(free) {
             return false;

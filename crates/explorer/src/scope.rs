@@ -10,7 +10,6 @@ use models::terms::{Fault, Faults, Node, Partition};
 use sim_core::{Action, Budget, Purpose};
 
 use crate::aim;
-use crate::focus::Focus;
 use crate::random::Random;
 
 /// The share of the seeds that explore only a part of the faults.
@@ -25,7 +24,6 @@ pub struct Scope {
     pub faults: Faults,
 
     pub causes_timeouts: bool,
-    pub focus: Focus,
     /// The operator's commands that are left out.
     omitted: Vec<Command>,
     /// The partition whose replicas the symptoms describe.
@@ -41,7 +39,7 @@ pub struct Scope {
 impl Scope {
     pub fn of(config: &Config, seed: u64) -> Self {
         let mut random = Random::new(seed, Purpose::Faults);
-        let mut scope = Self::with_all_faults(config, &mut random, events(seed));
+        let mut scope = Self::with_all_faults(config, &mut random, events_of_seed(seed));
         // These seeds have the shortest explorations.
         if seed % SMALLEST_PART_EVERY == SMALLEST_PART_EVERY - 2 {
             scope.keep_one(config, seed / SMALLEST_PART_EVERY, &mut random);
@@ -67,7 +65,6 @@ impl Scope {
             faults: config.faults.clone(),
 
             causes_timeouts: false,
-            focus: Focus::Anything,
             omitted: Vec::new(),
             partition: written.or_else(|| random.pick(&partitions)).unwrap_or(Partition(0)),
             is_aimed,
@@ -139,6 +136,6 @@ impl Scope {
 }
 
 /// Returns the length of an exploration. Each second seed has the shortest one, each fourth one twice as much, and so on.
-fn events(seed: u64) -> u64 {
+pub fn events_of_seed(seed: u64) -> u64 {
     EVENTS_MIN << seed.trailing_ones().min(DOUBLINGS_MAX)
 }

@@ -192,6 +192,11 @@ impl<'c> Simulation<'c> {
         self.free.iter().copied()
     }
 
+    /// Returns the slots that the last action has written.
+    pub fn written(&self) -> impl Iterator<Item = Slot> {
+        self.scratch.written.iter().map(|place| self.world.slots()[*place])
+    }
+
     pub fn perform(&mut self, free: FreeAction, random: &mut Random) {
         if matches!(free.class, Class::Start | Class::Repair) {
             self.apply_without_spending(free.place, free.id, random);

@@ -42,6 +42,8 @@ pub(crate) struct Stepper<'s> {
     listed: Vec<Vec<Option<Range<usize>>>>,
     /// By slot: that part for its present value.
     present: Vec<Range<usize>>,
+    /// The slots for which that part is not empty, one bit each.
+    offering: Vec<u64>,
     possible: Vec<Possible>,
     offers: Vec<Offered>,
     actions: IndexSet<Action<Kafka>, FxBuildHasher>,
@@ -84,6 +86,7 @@ impl<'s> Stepper<'s> {
             undo: Vec::new(),
             listed: vec![Vec::new(); state.len()],
             present: vec![0..0; state.len()],
+            offering: vec![0; state.len().div_ceil(64)],
             possible: Vec::new(),
             offers: Vec::new(),
             actions: IndexSet::default(),
@@ -120,8 +123,18 @@ impl<'s> Stepper<'s> {
 
     /// Returns the actions of this state in the order of their slots.
     pub fn possible(&self) -> impl Iterator<Item = Possible> {
-        let offering = self.present.iter().filter(|part| !part.is_empty());
-        offering.flat_map(|part| &self.possible[part.clone()]).copied()
+        let (mut word, mut bits, mut part) = (0, self.offering[0], 0..0);
+        std::iter::from_fn(move || {
+            while part.is_empty() {
+                while bits == 0 {
+                    word += 1;
+                    bits = *self.offering.get(word)?;
+                }
+                part = self.present[word * 64 + bits.trailing_zeros() as usize].clone();
+                bits &= bits - 1;
+            }
+            part.next().map(|position| self.possible[position])
+        })
     }
 
     /// Returns the ways in which an action can end, for [`apply`](Self::apply).
@@ -204,6 +217,8 @@ impl<'s> Stepper<'s> {
             Some(Some(part)) => part.clone(),
             Some(None) | None => self.list(place, value),
         };
+        let word = &mut self.offering[index / 64];
+        *word = *word & !(1 << (index % 64)) | u64::from(!self.present[index].is_empty()) << (index % 64);
     }
 
     #[cold]

@@ -30,7 +30,15 @@ pub trait Host: Sync {
         ControlFlow::Continue(())
     }
 
-    /// Receives the first loss of a search that goes on for other outcomes.
+    /// Receives each outcome that counts as soon as it is found, while the search goes on.
+    #[doc(hidden)]
+    fn found(&self, outcome: &Outcome) {
+        if outcome.is_loss() {
+            self.found_loss(outcome);
+        }
+    }
+
+    /// Like [`found`](Self::found), for a host that wants only the losses.
     #[doc(hidden)]
     fn found_loss(&self, _loss: &Outcome) {}
 }

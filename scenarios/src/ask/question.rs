@@ -24,6 +24,8 @@ const EXPLORATIONS: u64 = 63;
 /// So few faults have far fewer runs, and the search with few delays covers the usual ones.
 const FAULTS_FEW: usize = 2;
 const EXPLORATIONS_OF_FEW_FAULTS: u64 = 15;
+/// The default search with seed 7 explores the seeds 7,000,000, 7,000,001 and so on.
+const SEEDS_APART: u64 = 1_000_000;
 /// The default memory of a search of all states.
 const BYTES_MAX: u64 = 2 << 30;
 
@@ -206,6 +208,10 @@ impl Question {
     /// Returns the seed at a place among those of the search.
     #[doc(hidden)]
     pub fn seed_at(&self, place: u64) -> u64 {
+        // Otherwise the searches of two neighbouring seeds would have nearly all their runs in common.
+        if self.has_short_searches() {
+            return self.first_seed.wrapping_mul(SEEDS_APART).wrapping_add(place);
+        }
         self.first_seed.wrapping_add(place)
     }
 }

@@ -1,14 +1,14 @@
 //! What the parts of one search share, and what it returns.
 
-use std::sync::Once;
+use std::sync::{Mutex, PoisonError};
 
 use sim_diagnosis::answer::{Answer, Exit, Outcome};
 use sim_diagnosis::judge::Judge;
-use sim_diagnosis::survey::{Depth, Survey};
+use sim_diagnosis::survey::RaceGoal;
 use sim_formats::build::ClusterSetup;
 
 use super::host::{Host, Stop};
-use super::question::Question;
+use super::question::{Question, Strategy};
 
 /// The answer to a [`Question`].
 #[non_exhaustive]
@@ -36,7 +36,7 @@ pub(super) struct Search<'s> {
     pub built: &'s ClusterSetup,
     pub host: &'s dyn Host,
     pub judge: Judge<'s>,
-    first_loss: Once,
+    announced: Mutex<Vec<Outcome>>,
 }
 
 impl<'s> Search<'s> {
@@ -53,39 +53,26 @@ impl<'s> Search<'s> {
             built,
             host,
             judge,
-            first_loss: Once::new(),
+            announced: Mutex::default(),
         }
     }
 
-    /// Tells the host about the first loss, because a long search goes on after it.
-    pub fn announce(&self, loss: impl FnOnce() -> Outcome) {
-        self.first_loss.call_once(|| self.host.found_loss(&loss()));
-    }
-
-    /// Random runs rarely meet a narrow race. The stored traces of known bugs come last, as a safety net.
-    pub fn look_for_narrow_losses(&self, survey: &mut Survey<'_>) {
-        self.announce_loss_of(survey);
-        // Beside a loss that needs less, a narrow one changes only the exit code of a threshold.
-        let has_threshold = self.question.expected.threshold.is_some();
-        let search = |survey: &mut Survey<'_>, depth| {
-            if has_threshold {
-                survey.search_past_known_losses(depth);
-            } else if survey.loss().is_none() {
-                survey.search_for_narrow_loss(depth);
-            }
-        };
-        search(survey, Depth::Usual);
-        survey.replay_known_bugs();
-        self.announce_loss_of(survey);
-        if (has_threshold || survey.loss().is_none()) && self.host.stop().is_none() && survey.has_bug_within_reach() {
-            search(survey, Depth::Longer);
+    /// Tells the host about an outcome that it does not know yet, because the search goes on after it.
+    pub fn announce(&self, outcome: &Outcome) {
+        let mut announced = self.announced.lock().unwrap_or_else(PoisonError::into_inner);
+        let is_news = outcome.counts() && !outcome.is_minor() && announced.iter().all(|other| !other.is_like(outcome));
+        if is_news && self.question.sampling.strategy == Strategy::Default {
+            self.host.found(outcome);
+            announced.push(outcome.clone());
         }
-        self.announce_loss_of(survey);
     }
 
-    fn announce_loss_of(&self, survey: &Survey<'_>) {
-        if let Some(loss) = survey.loss() {
-            self.announce(|| loss.clone());
+    /// Returns how long the guided search goes on. A threshold asks for the cause of each loss, so one loss does not answer it.
+    pub fn race_goal(&self) -> RaceGoal {
+        if self.question.expected.threshold.is_some() {
+            RaceGoal::AllCauses
+        } else {
+            RaceGoal::MainLoss
         }
     }
 

@@ -120,12 +120,12 @@ fn run_branch(
             break;
         }
     }
-    let mut offers = Vec::new();
+    let first_harmless = decisions.len();
     for _ in 0..QUIET_STEPS_MAX {
         if violation.is_some() {
             break;
         }
-        let Some(decision) = harmless_step(&mut world, &mut scratch, &mut offers) else {
+        let Some(decision) = harmless_step(&mut world, &mut scratch, &decisions[first_harmless..]) else {
             break;
         };
         decisions.push(decision);

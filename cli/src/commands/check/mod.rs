@@ -34,7 +34,7 @@ pub fn run(call: &mut Call<'_>, args: &Check) -> CommandResult {
     let (faults, kills_only_brokers) = fault_words(&args.faults)?;
     let mut subject = subject::subject(call, args.scenario.as_deref(), &faults, &args.property, args.small)?;
     if args.scenario.as_deref() == Some(TOUR) {
-        expect_on_tour(&mut subject.scenario);
+        expect_on_tour(&mut subject.scenario, &args.faults);
     }
     let scenario = &subject.scenario;
     let mut question = question(&call.settings, args, scenario)?;

@@ -41,7 +41,6 @@ impl Report for CheckReport<'_> {
         outcomes::print(out, &self.answer.lines(scenarios::catalogued, closing));
         if out.verbosity >= Verbosity::Verbose || self.args.coverage {
             print_details(out, self);
-            outcomes::print_stored(out, self.answer);
         } else if self.args.keep_going {
             print_properties(out, self, false);
         }

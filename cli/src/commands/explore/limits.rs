@@ -14,6 +14,8 @@ use crate::{expected, input, traces, trials};
 
 /// The default number of explorations of the tour. Together they take about a second.
 const EXPLORATIONS_OF_TOUR: u64 = 7;
+/// The same if the default search asks only about losses, which its guided runs find much sooner.
+const EXPLORATIONS_BESIDE_RACES: u64 = 3;
 /// With the faults of the tour, each release with KRaft loses a record by this bug.
 const BUG_OF_TOUR: &str = "forgotten-proposal";
 
@@ -41,7 +43,14 @@ pub(super) fn question(call: &Call<'_>, args: &Explore, scenario: Scenario) -> Q
     if *settings.source("runs") != Source::Default || !has_script && sampling.strategy == Strategy::SingleRuns {
         question.seeds = settings.number("runs");
     } else if is_tour(args) {
-        question.seeds = EXPLORATIONS_OF_TOUR;
+        let has_races = sampling.strategy == Strategy::Default
+            && args.property.is_empty()
+            && !question.expected.expects_violation();
+        question.seeds = if has_races {
+            EXPLORATIONS_BESIDE_RACES
+        } else {
+            EXPLORATIONS_OF_TOUR
+        };
     }
     sampling.sampler = sampler(call);
     sampling.shard = args.shard.unwrap_or((0, 1));

@@ -88,9 +88,9 @@ fn answer(call: &mut Call<'_>, args: &Explore, sets: Vec<RuleSet>) -> Result<(Ex
         let is_long = set.question.sampling.strategy == Strategy::Default && (!limits::is_tour(args) || time.is_some());
         let host = SearchHost::new(call, time, &set.label, is_long.then_some(&set.file));
         let findings = ask::explore(&set.question, &host).map_err(|problem| refusal(args, &set, *problem))?;
-        let early_trace = host.finish();
+        let early_traces = host.finish();
         let row = Row::save(call, set, findings)?;
-        early_trace.replace_by(&row.answer);
+        early_traces.replace_by(&row.answer);
         rows.push(row);
     }
     let exit = Exit::worst(rows.iter().map(|row| row.exit)).unless_interrupted(interrupt::is_requested());

@@ -93,7 +93,7 @@ impl Report for ExploreReport<'_> {
     /// The answer of `sim explore`.
     ///
     /// - `scenario`, `results`: The name of the scenario, and a result for each release.
-    /// - `runs`, `events`: The totals of all results.
+    /// - `runs`, `events`: The seeds of all results, and their events. Each result has those of the other stages.
     /// - `timing`: With `--timing`, the `milliseconds` of the search.
     /// - `stopped`: `interrupted`, after Ctrl-C or SIGTERM.
     fn json(&self) -> Value {
@@ -193,9 +193,9 @@ fn strategy_note(report: &ExploreReport<'_>, row: &Row) -> Option<Line> {
         _ if row.set.has_script() => return None,
         (Strategy::Default, _) => return None,
         (Strategy::SingleRuns, "auto") => {
-            "with --runs, each seed is a single run, and the steps of known bugs are not tried"
+            "with --runs, each seed is a single run, and the search for narrow races is left out"
         }
-        _ => "with --sampler, the steps of known bugs are not tried",
+        _ => "with --sampler, the search for narrow races is left out",
     };
     Some(Line::Prose("note", text.to_owned()))
 }
@@ -259,10 +259,14 @@ fn print_violations(out: &mut Output, row: &Row) {
     for (position, saved) in row.files.groups.iter().enumerate() {
         let seeds = grouped(row.explored.groups[position].places.len());
         let all = counted(tried.runs, "seed");
-        let extent = format!(" in {seeds} of {all}, first with seed {}", row.first_seed_of(position));
+        let extent = if row.explored.groups[position].places.is_empty() {
+            String::new()
+        } else {
+            format!(" in {seeds} of {all}, first with seed {}", row.first_seed_of(position))
+        };
         saved.print(out, saved.label(), &extent);
     }
-    outcomes::print_stored(out, &row.answer);
+    outcomes::print_stages(out, label, &row.answer);
     if let Some((losing, seed)) = tried.losing {
         writeln!(
             out,
@@ -360,6 +364,9 @@ fn suggest_exhaustive_search(args: &Explore, row: &Row) -> Option<Line> {
 ///   delay (see `docs/checking.md#how-a-search-works`).
 /// - `hollow`: The reason for `inconclusive`.
 /// - `gaps`: See `docs/json.md#gaps`.
+/// - `assumes`: What an answer without a loss takes for granted, each with its `text` and its `name`: `no-lag`, `no-controller-failure` or
+///   `no-zookeeper-loss`.
+/// - `stages`: The stages of the search, each with its `name` and its `events`. For `proof`, that is the work of the symbolic search.
 /// - `expected`: Whether the scenario expects this verdict.
 /// - `property`, `seed`, `trace`: The violated property, the seed of its run, and the path of its trace.
 /// - `steps`, `steps_before`: The length of the trace after and before shrinking.
@@ -424,6 +431,8 @@ fn row_json(row: &Row) -> Value {
             json!({ "faults_without_delay": bound.faults_without_delay, "faults_with_one_delay": bound.faults_with_delay })
         }),
         "gaps": each(&row.answer.gaps, gap_json),
+        "assumes": each(&row.answer.assumptions, |it| json!({ "name": it.name(), "text": it.to_string() })),
+        "stages": each(&row.answer.stages, |(stage, events)| json!({ "name": stage.name(), "events": events })),
         "explorations": is_explored(row).then_some(row.explored.tried.runs),
         "all_states": match &row.explored.coverage {
             Coverage::Proved(proof) => Some(u64::try_from(proof.states).unwrap_or(u64::MAX)),
@@ -436,7 +445,9 @@ fn row_json(row: &Row) -> Value {
 }
 
 /// The keys that the JSON of a row has only with a value.
-const OPTIONAL: [&str; 18] = [
+const OPTIONAL: [&str; 20] = [
+    "assumes",
+    "stages",
     "bounded",
     "all_states",
     "helps",

@@ -74,7 +74,10 @@ impl Row {
     /// Returns the first seed of the group at a position.
     pub fn first_seed_of(&self, position: usize) -> u64 {
         let places = &self.explored.groups[position].places;
-        self.set.question.seed_at(places.first().copied().unwrap_or(0))
+        let question = &self.set.question;
+        places
+            .first()
+            .map_or(question.first_seed, |place| question.seed_at(*place))
     }
 
     /// Names each trace by its seed, and also by its bug if that is not enough.

@@ -86,7 +86,7 @@ fn allows_faults(scenario: &Scenario, given: &str) -> Result<(), CallError> {
 
 fn set_of(call: &Call<'_>, args: &Explore, mut scenario: Scenario) -> RuleSet {
     let file = if is_tour(args) {
-        expect_on_tour(&mut scenario);
+        expect_on_tour(&mut scenario, &args.faults);
         scenario.preset.clone()
     } else if call.settings.preset().is_none() {
         scenario.name.clone()
@@ -106,6 +106,8 @@ fn stop_of_the_tour(call: &mut Call<'_>, args: &Explore, stop: builtin::RuleSet)
     let mut question = question(call, args, scenario);
     // The table has no room for it.
     question.sampling.seeks_remedy = false;
+    // With the faults of the tour, a row that expects a loss shows only that loss.
+    question.sampling.asks_for_all &= !args.faults.is_empty();
     Ok(RuleSet {
         label: stop.name.to_owned(),
         file: stop.name.to_owned(),

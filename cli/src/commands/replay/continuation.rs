@@ -40,8 +40,13 @@ pub fn until_quiescent(
     };
     report::head(call.out, opened);
     report::steps(call.out, opened, &longer, &shown, shown.from..=shown.to);
+    let ending = if added < QUIET_STEPS_MAX {
+        "until the cluster is quiescent"
+    } else {
+        "and the cluster has still not settled"
+    };
     let sentence = format!(
-        "({} after step {}, until the cluster is quiescent)",
+        "({} after step {}, {ending})",
         counted(added, "step"),
         all.len() - added
     );
@@ -61,9 +66,9 @@ fn settle(
     let mut world = replayed_trace.world_after(from);
     let watch = opened.built.watch(&world);
     let mut scratch = Scratch::watching(opened.built.step_properties.clone());
-    let (mut decisions, mut broken, mut offers) = (Vec::new(), None, Vec::new());
+    let (mut decisions, mut broken) = (Vec::new(), None);
     for _ in 0..QUIET_STEPS_MAX {
-        let Some(decision) = harmless_step(&mut world, &mut scratch, &mut offers) else {
+        let Some(decision) = harmless_step(&mut world, &mut scratch, &decisions) else {
             break;
         };
         decisions.push(decision);

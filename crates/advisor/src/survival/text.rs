@@ -593,7 +593,7 @@ impl Reassignment {
         let advice =
             "add one replica per reassignment, while the ISR is complete. `sim list bugs forgotten-proposal` has more";
         lines.extend(has_race.then(|| Line::Prose("advice", advice.to_owned())));
-        let searched = "each move, and its cancellation if the release has that, with up to one crash: runs with few delays, and the steps of the known bugs";
+        let searched = "each move, and its cancellation if the release has that, with up to one crash: runs with few delays, and a short search for races";
         lines.extend((!self.moves.is_empty()).then(|| Line::Prose("searched", searched.to_owned())));
         lines
     }

@@ -32,7 +32,9 @@ use sim_explorer::Bound;
 use sim_formats::scenario::schema::Scenario;
 pub use verdict::Verdict;
 
+use crate::assumptions::Assumption;
 use crate::gaps::Gap;
+use crate::survey::StageEvents;
 
 /// The outcomes of a scenario, and how far they were searched.
 #[derive(Clone, Debug)]
@@ -55,6 +57,9 @@ pub struct Answer {
     /// All such violations, which a [`Claim`] has to accept.
     pub violations: Vec<Violation>,
     pub gaps: Vec<Gap>,
+    /// What a search that has found no loss takes for granted.
+    pub assumptions: Vec<Assumption>,
+    pub stages: StageEvents,
     pub remedy: Option<Remedy>,
     /// Whether the user has ended the search.
     pub is_interrupted: bool,
@@ -147,6 +152,8 @@ impl Answer {
             violated: None,
             violations: Vec::new(),
             gaps: Vec::new(),
+            assumptions: Vec::new(),
+            stages: StageEvents::new(),
             remedy: None,
             is_interrupted: false,
         }
@@ -166,12 +173,29 @@ impl Answer {
         self.outcomes.sort_by_key(Outcome::rank);
         self.gaps.retain(|gap| !other.gaps.contains(gap));
         self.gaps.extend(other.gaps);
+        let lost: Vec<&Outcome> = self.outcomes.iter().filter(|outcome| outcome.is_loss()).collect();
+        let is_refuted = |gap: &Gap| match gap {
+            Gap::NotRuledOut(bug) => lost.iter().any(|loss| loss.cause.name() == Some(bug)),
+            _ => matches!(gap, Gap::LossWithLag(_)) && !lost.is_empty(),
+        };
+        self.gaps.retain(|gap| !is_refuted(gap));
+        self.assumptions.retain(|it| !other.assumptions.contains(it));
+        self.assumptions.extend(other.assumptions);
+        self.assumptions.retain(|_| lost.is_empty());
+        self.add_stages(&other.stages);
         self.violations.extend(other.violations);
         self.bound.faults_with_delay = self.bound.faults_with_delay.min(other.bound.faults_with_delay);
         self.bound.faults_without_delay = self.bound.faults_without_delay.min(other.bound.faults_without_delay);
         self.is_interrupted |= other.is_interrupted;
         if matches!(other.extent, Extent::Inconclusive(..)) {
             self.extent = other.extent;
+        }
+    }
+
+    /// Adds the events of another search.
+    pub fn add_stages(&mut self, stages: &StageEvents) {
+        for (stage, events) in stages {
+            *self.stages.entry(*stage).or_default() += events;
         }
     }
 

@@ -2,7 +2,6 @@
 
 use checker::losses::Premise;
 use models::state::ledger::Excuse;
-use models::terms::Lane;
 use sim_explorer::{Delay, Relief, Timeouts};
 use sim_formats::scenario::schema::{FailOn, Faults};
 
@@ -17,6 +16,7 @@ use crate::known::{Known, KnownKind, identify};
 use crate::mark::{deleted_at, violates_invariant};
 use crate::remaining::NO_PROMISED_LOSS;
 use crate::small::{fault_count, small_scenario};
+use crate::survey::SearchStage;
 
 /// Stands for a property if Kafka's own classes throw an exception.
 pub const NO_EXCEPTION: &str = "no-exception";
@@ -57,8 +57,10 @@ pub struct Outcome {
     pub further_crashes: u8,
     /// Whether the properties of the scenario ask about it.
     pub is_asked: bool,
-    /// Whether only the stored trace of a known bug has shown it.
+    /// Always false, because no stored trace takes part in a search. Programs of earlier releases can still read it.
     pub is_from_stored_trace: bool,
+    /// The stage of `sim explore` that has found it first.
+    pub stage: Option<SearchStage>,
     /// What must be late for a loss, if a search has found that out.
     pub delays: Option<Vec<Delay>>,
     /// What brings the record back, or ends the wait.
@@ -232,6 +234,7 @@ impl Outcome {
             further_crashes: 0,
             is_asked: true,
             is_from_stored_trace: false,
+            stage: None,
             delays: None,
             relief: None,
             story: Story::default(),
@@ -296,10 +299,7 @@ impl Outcome {
 
     /// Whether it needs several delays.
     pub fn is_narrow(&self) -> bool {
-        // A stalled disk holds up fetches anyway.
-        let is_expected =
-            |delay: &Delay| self.faults.slow_disk > 0 && matches!(delay, Delay::Connection(Lane::Fetch(_), ..));
-        self.delays.iter().flatten().filter(|delay| !is_expected(delay)).count() > 1
+        self.delays.iter().flatten().count() > 1
     }
 
     /// Whether both have the same harm and the same cause. Two broken invariants also need the same property.

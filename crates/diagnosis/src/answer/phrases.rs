@@ -124,6 +124,7 @@ pub(super) fn until(relief: Relief) -> &'static str {
         Relief::Timeout => "until a timeout",
         Relief::NextWrite => "until the next write",
         Relief::Restart => "until the stopped brokers return",
+        Relief::Undecided => "for an undecided time, because the cluster never settles",
     }
 }
 

@@ -312,6 +312,8 @@ impl Answer {
         rest.extend(under("also", others.flat_map(with_trace), Line::Whole));
         rest.extend(self.violation_line());
         rest.extend(self.extent_line(head));
+        rest.extend(self.assumptions_line());
+        rest.extend(self.open_bugs_line());
         // Another bug or an unused fault cannot undo a loss that was found.
         let matters =
             |gap: &&Gap| !head.is_some_and(Outcome::is_loss) || matches!(gap, Gap::EndedRuns(_) | Gap::Omitted(_));

@@ -1,17 +1,16 @@
-//! Searches the runs with few delays, which have the usual losses, and goes on from a broken invariant to the narrow ones.
+//! Searches the runs with few delays, which have the usual losses, and counts the delays of any loss.
 
-use checker::properties::{self, isr_complete, no_acked_loss, no_committed_loss};
-use models::terms::Fault;
-use sim_explorer::{Delay, DelayTrial, Focus, Hit, Options, search_past_invariants, search_with_few_delays};
-use sim_formats::scenario::changes::changed;
+use checker::properties::{self, no_acked_loss, no_committed_loss};
+use models::terms::{Event, Lane, Node};
+use sim_core::Action;
+use sim_explorer::{Delay, DelayTrial, Hit, search_with_few_delays};
 
-use super::{EVENTS, Survey};
-use crate::answer::{Cause, Harm, Outcome};
+use super::Survey;
+use crate::answer::{Harm, Outcome};
 use crate::case::{Case, checking};
 use crate::gaps::Gap;
 use crate::judge::Judged;
 use crate::kinds::{Kind, led_by_controller, simplest};
-use crate::known::Known;
 use crate::remaining::{NO_PROMISED_LOSS, Remaining};
 
 /// The work for each number of delays. It takes some tenths of a second, and covers two crashes of three brokers with a delay.
@@ -25,34 +24,6 @@ const HARMS: [&str; 6] = [
     "no-duplicate",
     "no-duplicate-idempotent",
 ];
-/// The faults after which another replica can become the leader.
-const DEPOSING: [Fault; 14] = [
-    Fault::Kill,
-    Fault::Power,
-    Fault::PowerAll,
-    Fault::DirFail,
-    Fault::FullDisk,
-    Fault::Stop,
-    Fault::Pause,
-    Fault::Admin,
-    Fault::Cut,
-    Fault::CutOneWay,
-    Fault::Expiry,
-    Fault::RackPower,
-    Fault::RackWipe,
-    Fault::RackCut,
-];
-/// The explorations for a broken invariant. Two faults of one kind get half as many.
-const EXPLORATIONS: u64 = 12;
-const EVENTS_TO_INVARIANT: u64 = 2 * EVENTS;
-
-/// How long a search looks for a narrow loss.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Depth {
-    Usual,
-    /// A second search, with more events, for the races of a write with a change of its leader.
-    Longer,
-}
 
 impl Survey<'_> {
     /// Searches all runs with one record and at most one delay, as far as that is quick.
@@ -66,7 +37,8 @@ impl Survey<'_> {
         let config = Remaining::of(self.scenario()).built().config;
         let has_simpler = config.partitions.len() > 1 || config.has_quorum() || config.ensemble.is_some();
         if has_simpler && self.loss().is_none() && usize::from(self.bound.faults_with_delay) < self.failures(1) {
-            self.in_simplest_clusters(&|simple| simple.exhaust_few_delays(&is_wanted, work));
+            let simplest = simplest(self.scenario(), &config);
+            self.in_clusters(simplest, &|simple| simple.exhaust_few_delays(&is_wanted, work));
         }
         if is_wanted(Harm::Lost) && self.loss().is_none_or(|loss| loss.fault_count() > 1) {
             self.in_clusters(led_by_controller(self.scenario(), &config), &|other| {
@@ -77,12 +49,7 @@ impl Survey<'_> {
 
     /// Further partitions, controllers and consumers multiply the runs, so a search comes deeper without them. Its traces are repeated
     /// in the whole cluster if their steps fit there.
-    fn in_simplest_clusters(&mut self, search: &dyn Fn(&mut Survey<'_>)) {
-        let scenario = self.scenario();
-        self.in_clusters(simplest(scenario, &Remaining::of(scenario).built().config), search);
-    }
-
-    fn in_clusters(&mut self, kinds: Vec<Kind>, search: &dyn Fn(&mut Survey<'_>)) {
+    pub(super) fn in_clusters(&mut self, kinds: Vec<Kind>, search: &dyn Fn(&mut Survey<'_>)) {
         let scenario = self.scenario();
         for kind in kinds {
             if kind.scenario == *scenario {
@@ -118,6 +85,7 @@ impl Survey<'_> {
         let checks: Vec<_> = names.iter().filter_map(|name| properties::find(name)?.states).collect();
         let config = Remaining::of(&checking(self.scenario(), &names)).built().config;
         let bounded = search_with_few_delays(&config, &checks, work, self.judge.is_stopped);
+        self.count(bounded.events);
         if bounded.has_returning_record {
             self.gaps.insert(Gap::ReturningRecord);
         } else if names.contains(&no_acked_loss::ABOUT.name) {
@@ -150,7 +118,7 @@ impl Survey<'_> {
         };
         let mut outcome = Outcome::of(&judged, self.catalogue);
         if is_loss {
-            outcome.delays = Some(delays);
+            outcome.delays = Some(without_stalls(delays, &case));
         }
         (judged, outcome)
     }
@@ -163,7 +131,7 @@ impl Survey<'_> {
             DelayTrial::new(&config, &case.found)?.needed(&case.found.decisions, self.judge.is_stopped)?;
         let Some(found) = other_run else {
             return Some(Outcome {
-                delays: Some(delays),
+                delays: Some(without_stalls(delays, case)),
                 ..loss.clone()
             });
         };
@@ -175,69 +143,18 @@ impl Survey<'_> {
         (other.is_like(loss) && has_no_other_fault).then_some(Outcome {
             further_crashes: loss.further_crashes,
             is_asked: loss.is_asked,
-            is_from_stored_trace: loss.is_from_stored_trace,
             ..other
         })
     }
+}
 
-    /// Looks for a loss that Kafka does not allow, and that needs more delays than random runs combine.
-    pub fn search_for_narrow_loss(&mut self, depth: Depth) {
-        self.in_simplest_clusters(&|simple| simple.search_past_invariants(depth, None));
-    }
-
-    /// Looks for further such losses: with the fixes of the bugs that have lost a record so far, and of each one that it finds.
-    pub fn search_past_known_losses(&mut self, depth: Depth) {
-        let bugs = self.searched_losses().filter_map(|loss| match loss.cause {
-            Cause::Bug { known, .. } if !known.fix().is_empty() => Some(known),
-            _ => None,
-        });
-        let passed: Vec<&Known> = bugs.collect();
-        self.in_simplest_clusters(&|simple| simple.search_past_invariants(depth, Some(&passed)));
-    }
-
-    fn search_past_invariants(&mut self, depth: Depth, passed: Option<&[&Known]>) {
-        let scenario = self.scenario();
-        let needed = [no_committed_loss::ABOUT.name, isr_complete::ABOUT.name];
-        let faults = self.failures(1);
-        if faults < 2 || self.applicable(|name| needed.contains(&name)).len() < needed.len() {
-            return;
-        }
-        let mut reserves = DEPOSING.to_vec();
-        reserves.retain(|fault| scenario.faults.number(*fault) > 0);
-        let count = if faults == 2 && reserves.len() == 1 {
-            EXPLORATIONS / 2
-        } else {
-            EXPLORATIONS
-        };
-        let (first, events, focus) = if depth == Depth::Longer {
-            (count, 3 * EVENTS_TO_INVARIANT, Focus::LeaderChanges)
-        } else {
-            (0, EVENTS_TO_INVARIANT, Focus::Anything)
-        };
-        let seeds = (first..first + count).map(|turn| self.seed.wrapping_add(turn));
-        let explorations: Vec<(u64, Fault)> = seeds.zip(reserves.into_iter().cycle()).collect();
-        let options = Options {
-            causes_timeouts: true,
-            ..self.judge.exploring(events)
-        };
-        let mut remaining = Remaining::of(&checking(scenario, &[NO_PROMISED_LOSS]));
-        for bug in passed.unwrap_or_default() {
-            remaining.scenario = changed(&remaining.scenario, &bug.fix());
-        }
-        loop {
-            let built = remaining.built();
-            let Some(found) = search_past_invariants(&built.config, built.properties[0], &explorations, options, focus)
-            else {
-                return;
-            };
-            let judged = self.judged(found, &remaining.scenario);
-            self.add(&judged);
-            let has_fix = judged
-                .known
-                .is_some_and(|known| !known.missing_fixes(&remaining.scenario).is_empty());
-            if passed.is_none() || !has_fix || !remaining.pass(&judged) {
-                return;
-            }
+/// Removes the fetches to and from the brokers whose disk stalls in a run. The stall holds them up, so they need no delay of their own.
+fn without_stalls(mut delays: Vec<Delay>, case: &Case) -> Vec<Delay> {
+    for decision in &case.found.decisions {
+        if let Action::Environment(Event::Stall(broker)) = decision.action {
+            let stalled = Node::Broker(broker);
+            delays.retain(|delay| !matches!(*delay, Delay::Connection(Lane::Fetch(_), one, other) if one == stalled || other == stalled));
         }
     }
+    delays
 }

@@ -51,6 +51,11 @@ impl Survey<'_> {
         self.prove_with(&self.open_properties())
     }
 
+    /// Whether the scenario is so small that [`prove`](Self::prove) tries it.
+    pub fn may_prove(&self) -> bool {
+        self.work_for_proof(&Remaining::of(self.scenario()).built()).is_some()
+    }
+
     pub(super) fn prove_with(&mut self, others: &[&str]) -> Option<Proof> {
         let built = Remaining::of(self.scenario()).built();
         let options = ExactOptions {
@@ -79,6 +84,7 @@ impl Survey<'_> {
             self.add_trace(property, &trace);
         }
         let symbolic = report.symbolic.as_ref()?;
+        self.count(symbolic.work);
         for (property, trace) in &symbolic.tolerated {
             self.add_trace(property, trace);
         }

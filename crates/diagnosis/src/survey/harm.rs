@@ -7,8 +7,8 @@ use sim_explorer::Options;
 use sim_formats::build::build;
 use sim_formats::scenario::schema::{Faults, Scenario};
 
-use super::bounded::{Depth, WORK};
-use super::{ALLOWABLE, EVENTS, Survey};
+use super::bounded::WORK;
+use super::{ALLOWABLE, EVENTS, EVENTS_OF_SHORT_SEARCH, Survey};
 use crate::answer::{Cause, Harm, Outcome};
 use crate::case::{Case, checking};
 use crate::remaining::NO_PROMISED_LOSS;
@@ -85,7 +85,7 @@ impl Survey<'_> {
         scenario.faults = faults.clone();
         scenario.faults.kill = crashes.saturating_add(1);
         let mut survey = self.of(&scenario);
-        survey.search_for_narrow_loss(Depth::Usual);
+        survey.search_for_narrow_loss(EVENTS_OF_SHORT_SEARCH);
         let mut loss = survey.loss_by(cause)?.clone();
         loss.further_crashes = loss.faults.kill.saturating_sub(crashes);
         Some(loss)
@@ -105,8 +105,9 @@ impl Survey<'_> {
 
     fn first_outcome(&self, scenario: &Scenario, options: Options<'_>) -> Option<Outcome> {
         let built = build(scenario, Some(TimeModel::Free)).ok()?;
-        let found = super::explore(&Remaining::of(scenario), &built, self.seed, options)?;
-        let outcome = Outcome::of(&self.judged(found, scenario), self.catalogue);
+        let searched = super::explore(&Remaining::of(scenario), &built, self.seed, options);
+        self.count(searched.events);
+        let outcome = Outcome::of(&self.judged(searched.found?, scenario), self.catalogue);
         // A broken invariant says more than the delay that follows it.
         outcome.relief.is_none().then_some(outcome)
     }
@@ -152,7 +153,8 @@ impl Survey<'_> {
             ..self.scenario().clone()
         };
         let mut survey = self.of(&scenario);
-        survey.search_with_few_delays_for(|harm| harm == Harm::Lost, WORK);
+        let work = if self.has_searched_few_delays { WORK / 4 } else { WORK };
+        survey.search_with_few_delays_for(|harm| harm == Harm::Lost, work);
         let wider = survey.outcomes.into_iter().find(|outcome| outcome.is_like(worst))?;
         Some(Outcome {
             is_asked: worst.is_asked,
@@ -185,7 +187,7 @@ impl Survey<'_> {
                 .or_else(|| {
                     let mut survey = self.of(&scenario);
                     if worst.is_narrow() && !worst.cause.is_allowed() {
-                        survey.search_for_narrow_loss(Depth::Usual);
+                        survey.search_for_narrow_loss(EVENTS_OF_SHORT_SEARCH);
                     }
                     survey.outcomes.pop()
                 })?;

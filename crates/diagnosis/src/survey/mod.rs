@@ -3,21 +3,26 @@
 //!
 //! | module | job |
 //! |---|---|
-//! | `bounded` | all runs with few delays, and those that continue a broken invariant |
+//! | `bounded` | all runs with few delays |
 //! | `exact` | all states of a small scenario |
 //! | `harm` | from a broken invariant on to its harm, and from a harm to fewer faults |
-//! | `known_steps` | the steps of the known bugs of the release |
+//! | `races`, `in_order` | rounds of runs that are guided towards a loss, on several threads |
 //! | `remedy` | a setting or a release that prevents the first outcome |
+//! | `stage` | the stages of `sim explore`, and their events |
 
 mod bounded;
 mod exact;
 mod harm;
-mod known_steps;
+mod in_order;
+mod races;
 mod remedy;
+mod stage;
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
+use std::sync::atomic::AtomicU64;
 
-use checker::explore::Found;
+use checker::explore::{Found, RunOutcome};
 use checker::properties::PROPERTIES;
 use checker::shrink::Minimal;
 use models::config::TimeModel;
@@ -25,18 +30,18 @@ use sim_explorer::{Bound, Options, relief};
 use sim_formats::build::{ClusterSetup, meets_need};
 use sim_formats::scenario::schema::Scenario;
 
-pub use bounded::Depth;
 pub use exact::Proof;
+pub use races::{EVENTS_OF_SHORT_SEARCH, RaceGoal, Races};
 pub use remedy::price_of;
+pub use stage::{SearchStage, StageEvents};
 
 use crate::answer::{Answer, Cause, Extent, Harm, Outcome};
 use crate::case::Case;
 use crate::case::{checking, property_names};
 use crate::catalogue::Catalogue;
-use crate::gaps::Gap;
+use crate::gaps::{Exercise, Gap};
 use crate::judge::{Judge, Judged};
 use crate::remaining::{NO_PROMISED_LOSS, Remaining};
-use crate::within_reach::bugs_within_reach;
 
 /// The properties that ask for more than Kafka promises, so that the settings can allow their violation.
 pub const ALLOWABLE: [&str; 5] = [
@@ -49,8 +54,8 @@ pub const ALLOWABLE: [&str; 5] = [
 /// The events of a short search. It takes some hundredths of a second.
 const EVENTS: u64 = 10_000;
 
-/// Searches the cluster of what remains, and returns its first violation.
-pub type Probe<'p> = &'p dyn Fn(&Remaining, &ClusterSetup) -> Option<Found>;
+/// Runs one more search with the fixes of the known bugs that were found so far, until the first violation.
+pub type Probe<'p> = &'p dyn Fn(&Remaining, &ClusterSetup) -> RunOutcome;
 
 /// The outcomes of a scenario so far.
 pub struct Survey<'s> {
@@ -69,8 +74,16 @@ pub struct Survey<'s> {
     /// Whether that search has run.
     has_searched_few_delays: bool,
     counts_delays: bool,
-    /// What a green does not cover.
+    /// Caveats to report if the search finds no loss.
     gaps: BTreeSet<Gap>,
+    /// What the rounds of the guided search have exercised.
+    pub exercise: Exercise,
+    /// Gets each outcome as soon as it is found.
+    announce: &'s (dyn Fn(&Outcome) + Sync),
+    /// The stage that is running, and the events of its turn. The surveys of related scenarios add to the same number.
+    stage: Option<SearchStage>,
+    events: Arc<AtomicU64>,
+    stage_events: StageEvents,
 }
 
 impl<'s> Survey<'s> {
@@ -90,7 +103,17 @@ impl<'s> Survey<'s> {
             has_searched_few_delays: false,
             counts_delays: false,
             gaps: BTreeSet::new(),
+            exercise: Exercise::default(),
+            announce: &|_| {},
+            stage: None,
+            events: Arc::default(),
+            stage_events: StageEvents::new(),
         }
+    }
+
+    #[must_use]
+    pub fn announcing(self, announce: &'s (dyn Fn(&Outcome) + Sync)) -> Self {
+        Self { announce, ..self }
     }
 
     #[must_use]
@@ -116,22 +139,14 @@ impl<'s> Survey<'s> {
         self.outcomes.iter().find(|outcome| outcome.is_loss())
     }
 
-    /// Returns the losses that were found without a stored trace.
-    fn searched_losses(&self) -> impl Iterator<Item = &Outcome> {
-        self.outcomes
-            .iter()
-            .filter(|outcome| outcome.is_loss() && !outcome.is_from_stored_trace)
+    /// Whether a run violates a selected property, and neither the settings nor a known bug explain that.
+    pub fn has_unknown_violation(&self) -> bool {
+        let is_new = |outcome: &Outcome| outcome.cause == Cause::New;
+        self.outcomes.iter().any(is_new) && self.selected_violations().any(|judged| judged.known.is_none())
     }
 
-    /// Whether the faults suffice for the loss by a known bug that no search has found.
-    pub fn has_bug_within_reach(&self) -> bool {
-        // For a green, `replay_known_bugs` has already listed them.
-        if self.loss().is_none() {
-            return self.gaps.iter().any(|gap| matches!(gap, Gap::NotRuledOut(_)));
-        }
-        let found: Vec<&str> = self.searched_losses().filter_map(|loss| loss.cause.name()).collect();
-        let bugs = bugs_within_reach(self.scenario(), self.catalogue);
-        bugs.iter().any(|name| !found.contains(name))
+    pub fn has_searched_few_delays(&self) -> bool {
+        self.has_searched_few_delays
     }
 
     /// Returns the properties that apply to the scenario, and that it does not omit.
@@ -156,12 +171,17 @@ impl<'s> Survey<'s> {
 
     /// Adds a violation. From a broken invariant, it first searches on for the harm.
     pub fn add(&mut self, judged: &Judged) {
+        if self.is_of_release(judged) {
+            self.add_with(judged, Outcome::of(judged, self.catalogue));
+        }
+    }
+
+    /// Whether a violation says something about the release, although the search may have added fixes to it.
+    fn is_of_release(&self, judged: &Judged) -> bool {
         // A loss that Kafka allows only after a fix is none of this release.
         let needs_fix = judged.case.scenario.switches != self.scenario().switches;
         let is_later_risk = needs_fix && self.loss().is_some() && judged.case.premise().is_some();
-        if !is_later_risk && !self.judge.is_of_backport(judged) {
-            self.add_with(judged, Outcome::of(judged, self.catalogue));
-        }
+        !is_later_risk && !self.judge.is_of_backport(judged)
     }
 
     fn add_with(&mut self, judged: &Judged, mut outcome: Outcome) {
@@ -180,12 +200,7 @@ impl<'s> Survey<'s> {
                 self.harm_after(&judged.case, &outcome.cause, is_selected)
             };
             match harm {
-                Some(harm) => {
-                    outcome = Outcome {
-                        is_from_stored_trace: outcome.is_from_stored_trace || harm.is_from_stored_trace,
-                        ..harm
-                    }
-                }
+                Some(harm) => outcome = harm,
                 None if is_selected => {}
                 None => return,
             }
@@ -231,7 +246,11 @@ impl<'s> Survey<'s> {
     where
         's: 'o,
     {
-        Survey::new(self.judge.for_scenario(other), self.catalogue, self.seed).counting_delays(self.counts_delays)
+        let survey = Survey {
+            events: Arc::clone(&self.events),
+            ..Survey::new(self.judge.for_scenario(other), self.catalogue, self.seed)
+        };
+        survey.counting_delays(self.counts_delays)
     }
 
     fn asks_about(&self, harm: Harm) -> bool {
@@ -246,12 +265,13 @@ impl<'s> Survey<'s> {
         }
         let is_same = |other: &&mut Outcome| other.harm == outcome.harm && other.cause.is_same_as(&outcome.cause);
         let Some(earlier) = self.outcomes.iter_mut().find(is_same) else {
+            outcome.stage = self.stage;
+            (self.announce)(&outcome);
             return self.outcomes.push(outcome);
         };
         outcome.is_asked |= earlier.is_asked;
-        outcome.is_from_stored_trace &= earlier.is_from_stored_trace;
+        outcome.stage = earlier.stage;
         earlier.is_asked = outcome.is_asked;
-        earlier.is_from_stored_trace = outcome.is_from_stored_trace;
         let price = |outcome: &Outcome| (outcome.further_crashes, outcome.fault_count(), outcome.rank());
         if price(&outcome) <= price(earlier) {
             *earlier = outcome;
@@ -263,9 +283,9 @@ impl<'s> Survey<'s> {
         let mut remaining = Remaining::of(self.scenario());
         while !properties.is_empty() && !(self.judge.is_stopped)() {
             remaining.scenario = checking(&remaining.scenario, &properties);
-            let Some(found) = probe(&remaining, &remaining.built()) else {
-                return;
-            };
+            let searched = probe(&remaining, &remaining.built());
+            self.count(searched.events);
+            let Some(found) = searched.found else { return };
             let property = found.violation.property;
             let judged = self.judged(found, &remaining.scenario);
             self.add(&judged);
@@ -361,18 +381,30 @@ impl<'s> Survey<'s> {
         answer.watched.dedup();
         answer.bound = self.bound;
         answer.also_asked = self.also_asked;
-        if self.loss().is_none() {
-            let is_proved = matches!(answer.extent, Extent::AllStates(_)) && answer.watched.contains(&Harm::Lost);
-            let is_open = |gap: &&Gap| !is_proved || **gap == Gap::ReturningRecord;
-            answer.gaps = self.gaps.iter().filter(is_open).cloned().collect();
-        }
+        answer.gaps = self
+            .gaps
+            .iter()
+            .filter(|gap| self.is_open(gap, &answer))
+            .cloned()
+            .collect();
         answer
+    }
+
+    /// Whether a gap still holds with the outcomes and the extent of an answer.
+    fn is_open(&self, gap: &Gap, answer: &Answer) -> bool {
+        let has_all_states = matches!(answer.extent, Extent::AllStates(_));
+        if let Gap::NotRuledOut(bug) = gap {
+            let is_found = |outcome: &Outcome| outcome.is_loss() && outcome.cause.name() == Some(bug);
+            let is_proved = has_all_states && answer.watched.contains(&Harm::Lost);
+            return !is_proved && !self.outcomes.iter().any(is_found);
+        }
+        self.loss().is_none()
     }
 }
 
 /// Returns the first violation of a short search, in which a record that returns is not lost. Faults cause their timeouts, unless it
 /// continues a run, which then only needs an election.
-fn explore(remaining: &Remaining, built: &ClusterSetup, seed: u64, options: Options<'_>) -> Option<Found> {
+fn explore(remaining: &Remaining, built: &ClusterSetup, seed: u64, options: Options<'_>) -> RunOutcome {
     let is_ignored = |found: &Found| {
         let is_about_record = Harm::of(found.violation.property) != Harm::Stuck;
         is_about_record && relief(&built.config, found).is_some() || remaining.ends_at_known(built, found)
@@ -382,5 +414,5 @@ fn explore(remaining: &Remaining, built: &ClusterSetup, seed: u64, options: Opti
         is_ignored: &is_ignored,
         ..options
     };
-    sim_explorer::explore_with(&built.config, &built.plan(), seed, options).found
+    sim_explorer::explore_with(&built.config, &built.plan(), seed, options)
 }

@@ -7,8 +7,8 @@ use sim_formats::build::build;
 use sim_formats::scenario::changes::UNCLEAN_RECOVERY;
 use sim_formats::scenario::schema::{Control, Scenario};
 
-use super::bounded::{Depth, WORK};
-use super::{ALLOWABLE, EVENTS, Survey};
+use super::bounded::WORK;
+use super::{ALLOWABLE, EVENTS, EVENTS_OF_SHORT_SEARCH, Survey};
 use crate::answer::{Allowed, Cause, Harm, Outcome, Remedy};
 use crate::case::{checking, first_error};
 use crate::gaps::Gap;
@@ -157,10 +157,10 @@ impl Survey<'_> {
             survey.search_for(properties, 2 * EVENTS);
         }
         if worst(&survey).is_none() && harm == Harm::Lost {
-            survey.search_for_narrow_loss(Depth::Usual);
+            survey.search_for_narrow_loss(EVENTS_OF_SHORT_SEARCH);
         }
         if worst(&survey).is_none() {
-            survey.replay_known_bugs();
+            survey.note_bugs_within_reach();
         }
         let open_bugs = survey.gaps.iter().filter_map(|gap| match gap {
             Gap::NotRuledOut(bug) if harm != Harm::Duplicated && harm != Harm::Reordered => Some(*bug),

@@ -192,7 +192,7 @@ fn add_disks(state: &State<'_>, broker: &Broker<'_>, found: &mut Symptoms<OfBrok
     }
 }
 
-fn standing(current: &PartitionState, id: BrokerId) -> Standing {
+pub fn standing(current: &PartitionState, id: BrokerId) -> Standing {
     match current {
         _ if current.leader == Some(id) => Standing::Leader,
         _ if current.isr.contains(&id) => Standing::InIsr,

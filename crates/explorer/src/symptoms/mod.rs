@@ -11,13 +11,16 @@
 //! | `coordinators` | a coordinator and an application |
 //!
 //! `in_flight` adds what waits in the connections and timers of each node, and `threads` the unfinished work of a replica.
+//! `signs` says which steps of the argument for the safety of replication fail, and `followers` describes the replicas with such a sign.
 
 mod brokers;
 mod clients;
 mod coordinators;
+mod followers;
 mod in_flight;
 mod migration;
 mod quorum;
+mod signs;
 mod state;
 mod threads;
 
@@ -29,7 +32,9 @@ use rustc_hash::FxHashMap;
 use crate::archive::View;
 use crate::simulation::{ActionId, Simulation};
 use in_flight::InFlight;
-use state::{BrokerSlots, Key, State};
+pub use signs::{Danger, Sign, Signs, Suspect};
+pub use state::Key;
+use state::{BrokerSlots, State};
 
 /// The position of a node in a view.
 #[derive(Clone, Copy)]
@@ -110,6 +115,24 @@ impl Diagnosis {
         views.add_coordinators(&state, &self.others);
         views.add_cluster(&state);
         &views.all
+    }
+
+    /// Replaces the list by the replicas of the partition, each with its signs.
+    pub fn find_suspects(&self, simulation: &Simulation<'_>, suspects: &mut Vec<Suspect>) {
+        let state = State::new(&simulation.world, self.partition, &self.brokers);
+        signs::find_suspects(&state, simulation, suspects);
+    }
+
+    /// Calls `visit` for each suspect that does not lead, with the symptoms of that replica and of its leader.
+    pub fn describe_suspects(
+        &mut self,
+        simulation: &Simulation<'_>,
+        suspects: &[Suspect],
+        visit: impl FnMut(&Suspect, &[Key]),
+    ) {
+        let state = State::new(&simulation.world, self.partition, &self.brokers);
+        self.views.in_flight.read(&state, simulation, &[]);
+        followers::describe(&state, &self.views.in_flight, suspects, visit);
     }
 }
 

@@ -18,7 +18,7 @@ use rustc_hash::FxHasher;
 use sim_core::SmallVec;
 
 /// The hash of a symptom, which stands for it. The compiler computes most of them, and a collision only makes the archive coarser.
-#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Key(u64);
 
 impl Key {
@@ -28,6 +28,10 @@ impl Key {
         let mut hasher = FxHasher::with_seed(1);
         symptom.hash(&mut hasher);
         Self(hasher.finish())
+    }
+
+    pub fn bits(self) -> u64 {
+        self.0
     }
 }
 

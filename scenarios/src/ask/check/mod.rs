@@ -74,7 +74,8 @@ fn check_whole(question: &Question, host: &dyn Host) -> Result<Findings<Checked>
     search.judge.bytes_max = question.exhaustive.bytes_max;
 
     // What the settings allow violates no property, and a short search finds it before the long one begins.
-    let mut short_searches = ShortSearches::begin(&search);
+    let announce = |outcome: &_| search.announce(outcome);
+    let mut short_searches = ShortSearches::begin(&search, &announce);
     let mut outcome = search_all_states(&search, &mut short_searches)?;
     // A known bug must not hide a new one, so the search goes on with its fix.
     let past_known = PastKnown::search(&search, &mut outcome)?;

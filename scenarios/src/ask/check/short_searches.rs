@@ -8,7 +8,7 @@ use checker::properties::no_acked_loss;
 use models::Kafka;
 use sim_core::Registered;
 use sim_diagnosis::answer::Doubt;
-use sim_diagnosis::answer::{Answer, Extent, Harm, Origin, Violation};
+use sim_diagnosis::answer::{Answer, Extent, Harm, Origin, Outcome, Violation};
 use sim_diagnosis::gaps::Gap;
 use sim_diagnosis::gaps::lacks_timeouts;
 use sim_diagnosis::judge::Judged;
@@ -28,13 +28,15 @@ pub(super) struct ShortSearches<'s> {
 }
 
 impl<'s> ShortSearches<'s> {
-    pub(super) fn begin(search: &'s Search<'s>) -> Self {
+    pub(super) fn begin(search: &'s Search<'s>, announce: &'s (dyn Fn(&Outcome) + Sync)) -> Self {
         let (question, options) = (search.question, &search.question.exhaustive);
         // A scenario that waits for one violation asks about nothing else.
         let is_open = !question.expected.expects_violation();
         let may_search = is_open && options.is_unbounded();
         let has_all_runs = !options.kills_only_brokers && options.bounds.max_depth.is_none();
-        let mut survey = Survey::new(search.judge, crate::catalogued, question.first_seed).counting_delays(may_search);
+        let mut survey = Survey::new(search.judge, crate::catalogued, question.first_seed)
+            .counting_delays(may_search)
+            .announcing(announce);
         if may_search {
             survey.search_with_few_delays(|harm| harm == Harm::Lost || question.scenario.properties.is_empty());
         }
@@ -65,7 +67,12 @@ impl<'s> ShortSearches<'s> {
 
     fn look_for_narrow_losses(&mut self) {
         if self.may_search && !std::mem::replace(&mut self.has_looked_for_narrow_losses, true) {
-            self.search.look_for_narrow_losses(&mut self.survey);
+            let search = self.search;
+            let mut races = self
+                .survey
+                .begin_races(search.race_goal(), search.question.jobs, search.judge.is_stopped);
+            self.survey.resume_races(&mut races, u64::MAX);
+            self.survey.note_bugs_within_reach();
         }
     }
 
@@ -125,6 +132,7 @@ impl<'s> ShortSearches<'s> {
         }
         if self.may_search {
             self.survey.minimise_faults();
+            self.survey.try_lagging_followers();
         }
         let beside = if counterexample.is_none() {
             self.survey.selected_violations().next()

@@ -118,6 +118,10 @@ impl FirstViolation {
 
 impl Explored {
     pub(super) fn new(search: &Search<'_>, plan: &Plan<'_>, part: Part, proof: Option<Proof>) -> Self {
+        let mut tried = Tried::of(plan, &part);
+        let seed_of = |seed: &mut u64| *seed = search.question.seed_at(seed.wrapping_sub(plan.first_seed));
+        tried.first.iter_mut().for_each(|(seed, _)| seed_of(seed));
+        tried.losing.iter_mut().for_each(|(_, seed)| seed_of(seed));
         Self {
             coverage: match proof {
                 _ if search.built.checks_nothing() => Coverage::NoPropertyApplies,
@@ -125,13 +129,22 @@ impl Explored {
                 None => Coverage::Seeds,
             },
             vacuous: None,
-            tried: Tried::of(plan, &part),
+            tried,
             runs: part.runs,
             first: None,
             groups: Vec::new(),
             small_world: None,
             notable: NotablePlays::default(),
             not_applicable: search.built.not_applicable.clone(),
+        }
+    }
+
+    /// Adds the witnesses and the faults of runs that are not those of the seeds.
+    pub(super) fn include(&mut self, exercise: Exercise) {
+        let thoroughness = &mut self.tried.thoroughness;
+        thoroughness.reached.0 |= exercise.reached.0;
+        for (fault, has_fired) in &mut thoroughness.faults {
+            *has_fired |= exercise.fired & 1 << *fault as u32 != 0;
         }
     }
 
@@ -193,7 +206,12 @@ impl Explored {
     }
 
     /// Returns the answer that `with_extent` makes, with its violations and its gaps.
-    pub(super) fn conclude(&mut self, search: &Search<'_>, with_extent: impl FnOnce(Extent) -> Answer) -> Answer {
+    pub(super) fn conclude(
+        &mut self,
+        search: &Search<'_>,
+        events_of_races: u64,
+        with_extent: impl FnOnce(Extent) -> Answer,
+    ) -> Answer {
         self.count_seeds_with_known_bugs();
         let has_ended_early = self.tried.first.is_some() || self.first.iter().any(|first| first.known.is_none());
         // A search that has ended early claims nothing, so it has no gaps.
@@ -213,6 +231,9 @@ impl Explored {
             (_, Some(why)) => Extent::Inconclusive(Doubt::Incomplete, why.clone()),
             (Coverage::Proved(proof), None) => Extent::AllStates(proof.states),
             (Coverage::Seeds, None) if has_ended_early => Extent::FirstViolation,
+            (Coverage::Seeds, None) if events_of_races > 0 => {
+                Extent::Sample(counted(events_of_races + self.tried.events, "random event"))
+            }
             (Coverage::Seeds, None) => Extent::Sample(counted(self.tried.runs, "random run")),
         });
         if let Some((_, seed)) = self.tried.losing

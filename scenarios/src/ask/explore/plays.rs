@@ -35,7 +35,7 @@ pub(super) fn explore(search: &Search<'_>) -> Result<Findings<Explored>, Refusal
             outcomes.push(outcome.clone());
         }
     }
-    let mut answer = explored.conclude(search, |extent| Answer::new(&question.scenario, outcomes, extent));
+    let mut answer = explored.conclude(search, 0, |extent| Answer::new(&question.scenario, outcomes, extent));
     if explored.tried.thoroughness.reached.has(RECORD_ACKED) {
         answer.watched.push(Harm::Lost);
     }

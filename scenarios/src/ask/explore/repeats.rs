@@ -1,6 +1,6 @@
 //! Runs some seeds a second time, for the outcomes that violate no selected property.
 
-use checker::explore::{Found, Plan, Run, Runner};
+use checker::explore::{Plan, Run, RunOutcome, Runner};
 use sim_diagnosis::answer::Harm;
 use sim_diagnosis::remaining::Remaining;
 use sim_diagnosis::survey::Survey;
@@ -59,29 +59,34 @@ pub(super) fn add_outcomes(
     }
 }
 
-/// Returns the first violation of these seeds in a cluster that checks other properties.
-fn repeat(search: &Search<'_>, runs: &[&Run], remaining: &Remaining, built: &ClusterSetup) -> Option<Found> {
+/// Runs these seeds in a cluster that checks other properties, until the first violation.
+fn repeat(search: &Search<'_>, runs: &[&Run], remaining: &Remaining, built: &ClusterSetup) -> RunOutcome {
     let (question, first) = (search.question, seeds::plan(search));
     let mut plan = Plan {
         sampler: first.sampler,
         steps_max: first.steps_max,
         ..built.plan()
     };
-    if question.sampling.strategy != Strategy::SingleRuns {
-        let explore = |run: &&Run| {
-            remaining
-                .explore(built, &plan, question.seed_at(run.at), Options::default())
-                .found
-        };
-        return runs.iter().find_map(explore);
-    }
+    let is_explored = question.sampling.strategy != Strategy::SingleRuns;
     // The end of a single run depends on whether there is a liveness property.
-    if plan.liveness.is_empty() {
+    if !is_explored && plan.liveness.is_empty() {
         plan.liveness = first.liveness;
     }
-    let mut sampler = Runner::new(&built.config, &plan);
-    runs.iter().find_map(|run| {
-        let found = sampler.run(question.seed_at(run.at), run.at).found;
-        found.filter(|found| !remaining.ends_at_known(built, found))
-    })
+    let mut sampler = (!is_explored).then(|| Runner::new(&built.config, &plan));
+    let mut all = RunOutcome::default();
+    for run in runs {
+        let seed = question.seed_at(run.at);
+        let outcome = match &mut sampler {
+            Some(sampler) => sampler.run(seed, run.at),
+            None => remaining.explore(built, &plan, seed, Options::default()),
+        };
+        all.events += outcome.events;
+        all.found = outcome
+            .found
+            .filter(|found| is_explored || !remaining.ends_at_known(built, found));
+        if all.found.is_some() {
+            break;
+        }
+    }
+    all
 }

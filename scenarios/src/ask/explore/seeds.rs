@@ -1,8 +1,12 @@
 //! Runs the seeds, and shrinks their violations.
 
-use checker::explore::{Found, FromState, OnViolation, Part, Plan, Source, explore_source};
+use std::collections::BTreeSet;
+use std::sync::{Mutex, PoisonError};
+
+use checker::explore::{Found, FromState, OnViolation, Part, Plan, SeedRunner, Source, Tried, explore_source};
+use models::config::Config;
 use models::settle::settled;
-use sim_diagnosis::answer::{Claim, Harm, Outcome};
+use sim_diagnosis::answer::{Claim, Outcome};
 use sim_diagnosis::case::Case;
 use sim_diagnosis::judge::{Judge, Judged};
 use sim_diagnosis::survey::Proof;
@@ -12,6 +16,7 @@ use sim_formats::build::Refusal;
 
 use super::small_world::{self, SmallWorldSearch};
 use super::{Explored, FirstViolation};
+use crate::ask::Question;
 use crate::ask::host::Progress;
 use crate::ask::question::Strategy;
 use crate::ask::search::Search;
@@ -43,58 +48,157 @@ pub(super) fn plan<'s>(search: &Search<'s>) -> Plan<'s> {
     }
 }
 
-/// Runs the seeds of a scenario without a script, unless there is a proof.
-pub(super) fn run(search: &Search<'_>, proof: Option<Proof>) -> Result<Explored, Refusal> {
-    let (question, sampling) = (search.question, &search.question.sampling);
-    let mut plan = plan(search);
-    if proof.is_some() {
-        plan.runs = 0;
+/// The seeds of a scenario without a script, as far as they have run.
+pub(super) struct Seeds<'s> {
+    search: &'s Search<'s>,
+    plan: Plan<'s>,
+    log: TriageLog,
+    /// The bugs and the properties whose violations were announced.
+    announced: Mutex<BTreeSet<&'static str>>,
+    part: Part,
+    small_world: Option<SmallWorldSearch>,
+}
+
+/// The seeds of a question from one place on.
+struct Later<'l> {
+    source: &'l dyn Source,
+    question: &'l Question,
+    first_place: u64,
+}
+
+impl Source for Later<'_> {
+    fn runner<'r>(&'r self, config: &'r Config) -> SeedRunner<'r> {
+        let mut run = self.source.runner(config);
+        Box::new(move |_, at| run(self.question.seed_at(self.first_place + at), self.first_place + at))
     }
-    let is_explored = sampling.strategy != Strategy::SingleRuns;
-    let is_stopped = || search.host.stop().is_some();
-    // A call that accepts any outcome does not wait for one violation. If it has a time limit, a known bug must not end it.
-    let is_hunt = question.has_deadline && question.expected.claim == Claim::Any;
-    let triage = Triage {
-        judge: search.judge,
-        plan: &plan,
-        strategy: if is_explored {
-            triage::Strategy::Explorer
-        } else {
-            triage::Strategy::Sampler
-        },
-        announce: &|judged: &Judged| {
-            if judged.known.is_some() && Harm::of(judged.case.property()) == Harm::Lost {
-                search.announce(|| Outcome::of(judged, crate::catalogued));
-            }
-        },
-        is_expected: &|property| !is_hunt && question.expected.accepts(property),
-        is_stopped: &is_stopped,
-        log: TriageLog::default(),
-    };
-    // Only a shrunk trace shows which bug it has met.
-    let is_triaged = sampling.shrinks && sampling.passes_known_bugs;
-    let start;
-    let source: &dyn Source = if is_triaged {
-        &triage
-    } else if is_explored {
-        &Explorer::new(&plan, &is_stopped)
-    } else {
-        start = settled(&search.built.config).into_values();
-        &FromState(&plan, &start)
-    };
-    let saved = sampling.saved_runs.clone().map(|runs| {
-        if is_triaged {
-            triage.joined(runs)
-        } else {
-            Part::joined_from(&plan, source, runs)
+}
+
+impl<'s> Seeds<'s> {
+    pub fn new(search: &'s Search<'s>) -> Self {
+        Self {
+            search,
+            plan: plan(search),
+            log: TriageLog::default(),
+            announced: Mutex::default(),
+            part: Part::default(),
+            small_world: None,
         }
-    });
-    let (part, small_world) = sample_or_search(search, &plan, source, saved)?;
-    let mut explored = Explored::new(search, &plan, part, proof);
-    explored.groups = triage.groups(explored.counted_runs().last().map_or(0, |run| run.at));
-    explored.small_world = small_world;
-    explored.first = first_violation(search, &explored);
-    Ok(explored)
+    }
+
+    /// Whether a seed has met a violation that ends the search, or the host has ended it.
+    pub fn has_ended(&self) -> bool {
+        self.part.first.is_some() && self.plan.on_violation == OnViolation::Stop || self.part.interrupted
+    }
+
+    /// Returns the events of the seeds up to the one that has ended the search.
+    pub fn events(&self) -> u64 {
+        Tried::of(&self.plan, &self.part).events
+    }
+
+    /// Runs all seeds at once, or joins the saved runs of all parts.
+    pub fn run_all(&mut self) -> Result<(), Refusal> {
+        let saved = self.search.question.sampling.saved_runs.clone();
+        (self.part, self.small_world) = self.with_source(|source, triage| {
+            let saved = saved.map(|runs| match triage {
+                Some(triage) => triage.joined(runs),
+                None => Part::joined_from(&self.plan, source, runs),
+            });
+            sample_or_search(self.search, &self.plan, source, saved)
+        })?;
+        Ok(())
+    }
+
+    /// Runs further seeds, as long as all seeds together stay within `allowance` events. Returns whether none is left.
+    pub fn resume(&mut self, allowance: u64) -> bool {
+        let (question, first_place) = (self.search.question, self.part.runs.len() as u64);
+        let mut allowed = 0;
+        let fitting = (0..self.plan.runs).take_while(|place| {
+            allowed += sim_explorer::events_of_seed(question.seed_at(*place));
+            allowed <= allowance
+        });
+        let end = fitting.count() as u64;
+        let plan = Plan {
+            runs: end.saturating_sub(first_place),
+            ..self.plan
+        };
+        let (host, events_before) = (self.search.host, self.events());
+        let mut show = |seeds, events| {
+            let (seeds, events) = (first_place + seeds, events_before + events);
+            host.progress(Progress::Seeds { seeds, events }).map_break(drop)
+        };
+        let mut part = self.with_source(|source, _| {
+            explore_source(
+                &plan,
+                &Later {
+                    source,
+                    question,
+                    first_place,
+                },
+                &mut show,
+            )
+        });
+        part.runs.iter_mut().for_each(|run| run.at += first_place);
+        self.part.runs.append(&mut part.runs);
+        self.part.first = self
+            .part
+            .first
+            .take()
+            .or(part.first.map(|(at, found)| (first_place + at, found)));
+        self.part.interrupted |= part.interrupted;
+        end == self.plan.runs
+    }
+
+    /// Calls `work` with the source of the runs. If it goes on past known bugs, `work` also gets it as a triage.
+    fn with_source<T>(&self, work: impl FnOnce(&dyn Source, Option<&Triage<'_>>) -> T) -> T {
+        let (search, plan) = (self.search, &self.plan);
+        let (question, sampling) = (search.question, &search.question.sampling);
+        let is_explored = sampling.strategy != Strategy::SingleRuns;
+        let is_stopped = || search.host.stop().is_some();
+        // Only a shrunk trace shows which bug it has met.
+        if !sampling.shrinks || !sampling.passes_known_bugs {
+            if is_explored {
+                return work(&Explorer::new(plan, &is_stopped), None);
+            }
+            return work(&FromState(plan, &settled(&search.built.config).into_values()), None);
+        }
+        // A call that accepts any outcome does not wait for one violation. If it has a time limit, a known bug must not end it.
+        let is_hunt = question.has_deadline && question.expected.claim == Claim::Any;
+        let triage = Triage {
+            judge: search.judge,
+            plan,
+            strategy: if is_explored {
+                triage::Strategy::Explorer
+            } else {
+                triage::Strategy::Sampler
+            },
+            announce: &|judged: &Judged| {
+                let is_first = self
+                    .announced
+                    .lock()
+                    .unwrap_or_else(PoisonError::into_inner)
+                    .insert(judged.name());
+                if is_first && sampling.strategy == Strategy::Default {
+                    search.announce(&Outcome::of(judged, crate::catalogued));
+                }
+            },
+            is_expected: &|property| !is_hunt && question.expected.accepts(property),
+            is_stopped: &is_stopped,
+            log: &self.log,
+        };
+        work(&triage, Some(&triage))
+    }
+
+    /// Shrinks the first violation. A proof replaces the runs.
+    pub fn finish(self, proof: Option<Proof>) -> Explored {
+        let part = if proof.is_some() { Part::default() } else { self.part };
+        let mut explored = Explored::new(self.search, &self.plan, part, proof);
+        explored.groups = self
+            .log
+            .groups_until(explored.counted_runs().last().map_or(0, |run| run.at));
+        explored.small_world = self.small_world;
+        explored.first = first_violation(self.search, &explored);
+        explored
+    }
 }
 
 /// Returns the runs. If they miss a bug of the catalogue, also searches its small world.

@@ -2,7 +2,7 @@
 
 use checker::properties;
 use models::terms::Fault;
-use sim_core::words::{counted, grouped, plural, prose_list};
+use sim_core::words::{counted, grouped, labelled_list, plural, prose_list};
 
 use super::Line;
 use crate::answer::{Answer, Cause, Extent, Harm, Origin, Outcome, phrases};
@@ -19,6 +19,12 @@ impl Answer {
         !is_open
             && self.watched.contains(&Harm::Lost)
             && (named.is_empty() || named.iter().any(|name| Harm::of(name) == Harm::Lost))
+    }
+
+    /// Whether it claims that no record is lost, as far as it has searched.
+    pub fn denies_losses(&self) -> bool {
+        let is_searched = matches!(self.extent, Extent::AllStates(_) | Extent::Sample(_));
+        is_searched && self.watched.contains(&Harm::Lost) && !self.outcomes.iter().any(Outcome::is_loss)
     }
 
     pub(super) fn unused_faults(&self) -> impl Iterator<Item = Fault> {
@@ -122,6 +128,31 @@ impl Answer {
             Extent::FirstViolation => unreachable!("a violation has an outcome"),
             Extent::Inconclusive(_, why) => why.clone(),
         }
+    }
+
+    pub(super) fn assumptions_line(&self) -> Option<Line> {
+        let assumptions = self.assumptions.iter().map(ToString::to_string);
+        (!self.assumptions.is_empty()).then(|| Line::Prose("assumes", prose_list(assumptions, "and")))
+    }
+
+    /// Returns the known bugs for which the faults suffice, although no search has found their loss.
+    pub fn open_bugs(&self) -> Vec<String> {
+        let name = |gap: &Gap| match gap {
+            Gap::NotRuledOut(bug) => Some(phrases::bug_name(bug)),
+            _ => None,
+        };
+        self.gaps.iter().filter_map(name).collect()
+    }
+
+    /// Names those bugs beside losses that the settings allow, because such a bug would fail a test that the allowed loss passes.
+    pub(super) fn open_bugs_line(&self) -> Option<Line> {
+        let mut losses = self.outcomes.iter().filter(|outcome| outcome.is_loss()).peekable();
+        let bugs = self.open_bugs();
+        if bugs.is_empty() || losses.peek().is_none() || !losses.all(|loss| loss.cause.is_allowed()) {
+            return None;
+        }
+        let text = format!("a loss by the {} is not ruled out", labelled_list("bug", bugs));
+        Some(Line::Prose("not found", text))
     }
 
     pub(super) fn extent_line(&self, head: Option<&Outcome>) -> Option<Line> {

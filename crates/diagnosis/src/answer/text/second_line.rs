@@ -22,6 +22,9 @@ impl Answer {
         };
         let mut sentences: Vec<String> = self.unused_faults().take(1).map(never).collect();
 
+        if self.scenario.faults.wipe > 0 && self.unused_faults().all(|fault| fault != Fault::Wipe) {
+            sentences.push("A wipe empties only the disk of a broker that has already stopped.".to_owned());
+        }
         if self.scenario.faults.restore > 0 && self.unused_faults().all(|fault| fault != Fault::Restore) {
             sentences.push("The search takes no backup of a running broker.".to_owned());
         }
@@ -138,20 +141,16 @@ impl Answer {
     }
 
     fn about_gaps(&self, head: Option<&Outcome>) -> Vec<String> {
-        let open: Vec<String> = self
-            .gaps
-            .iter()
-            .filter_map(|gap| match gap {
-                Gap::NotRuledOut(bug) => Some(bug_name(bug)),
-                _ => None,
-            })
-            .collect();
+        let open = self.open_bugs();
         let mut sentences = Vec::new();
         if !open.is_empty() {
             sentences.push(format!(
                 "A loss by the {} is NOT RULED OUT.",
                 labelled_list("bug", open)
             ));
+        }
+        if self.gaps.iter().any(|gap| matches!(gap, Gap::LossWithLag(_))) {
+            sentences.push("If the followers lag, these faults DO LOSE a record.".to_owned());
         }
         if self.gaps.contains(&Gap::Timeouts) {
             sentences.push("Timeouts are searched only in part.".to_owned());
@@ -170,7 +169,7 @@ impl Answer {
             && self
                 .gaps
                 .iter()
-                .any(|gap| !matches!(gap, Gap::Timeouts | Gap::NotRuledOut(_)))
+                .any(|gap| !matches!(gap, Gap::Timeouts | Gap::NotRuledOut(_) | Gap::LossWithLag(_)))
         {
             sentences.push(format!("See the {} below.", plural(self.gaps.len(), "gap", "gaps")));
         }

@@ -1,0 +1,226 @@
+//! Tests the stages of `sim explore`: the losses that need a race, what an answer assumes, and what its seed decides.
+
+use std::collections::BTreeSet;
+
+use serde_json::{Value, json};
+
+use crate::known::answer;
+use crate::outcomes::{causes, check, folder};
+
+const CLEAN: &str = "--set unclean.leader.election.enable=false";
+
+/// Returns the values of one key in a list of objects.
+fn all<'v>(list: &'v Value, key: &str) -> Vec<&'v str> {
+    let objects = list.as_array().into_iter().flatten();
+    objects.map(|object| object[key].as_str().unwrap()).collect()
+}
+
+/// Returns the text of an answer without its line breaks.
+#[track_caller]
+fn prose(line: &str, code: i32) -> String {
+    let ran = folder().line(line);
+    assert_eq!(ran.code, code, "sim {line}\n{}{}", ran.stdout, ran.stderr);
+    ran.stdout.split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+#[test]
+fn the_answer_names_the_stage_of_each_outcome_and_the_events_of_each_stage() {
+    let line = "explore tour --release 4.4 --set replication.factor=2 --set acks=1 --faults kill=1";
+    let result = check(line, 0, &["lost: acks=1"]);
+    let loss = &result["outcomes"][0];
+    assert_eq!(
+        [&loss["stage"], &loss["only_by_stored_trace"]],
+        [&json!("few-delays"), &json!(false)]
+    );
+    assert_eq!(
+        all(&result["stages"], "name"),
+        ["few-delays", "races", "seeds", "explain"]
+    );
+    assert!(
+        result["stages"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .all(|stage| stage["events"].as_u64() > Some(0))
+    );
+    assert!(result["assumes"].is_null(), "a loss needs no assumption");
+    let ran = folder().line(&format!("{line} -v"));
+    assert!(
+        ran.stdout.contains("events, and found: lost (allowed: acks=1)"),
+        "{}",
+        ran.stdout
+    );
+    assert!(
+        ran.stderr.contains("found so far: one crash can lose"),
+        "{}",
+        ran.stderr
+    );
+}
+
+#[test]
+#[ignore = "slow"]
+fn races_with_zookeeper_are_found_without_a_hint() {
+    for (question, bug) in [
+        ("zk-2.0 --faults pause=1,stop=2", "kip-320"),
+        ("zk-0.11 --faults kill=1,stop=1", "kip-380"),
+        (
+            "zk-1.1 --set replication.factor=4 --faults kill=1,stop=1,slow-disk=1,expiry=1",
+            "kafka-7128",
+        ),
+    ] {
+        let result = check(
+            &format!("explore tour {CLEAN} --release {question}"),
+            1,
+            &[&format!("lost: {bug}")],
+        );
+        assert_eq!(result["outcomes"][0]["stage"], "races");
+    }
+}
+
+#[test]
+#[ignore = "slow"]
+fn a_stalled_leader_drops_all_its_followers_without_a_delay() {
+    let unclean = "--set min.insync.replicas=1 --set unclean.leader.election.enable=true";
+    for (question, code, cause) in [
+        (
+            &*format!("zk-3.9 {unclean} --faults slow-disk=1,kill=1"),
+            1,
+            "lost: unclean election",
+        ),
+        (
+            "3.9 --set min.insync.replicas=3 --faults slow-disk=1,dir-fail=1",
+            1,
+            "lost: kip-966",
+        ),
+        (
+            "4.4 --set min.insync.replicas=1 --faults slow-disk=1,power=1",
+            1,
+            "lost: only one copy promised",
+        ),
+    ] {
+        let result = check(&format!("explore tour --release {question}"), code, &[cause]);
+        assert!(
+            result["outcomes"][0]["delays"].as_array().unwrap().len() <= 1,
+            "{result}"
+        );
+    }
+}
+
+#[test]
+#[ignore = "slow"]
+fn a_combined_node_that_loses_its_disk_can_lose_a_record() {
+    for release in ["4.4", "3.9"] {
+        let result = check(
+            &format!("explore combined.ron --release {release}"),
+            1,
+            &["lost: wiped-voter"],
+        );
+        assert_eq!(result["outcomes"][0]["stage"], "races");
+    }
+}
+
+#[test]
+#[ignore = "slow"]
+fn each_seed_has_its_own_runs_and_the_same_bytes_with_any_number_of_threads() {
+    let run = |seed: u64, jobs: u64| {
+        let folder = folder();
+        let ran = folder.line(&format!(
+            "explore tour --release 4.4 --faults kill=3 --seed {seed} --jobs {jobs} -v"
+        ));
+        assert!(
+            ran.code == 1 && ran.stdout.contains("forgotten-proposal"),
+            "{}",
+            ran.stdout
+        );
+        let trace = folder.read(&format!("out/kraft-4.4-{seed}.trace.ron"));
+        (ran.stdout, trace.split_once("steps: [").unwrap().1.to_owned())
+    };
+    let runs: Vec<(String, String)> = (1..=4).map(|seed| run(seed, 1)).collect();
+    assert_eq!(BTreeSet::from_iter(runs.iter().map(|(_, steps)| steps)).len(), 4);
+    assert_eq!([run(1, 2), run(2, 5)], runs[..2]);
+}
+
+#[test]
+#[ignore = "slow"]
+fn the_tour_finds_all_its_losses_by_searching() {
+    for seed in 0..4 {
+        let whole = answer(&folder(), &format!("explore --seed {seed}"), 0);
+        let rows = whole["results"].as_array().unwrap();
+        let found: Vec<String> = rows.iter().map(|row| causes(row).remove(0)).collect();
+        assert_eq!(
+            found,
+            ["lost: kip-101", "lost: forgotten-proposal", "lost: unclean election"]
+        );
+        assert!(
+            rows.iter().all(|row| row["outcomes"][0]["stage"].is_string()),
+            "{whole}"
+        );
+    }
+}
+
+#[test]
+fn an_answer_without_a_loss_assumes_only_what_its_faults_leave_out() {
+    let two = "explore tour --set replication.factor=2 --release";
+    for (question, assumed) in [
+        ("4.4 --faults stop=1", &["no-lag", "no-controller-failure"][..]),
+        ("4.4 --faults slow-disk=1", &["no-controller-failure"]),
+        ("zk-3.9 --faults reset=1", &["no-lag"]),
+        ("4.4 --faults kill=0", &[]),
+    ] {
+        let whole = answer(&folder(), &format!("{two} {question}"), 0);
+        assert_eq!(all(&whole["results"][0]["assumes"], "name"), assumed, "{question}");
+    }
+}
+
+#[test]
+#[ignore = "slow"]
+fn a_proof_says_that_lagging_followers_would_lose_a_record() {
+    let question = "tour --release 4.4 --set min.insync.replicas=1 --faults power=1";
+    for verb in ["explore", "check"] {
+        let text = prose(&format!("{verb} {question}"), 0);
+        assert!(
+            text.starts_with("verdict HOLDS") && !text.contains("unregistered-follower"),
+            "{text}"
+        );
+        assert!(
+            text.contains("If the followers lag, these faults DO LOSE a record"),
+            "{text}"
+        );
+        assert!(text.contains("add expiry=2 to --faults"), "{text}");
+    }
+    let lagging = answer(&folder(), &format!("explore {question},expiry=2 --fail-on new"), 0);
+    assert_eq!(causes(&lagging["results"][0])[0], "lost: only one copy promised");
+}
+
+#[test]
+#[ignore = "slow"]
+fn a_verdict_says_which_disk_a_wipe_can_empty() {
+    let text = prose("explore tour --release 3.9 --faults kill=2,wipe=1", 0);
+    assert!(
+        text.contains("A wipe empties only the disk of a broker that has already stopped"),
+        "{text}"
+    );
+}
+
+#[test]
+#[ignore = "slow"]
+fn an_old_release_with_chosen_faults_exits_like_any_other() {
+    assert!(prose("check tour --release zk-0.10 --faults reset=1", 0).starts_with("verdict HOLDS"));
+    assert!(prose("explore tour --release zk-0.10 --faults kill=1", 0).starts_with("verdict none found"));
+    assert!(prose("explore tour --release zk-0.10 --faults kill=2", 1).starts_with("verdict LOST"));
+}
+
+#[test]
+fn an_admission_before_the_commit_is_a_stale_expansion_too() {
+    let text = prose("replay admitted-before-commit.trace.ron", 0);
+    assert!(text.contains("(known bug stale-expansion)"), "{text}");
+}
+
+#[test]
+fn a_replay_that_continues_lets_each_timer_fire() {
+    let text = prose("replay returning-record.trace.ron --continue quiet", 0);
+    assert!(
+        text.contains("until the cluster is quiescent") && text.contains("leader 2 -> 3"),
+        "{text}"
+    );
+}

@@ -1,0 +1,56 @@
+//! What a search takes for granted, although a real cluster does not guarantee it.
+
+use std::fmt;
+
+use models::config::{Config, Control};
+use sim_formats::scenario::schema::Scenario;
+
+use crate::gaps::lacks_timeouts;
+
+/// A failure that a scenario leaves out, and that could lose a record together with its faults.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Assumption {
+    /// No running follower falls so far behind that it leaves the ISR.
+    FollowersKeepUp,
+    /// The model never fails a single KRaft controller.
+    ControllersWork,
+    /// The model never wipes the disks of ZooKeeper.
+    ZooKeeperKeepsData,
+}
+
+/// Returns the assumptions of a search. There are none without a fault or without a follower, because only an election makes them matter.
+pub fn assumptions_of(scenario: &Scenario, config: &Config) -> Vec<Assumption> {
+    let has_followers = config.partitions.iter().any(|placed| placed.hosts.len() > 1);
+    if !has_followers || scenario.faults.listed().next().is_none() {
+        return Vec::new();
+    }
+    let can_lag = scenario.faults.expiry > 0 || lacks_timeouts(scenario);
+    let of_control_plane = match config.control {
+        Control::Kraft => Some(Assumption::ControllersWork),
+        Control::ZooKeeper { .. } if config.can_lose_data() => Some(Assumption::ZooKeeperKeepsData),
+        Control::ZooKeeper { .. } | Control::Quorum => None,
+    };
+    let of_followers = (!can_lag).then_some(Assumption::FollowersKeepUp);
+    of_followers.into_iter().chain(of_control_plane).collect()
+}
+
+impl Assumption {
+    /// Returns its name in the JSON.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::FollowersKeepUp => "no-lag",
+            Self::ControllersWork => "no-controller-failure",
+            Self::ZooKeeperKeepsData => "no-zookeeper-loss",
+        }
+    }
+}
+
+impl fmt::Display for Assumption {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            Self::FollowersKeepUp => "the followers do not lag",
+            Self::ControllersWork => "the controllers do not fail",
+            Self::ZooKeeperKeepsData => "ZooKeeper does not lose data",
+        })
+    }
+}

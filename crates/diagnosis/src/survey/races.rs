@@ -1,0 +1,263 @@
+//! Runs the rounds of the guided search for lost records, and goes on past the losses that they find.
+//!
+//! A round depends on the losses of all earlier rounds. Other threads run the next rounds ahead, and their work is dropped if an
+//! earlier round finds a loss. So the result does not depend on the number of threads.
+
+use std::cell::{Cell, RefCell};
+
+use checker::explore::Found;
+use checker::properties::{no_acked_loss, no_committed_loss};
+use models::config::Config;
+use models::terms::{Lane, UncleanElection};
+use sim_core::{Purpose, Stream};
+use sim_explorer::{Delay, Options, RoundEnd, search_races};
+use sim_formats::scenario::changes::changed;
+use sim_formats::scenario::schema::Scenario;
+
+use super::Survey;
+use super::in_order::run_in_order;
+use crate::answer::{Cause, Outcome};
+use crate::assumptions::{Assumption, assumptions_of};
+use crate::case::checking;
+use crate::gaps::Gap;
+use crate::judge::Judged;
+use crate::kinds::{Kind, for_races};
+use crate::remaining::{NO_PROMISED_LOSS, Remaining};
+use crate::within_reach::bugs_within_reach;
+
+/// The events of the first round. Each further round has twice as many, up to a limit that keeps its saved states small.
+const EVENTS_OF_FIRST_ROUND: u64 = 25_000;
+const DOUBLINGS_MAX: u64 = 3;
+/// The events of the first two rounds. They are enough for one fault, and for a search that only confirms or improves another result.
+pub const EVENTS_OF_SHORT_SEARCH: u64 = 75_000;
+/// The events after which a search gives up: usually, if it asks for all causes, and if it has seen a flaw of the protocol.
+const EVENTS_USUAL: u64 = 175_000;
+const EVENTS_FOR_ALL_CAUSES: u64 = 375_000;
+const EVENTS_AFTER_FLAW: u64 = 975_000;
+/// Naming a cause takes as long as thousands of runs, so a round ends once it has met so many losses with a known cause.
+const REPEATED_LOSSES_MAX: u32 = 5;
+
+/// When the rounds end.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum RaceGoal {
+    /// At the first loss, or after so many events. Unless the rounds see a flaw of the protocol, they end after a third of these.
+    FirstLoss(u64),
+    /// Soon after the first loss. A few more rounds look for a bug behind an allowed loss, or for a plain loss behind a narrow race.
+    MainLoss,
+    /// When the rounds have found no loss with another cause for some time.
+    AllCauses,
+    /// When the caller stops them.
+    Endless,
+}
+
+/// The progress of the guided search, which can be resumed.
+pub struct Races<'r> {
+    goal: RaceGoal,
+    jobs: usize,
+    is_stopped: &'r (dyn Fn() -> bool + Sync),
+    /// The rounds take these clusters in turn.
+    clusters: Vec<Kind>,
+    next_round: u64,
+    first_round_after_loss: u64,
+    /// The events that the rounds so far were allowed, and that number at the latest new loss.
+    allowed: u64,
+    allowed_at_loss: u64,
+    has_seen_flaw: bool,
+    /// Whether the settings and the faults can allow a loss, which would need no race.
+    can_allow_loss: bool,
+}
+
+struct RoundResult {
+    end: RoundEnd,
+    /// A loss with a cause that the survey does not have yet.
+    loss: Option<Judged>,
+}
+
+impl Races<'_> {
+    /// After each new loss, the rounds are short again.
+    fn events_of(&self, round: u64) -> u64 {
+        let doublings = (round - self.first_round_after_loss) / self.clusters.len() as u64;
+        EVENTS_OF_FIRST_ROUND << doublings.min(DOUBLINGS_MAX)
+    }
+
+    fn cluster_of(&self, round: u64) -> &Kind {
+        &self.clusters[(round % self.clusters.len() as u64) as usize]
+    }
+}
+
+impl<'s> Survey<'s> {
+    pub fn begin_races<'r>(&self, goal: RaceGoal, jobs: usize, is_stopped: &'r (dyn Fn() -> bool + Sync)) -> Races<'r> {
+        let config = Remaining::of(self.scenario()).built().config;
+        Races {
+            goal,
+            jobs,
+            is_stopped,
+            clusters: for_races(self.scenario(), &config),
+            next_round: 0,
+            first_round_after_loss: 0,
+            allowed: 0,
+            allowed_at_loss: 0,
+            has_seen_flaw: false,
+            can_allow_loss: can_allow_loss(&config),
+        }
+    }
+
+    /// Searches until the first loss, with at most so many events.
+    pub fn search_for_narrow_loss(&mut self, events: u64) {
+        let mut races = self.begin_races(RaceGoal::FirstLoss(events), 1, self.judge.is_stopped);
+        self.resume_races(&mut races, u64::MAX);
+    }
+
+    /// Runs further rounds, as long as all rounds together stay within `allowance` events. Returns whether they have reached their goal.
+    pub fn resume_races(&mut self, races: &mut Races<'_>, allowance: u64) -> bool {
+        loop {
+            let (limit, first) = (self.limit_of(races), races.next_round);
+            let (mut end, mut allowed) = (first, races.allowed);
+            while allowed + races.events_of(end) <= limit.min(allowance) {
+                allowed += races.events_of(end);
+                end += 1;
+            }
+            if end == first || (races.is_stopped)() {
+                return end > first || allowed + races.events_of(end) > limit;
+            }
+            let run = |round, is_needless: &(dyn Fn() -> bool + Sync)| self.run_round(races, round, is_needless);
+            let is_last = |result: &RoundResult| result.loss.is_some() || (races.is_stopped)();
+            for result in run_in_order(first..end, races.jobs, run, is_last) {
+                self.count(result.end.events);
+                self.exercise.reached.0 |= result.end.reached.0;
+                self.exercise.fired |= result.end.fired;
+                races.has_seen_flaw |= result.end.has_seen_flaw;
+                self.gaps
+                    .extend(result.end.has_returning_record.then_some(Gap::ReturningRecord));
+                races.allowed += races.events_of(races.next_round);
+                if let Some(judged) = &result.loss {
+                    (races.allowed_at_loss, races.first_round_after_loss) = (races.allowed, races.next_round + 1);
+                    let cluster = races.cluster_of(races.next_round).clone();
+                    self.in_clusters(vec![cluster], &|survey| survey.add(judged));
+                }
+                races.next_round += 1;
+            }
+        }
+    }
+
+    /// Returns the events that all rounds together may have.
+    fn limit_of(&self, races: &Races<'_>) -> u64 {
+        // Only every second round has the quorum, or each kind of partition.
+        let for_each_cluster = |events: u64| events * races.clusters.len().min(2) as u64;
+        let whole = for_each_cluster(match self.failures(2) {
+            0 => return 0,
+            1 => EVENTS_OF_SHORT_SEARCH,
+            _ if races.has_seen_flaw => EVENTS_AFTER_FLAW,
+            _ if races.goal == RaceGoal::AllCauses => EVENTS_FOR_ALL_CAUSES,
+            _ => EVENTS_USUAL,
+        });
+        let losses = || self.outcomes.iter().filter(|outcome| outcome.is_loss());
+        let lacks_bug = losses().all(|loss| loss.cause.is_allowed());
+        let lacks_plain_loss = races.can_allow_loss && losses().all(Outcome::is_narrow);
+        match races.goal {
+            _ if self.open_loss_properties().is_empty() => 0,
+            RaceGoal::FirstLoss(events) if self.loss().is_none() && races.has_seen_flaw => whole.min(events),
+            RaceGoal::FirstLoss(events) if self.loss().is_none() => whole.min(events / 3),
+            RaceGoal::MainLoss if self.loss().is_none() => whole,
+            RaceGoal::MainLoss if lacks_bug || lacks_plain_loss => races.allowed_at_loss + EVENTS_OF_SHORT_SEARCH,
+            RaceGoal::FirstLoss(_) | RaceGoal::MainLoss => 0,
+            RaceGoal::AllCauses => races.allowed_at_loss + whole,
+            RaceGoal::Endless => u64::MAX,
+        }
+    }
+
+    /// Returns the properties about lost records, without those that an allowed loss has violated. A run ends at its first violation,
+    /// so they would hide the bugs behind that loss.
+    fn open_loss_properties(&self) -> Vec<&'static str> {
+        let allowed = || {
+            self.outcomes
+                .iter()
+                .filter(|outcome| outcome.is_loss() && outcome.cause.is_allowed())
+        };
+        self.applicable(|name| match name {
+            NO_PROMISED_LOSS => true,
+            _ if name == no_acked_loss::ABOUT.name => allowed().next().is_none(),
+            _ => name == no_committed_loss::ABOUT.name && allowed().all(|loss| loss.property != name),
+        })
+    }
+
+    /// Returns the scenario of a round. A bug that is easy to find hides others, but its fix can hide others too. So a third of the
+    /// rounds have the fixes of all bugs that were found, and the others only some of them.
+    fn with_some_fixes(&self, scenario: &Scenario, random: &mut Stream) -> Scenario {
+        let has_all = random.below(3) == 0;
+        let mut searched = checking(scenario, &self.open_loss_properties());
+        for outcome in self.outcomes.iter().filter(|outcome| outcome.is_loss()) {
+            if let Cause::Bug { known, .. } = outcome.cause
+                && (has_all || random.below(2) == 0)
+            {
+                searched = changed(&searched, &known.fix());
+            }
+        }
+        searched
+    }
+
+    fn run_round(&self, races: &Races<'_>, round: u64, is_needless: &(dyn Fn() -> bool + Sync)) -> RoundResult {
+        // Neighbouring seeds must not share rounds.
+        let mut random = Stream::new(Stream::new(self.seed, Purpose::Faults).word() ^ round, Purpose::Faults);
+        let cluster = &races.cluster_of(round).scenario;
+        let searched = self.with_some_fixes(cluster, &mut random);
+        let built = Remaining::of(&searched).built();
+        let (loss, repeated) = (RefCell::new(None), Cell::new(0));
+        let is_ignored = |found: &Found| {
+            let judged = self.of(cluster).judged(found.clone(), &searched);
+            let is_new = self.is_of_release(&judged) && {
+                let outcome = Outcome::of(&judged, self.catalogue);
+                !self
+                    .outcomes
+                    .iter()
+                    .any(|earlier| earlier.is_loss() && earlier.is_like(&outcome))
+            };
+            repeated.set(repeated.get() + 1);
+            loss.replace(is_new.then_some(judged));
+            !is_new
+        };
+        let options = Options {
+            events: Some(races.events_of(round)),
+            is_ignored: &is_ignored,
+            is_stopped: &|| repeated.get() == REPEATED_LOSSES_MAX || is_needless() || (races.is_stopped)(),
+            ..Options::default()
+        };
+        let end = search_races(&built.config, &built.plan(), random.word(), options);
+        RoundResult { end, loss: loss.take() }
+    }
+
+    /// Notes the known bugs of the release for which the faults suffice. The answer names those that no search has found.
+    pub fn note_bugs_within_reach(&mut self) {
+        let bugs = bugs_within_reach(self.scenario(), self.catalogue);
+        self.gaps.extend(bugs.into_iter().map(Gap::NotRuledOut));
+    }
+
+    /// If no follower can lag in the scenario, searches whether lag alone would turn its faults into a loss.
+    pub fn try_lagging_followers(&mut self) {
+        let config = Remaining::of(self.scenario()).built().config;
+        let is_assumed = assumptions_of(self.scenario(), &config).contains(&Assumption::FollowersKeepUp);
+        if self.loss().is_some() || !is_assumed || !can_allow_loss(&config) {
+            return;
+        }
+        let replicas = config.partitions.iter().map(|placed| placed.assignment.len()).max();
+        let mut lagging = self.scenario().clone();
+        lagging.faults.expiry = replicas.unwrap_or(1) as u8 - 1;
+        let mut survey = self.of(&lagging);
+        survey.search_for_narrow_loss(3 * EVENTS_OF_SHORT_SEARCH);
+        let is_fetch = |delay: &Delay| matches!(delay, Delay::Connection(Lane::Fetch(_), ..));
+        let loss = survey
+            .loss()
+            .filter(|loss| loss.cause.is_allowed() || loss.delays.iter().flatten().all(is_fetch));
+        let timeouts = loss.map(|loss| loss.faults.expiry).filter(|timeouts| *timeouts > 0);
+        self.gaps.extend(timeouts.map(Gap::LossWithLag));
+    }
+}
+
+/// Whether a disk can lose records, or a replica outside the ISR can be elected.
+fn can_allow_loss(config: &Config) -> bool {
+    config.can_lose_data()
+        || config
+            .topics
+            .iter()
+            .any(|topic| topic.settings.unclean == UncleanElection::Allowed)
+}
