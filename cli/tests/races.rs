@@ -224,3 +224,9 @@ fn a_replay_that_continues_lets_each_timer_fire() {
         "{text}"
     );
 }
+
+#[test]
+fn a_race_that_no_short_search_repeats_gets_the_bug_whose_fix_prevents_it() {
+    let text = prose("replay restarted-leader.trace.ron", 0);
+    assert!(text.contains("(known bug KIP-380"), "{text}");
+}

@@ -85,26 +85,14 @@ fn fixed_since(catalogue: Catalogue, case: &Case) -> Option<&'static Known> {
         built.map_or(0, |built| case.possible_steps_in(&built).len())
     };
     let bug = suspects.map(|bug| &bug.known).max_by_key(steps_kept)?;
-    is_fixed_by_now(case).then_some(bug)
-}
-
-/// Returns the scenario with only the faults of a case, and the same in the newest release.
-fn small_and_newest(case: &Case) -> [Scenario; 2] {
-    let small = checking(&small_scenario(case), &[case.property()]);
-    let mut newest = in_newest_release(case, small.clone());
-    newest.switches.retain(|switch, _| known::has_fix(&small, switch));
-    [small, newest]
-}
-
-/// Whether a search with the faults of a case finds its violation, but not in the newest release.
-fn is_fixed_by_now(case: &Case) -> bool {
-    let [small, newest] = small_and_newest(case);
-    is_found_in(&small, case) && !is_found_in(&newest, case)
+    is_absent_in_newest(case).then_some(bug)
 }
 
 /// Whether the release of a case is an old one, and neither its steps nor a search have its violation in the newest release.
 pub(crate) fn is_absent_in_newest(case: &Case) -> bool {
-    let [small, newest] = small_and_newest(case);
+    let small = checking(&small_scenario(case), &[case.property()]);
+    let mut newest = in_newest_release(case, small.clone());
+    newest.switches.retain(|switch, _| known::has_fix(&small, switch));
     newest.preset != small.preset && case.repeated_in(&newest).is_none() && !is_found_in(&newest, case)
 }
 
