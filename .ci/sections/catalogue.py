@@ -59,9 +59,9 @@ def discovery(run: Run) -> None:
         table = run.work / name
         table.write_text("\n".join(bugs) + "\n")
         score: list[Word] = [sys.executable, DISCOVERY / "score.py", run.sim(), "--table", table]
-        score += ["--samplers", "explorer", "--seed", run.settings.seed]
-        if run.settings.share:
-            score += ["--seeds", DISCOVERY_SEEDS]
+        # A share must not depend on the speed of the machine, and only the seeds alone can be counted.
+        score += ["--samplers", "explorer", "--seeds", DISCOVERY_SEEDS] if run.settings.share else ["--samplers", "default"]
+        score += ["--seed", run.settings.seed]
         # The explorer finds three quarters and more, but the number depends on the seed and on the machine.
         run.check(*score, "--at-least", len(bugs) // 3)
         if run.has_size(10, f"the scenarios of {name} with the fixes"):

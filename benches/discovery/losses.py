@@ -1,79 +1,87 @@
 #!/usr/bin/env python3
-"""Counts the known losses that the default search finds without their stored traces.
+"""Asks the default search for known losses, and counts its wrong answers.
 
-Each bug that loses a record by faults alone is asked for in its first and its last release, with three and with four replicas.
+Each row of losses.tsv has a bug, a release, a number of replicas, and faults with which that bug loses a record.
+The folder `losses` has a trace for each row, which proves that, and which this script replays first. The search never sees it.
 An old release has several such bugs, so the search goes on past each with `--fail-on new`.
 
 python3 benches/discovery/losses.py target/release/sim [BUG...]
 """
 
+import csv
 import json
 import subprocess
 import sys
 import tempfile
 from collections import Counter
-from itertools import product
+from functools import cache
 from pathlib import Path
-from typing import NamedTuple
+from typing import Any, NamedTuple
+
+HERE = Path(__file__).resolve().parent
+WRONG, NEW, ANOTHER, NAMED = RESULTS = ("WRONG: none found", "WRONG: called NEW", "only another loss", "named")
 
 
-class Loss(NamedTuple):
-    bug: str
-    releases: str
-    # Those of its trace, with a crash for the election if that ends earlier: for three replicas, and for four if they differ.
-    # Most traces have KRaft, so a bug may need more with ZooKeeper.
+class Question(NamedTuple):
+    release: str
+    replicas: str
     faults: str
-    settings: str = ""
+    settings: str
 
 
-LOSSES = [
-    Loss("kip-101", "zk-0.8.1 zk-0.10", "kill=2"),
-    Loss("kip-279", "zk-0.11 zk-1.1", "kill=1,expiry=2"),
-    Loss("kafka-7164", "zk-0.11 zk-1.1", "kill=1,expiry=2"),
-    Loss("kip-320", "zk-0.8.1 zk-2.0", "kill=1,pause=1,expiry=2"),
-    Loss("kafka-7128", "zk-0.8.1 zk-1.1", "kill=1,expiry=2"),
-    Loss("kafka-7415", "zk-0.11 zk-1.1", "kill=2,expiry=1"),
-    Loss("kafka-18991", "zk-0.11 zk-2.5", "kill=1,expiry=2"),
-    Loss("kip-966", "kraft-3.3 kraft-4.0", "power=1,stop=2 power=1,stop=3"),
-    Loss("kip-903", "zk-2.8 kraft-3.3", "kill=1,power=1,expiry=1"),
-    Loss("kafka-15221", "kraft-3.5 kraft-3.6", "kill=1,power=1,expiry=1"),
-    Loss("kafka-15375", "kraft-3.3", "kill=1,power=1,stop=1"),
-    Loss("kafka-13773", "zk-2.8", "kill=1,power=1,full-disk=1"),
-    Loss("emptied-elr", "kraft-4.1 kraft-4.2", "power=1,wipe=1,expiry=3 power=1,wipe=1,expiry=4", "min.insync.replicas=3"),
-    Loss("forgotten-proposal", "kraft-3.3 kraft-4.4", "kill=1,expiry=1"),
-    Loss("unregistered-follower", "kraft-3.5 kraft-4.4", "kill=2,power=1", "registration_race=open"),
-    Loss("full-disk", "kraft-4.0 kraft-4.4", "full-disk=3 full-disk=4"),
-    Loss("lossy-restart", "zk-0.8.1 zk-3.9", "power=1"),
-    Loss("late-proposal", "kraft-4.4", "kill=1,late=1,expiry=2", "min.insync.replicas=1"),
-    Loss("segment-gap", "kraft-4.4", "kill=1,power=1,roll=1"),
-]
-
-
-def result_of(sim: Path, loss: Loss, release: str, replicas: int) -> str:
-    faults = loss.faults.split()[0 if replicas == 3 else -1]
-    settings = [f"replication.factor={replicas}", "unclean.leader.election.enable=false", *loss.settings.split()]
-    command = f"explore tour --release {release} --faults {faults} --fail-on new --jobs 1 --no-config --format json".split()
+def answer_of(sim: Path, *words: str) -> dict[str, Any]:
     with tempfile.TemporaryDirectory() as folder:
-        ran = subprocess.run([sim, *command, *(f"--set={one}" for one in settings)], cwd=folder, capture_output=True, check=False)
-    [answer] = json.loads(ran.stdout)["results"]
-    lost = [one for one in answer["outcomes"] if one["outcome"] == "lost" and not one["further_crashes"]]
-    if any(one["cause"] == "new" for one in answer["outcomes"]):
-        return "NEW"
-    if any(one["name"] == loss.bug and not one["only_by_stored_trace"] for one in lost):
-        return "found"
-    if lost:
-        return "only by its stored trace" if any(one["name"] == loss.bug for one in lost) else "another loss"
-    return "green, names it" if any(gap["name"] == loss.bug for gap in answer.get("gaps", [])) else "GREEN"
+        ran = subprocess.run([sim, *words, "--no-config", "--format", "json"], cwd=folder, capture_output=True, check=False)
+    answer: dict[str, Any] = json.loads(ran.stdout)
+    return answer
+
+
+def losses_in(outcomes: list[dict[str, Any]]) -> list[dict[str, Any]]:
+    return [one for one in outcomes if one["outcome"] == "lost" and not one["further_crashes"]]
+
+
+def is_proved(sim: Path, bug: str, question: Question) -> bool:
+    """Whether the trace of a row loses a record by its bug, in its release and within its faults."""
+    trace = HERE / "losses" / f"{bug}.{question.release}.{question.replicas}.trace.ron"
+    budget = {name: int(number) for name, number in (fault.split("=") for fault in question.faults.split(","))}
+    losses = losses_in(answer_of(sim, "replay", str(trace))["outcomes"])
+    fitting = (loss for loss in losses if all(number <= budget.get(name, 0) for name, number in loss["faults"].items()))
+    return f'preset: "{question.release}"' in trace.read_text() and any(loss["name"] == bug for loss in fitting)
+
+
+@cache
+def outcomes_of(sim: Path, question: Question) -> list[dict[str, Any]]:
+    settings = [f"replication.factor={question.replicas}", "unclean.leader.election.enable=false", *question.settings.split()]
+    words = f"explore tour --release {question.release} --faults {question.faults} --fail-on new".split()
+    outcomes: list[dict[str, Any]] = answer_of(sim, *words, *(f"--set={one}" for one in settings))["results"][0]["outcomes"]
+    return outcomes
+
+
+def result_of(sim: Path, bug: str, question: Question) -> str:
+    outcomes = outcomes_of(sim, question)
+    if any(one["cause"] == "new" for one in outcomes):
+        return NEW
+    # Builds before 0.6.0 also replay stored traces, which is no search.
+    names = [loss["name"] for loss in losses_in(outcomes) if not loss["only_by_stored_trace"]]
+    if not names:
+        return WRONG
+    return NAMED if bug in names else ANOTHER
 
 
 def main(sim: Path, bugs: list[str]) -> None:
     counts: Counter[str] = Counter()
-    for loss in (loss for loss in LOSSES if not bugs or loss.bug in bugs):
-        for release, replicas in product(loss.releases.split(), (3, 4)):
-            result = result_of(sim, loss, release, replicas)
-            counts[result] += 1
-            print(f"{loss.bug:22}{release:11}{replicas} replicas  {result}", flush=True)
-    print(", ".join(f"{result}: {count}" for result, count in counts.most_common()))
+    for row in csv.DictReader((HERE / "losses.tsv").read_text().splitlines(), delimiter="\t", restval=""):
+        bug = row.pop("bug")
+        if bugs and bug not in bugs:
+            continue
+        question = Question(**row)
+        if not is_proved(sim, bug, question):
+            sys.exit(f"the trace of {bug} does not prove its loss for {question}")
+        result = result_of(sim, bug, question)
+        counts[result] += 1
+        print(f"{bug:22}{question.release:11}{question.replicas} replicas  {result}", flush=True)
+    print(", ".join(f"{result}: {counts[result]}" for result in RESULTS))
+    sys.exit(counts[WRONG] + counts[NEW] > 0)
 
 
 if __name__ == "__main__":

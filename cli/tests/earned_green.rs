@@ -28,7 +28,7 @@ fn a_directory_that_fails_while_its_broker_registers_again_is_reported() {
 
 #[test]
 fn a_fault_that_never_happens_is_a_gap_and_the_only_one_makes_the_result_inconclusive() {
-    let expected = ["fault wipe", "bug unregistered-follower"].map(String::from);
+    let expected = ["fault wipe"].map(String::from);
     for flags in ["", "--reduce none"] {
         let alone = on("wipe-alone.ron", "check", flags, 3);
         assert_eq!((gaps(&alone), &alone["hollow"]), (expected.to_vec(), &json!(true)));

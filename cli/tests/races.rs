@@ -230,3 +230,42 @@ fn a_race_that_no_short_search_repeats_gets_the_bug_whose_fix_prevents_it() {
     let text = prose("replay restarted-leader.trace.ron", 0);
     assert!(text.contains("(known bug KIP-380"), "{text}");
 }
+
+/// Questions that `benches/discovery/questions.py` has drawn: the release, the controllers, the replicas, `min.insync.replicas`, the
+/// faults, and whether any search has found a loss.
+const RANDOM_QUESTIONS: [(&str, u8, u8, u8, &str, bool); 20] = [
+    ("zk-0.11", 1, 3, 2, "expiry=1,power=1,cut=1", true),
+    ("kraft-3.9", 1, 3, 2, "kill=1,pause=1", true),
+    ("kraft-3.5", 1, 3, 2, "stop=1,cut=2", true),
+    ("zk-2.5", 1, 3, 2, "stop=2,dir-fail=2", true),
+    ("kraft-3.3", 1, 2, 2, "expiry=1,power=1,reset=1,dir-fail=1", true),
+    ("kraft-3.6", 1, 4, 3, "expiry=1,wipe=1", true),
+    ("kraft-3.5", 1, 4, 3, "expiry=2,power=1", true),
+    ("kraft-3.6", 1, 4, 2, "expiry=1,pause=2,slow-disk=1", true),
+    ("zk-0.10", 1, 3, 2, "kill=1,cut=1", true),
+    ("kraft-4.0", 1, 3, 2, "expiry=1,wipe=1", true),
+    ("kraft-3.6", 3, 3, 1, "kill=1,power=1,cut=1,reset=1", true),
+    ("kraft-3.6", 3, 3, 2, "kill=1,pause=1,cut=1,reset=1", true),
+    ("kraft-3.9", 3, 3, 2, "expiry=1,stop=2,slow-disk=1", true),
+    ("kraft-4.0", 3, 3, 2, "power=1,slow-disk=1,wipe=1,late=1", true),
+    ("zk-2.5", 1, 2, 1, "stop=1,slow-disk=1", false),
+    ("kraft-4.2", 1, 2, 2, "kill=2,pause=1", false),
+    ("zk-2.8", 1, 4, 2, "expiry=2,stop=1,reset=1", false),
+    ("kraft-3.9", 1, 3, 2, "kill=1,reset=1", false),
+    ("zk-2.0", 1, 4, 3, "kill=2,slow-disk=1", false),
+    ("kraft-3.6", 1, 2, 2, "kill=1,stop=2", false),
+];
+
+#[test]
+#[ignore = "slow"]
+fn random_questions_keep_their_answers() {
+    for (release, controllers, replicas, min_isr, faults, is_lost) in RANDOM_QUESTIONS {
+        let mut line = format!("explore tour --release {release} {CLEAN} --faults {faults} --expect any");
+        line += &format!(" --set replication.factor={replicas} --set min.insync.replicas={min_isr}");
+        if controllers > 1 {
+            line += &format!(" --set controllers={controllers}");
+        }
+        let word = if is_lost { "LOST" } else { "none found" };
+        assert_eq!(answer(&folder(), &line, 0)["answer"], word, "sim {line}");
+    }
+}

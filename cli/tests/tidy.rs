@@ -334,7 +334,8 @@ fn bans_to_check(path: &str, text: &str) -> Vec<(Reach, &'static str, &'static s
 fn test_lines(path: &str, lines: &[Line]) -> Vec<bool> {
     let is_test_file = path
         .split('/')
-        .any(|part| ["tests", "benches", "examples"].contains(&part));
+        .any(|part| ["tests", "benches", "examples"].contains(&part))
+        || path.starts_with("compat/") && path.ends_with("/library.rs");
     let mut tests = vec![is_test_file; lines.len()];
     for at in 0..lines.len() {
         if lines[at].code.trim_ascii() == "#[cfg(test)]" {

@@ -5,9 +5,8 @@ use std::fmt::Display;
 use clap::ValueEnum;
 use serde_json::{Value, json};
 use sim_diagnosis::answer::text::Line;
-use sim_diagnosis::answer::{Answer, Cause, Outcome, Verdict, phrases};
+use sim_diagnosis::answer::{Answer, Cause, Outcome, SearchStage, Verdict, phrases};
 use sim_diagnosis::case::Case;
-use sim_diagnosis::survey::SearchStage;
 use sim_text::input::quote::quoted;
 
 use super::pairs::{faults_json, joined_or};

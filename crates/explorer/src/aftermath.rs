@@ -13,10 +13,9 @@ use models::state::slots::{Slot, Value};
 use models::terms::{BatchTimer, Event, Fault, Faults, Lane, Node, RecordId, Timer};
 use models::{Kafka, World};
 use sim_core::trace::perform;
-use sim_core::{Action, Budget, Scratch};
+use sim_core::{Action, Budget, Model, Scratch};
 
-use crate::delays::Delay;
-use crate::prompt::PromptRun;
+use crate::prompt::{PromptRun, Urgency};
 use crate::timeouts::without_budget;
 
 /// An election of the quorum, a registration and a truncation each take a round or two.
@@ -84,8 +83,13 @@ pub(crate) fn relief_in(mut world: World<'_>, violation: &Violation) -> Option<R
 
 /// Whether nothing happens by itself any more, except that clients retry and send heartbeats.
 fn have_servers_settled(world: &World<'_>) -> bool {
-    let is_of_server =
-        |action: &Action<Kafka>| !matches!(Delay::of(world.config(), action), None | Some(Delay::Client(_)));
+    let is_of_server = |action: &Action<Kafka>| {
+        let is_of_client = matches!(
+            Kafka::offered_by(world.config(), action),
+            Slot::Client(_) | Slot::Queue(Node::Client(_), ..) | Slot::Queue(_, Node::Client(_), _)
+        );
+        !is_of_client && Urgency::of(action) != Urgency::Anytime
+    };
     !PromptRun::new(world.clone(), None).free_actions().any(is_of_server)
 }
 

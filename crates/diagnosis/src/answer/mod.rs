@@ -3,6 +3,7 @@
 //! | module | job |
 //! |---|---|
 //! | `outcome`, `allowed` | a harm with its cause, and the causes that are no bug |
+//! | `stage` | the stages of a search |
 //! | `verdict` | the first word |
 //! | `expected`, `exit` | what the user expects, and the exit code that follows |
 //! | `goal` | the exit code of a search without an expectation |
@@ -17,6 +18,7 @@ mod expected;
 mod goal;
 mod outcome;
 pub mod phrases;
+mod stage;
 pub mod story;
 pub mod text;
 pub mod timed;
@@ -30,11 +32,11 @@ pub use goal::{SearchEnd, SearchGoal};
 pub use outcome::{Cause, NO_EXCEPTION, Outcome, STEP_ENDS};
 use sim_explorer::Bound;
 use sim_formats::scenario::schema::Scenario;
+pub use stage::{SearchStage, StageEvents};
 pub use verdict::Verdict;
 
 use crate::assumptions::Assumption;
 use crate::gaps::Gap;
-use crate::survey::StageEvents;
 
 /// The outcomes of a scenario, and how far they were searched.
 #[derive(Clone, Debug)]

@@ -7,6 +7,7 @@ use sim_formats::scenario::schema::{FailOn, Faults};
 
 use super::Harm;
 use super::allowed::Allowed;
+use super::stage::SearchStage;
 use super::story::Story;
 use crate::attribution::{attribute, behind_settings};
 use crate::case::Case;
@@ -16,7 +17,6 @@ use crate::known::{Known, KnownKind, identify};
 use crate::mark::{deleted_at, violates_invariant};
 use crate::remaining::NO_PROMISED_LOSS;
 use crate::small::{fault_count, small_scenario};
-use crate::survey::SearchStage;
 
 /// Stands for a property if Kafka's own classes throw an exception.
 pub const NO_EXCEPTION: &str = "no-exception";

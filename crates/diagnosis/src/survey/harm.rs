@@ -8,7 +8,7 @@ use sim_formats::build::build;
 use sim_formats::scenario::schema::{Faults, Scenario};
 
 use super::bounded::WORK;
-use super::{ALLOWABLE, EVENTS, EVENTS_OF_SHORT_SEARCH, Survey};
+use super::{ALLOWABLE, EVENTS, EVENTS_OF_SHORT_SEARCH, EVENTS_USUAL, Survey};
 use crate::answer::{Cause, Harm, Outcome};
 use crate::case::{Case, checking};
 use crate::remaining::NO_PROMISED_LOSS;
@@ -85,7 +85,7 @@ impl Survey<'_> {
         scenario.faults = faults.clone();
         scenario.faults.kill = crashes.saturating_add(1);
         let mut survey = self.of(&scenario);
-        survey.search_for_narrow_loss(EVENTS_OF_SHORT_SEARCH);
+        survey.search_for_narrow_loss(EVENTS_USUAL);
         let mut loss = survey.loss_by(cause)?.clone();
         loss.further_crashes = loss.faults.kill.saturating_sub(crashes);
         Some(loss)

@@ -8,7 +8,6 @@
 //! | `harm` | from a broken invariant on to its harm, and from a harm to fewer faults |
 //! | `races`, `in_order` | rounds of runs that are guided towards a loss, on several threads |
 //! | `remedy` | a setting or a release that prevents the first outcome |
-//! | `stage` | the stages of `sim explore`, and their events |
 
 mod bounded;
 mod exact;
@@ -16,11 +15,10 @@ mod harm;
 mod in_order;
 mod races;
 mod remedy;
-mod stage;
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
-use std::sync::atomic::AtomicU64;
+use std::sync::atomic::{AtomicU64, Ordering};
 
 use checker::explore::{Found, RunOutcome};
 use checker::properties::PROPERTIES;
@@ -31,11 +29,10 @@ use sim_formats::build::{ClusterSetup, meets_need};
 use sim_formats::scenario::schema::Scenario;
 
 pub use exact::Proof;
-pub use races::{EVENTS_OF_SHORT_SEARCH, RaceGoal, Races};
+pub use races::{EVENTS_OF_SHORT_SEARCH, EVENTS_USUAL, RaceGoal, Races};
 pub use remedy::price_of;
-pub use stage::{SearchStage, StageEvents};
 
-use crate::answer::{Answer, Cause, Extent, Harm, Outcome};
+use crate::answer::{Answer, Cause, Extent, Harm, Outcome, SearchStage, StageEvents};
 use crate::case::Case;
 use crate::case::{checking, property_names};
 use crate::catalogue::Catalogue;
@@ -128,6 +125,23 @@ impl<'s> Survey<'s> {
             counts_delays: counts_delays && self.scenario().prelude.is_none(),
             ..self
         }
+    }
+
+    /// Runs a turn of a stage. The outcomes and the events of `turn` are attributed to that stage.
+    pub fn during<T>(&mut self, stage: SearchStage, turn: impl FnOnce(&mut Self) -> T) -> T {
+        self.stage = Some(stage);
+        let result = turn(self);
+        *self.stage_events.entry(stage).or_default() += self.events.swap(0, Ordering::Relaxed);
+        result
+    }
+
+    pub fn stage_events(&self) -> &StageEvents {
+        &self.stage_events
+    }
+
+    /// Adds events to the turn that is running.
+    pub fn count(&self, events: u64) {
+        self.events.fetch_add(events, Ordering::Relaxed);
     }
 
     fn scenario(&self) -> &'s Scenario {

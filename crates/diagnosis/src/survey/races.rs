@@ -31,7 +31,7 @@ const DOUBLINGS_MAX: u64 = 3;
 /// The events of the first two rounds. They are enough for one fault, and for a search that only confirms or improves another result.
 pub const EVENTS_OF_SHORT_SEARCH: u64 = 75_000;
 /// The events after which a search gives up: usually, if it asks for all causes, and if it has seen a flaw of the protocol.
-const EVENTS_USUAL: u64 = 175_000;
+pub const EVENTS_USUAL: u64 = 175_000;
 const EVENTS_FOR_ALL_CAUSES: u64 = 375_000;
 const EVENTS_AFTER_FLAW: u64 = 975_000;
 /// Naming a cause takes as long as thousands of runs, so a round ends once it has met so many losses with a known cause.
@@ -40,7 +40,7 @@ const REPEATED_LOSSES_MAX: u32 = 5;
 /// When the rounds end.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum RaceGoal {
-    /// At the first loss, or after so many events. Unless the rounds see a flaw of the protocol, they end after a third of these.
+    /// At the first loss, or after so many events. Unless the rounds see a flaw of the protocol, they end after a short search.
     FirstLoss(u64),
     /// Soon after the first loss. A few more rounds look for a bug behind an allowed loss, or for a plain loss behind a narrow race.
     MainLoss,
@@ -157,7 +157,9 @@ impl<'s> Survey<'s> {
         match races.goal {
             _ if self.open_loss_properties().is_empty() => 0,
             RaceGoal::FirstLoss(events) if self.loss().is_none() && races.has_seen_flaw => whole.min(events),
-            RaceGoal::FirstLoss(events) if self.loss().is_none() => whole.min(events / 3),
+            RaceGoal::FirstLoss(events) if self.loss().is_none() => {
+                whole.min(events).min(for_each_cluster(EVENTS_OF_SHORT_SEARCH))
+            }
             RaceGoal::MainLoss if self.loss().is_none() => whole,
             RaceGoal::MainLoss if lacks_bug || lacks_plain_loss => races.allowed_at_loss + EVENTS_OF_SHORT_SEARCH,
             RaceGoal::FirstLoss(_) | RaceGoal::MainLoss => 0,
@@ -243,7 +245,7 @@ impl<'s> Survey<'s> {
         let mut lagging = self.scenario().clone();
         lagging.faults.expiry = replicas.unwrap_or(1) as u8 - 1;
         let mut survey = self.of(&lagging);
-        survey.search_for_narrow_loss(3 * EVENTS_OF_SHORT_SEARCH);
+        survey.search_for_narrow_loss(EVENTS_OF_SHORT_SEARCH);
         let is_fetch = |delay: &Delay| matches!(delay, Delay::Connection(Lane::Fetch(_), ..));
         let loss = survey
             .loss()

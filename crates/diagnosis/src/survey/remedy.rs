@@ -8,7 +8,7 @@ use sim_formats::scenario::changes::UNCLEAN_RECOVERY;
 use sim_formats::scenario::schema::{Control, Scenario};
 
 use super::bounded::WORK;
-use super::{ALLOWABLE, EVENTS, EVENTS_OF_SHORT_SEARCH, Survey};
+use super::{ALLOWABLE, EVENTS, EVENTS_USUAL, Survey};
 use crate::answer::{Allowed, Cause, Harm, Outcome, Remedy};
 use crate::case::{checking, first_error};
 use crate::gaps::Gap;
@@ -157,7 +157,7 @@ impl Survey<'_> {
             survey.search_for(properties, 2 * EVENTS);
         }
         if worst(&survey).is_none() && harm == Harm::Lost {
-            survey.search_for_narrow_loss(EVENTS_OF_SHORT_SEARCH);
+            survey.search_for_narrow_loss(EVENTS_USUAL);
         }
         if worst(&survey).is_none() {
             survey.note_bugs_within_reach();

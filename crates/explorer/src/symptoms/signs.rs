@@ -26,6 +26,8 @@ pub enum Sign {
     ReceivesOtherRecords,
     /// The leader's high watermark is below a committed record.
     LowHighWatermark,
+    /// A power loss can take committed records from a closed segment of the replica.
+    UnflushedSegment,
     /// The replica still acts as the leader of an earlier epoch.
     StillLeads,
     /// The leader has asked to add the replica to the ISR, so the two can disagree about it.
@@ -34,6 +36,8 @@ pub enum Sign {
     LeaderAlone,
     /// The replica can be elected, and lacks a committed record whose loss Kafka allows.
     ElectableAfterAllowedLoss,
+    /// The replica has no record at a committed offset below its log end, so its fetches will never ask for that record.
+    HasGap,
     /// The replica fetches, although it has records that the leader lacks.
     FetchesWithOtherRecords,
     /// The offset of its fetch is beyond the records that it shares with the leader.
@@ -72,14 +76,16 @@ pub enum Danger {
 }
 
 impl Sign {
-    const ALL: [Self; 18] = [
+    const ALL: [Self; 20] = [
         Self::ElectableWithOtherRecords,
         Self::ReceivesOtherRecords,
         Self::LowHighWatermark,
+        Self::UnflushedSegment,
         Self::StillLeads,
         Self::Joins,
         Self::LeaderAlone,
         Self::ElectableAfterAllowedLoss,
+        Self::HasGap,
         Self::FetchesWithOtherRecords,
         Self::FetchClaimsTooMuch,
         Self::LeaderNotedTooMuch,
@@ -96,8 +102,8 @@ impl Sign {
     pub fn danger(self) -> Danger {
         match self {
             Self::ElectableWithOtherRecords | Self::ReceivesOtherRecords | Self::LowHighWatermark => Danger::Usual,
-            Self::StillLeads | Self::Joins => Danger::Usual,
-            Self::OutdatedIsrInFlight | Self::ElectableWithoutCommitted => Danger::Misinformed,
+            Self::UnflushedSegment | Self::StillLeads | Self::Joins => Danger::Usual,
+            Self::HasGap | Self::OutdatedIsrInFlight | Self::ElectableWithoutCommitted => Danger::Misinformed,
             Self::LeaderAlone | Self::ElectableAfterAllowedLoss => Danger::AllowedLoss,
             Self::FetchesWithOtherRecords | Self::FetchClaimsTooMuch | Self::LeaderNotedTooMuch => Danger::Misinformed,
             Self::NotAwaited | Self::JoinsWithoutRecord | Self::UnknownToController => Danger::Misinformed,
@@ -219,6 +225,17 @@ fn alone(state: &State<'_>, current: &PartitionState, id: BrokerId, log: &Log) -
     let mut missing = committed.filter(|stored| log.at(stored.offset).map(|(record, _)| record) != Some(stored.record));
     let lacks_record = !promises.are_all_in(log) && missing.clone().next().is_some();
     let mut signs = Signs::default();
+    let unflushed = &log.batches()[log.batches().len().saturating_sub(log.journal().at_risk())..];
+    let is_closed = |offset: Offset| offset < state.committed && log.segment_bases().any(|base| base > offset);
+    signs.add_if(
+        unflushed.first().is_some_and(|batch| is_closed(batch.base)),
+        Sign::UnflushedSegment,
+    );
+    let is_skipped = |offset: Offset| (log.start()..log.end()).contains(&offset) && log.at(offset).is_none();
+    signs.add_if(
+        lacks_record && missing.clone().any(|stored| is_skipped(stored.offset)),
+        Sign::HasGap,
+    );
     if lacks_record && is_electable(standing) {
         let is_allowed = state.ledger.is_lossy(id)
             || missing.clone().all(|stored| {

@@ -1,10 +1,10 @@
 //! The stages of the search without a script. They take turns, so that a cheap one does not wait for an expensive one.
 
 use checker::properties::Harm;
-use sim_diagnosis::answer::{Answer, Outcome};
+use sim_diagnosis::answer::{Answer, Outcome, SearchStage};
 use sim_diagnosis::assumptions::assumptions_of;
 use sim_diagnosis::case::property_names;
-use sim_diagnosis::survey::{RaceGoal, SearchStage, Survey};
+use sim_diagnosis::survey::{RaceGoal, Survey};
 use sim_formats::build::Refusal;
 
 use super::seeds::Seeds;
