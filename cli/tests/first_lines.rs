@@ -112,7 +112,7 @@ fn advice_against_unclean_elections_names_the_outage() {
 fn no_bug_of_the_catalogue_is_new() {
     for (question, bug) in [
         (
-            "tour --release 3.3 --set min.insync.replicas=3 --faults power=1,stop=2 --seed 7",
+            "tour --release 3.3 --set min.insync.replicas=3 --faults power=1,stop=2 --seed 7 --fail-on bug",
             "KAFKA-15375",
         ),
         (
@@ -252,6 +252,7 @@ fn a_broken_invariant_stands_in_the_first_line_with_the_fewest_further_crashes()
     for question in [
         "reader.ron --release 3.5 --set unclean.leader.election.enable=true --faults stop=2,reset=1",
         "tour --release 4.4 --faults kill=2 --property isr-complete",
+        "tour --release 4.4 --faults kill=2 --property isr-complete --property no-committed-loss --seed 3",
     ] {
         check(
             &format!("explore {question}"),

@@ -6,7 +6,7 @@
 use std::cell::{Cell, RefCell};
 
 use checker::explore::Found;
-use checker::properties::{no_acked_loss, no_committed_loss};
+use checker::properties::{isr_complete, no_acked_loss, no_committed_loss};
 use models::config::Config;
 use models::terms::{Lane, UncleanElection};
 use sim_core::{Purpose, Stream};
@@ -226,6 +226,31 @@ impl<'s> Survey<'s> {
         };
         let end = search_races(&built.config, &built.plan(), random.word(), options);
         RoundResult { end, loss: loss.take() }
+    }
+
+    /// If the rounds have seen a flaw but no loss, searches for a loss with one more crash. The ISR is incomplete before that crash,
+    /// which violates a property within the fault budget.
+    pub fn search_for_incomplete_isr(&mut self, races: &Races<'_>) {
+        let name = isr_complete::ABOUT.name;
+        let is_found = self.violations.iter().any(|judged| judged.case.property() == name);
+        if !races.has_seen_flaw || !self.selected.contains(&name) || is_found || self.loss().is_some() {
+            return;
+        }
+        let mut harsher = self.scenario().clone();
+        harsher.faults.kill = harsher.faults.kill.saturating_add(1);
+        let mut survey = self.of(&harsher);
+        survey.search_for_narrow_loss(u64::MAX);
+        let within_budget = |loss: &Outcome| {
+            let broken = loss.case.as_ref()?.with_properties_of(&checking(&harsher, &[name]))?;
+            let mut asked = self.scenario().clone();
+            // The scenario of a run has room for the timeouts that its faults cause.
+            asked.faults.expiry = broken.scenario.faults.expiry;
+            broken.repeated_in(&asked)
+        };
+        let loss = survey.loss().filter(|loss| !loss.cause.is_allowed());
+        if let Some(case) = loss.and_then(within_budget) {
+            self.add_found(case.found);
+        }
     }
 
     /// Notes the known bugs of the release for which the faults suffice. The answer names those that no search has found.

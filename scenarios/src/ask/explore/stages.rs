@@ -94,6 +94,7 @@ fn take_turns(search: &Search<'_>, survey: &mut Survey<'_>) -> Explored {
     let is_thorough = question.sampling.shrinks || !has_ended;
     if is_thorough {
         search_few_delays(survey);
+        survey.during(SearchStage::Races, |survey| survey.search_for_incomplete_isr(&races));
         survey.note_bugs_within_reach();
     }
     survey.during(SearchStage::Seeds, |survey| {
