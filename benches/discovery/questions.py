@@ -20,7 +20,19 @@ from typing import NamedTuple
 ZOOKEEPER = ["zk-0.10", "zk-0.11", "zk-1.1", "zk-2.0", "zk-2.5", "zk-2.8", "zk-3.9"]
 KRAFT = ["kraft-3.3", "kraft-3.5", "kraft-3.6", "kraft-3.9", "kraft-4.0", "kraft-4.2", "kraft-4.4"]
 # Each kind of fault, with how often it is drawn.
-FAULTS = {"kill": 6, "expiry": 3, "power": 2, "stop": 2, "pause": 2, "cut": 2, "slow-disk": 1, "wipe": 1, "late": 1, "reset": 1, "dir-fail": 1}
+FAULTS = {
+    "kill": 6,
+    "expiry": 3,
+    "power": 2,
+    "stop": 2,
+    "pause": 2,
+    "cut": 2,
+    "slow-disk": 1,
+    "wipe": 1,
+    "late": 1,
+    "reset": 1,
+    "dir-fail": 1,
+}
 CONTROL_PLANES = ["Kraft(controllers: [101, 102, 103])", "KraftCombined(nodes: [1, 2, 3])"]
 SCENARIO = """(
     name: "question", preset: "{release}", control: {control}, brokers: {brokers},
