@@ -39,13 +39,13 @@ fn a_fault_that_never_happens_is_a_gap_and_the_only_one_makes_the_result_inconcl
         gaps(&on("wipe-alone.ron", "check", "--faults wipe=1,reset=1", 0)),
         expected
     );
-    let with_stop = on(
-        "wipe-alone.ron",
-        "check",
-        "--faults wipe=1,kill=1 --property log-agreement",
-        0,
-    );
-    assert_eq!(gaps(&with_stop), ["bug unregistered-follower"]);
+    let with_crashes = |crashes: u8| {
+        let flags = format!("--faults wipe=1,kill={crashes} --property log-agreement");
+        gaps(&on("wipe-alone.ron", "check", &flags, 0))
+    };
+    // That bug needs two restarts, so it cannot affect the answer about one crash.
+    assert!(with_crashes(1).iter().all(|gap| gap == "mechanism lag"));
+    assert_eq!(with_crashes(2), ["bug unregistered-follower"]);
 }
 
 #[test]

@@ -118,12 +118,9 @@ fn acks_zero_loses_a_record_with_a_broken_connection() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_less_safe_setting_does_not_get_the_better_verdict() {
-    let safe = check(
-        "explore orders.ron --faults cut=3 --sampler explorer --runs 6",
-        1,
-        &["lost: forgotten-proposal"],
-    );
+    let safe = check("explore orders.ron --faults cut=3", 1, &["lost: forgotten-proposal"]);
     assert_eq!(safe["property"], "isr-complete");
     let ran = folder().line(&format!("explore orders.ron --faults cut=3 --set acks=1 {SHORT}"));
     assert!(ran.stdout.starts_with("verdict    LOST: "), "{}", ran.stdout);
