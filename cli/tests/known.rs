@@ -214,11 +214,9 @@ fn a_withdrawn_finding_is_not_called_a_defect_of_kafka() {
     let explained = folder.line("explain kafka-13407").stdout;
     assert!(explained.contains("kafka-13407 is withdrawn: "), "{explained}");
     let listed = folder.line("list defects").stdout;
-    let errors: Vec<&str> = listed.lines().filter(|line| line.contains("model error")).collect();
-    assert!(
-        matches!(errors[..], [line] if line.starts_with("kafka-13407")),
-        "{listed}"
-    );
+    let errors = listed.lines().filter(|line| line.contains("model error"));
+    let names: Vec<&str> = errors.filter_map(|line| line.split_whitespace().next()).collect();
+    assert_eq!(names, ["kafka-13407", "cached-isr"], "{listed}");
 }
 
 #[test]
