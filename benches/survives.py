@@ -138,6 +138,11 @@ def search(sim: Ask, question: str) -> list[Json]:
     return losses(sim(f"explore {question}")["results"][0])
 
 
+def search_with_seeds(sim: Ask, question: str) -> list[Json]:
+    """One seed can miss a narrow race, so three must find no loss."""
+    return next(filter(None, (search(sim, f"{question} --seed {seed}") for seed in range(3))), [])
+
+
 def fewest(audit: Json, question: str) -> int | None:
     number: int | None = next(answer["unplanned"] for answer in audit["groups"][0]["answers"] if answer["question"] == question)
     return number
@@ -191,9 +196,9 @@ def row_of_operation(operation: Operation, sim: Ask) -> str:
         return f"**lost** `{found[0]['name']}`" if found else "none found"
 
     checked = sim(f"check {question} --expect violates") if operation.is_checked else None
-    found = losses(checked) if checked else search(sim, question)
+    found = losses(checked) if checked else search_with_seeds(sim, question)
     alone = "proved safe" if checked and checked["verdict"] == "holds" else cell(found)
-    with_crash = "lost" if found else cell(search(sim, f"{question},kill=1"))
+    with_crash = "lost" if found else cell(search_with_seeds(sim, f"{question},kill=1"))
     return f"{operation.title} | {alone} | {with_crash} | `{operation.file}.ron`, `{operation.budget}`"
 
 
