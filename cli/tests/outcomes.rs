@@ -284,7 +284,7 @@ fn a_race_is_found_with_other_ids_partitions_and_controllers() {
     ] {
         let scenario = ron_options().from_str(&scenario.replace("FAULTS", faults)).unwrap();
         let mut survey = sim_diagnosis::survey::Survey::new(Judge::of(&scenario), scenarios::catalogued, 0);
-        survey.search_for_narrow_loss(u64::MAX);
+        survey.search_for_narrow_loss(sim_diagnosis::survey::RaceLength::THOROUGH);
         assert_eq!(
             survey.loss().and_then(|loss| loss.cause.name()),
             is_lost.then_some("forgotten-proposal"),

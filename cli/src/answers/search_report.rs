@@ -1,6 +1,7 @@
 //! The parts of an answer that `sim check` and `sim spec` share.
 
 use serde_json::{Value, json};
+use sim_diagnosis::assumptions::Assumption;
 use sim_diagnosis::gaps::Gap;
 use sim_search::engine::{Counted, SearchReport, SearchVerdict};
 use sim_text::input::wrap;
@@ -58,6 +59,10 @@ pub fn print_wrapped(out: &mut Output, heading: &str, text: &str) {
 pub fn gap_json(gap: &Gap) -> serde_json::Value {
     let (kind, name) = gap.kind_and_name();
     serde_json::json!({ "kind": kind, "name": name, "text": gap.to_string() })
+}
+
+pub fn assumption_json(assumption: &Assumption) -> serde_json::Value {
+    serde_json::json!({ "name": assumption.name(), "text": assumption.to_string() })
 }
 
 /// Prints what a search has not exercised, one gap a line.

@@ -28,6 +28,8 @@ const KINDS_OF_FAULTS: usize = Fault::ALL.len();
 const BUSY_STEPS_MAX: u16 = 200;
 /// A further fault multiplies the work by at least so much. A search that cannot end is left to the random runs.
 const GROWTH_MIN: u64 = 3;
+/// A delay multiplies the work of the runs with several faults by at least so much.
+const GROWTH_BY_DELAY_MIN: u64 = 5;
 /// The work of judging a run at its end.
 const WORK_OF_VERDICT: u64 = 3_000;
 /// The work of the search that continues a run with a broken invariant.
@@ -38,6 +40,15 @@ const WORK_OF_CONTINUATION: u64 = 100_000;
 pub struct Bound {
     pub faults_without_delay: u8,
     pub faults_with_delay: u8,
+}
+
+/// Which numbers of faults a search tries with a delay.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Levels {
+    /// Only those whose runs it may exhaust, because the others support no claim.
+    Exhaustible,
+    /// The next one too, where a loss is known to be near.
+    OneMore,
 }
 
 /// A run with a violation that lasts.
@@ -63,7 +74,7 @@ pub struct Bounded {
 pub fn search_with_few_delays(
     config: &Config,
     properties: &[Registered<Kafka>],
-    work: u64,
+    (work, tried): (u64, Levels),
     is_stopped: &dyn Fn() -> bool,
 ) -> Bounded {
     let space = question(config, properties).world();
@@ -72,8 +83,12 @@ pub fn search_with_few_delays(
     let whole = Allowance::of(config);
     let mut levels = [(Holding::Spent, work, 0), (Holding::Unspent, work, 0)];
     for faults in whole.faults.min(1)..=whole.faults {
+        let before_both = search.stepper.work;
         for (holding, work_left, exhausted) in &mut levels {
             let before = search.stepper.work;
+            if tried == Levels::Exhaustible && faults > 1 && (before - before_both) * GROWTH_BY_DELAY_MIN > *work_left {
+                *work_left = 0;
+            }
             let is_complete = search.exhaust(
                 Allowance {
                     faults,

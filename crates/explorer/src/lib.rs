@@ -51,12 +51,12 @@ use checker::explore::{OnViolation, Plan, SeedRunner, Source};
 use models::config::Config;
 
 pub use aftermath::{Relief, relief};
-pub use bounded::{Bound, Bounded, Hit, continue_to_loss, search_with_few_delays};
+pub use bounded::{Bound, Bounded, Hit, Levels, continue_to_loss, search_with_few_delays};
 pub use delays::{Delay, DelayTrial};
 pub use exact::{Exact, search_exactly, search_exactly_until};
 pub use exploration::{Options, explore, explore_whole, explore_with, ways_to_rare_states};
 pub use prompt::Urgency;
-pub use races::{RoundEnd, search_races};
+pub use races::{Flaw, RoundEnd, search_races};
 pub use scope::events_of_seed;
 pub use shrink::{shrink, shrink_keeping, shrink_until};
 pub use timeout_proof::{TimeoutProof, prove_with_timeouts};

@@ -8,7 +8,7 @@ use sim_formats::build::{left_out, uncounted_losses};
 
 use super::answer::{Bounds, CheckReport};
 use crate::answers::pairs::faults_json;
-use crate::answers::search_report::gap_json;
+use crate::answers::search_report::{assumption_json, gap_json};
 use crate::answers::{harmed, outcomes};
 use crate::report::{each, sparse};
 
@@ -29,6 +29,7 @@ use crate::report::{each, sparse};
 ///   the `known` bug.
 /// - `harmed`: The acknowledged records that silent damage or a bug of the disks has cost in the trace, as `losses` in `sim.run/1`.
 /// - `gaps`: See `docs/json.md#gaps`.
+/// - `assumes`: What an answer without a loss takes for granted, as in `sim.explore/1`.
 /// - `witnesses`: The coverage goals, each with its `name`, whether it was `reached`, and its `depth`.
 /// - `hollow`: True if a required coverage goal was not reached, or if the main question was never exercised.
 /// - `bounds`: The size of the scenario, and the limits of the search.
@@ -92,6 +93,7 @@ pub fn answer(searched: &CheckReport<'_>) -> Value {
         "promised_loss": promised_loss(searched),
         "harmed": traced.map(harmed::of_case).filter(|losses| !losses.is_empty()),
         "gaps": each(&verdicts.gaps.all, gap_json),
+        "assumes": each(&searched.answer.assumptions, assumption_json),
         "left_out": each(left_out(scenario, TimeModel::Free), |left| json!({ "name": left.name, "promised": left.is_promised })),
         "dropped_faults": faults_json(&searched.subject.dropped_faults),
         "decided_faults": symbolic.map(|symbolic| each(&symbolic.decided_faults, |budget| faults_json(budget))),
@@ -102,7 +104,8 @@ pub fn answer(searched: &CheckReport<'_>) -> Value {
 }
 
 /// The keys that the JSON has only with a value.
-const OPTIONAL: [&str; 6] = [
+const OPTIONAL: [&str; 7] = [
+    "assumes",
     "not_applicable",
     "not_counted",
     "known",

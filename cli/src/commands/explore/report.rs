@@ -21,7 +21,7 @@ use crate::answers::harmed;
 use crate::answers::known::SavedViolation;
 use crate::answers::outcomes::{self, Again};
 use crate::answers::pairs::joined_or;
-use crate::answers::search_report::gap_json;
+use crate::answers::search_report::{assumption_json, gap_json};
 use crate::args::Explore;
 use crate::exit::Exit;
 use crate::process::output::{Output, Verbosity, counted, grouped};
@@ -431,7 +431,7 @@ fn row_json(row: &Row) -> Value {
             json!({ "faults_without_delay": bound.faults_without_delay, "faults_with_one_delay": bound.faults_with_delay })
         }),
         "gaps": each(&row.answer.gaps, gap_json),
-        "assumes": each(&row.answer.assumptions, |it| json!({ "name": it.name(), "text": it.to_string() })),
+        "assumes": each(&row.answer.assumptions, assumption_json),
         "stages": each(&row.answer.stages, |(stage, events)| json!({ "name": stage.name(), "events": events })),
         "explorations": is_explored(row).then_some(row.explored.tried.runs),
         "all_states": match &row.explored.coverage {

@@ -9,7 +9,7 @@ use models::terms::ids::Brokers;
 use sim_diagnosis::answer::{Harm, Outcome};
 use sim_diagnosis::catalogue::Catalogue;
 use sim_diagnosis::judge::Judge;
-use sim_diagnosis::survey::{EVENTS_USUAL, Survey};
+use sim_diagnosis::survey::{RaceLength, Survey};
 use sim_formats::build::{Refusal, build};
 use sim_formats::scenario::event::AdminCommand;
 use sim_formats::scenario::schema::{Acks, Client, Control, Faults, NodeId, PartitionIndex};
@@ -307,7 +307,7 @@ impl Move {
             scenario.faults.kill = crashes;
             let mut survey = Survey::new(Judge::of(&scenario), catalogue, 0).counting_delays(true);
             survey.search_with_few_delays(|harm| harm == Harm::Lost);
-            survey.search_for_narrow_loss(EVENTS_USUAL);
+            survey.search_for_narrow_loss(RaceLength::THOROUGH);
             survey.loss().cloned()
         }))
     }

@@ -3,7 +3,7 @@
 use checker::properties::{self, no_acked_loss, no_committed_loss};
 use models::terms::{Event, Lane, Node};
 use sim_core::Action;
-use sim_explorer::{Delay, DelayTrial, Hit, search_with_few_delays};
+use sim_explorer::{Delay, DelayTrial, Hit, Levels, search_with_few_delays};
 
 use super::Survey;
 use crate::answer::{Harm, Outcome};
@@ -29,10 +29,10 @@ impl Survey<'_> {
     /// Searches all runs with one record and at most one delay, as far as that is quick.
     pub fn search_with_few_delays(&mut self, is_wanted: impl Fn(Harm) -> bool) {
         self.has_searched_few_delays = true;
-        self.search_with_few_delays_for(is_wanted, WORK);
+        self.search_with_few_delays_for(is_wanted, (WORK, Levels::Exhaustible));
     }
 
-    pub(super) fn search_with_few_delays_for(&mut self, is_wanted: impl Fn(Harm) -> bool, work: u64) {
+    pub(super) fn search_with_few_delays_for(&mut self, is_wanted: impl Fn(Harm) -> bool, work: (u64, Levels)) {
         self.exhaust_few_delays(&is_wanted, work);
         let config = Remaining::of(self.scenario()).built().config;
         let has_simpler = config.partitions.len() > 1 || config.has_quorum() || config.ensemble.is_some();
@@ -76,7 +76,7 @@ impl Survey<'_> {
         }
     }
 
-    fn exhaust_few_delays(&mut self, is_wanted: &dyn Fn(Harm) -> bool, work: u64) {
+    fn exhaust_few_delays(&mut self, is_wanted: &dyn Fn(Harm) -> bool, work: (u64, Levels)) {
         let applicable = self.applicable(|name| HARMS.contains(&name) && is_wanted(Harm::of(name)));
         let names: Vec<&str> = HARMS.into_iter().filter(|name| applicable.contains(name)).collect();
         if names.is_empty() {

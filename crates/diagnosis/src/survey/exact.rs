@@ -154,7 +154,12 @@ impl Survey<'_> {
         let is_costly = has_pipeline || built.config.has_zookeeper() && replicas > 2 && records > RECORDS_AHEAD_MAX;
         let runs_ahead =
             writes().any(|(acks, records)| (acks != Acks::All || has_pipeline) && records > RECORDS_AHEAD_MAX);
-        if runs_ahead && faults > 0 || replicas > REPLICAS_MAX {
+        // All states include the runs with one delay. Without a loss, only their number has kept that search from two faults.
+        let is_too_wide = faults > 1
+            && self.bound.faults_without_delay > 0
+            && self.bound.faults_with_delay < 2
+            && self.loss().is_none();
+        if runs_ahead && faults > 0 || replicas > REPLICAS_MAX || is_too_wide {
             return None;
         }
         WORK.get(faults).map(|work| if is_costly { work / COST } else { *work })

@@ -3,12 +3,12 @@
 use checker::properties::isr_complete;
 use models::config::TimeModel;
 use models::terms::Fault;
-use sim_explorer::Options;
+use sim_explorer::{Levels, Options};
 use sim_formats::build::build;
 use sim_formats::scenario::schema::{Faults, Scenario};
 
 use super::bounded::WORK;
-use super::{ALLOWABLE, EVENTS, EVENTS_OF_SHORT_SEARCH, EVENTS_USUAL, Survey};
+use super::{ALLOWABLE, EVENTS, RaceLength, Survey};
 use crate::answer::{Cause, Harm, Outcome};
 use crate::case::{Case, checking};
 use crate::remaining::NO_PROMISED_LOSS;
@@ -85,7 +85,7 @@ impl Survey<'_> {
         scenario.faults = faults.clone();
         scenario.faults.kill = crashes.saturating_add(1);
         let mut survey = self.of(&scenario);
-        survey.search_for_narrow_loss(EVENTS_USUAL);
+        survey.search_for_narrow_loss(RaceLength::CONFIRMING);
         let mut loss = survey.loss_by(cause)?.clone();
         loss.further_crashes = loss.faults.kill.saturating_sub(crashes);
         Some(loss)
@@ -144,8 +144,8 @@ impl Survey<'_> {
     /// The search with few delays comes further with only the faults of a narrow race.
     fn with_few_delays(&self) -> Option<Outcome> {
         let worst = self.worst().filter(|worst| worst.is_loss() && worst.is_narrow())?;
-        let is_covered = usize::from(self.bound.faults_with_delay) >= worst.fault_count();
-        if is_covered || self.has_searched_few_delays && worst.faults == self.scenario().faults {
+        let covered = usize::from(self.bound.faults_with_delay);
+        if covered >= worst.fault_count() {
             return None;
         }
         let scenario = Scenario {
@@ -153,7 +153,11 @@ impl Survey<'_> {
             ..self.scenario().clone()
         };
         let mut survey = self.of(&scenario);
-        let work = if self.has_searched_few_delays { WORK / 4 } else { WORK };
+        let work = if self.has_searched_few_delays && worst.fault_count() > covered + 1 {
+            (WORK / 4, Levels::Exhaustible)
+        } else {
+            (WORK, Levels::OneMore)
+        };
         survey.search_with_few_delays_for(|harm| harm == Harm::Lost, work);
         let wider = survey.outcomes.into_iter().find(|outcome| outcome.is_like(worst))?;
         Some(Outcome {
@@ -187,7 +191,7 @@ impl Survey<'_> {
                 .or_else(|| {
                     let mut survey = self.of(&scenario);
                     if worst.is_narrow() && !worst.cause.is_allowed() {
-                        survey.search_for_narrow_loss(EVENTS_OF_SHORT_SEARCH);
+                        survey.search_for_narrow_loss(RaceLength::SIMPLIFYING);
                     }
                     survey.outcomes.pop()
                 })?;

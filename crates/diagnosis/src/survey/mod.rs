@@ -29,7 +29,7 @@ use sim_formats::build::{ClusterSetup, meets_need};
 use sim_formats::scenario::schema::Scenario;
 
 pub use exact::Proof;
-pub use races::{EVENTS_OF_SHORT_SEARCH, EVENTS_USUAL, RaceGoal, Races};
+pub use races::{RaceGoal, RaceLength, Races};
 pub use remedy::price_of;
 
 use crate::answer::{Answer, Cause, Extent, Harm, Outcome, SearchStage, StageEvents};

@@ -10,7 +10,7 @@ use checker::properties::{isr_complete, no_acked_loss, no_committed_loss};
 use models::config::Config;
 use models::terms::{Lane, UncleanElection};
 use sim_core::{Purpose, Stream};
-use sim_explorer::{Delay, Options, RoundEnd, search_races};
+use sim_explorer::{Delay, Flaw, Options, RoundEnd, search_races};
 use sim_formats::scenario::changes::changed;
 use sim_formats::scenario::schema::Scenario;
 
@@ -28,20 +28,34 @@ use crate::within_reach::bugs_within_reach;
 /// The events of the first round. Each further round has twice as many, up to a limit that keeps its saved states small.
 const EVENTS_OF_FIRST_ROUND: u64 = 25_000;
 const DOUBLINGS_MAX: u64 = 3;
-/// The events of the first two rounds. They are enough for one fault, and for a search that only confirms or improves another result.
-pub const EVENTS_OF_SHORT_SEARCH: u64 = 75_000;
-/// The events after which a search gives up: usually, if it asks for all causes, and if it has seen a flaw of the protocol.
-pub const EVENTS_USUAL: u64 = 175_000;
-const EVENTS_FOR_ALL_CAUSES: u64 = 375_000;
-const EVENTS_AFTER_FLAW: u64 = 975_000;
+/// The events of the first two rounds, which are enough for one fault.
+const EVENTS_OF_SHORT_SEARCH: u64 = 75_000;
 /// Naming a cause takes as long as thousands of runs, so a round ends once it has met so many losses with a known cause.
 const REPEATED_LOSSES_MAX: u32 = 5;
+
+/// The events after which the rounds give up, for each kind of [`Flaw`] that they have seen.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub struct RaceLength([u64; 3]);
+
+impl RaceLength {
+    /// For the question that the user has asked.
+    pub const MAIN: Self = Self([175_000, 375_000, 975_000]);
+    const ALL_CAUSES: Self = Self([375_000, 375_000, 975_000]);
+    /// For a question beside it, which deserves a long search only if a loss is near.
+    pub const THOROUGH: Self = Self([EVENTS_OF_SHORT_SEARCH, 175_000, 975_000]);
+    /// For the loss behind a broken invariant.
+    pub(super) const CONFIRMING: Self = Self([EVENTS_OF_SHORT_SEARCH, 175_000, 175_000]);
+    /// For a variant of the question, such as one with other settings.
+    pub(super) const SHORT: Self = Self([EVENTS_OF_SHORT_SEARCH; 3]);
+    /// For a loss that is known, but with one fault less.
+    pub(super) const SIMPLIFYING: Self = Self([EVENTS_OF_FIRST_ROUND, EVENTS_OF_FIRST_ROUND, EVENTS_OF_SHORT_SEARCH]);
+}
 
 /// When the rounds end.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum RaceGoal {
-    /// At the first loss, or after so many events. Unless the rounds see a flaw of the protocol, they end after a short search.
-    FirstLoss(u64),
+    /// At the first loss.
+    FirstLoss(RaceLength),
     /// Soon after the first loss. A few more rounds look for a bug behind an allowed loss, or for a plain loss behind a narrow race.
     MainLoss,
     /// When the rounds have found no loss with another cause for some time.
@@ -62,7 +76,7 @@ pub struct Races<'r> {
     /// The events that the rounds so far were allowed, and that number at the latest new loss.
     allowed: u64,
     allowed_at_loss: u64,
-    has_seen_flaw: bool,
+    flaw: Flaw,
     /// Whether the settings and the faults can allow a loss, which would need no race.
     can_allow_loss: bool,
 }
@@ -97,14 +111,14 @@ impl<'s> Survey<'s> {
             first_round_after_loss: 0,
             allowed: 0,
             allowed_at_loss: 0,
-            has_seen_flaw: false,
+            flaw: Flaw::None,
             can_allow_loss: can_allow_loss(&config),
         }
     }
 
-    /// Searches until the first loss, with at most so many events.
-    pub fn search_for_narrow_loss(&mut self, events: u64) {
-        let mut races = self.begin_races(RaceGoal::FirstLoss(events), 1, self.judge.is_stopped);
+    /// Searches until the first loss.
+    pub fn search_for_narrow_loss(&mut self, length: RaceLength) {
+        let mut races = self.begin_races(RaceGoal::FirstLoss(length), 1, self.judge.is_stopped);
         self.resume_races(&mut races, u64::MAX);
     }
 
@@ -126,7 +140,7 @@ impl<'s> Survey<'s> {
                 self.count(result.end.events);
                 self.exercise.reached.0 |= result.end.reached.0;
                 self.exercise.fired |= result.end.fired;
-                races.has_seen_flaw |= result.end.has_seen_flaw;
+                races.flaw = races.flaw.max(result.end.flaw);
                 self.gaps
                     .extend(result.end.has_returning_record.then_some(Gap::ReturningRecord));
                 races.allowed += races.events_of(races.next_round);
@@ -142,25 +156,24 @@ impl<'s> Survey<'s> {
 
     /// Returns the events that all rounds together may have.
     fn limit_of(&self, races: &Races<'_>) -> u64 {
-        // Only every second round has the quorum, or each kind of partition.
-        let for_each_cluster = |events: u64| events * races.clusters.len().min(2) as u64;
-        let whole = for_each_cluster(match self.failures(2) {
+        let RaceLength(by_flaw) = match races.goal {
+            RaceGoal::FirstLoss(length) => length,
+            RaceGoal::AllCauses => RaceLength::ALL_CAUSES,
+            RaceGoal::MainLoss | RaceGoal::Endless => RaceLength::MAIN,
+        };
+        let of_cluster = match self.failures(2) {
             0 => return 0,
-            1 => EVENTS_OF_SHORT_SEARCH,
-            _ if races.has_seen_flaw => EVENTS_AFTER_FLAW,
-            _ if races.goal == RaceGoal::AllCauses => EVENTS_FOR_ALL_CAUSES,
-            _ => EVENTS_USUAL,
-        });
+            1 => by_flaw[races.flaw as usize].min(EVENTS_OF_SHORT_SEARCH),
+            _ => by_flaw[races.flaw as usize],
+        };
+        // Only every second round has the quorum, or each kind of partition.
+        let whole = of_cluster * races.clusters.len().min(2) as u64;
         let losses = || self.outcomes.iter().filter(|outcome| outcome.is_loss());
         let lacks_bug = losses().all(|loss| loss.cause.is_allowed());
         let lacks_plain_loss = races.can_allow_loss && losses().all(Outcome::is_narrow);
         match races.goal {
             _ if self.open_loss_properties().is_empty() => 0,
-            RaceGoal::FirstLoss(events) if self.loss().is_none() && races.has_seen_flaw => whole.min(events),
-            RaceGoal::FirstLoss(events) if self.loss().is_none() => {
-                whole.min(events).min(for_each_cluster(EVENTS_OF_SHORT_SEARCH))
-            }
-            RaceGoal::MainLoss if self.loss().is_none() => whole,
+            RaceGoal::FirstLoss(_) | RaceGoal::MainLoss if self.loss().is_none() => whole,
             RaceGoal::MainLoss if lacks_bug || lacks_plain_loss => races.allowed_at_loss + EVENTS_OF_SHORT_SEARCH,
             RaceGoal::FirstLoss(_) | RaceGoal::MainLoss => 0,
             RaceGoal::AllCauses => races.allowed_at_loss + whole,
@@ -228,18 +241,24 @@ impl<'s> Survey<'s> {
         RoundResult { end, loss: loss.take() }
     }
 
+    /// Draws the conclusions from rounds that have ended: an incomplete ISR behind a flaw, and the known bugs that they may have missed.
+    pub fn conclude_races(&mut self, races: &Races<'_>) {
+        self.search_for_incomplete_isr(races);
+        self.note_bugs_within_reach();
+    }
+
     /// If the rounds have seen a flaw but no loss, searches for a loss with one more crash. The ISR is incomplete before that crash,
     /// which violates a property within the fault budget.
-    pub fn search_for_incomplete_isr(&mut self, races: &Races<'_>) {
+    fn search_for_incomplete_isr(&mut self, races: &Races<'_>) {
         let name = isr_complete::ABOUT.name;
         let is_found = self.violations.iter().any(|judged| judged.case.property() == name);
-        if !races.has_seen_flaw || !self.selected.contains(&name) || is_found || self.loss().is_some() {
+        if races.flaw == Flaw::None || !self.selected.contains(&name) || is_found || self.loss().is_some() {
             return;
         }
         let mut harsher = self.scenario().clone();
         harsher.faults.kill = harsher.faults.kill.saturating_add(1);
         let mut survey = self.of(&harsher);
-        survey.search_for_narrow_loss(u64::MAX);
+        survey.search_for_narrow_loss(RaceLength::THOROUGH);
         let within_budget = |loss: &Outcome| {
             let broken = loss.case.as_ref()?.with_properties_of(&checking(&harsher, &[name]))?;
             let mut asked = self.scenario().clone();
@@ -254,7 +273,7 @@ impl<'s> Survey<'s> {
     }
 
     /// Notes the known bugs of the release for which the faults suffice. The answer names those that no search has found.
-    pub fn note_bugs_within_reach(&mut self) {
+    pub(super) fn note_bugs_within_reach(&mut self) {
         let bugs = bugs_within_reach(self.scenario(), self.catalogue);
         self.gaps.extend(bugs.into_iter().map(Gap::NotRuledOut));
     }
@@ -270,7 +289,7 @@ impl<'s> Survey<'s> {
         let mut lagging = self.scenario().clone();
         lagging.faults.expiry = replicas.unwrap_or(1) as u8 - 1;
         let mut survey = self.of(&lagging);
-        survey.search_for_narrow_loss(EVENTS_OF_SHORT_SEARCH);
+        survey.search_for_narrow_loss(RaceLength::SHORT);
         let is_fetch = |delay: &Delay| matches!(delay, Delay::Connection(Lane::Fetch(_), ..));
         let loss = survey
             .loss()

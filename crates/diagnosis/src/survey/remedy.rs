@@ -3,12 +3,13 @@
 use models::config::TimeModel;
 use models::rules::NEWEST;
 use sim_cluster::compare::Plane;
+use sim_explorer::Levels;
 use sim_formats::build::build;
 use sim_formats::scenario::changes::UNCLEAN_RECOVERY;
 use sim_formats::scenario::schema::{Control, Scenario};
 
 use super::bounded::WORK;
-use super::{ALLOWABLE, EVENTS, EVENTS_USUAL, Survey};
+use super::{ALLOWABLE, EVENTS, RaceLength, Survey};
 use crate::answer::{Allowed, Cause, Harm, Outcome, Remedy};
 use crate::case::{checking, first_error};
 use crate::gaps::Gap;
@@ -143,7 +144,7 @@ impl Survey<'_> {
                 .cloned()
                 .map(Box::new)
         };
-        survey.search_with_few_delays_for(|other| other == harm, WORK / 4);
+        survey.search_with_few_delays_for(|other| other == harm, (WORK / 4, Levels::Exhaustible));
         if worst(&survey).is_none()
             && let Some(proof) = survey.prove_with(&[])
         {
@@ -157,7 +158,7 @@ impl Survey<'_> {
             survey.search_for(properties, 2 * EVENTS);
         }
         if worst(&survey).is_none() && harm == Harm::Lost {
-            survey.search_for_narrow_loss(EVENTS_USUAL);
+            survey.search_for_narrow_loss(RaceLength::SHORT);
         }
         if worst(&survey).is_none() {
             survey.note_bugs_within_reach();

@@ -21,7 +21,7 @@ const NEXT_LEADER_FACTOR: usize = 5;
 pub struct CellGroup {
     pub subject: CellSubject,
     pub faults: u8,
-    /// Whether the budget still has a fault that can replace the leader.
+    /// Whether a fault or a reassignment can still replace the leader.
     pub can_depose: bool,
 }
 

@@ -83,6 +83,7 @@ struct Round<'c, 's> {
     /// How often each kind of loss has happened.
     losses: FxHashMap<Key, u32>,
     has_returning_record: bool,
+    flaw: Flaw,
     /// The saved state after which the steps of the simulation begin.
     latest: usize,
     /// The replicas and the threat of the present state.
@@ -100,8 +101,16 @@ pub struct RoundEnd {
     pub fired: u32,
     /// Whether a run was ended at a leader without a record, which then returns.
     pub has_returning_record: bool,
-    /// Whether a state had a sign that a correct protocol never has, and the faults can cause an election. A longer search may then find a loss.
-    pub has_seen_flaw: bool,
+    pub flaw: Flaw,
+}
+
+/// Whether a search has seen a sign that a correct protocol never has. If so, a longer search may find a loss.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Flaw {
+    None,
+    /// It took all faults to get there, so none was left for the election that a loss needs.
+    AfterLastFault,
+    BeforeElection,
 }
 
 /// Runs one round, until the first lasting loss that the caller does not ignore. The plan should check only for lost records.
@@ -110,7 +119,7 @@ pub fn search_races(config: &Config, plan: &Plan<'_>, seed: u64, options: Option
     scope.causes_timeouts = can_cause_timeouts(config);
     let simulation = Simulation::new(config, plan, scope.faults.clone(), &[]);
     let race = Race::new(simulation, Random::new(seed, Purpose::Schedule), &scope);
-    let can_depose = race.deposing_faults() > 0;
+    let can_depose = race.elections_left() > 0;
     let mut round = Round::new(race, scope.partition, plan.steps_max);
     let (mut found, mut idle_runs) = (None, 0);
     while found.is_none()
@@ -131,12 +140,7 @@ pub fn search_races(config: &Config, plan: &Plan<'_>, seed: u64, options: Option
         reached: Reached(round.race.simulation.reached.0 | config.reads.take_exercised()),
         fired: round.race.simulation.fired,
         has_returning_record: round.has_returning_record,
-        has_seen_flaw: can_depose
-            && round
-                .saved
-                .iter()
-                .flat_map(|state| &state.suspects)
-                .any(|suspect| suspect.signs.shows_flaw()),
+        flaw: if can_depose { round.flaw } else { Flaw::None },
     }
 }
 
@@ -159,6 +163,7 @@ impl<'c, 's> Round<'c, 's> {
             threats: Vec::new(),
             losses: FxHashMap::default(),
             has_returning_record: false,
+            flaw: Flaw::None,
             latest: 0,
             suspects: Vec::new(),
             threat: None,
@@ -286,7 +291,16 @@ impl<'c, 's> Round<'c, 's> {
         let (simulation, world) = (&self.race.simulation, &self.race.simulation.world);
         let spent = |fault: &Fault| number(&world.config().faults, *fault) - number(&simulation.budget, *fault);
         let faults = Fault::ALL.iter().map(spent).fold(0, u8::saturating_add);
-        let can_depose = self.race.deposing_faults() > 0;
+        let can_depose = self.race.elections_left() > 0;
+        if self.suspects.iter().any(|suspect| suspect.signs.shows_flaw()) {
+            // With ZooKeeper, a slow controller can still hold an election for a fault that is long over.
+            let can_elect = can_depose || world.config().has_zookeeper();
+            self.flaw = self.flaw.max(if can_elect {
+                Flaw::BeforeElection
+            } else {
+                Flaw::AfterLastFault
+            });
+        }
         let promises = ledger(world.get(Slot::Ledger)).promises(self.partition);
         let mut is_taken = false;
         let mut offer = |subject, suspect: &Suspect, symptoms: &[Key]| {

@@ -95,10 +95,12 @@ impl<'c, 's> Race<'c, 's> {
         }
     }
 
-    /// Returns how many faults are left that can replace the leader.
-    pub fn deposing_faults(&self) -> u32 {
-        let left = DEPOSING.map(|fault| u32::from(number(&self.simulation.budget, fault)));
-        left.into_iter().sum()
+    /// Returns how often the leader can still be replaced: by each fault that is left, and by a reassignment that is removing it.
+    pub fn elections_left(&self) -> u32 {
+        let faults = DEPOSING.map(|fault| u32::from(number(&self.simulation.budget, fault)));
+        let state = authority(&self.simulation.world).partition(self.scope.partition);
+        let is_leaving = state.is_some_and(|state| state.leader.is_some_and(|id| state.removing.contains(&id)));
+        faults.into_iter().sum::<u32>() + u32::from(is_leaving)
     }
 
     pub fn draw_lateness(&mut self) {
@@ -203,7 +205,7 @@ impl<'c, 's> Race<'c, 's> {
 
     /// Returns the faults that can happen now, with their slots. A timeout that an earlier fault causes spends no fault.
     fn possible_faults(&mut self) -> Vec<(Option<Fault>, usize, ActionId)> {
-        let is_reserved = self.keeps_reserve && self.deposing_faults() == 1;
+        let is_reserved = self.keeps_reserve && self.elections_left() == 1;
         let mut candidates = Vec::new();
         for &fault in Fault::ALL {
             let is_affordable =

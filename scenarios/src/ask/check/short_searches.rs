@@ -9,6 +9,7 @@ use models::Kafka;
 use sim_core::Registered;
 use sim_diagnosis::answer::Doubt;
 use sim_diagnosis::answer::{Answer, Extent, Harm, Origin, Outcome, Violation};
+use sim_diagnosis::assumptions::assumptions_of;
 use sim_diagnosis::gaps::Gap;
 use sim_diagnosis::gaps::lacks_timeouts;
 use sim_diagnosis::judge::Judged;
@@ -72,7 +73,7 @@ impl<'s> ShortSearches<'s> {
                 .survey
                 .begin_races(search.race_goal(), search.question.jobs, search.judge.is_stopped);
             self.survey.resume_races(&mut races, u64::MAX);
-            self.survey.note_bugs_within_reach();
+            self.survey.conclude_races(&races);
         }
     }
 
@@ -157,7 +158,17 @@ impl<'s> ShortSearches<'s> {
             answer.violated = Some(beside.case.property().to_owned());
             answer.violations.push(violation(&beside));
         }
-        answer.gaps = [&checked.verdicts.gaps.all[..], &checked.past_known.gaps, &answer.gaps].concat();
+        let of_short_searches = std::mem::take(&mut answer.gaps);
+        answer.gaps = [
+            &checked.verdicts.gaps.all[..],
+            &checked.past_known.gaps,
+            &of_short_searches,
+        ]
+        .concat();
+        checked.verdicts.gaps.all.extend(of_short_searches);
+        if answer.denies_losses() {
+            answer.assumptions = assumptions_of(&self.search.question.scenario, &self.search.built.config);
+        }
         if self.may_search {
             answer.remedy = answer.head().and_then(|head| self.survey.remedy(head));
         }

@@ -4,7 +4,7 @@ use checker::properties::Harm;
 use sim_diagnosis::answer::{Answer, Outcome, SearchStage};
 use sim_diagnosis::assumptions::assumptions_of;
 use sim_diagnosis::case::property_names;
-use sim_diagnosis::survey::{RaceGoal, Survey};
+use sim_diagnosis::survey::{RaceGoal, RaceLength, Survey};
 use sim_formats::build::Refusal;
 
 use super::seeds::Seeds;
@@ -94,8 +94,7 @@ fn take_turns(search: &Search<'_>, survey: &mut Survey<'_>) -> Explored {
     let is_thorough = question.sampling.shrinks || !has_ended;
     if is_thorough {
         search_few_delays(survey);
-        survey.during(SearchStage::Races, |survey| survey.search_for_incomplete_isr(&races));
-        survey.note_bugs_within_reach();
+        survey.during(SearchStage::Races, |survey| survey.conclude_races(&races));
     }
     survey.during(SearchStage::Seeds, |survey| {
         survey.count(seeds.events());
@@ -137,7 +136,9 @@ fn run_seeds_first(search: &Search<'_>, survey: &mut Survey<'_>) -> Result<Explo
         survey.during(SearchStage::Seeds, Survey::search_for_losses);
         let is_expected = |name: &&str| Harm::of(name) == Harm::Lost && question.expected.accepts(name);
         if property_names(search.built).iter().any(is_expected) {
-            survey.during(SearchStage::Races, |survey| survey.search_for_narrow_loss(u64::MAX));
+            survey.during(SearchStage::Races, |survey| {
+                survey.search_for_narrow_loss(RaceLength::THOROUGH)
+            });
         }
     }
     Ok(explored)

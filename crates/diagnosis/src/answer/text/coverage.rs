@@ -132,7 +132,9 @@ impl Answer {
 
     pub(super) fn assumptions_line(&self) -> Option<Line> {
         let assumptions = self.assumptions.iter().map(ToString::to_string);
-        (!self.assumptions.is_empty()).then(|| Line::Prose("assumes", prose_list(assumptions, "and")))
+        // `sim check` says in its line `unchecked` that it leaves out all other faults.
+        (!self.assumptions.is_empty() && self.origin != Origin::Check)
+            .then(|| Line::Prose("assumes", prose_list(assumptions, "and")))
     }
 
     /// Returns the known bugs for which the faults suffice, although no search has found their loss.
