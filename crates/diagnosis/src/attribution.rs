@@ -33,6 +33,7 @@ pub fn attribute(catalogue: Catalogue, case: &Case) -> Option<&'static Known> {
             .or_else(|| by_search(catalogue, case))
             .or_else(|| by_other_part_of_fix(catalogue, case))
             .or_else(|| fixed_since(catalogue, case))
+            .or_else(|| by_several_fixes(catalogue, case))
     };
     identify(case).or_else(|| attribute_run(catalogue, case, &find))
 }
@@ -86,6 +87,27 @@ fn fixed_since(catalogue: Catalogue, case: &Case) -> Option<&'static Known> {
     };
     let bug = suspects.map(|bug| &bug.known).max_by_key(steps_kept)?;
     is_absent_in_newest(case).then_some(bug)
+}
+
+/// A run can pass two gaps of which each alone lets it through, so that no single fix cures it. Adds the released fixes one by one,
+/// and returns the bug whose fix ends the violation.
+fn by_several_fixes(catalogue: Catalogue, case: &Case) -> Option<&'static Known> {
+    let mut fixed = catalogue()
+        .iter()
+        .filter(|bug| {
+            bug.fixed_in.is_some() && bug.known.kind == KnownKind::Defect && bug.is_in_release(&case.scenario)
+        })
+        .filter(|bug| !case.is_cured_by_fix_of(&bug.known));
+    let mut scenario = case.scenario.clone();
+    let last = fixed.find(|bug| {
+        let next = changed(&scenario, &bug.known.fix());
+        let appears = case.appears_in(&next);
+        if appears == Some(true) {
+            scenario = next;
+        }
+        appears == Some(false)
+    })?;
+    is_absent_in_newest(case).then_some(&last.known)
 }
 
 /// Whether the release of a case is an old one, and neither its steps nor a search have its violation in the newest release.
