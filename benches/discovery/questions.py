@@ -2,7 +2,7 @@
 """Asks `sim explore` random questions with two to four faults, and tries to refute each answer without a loss.
 
 A quarter of the questions have controllers that can fail: a quorum of three, or three combined nodes.
-An answer is refuted if `sim check`, or `sim explore` with another seed and ten times the time, finds a loss.
+An answer is refuted if the other build, `sim check`, or `sim explore` with another seed and ten times the time, finds a loss.
 Times are processor times of one thread. The script needs Linux.
 """
 
@@ -92,11 +92,13 @@ def ask(sim: Path, verb: str, question: Question, *flags: str) -> Answer:
     return Answer(is_lost, answer["answer"], used.ru_utime + used.ru_stime, used.ru_maxrss // 1024)
 
 
-def refutation(sim: Path, question: Question, seconds: float) -> str | None:
-    """Returns the search that finds a loss, if one does."""
+def refutation(sim: Path, question: Question, answers: list[Answer]) -> str | None:
+    """Returns the search that finds a loss, if one does. The first answer is that of `sim`."""
+    if any(answer.is_lost for answer in answers):
+        return "the other build"
     if ask(sim, "check", question, "--budget", f"{SECONDS_OF_CHECK}s").is_lost:
         return "sim check"
-    if ask(sim, "explore", question, "--seed", "1", "--budget", f"{round(10_000 * seconds)}ms").is_lost:
+    if ask(sim, "explore", question, "--seed", "1", "--budget", f"{round(10_000 * answers[0].seconds)}ms").is_lost:
         return "ten times the budget"
     return None
 
@@ -116,9 +118,8 @@ def main() -> None:
     for number in range(given.questions):
         question = draw(draws, has_quorum=number % 4 == 3)
         answers.append([ask(program, "explore", question) for program in programs])
-        answer = answers[-1][0]
-        is_open = answer.word == "none found" and not given.no_refute
-        by = refutation(programs[0], question, answer.seconds) if is_open else None
+        is_open = answers[-1][0].word == "none found" and not given.no_refute
+        by = refutation(programs[0], question, answers[-1]) if is_open else None
         refuted += by is not None
         results = "  ".join(f"{one.word} in {one.seconds:.1f} s, {one.megabytes} MB" for one in answers[-1])
         print(f"{' '.join(map(str, question))}: {results}{f'  REFUTED by {by}' if by else ''}", flush=True)

@@ -33,7 +33,7 @@ const EVENTS_OF_SHORT_SEARCH: u64 = 75_000;
 /// Naming a cause takes as long as thousands of runs, so a round ends once it has met so many losses with a known cause.
 const REPEATED_LOSSES_MAX: u32 = 5;
 
-/// The events after which the rounds give up, for each kind of [`Flaw`] that they have seen.
+/// The events after which the rounds give up, for each kind of [`Flaw`] that they have seen. Each number is a sum of whole rounds.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub struct RaceLength([u64; 3]);
 
@@ -79,6 +79,8 @@ pub struct Races<'r> {
     flaw: Flaw,
     /// Whether the settings and the faults can allow a loss, which would need no race.
     can_allow_loss: bool,
+    /// With more than three replicas, fewer of the runs hit the brokers of a race in the right order.
+    has_many_replicas: bool,
 }
 
 struct RoundResult {
@@ -113,6 +115,7 @@ impl<'s> Survey<'s> {
             allowed_at_loss: 0,
             flaw: Flaw::None,
             can_allow_loss: can_allow_loss(&config),
+            has_many_replicas: config.partitions.iter().any(|placed| placed.assignment.len() > 3),
         }
     }
 
@@ -164,6 +167,7 @@ impl<'s> Survey<'s> {
         let of_cluster = match self.failures(2) {
             0 => return 0,
             1 => by_flaw[races.flaw as usize].min(EVENTS_OF_SHORT_SEARCH),
+            3.. if races.has_many_replicas => 2 * by_flaw[races.flaw as usize] + EVENTS_OF_FIRST_ROUND,
             _ => by_flaw[races.flaw as usize],
         };
         // Only every second round has the quorum, or each kind of partition.

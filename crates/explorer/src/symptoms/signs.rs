@@ -38,6 +38,10 @@ pub enum Sign {
     ElectableAfterAllowedLoss,
     /// The replica has no record at a committed offset below its log end, so its fetches will never ask for that record.
     HasGap,
+    /// A fetch response is on its way to the replica, with records that its sender has truncated since.
+    ReceivesTruncatedRecords,
+    /// That sender leads again, and the replica still follows it.
+    TrustsTruncatedRecords,
     /// The replica fetches, although it has records that the leader lacks.
     FetchesWithOtherRecords,
     /// The offset of its fetch is beyond the records that it shares with the leader.
@@ -76,7 +80,7 @@ pub enum Danger {
 }
 
 impl Sign {
-    const ALL: [Self; 20] = [
+    const ALL: [Self; 22] = [
         Self::ElectableWithOtherRecords,
         Self::ReceivesOtherRecords,
         Self::LowHighWatermark,
@@ -86,6 +90,8 @@ impl Sign {
         Self::LeaderAlone,
         Self::ElectableAfterAllowedLoss,
         Self::HasGap,
+        Self::ReceivesTruncatedRecords,
+        Self::TrustsTruncatedRecords,
         Self::FetchesWithOtherRecords,
         Self::FetchClaimsTooMuch,
         Self::LeaderNotedTooMuch,
@@ -104,6 +110,7 @@ impl Sign {
             Self::ElectableWithOtherRecords | Self::ReceivesOtherRecords | Self::LowHighWatermark => Danger::Usual,
             Self::UnflushedSegment | Self::StillLeads | Self::Joins => Danger::Usual,
             Self::HasGap | Self::OutdatedIsrInFlight | Self::ElectableWithoutCommitted => Danger::Misinformed,
+            Self::ReceivesTruncatedRecords | Self::TrustsTruncatedRecords => Danger::Misinformed,
             Self::LeaderAlone | Self::ElectableAfterAllowedLoss => Danger::AllowedLoss,
             Self::FetchesWithOtherRecords | Self::FetchClaimsTooMuch | Self::LeaderNotedTooMuch => Danger::Misinformed,
             Self::NotAwaited | Self::JoinsWithoutRecord | Self::UnknownToController => Danger::Misinformed,
@@ -208,7 +215,7 @@ pub fn find_suspects(state: &State<'_>, simulation: &Simulation<'_>, suspects: &
         let mut suspect = alone(state, current, id, log);
         if let Some(leader) = leader.as_ref().filter(|leader| leader.id != id) {
             suspect.difference = LogDifference::of(log.batches(), leader.log.batches());
-            compare_with_leader(&mut suspect, (replica, log), leader, current, simulation);
+            compare_with_leader(&mut suspect, (replica, log), leader, (state, current), simulation);
         }
         if suspect.lacks_record && !is_electable(suspect.standing) {
             compare_with_controllers(&mut suspect, state);
@@ -276,7 +283,7 @@ fn compare_with_leader(
     suspect: &mut Suspect,
     (replica, log): (&Replica, &Log),
     leader: &Leader<'_>,
-    current: &PartitionState,
+    (state, current): (&State<'_>, &PartitionState),
     simulation: &Simulation<'_>,
 ) {
     let (id, signs) = (suspect.id, &mut suspect.signs);
@@ -321,8 +328,19 @@ fn compare_with_leader(
                 && let FetchResult::Records { batches, .. } = &fetched.result
                 && to == Node::Broker(id)
             {
-                let has_other = batches.iter().any(|batch| !leader.log.batches().contains(batch));
-                signs.add_if(has_other, Sign::ReceivesOtherRecords);
+                let lacks_batch = |log: &Log| batches.iter().any(|batch| !log.batches().contains(batch));
+                if lacks_batch(leader.log) {
+                    let sender = state.brokers.iter().find(|broker| Node::Broker(broker.id) == from);
+                    let is_truncated = sender
+                        .and_then(|sender| sender.replica)
+                        .is_some_and(|(_, log)| lacks_batch(log));
+                    signs.add_if(!is_truncated, Sign::ReceivesOtherRecords);
+                    signs.add_if(is_truncated, Sign::ReceivesTruncatedRecords);
+                    signs.add_if(
+                        is_fetching && from == Node::Broker(leader.id),
+                        Sign::TrustsTruncatedRecords,
+                    );
+                }
             }
         }
     }
