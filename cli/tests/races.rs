@@ -166,6 +166,10 @@ fn an_answer_without_a_loss_assumes_only_what_its_faults_leave_out() {
         ("4.4 --faults slow-disk=1", &["no-controller-failure"]),
         ("zk-3.9 --faults reset=1", &["no-lag"]),
         ("4.4 --faults kill=0", &[]),
+        (
+            "4.4 --set controllers=3 --racks 3 --faults rack-wipe=1",
+            &["no-lag", "no-controller-loss"],
+        ),
     ] {
         let whole = answer(&folder(), &format!("{two} {question}"), 0);
         assert_eq!(all(&whole["results"][0]["assumes"], "name"), assumed, "{question}");
@@ -188,6 +192,9 @@ fn a_proof_says_that_lagging_followers_would_lose_a_record() {
         );
         assert!(text.contains("add expiry=2 to --faults"), "{text}");
     }
+    let checked = answer(&folder(), &format!("check {question}"), 0);
+    assert_eq!(all(&checked["gaps"], "name"), ["lag"]);
+    assert_eq!(all(&checked["assumes"], "name"), ["no-lag", "no-controller-failure"]);
     let lagging = answer(&folder(), &format!("explore {question},expiry=2 --fail-on new"), 0);
     assert_eq!(causes(&lagging["results"][0])[0], "lost: only one copy promised");
 }
@@ -229,6 +236,34 @@ fn a_replay_that_continues_lets_each_timer_fire() {
 fn a_race_that_no_short_search_repeats_gets_the_bug_whose_fix_prevents_it() {
     let text = prose("replay restarted-leader.trace.ron", 0);
     assert!(text.contains("(known bug KIP-380"), "{text}");
+}
+
+#[test]
+fn a_run_that_only_two_fixes_together_prevent_is_not_new() {
+    let text = prose("replay two-gaps.trace.ron", 0);
+    assert!(text.contains("(known bug KAFKA-18991"), "{text}");
+}
+
+#[test]
+#[ignore = "slow"]
+fn a_reassignment_that_removes_the_leader_is_the_election_of_a_race() {
+    let folder = folder();
+    folder.write("leader.ron", include_str!("../../benches/operations/leader.ron"));
+    for seed in 0..3 {
+        let answer = answer(
+            &folder,
+            &format!("explore leader.ron --faults admin=1,kill=1 --seed {seed}"),
+            1,
+        );
+        assert_eq!(answer["results"][0]["outcomes"][0]["name"], "forgotten-proposal");
+    }
+}
+
+#[test]
+#[ignore = "slow"]
+fn the_patch_of_moved_elr_leaves_a_loss_after_a_cancellation() {
+    let text = prose("run cancelled-below-minimum.steps --set elr_assigned=on", 0);
+    assert!(text.contains("LOST: m1 was acknowledged, and is gone (NEW)"), "{text}");
 }
 
 /// Questions that `benches/discovery/questions.py` has drawn: the release, the controllers, the replicas, `min.insync.replicas`, the

@@ -3,6 +3,7 @@
 use std::fmt;
 
 use models::config::{Config, Control};
+use models::terms::Node;
 use sim_formats::scenario::schema::Scenario;
 
 use crate::gaps::lacks_timeouts;
@@ -14,6 +15,8 @@ pub enum Assumption {
     FollowersKeepUp,
     /// The model never fails a single KRaft controller.
     ControllersWork,
+    /// In a destroyed rack, the separate controllers of a quorum only lose power.
+    ControllersKeepData,
     /// The model never wipes the disks of ZooKeeper.
     ZooKeeperKeepsData,
 }
@@ -25,9 +28,13 @@ pub fn assumptions_of(scenario: &Scenario, config: &Config) -> Vec<Assumption> {
         return Vec::new();
     }
     let can_lag = scenario.faults.expiry > 0 || lacks_timeouts(scenario);
+    let has_separate_voters = config.nodes().any(|node| matches!(node, Node::Voter(_)));
     let of_control_plane = match config.control {
         Control::Kraft => Some(Assumption::ControllersWork),
         Control::ZooKeeper { .. } if config.can_lose_data() => Some(Assumption::ZooKeeperKeepsData),
+        Control::Quorum if scenario.faults.rack_wipe > 0 && has_separate_voters => {
+            Some(Assumption::ControllersKeepData)
+        }
         Control::ZooKeeper { .. } | Control::Quorum => None,
     };
     let of_followers = (!can_lag).then_some(Assumption::FollowersKeepUp);
@@ -40,6 +47,7 @@ impl Assumption {
         match self {
             Self::FollowersKeepUp => "no-lag",
             Self::ControllersWork => "no-controller-failure",
+            Self::ControllersKeepData => "no-controller-loss",
             Self::ZooKeeperKeepsData => "no-zookeeper-loss",
         }
     }
@@ -50,6 +58,7 @@ impl fmt::Display for Assumption {
         f.write_str(match self {
             Self::FollowersKeepUp => "the followers do not lag",
             Self::ControllersWork => "the controllers do not fail",
+            Self::ControllersKeepData => "the controllers of a destroyed rack keep their disks",
             Self::ZooKeeperKeepsData => "ZooKeeper does not lose data",
         })
     }

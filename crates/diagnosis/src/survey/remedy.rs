@@ -101,7 +101,7 @@ impl Survey<'_> {
             changes.retain(|(key, _)| further.iter().all(|(other, _)| other != key));
             changes.extend(further);
             let scenario = changed(self.scenario(), &changes)?;
-            let remedy = self.what_remains(outcome.harm, &scenario)?;
+            let remedy = self.what_remains(outcome, &scenario)?;
             if let Some(remaining) = &remedy.remaining {
                 let needs_more = remaining.fault_count() > outcome.fault_count()
                     || remaining.is_narrow() && !remaining.cause.is_allowed();
@@ -127,8 +127,9 @@ impl Survey<'_> {
         })
     }
 
-    /// Searches a changed scenario for a harm. Returns `None` if that says nothing.
-    fn what_remains(&self, harm: Harm, scenario: &Scenario) -> Option<Remedy> {
+    /// Searches a changed scenario for the harm of an outcome. Returns `None` if that says nothing.
+    fn what_remains(&self, outcome: &Outcome, scenario: &Scenario) -> Option<Remedy> {
+        let harm = outcome.harm;
         let is_about_harm =
             |name: &str| Harm::of(name) == harm && (ALLOWABLE.contains(&name) || harm == Harm::Duplicated);
         let properties = self.of(scenario).applicable(is_about_harm);
@@ -158,7 +159,13 @@ impl Survey<'_> {
             survey.search_for(properties, 2 * EVENTS);
         }
         if worst(&survey).is_none() && harm == Harm::Lost {
-            survey.search_for_narrow_loss(RaceLength::SHORT);
+            // A loss that the settings allow can hide a bug, which the user has not heard of yet.
+            let length = if outcome.cause.is_allowed() {
+                RaceLength::CONFIRMING
+            } else {
+                RaceLength::SHORT
+            };
+            survey.search_for_narrow_loss(length);
         }
         if worst(&survey).is_none() {
             survey.note_bugs_within_reach();

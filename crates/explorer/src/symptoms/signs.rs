@@ -11,7 +11,7 @@ use models::state::log::Log;
 use models::state::raft_host::RaftManager;
 use models::state::replica::{FetchState, Leading, Replica, Role};
 use models::state::slots::{Slot, Value};
-use models::terms::{BrokerId, Node, Offset, Partition, UncleanElection};
+use models::terms::{Batch, BrokerId, Node, Offset, Partition, UncleanElection};
 
 use super::brokers::{Standing, standing};
 use super::quorum::manager;
@@ -287,9 +287,7 @@ fn compare_with_leader(
     simulation: &Simulation<'_>,
 ) {
     let (id, signs) = (suspect.id, &mut suspect.signs);
-    let same = log.batches().iter().zip(leader.log.batches());
-    let same = same.take_while(|(batch, other)| batch == other).last();
-    let shared_end = same.map_or(log.start(), |(batch, _)| batch.base.plus(batch.records.len()));
+    let shared_end = shared_end(log, leader.log);
     let has_other_records = matches!(
         suspect.difference,
         Some(LogDifference::Longer | LogDifference::Diverged)
@@ -328,18 +326,12 @@ fn compare_with_leader(
                 && let FetchResult::Records { batches, .. } = &fetched.result
                 && to == Node::Broker(id)
             {
-                let lacks_batch = |log: &Log| batches.iter().any(|batch| !log.batches().contains(batch));
-                if lacks_batch(leader.log) {
-                    let sender = state.brokers.iter().find(|broker| Node::Broker(broker.id) == from);
-                    let is_truncated = sender
-                        .and_then(|sender| sender.replica)
-                        .is_some_and(|(_, log)| lacks_batch(log));
+                if lacks_any(leader.log, batches) {
+                    let is_truncated = has_truncated(state, from, batches);
                     signs.add_if(!is_truncated, Sign::ReceivesOtherRecords);
                     signs.add_if(is_truncated, Sign::ReceivesTruncatedRecords);
-                    signs.add_if(
-                        is_fetching && from == Node::Broker(leader.id),
-                        Sign::TrustsTruncatedRecords,
-                    );
+                    let is_trusted = is_fetching && from == Node::Broker(leader.id);
+                    signs.add_if(is_trusted, Sign::TrustsTruncatedRecords);
                 }
             }
         }
@@ -355,6 +347,24 @@ fn compare_with_leader(
         let is_too_late = is_electable && suspect.lacks_record;
         signs.add_if(noted_end > shared_end && !is_too_late, Sign::LeaderNotedTooMuch);
     }
+}
+
+/// Returns the offset below which a log has the same batches as another.
+fn shared_end(log: &Log, other: &Log) -> Offset {
+    let pairs = log.batches().iter().zip(other.batches());
+    let same = pairs.take_while(|(batch, other)| batch == other).last();
+    same.map_or(log.start(), |(batch, _)| batch.base.plus(batch.records.len()))
+}
+
+fn lacks_any(log: &Log, batches: &[Batch]) -> bool {
+    batches.iter().any(|batch| !log.batches().contains(batch))
+}
+
+/// Whether a broker no longer has one of the batches that it has sent.
+fn has_truncated(state: &State<'_>, sender: Node, batches: &[Batch]) -> bool {
+    let broker = state.brokers.iter().find(|broker| Node::Broker(broker.id) == sender);
+    let replica = broker.and_then(|broker| broker.replica);
+    replica.is_some_and(|(_, log)| lacks_any(log, batches))
 }
 
 /// Looks for controllers of a quorum that would elect a replica, although the committed metadata forbids that.
