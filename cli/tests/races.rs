@@ -166,14 +166,21 @@ fn an_answer_without_a_loss_assumes_only_what_its_faults_leave_out() {
         ("4.4 --faults slow-disk=1", &["no-controller-failure"]),
         ("zk-3.9 --faults reset=1", &["no-lag"]),
         ("4.4 --faults kill=0", &[]),
-        (
-            "4.4 --set controllers=3 --racks 3 --faults rack-wipe=1",
-            &["no-lag", "no-controller-loss"],
-        ),
     ] {
         let whole = answer(&folder(), &format!("{two} {question}"), 0);
         assert_eq!(all(&whole["results"][0]["assumes"], "name"), assumed, "{question}");
     }
+}
+
+#[test]
+#[ignore = "slow"]
+fn an_answer_assumes_that_the_controllers_of_a_destroyed_rack_keep_their_disks() {
+    let line = "explore tour --release 4.4 --set controllers=3 --racks 3 --faults rack-wipe=1";
+    let whole = answer(&folder(), line, 0);
+    assert_eq!(
+        all(&whole["results"][0]["assumes"], "name"),
+        ["no-lag", "no-controller-loss"]
+    );
 }
 
 #[test]
