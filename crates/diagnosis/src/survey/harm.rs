@@ -186,15 +186,13 @@ impl Survey<'_> {
             let mut scenario = checking(&case.scenario, &[case.property()]);
             scenario.faults = worst.faults.clone();
             *scenario.faults.number_mut(fault)? -= 1;
-            let fewer = self
-                .first_outcome(&scenario, self.judge.exploring(2 * EVENTS))
-                .or_else(|| {
-                    let mut survey = self.of(&scenario);
-                    if worst.is_narrow() && !worst.cause.is_allowed() {
-                        survey.search_for_narrow_loss(RaceLength::SIMPLIFYING);
-                    }
-                    survey.outcomes.pop()
-                })?;
+            let fewer = if worst.is_loss() && worst.is_narrow() && !worst.cause.is_allowed() {
+                let mut survey = self.of(&scenario);
+                survey.search_for_narrow_loss(RaceLength::SIMPLIFYING);
+                survey.outcomes.pop()?
+            } else {
+                self.first_outcome(&scenario, self.judge.exploring(2 * EVENTS))?
+            };
             let is_same = fewer.harm == worst.harm && fewer.cause.is_same_as(&worst.cause);
             (is_same && fewer.fault_count() < worst.fault_count()).then_some(Outcome {
                 is_asked: worst.is_asked,

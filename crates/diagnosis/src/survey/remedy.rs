@@ -155,10 +155,9 @@ impl Survey<'_> {
                 ..Remedy::default()
             });
         }
-        if worst(&survey).is_none() {
+        if worst(&survey).is_none() && harm != Harm::Lost {
             survey.search_for(properties, 2 * EVENTS);
-        }
-        if worst(&survey).is_none() && harm == Harm::Lost {
+        } else if worst(&survey).is_none() {
             // A loss that the settings allow can hide a bug, which the user has not heard of yet.
             let length = if outcome.cause.is_allowed() {
                 RaceLength::CONFIRMING

@@ -32,7 +32,7 @@ pub enum CellSubject {
     Partition(Option<Danger>),
     /// A follower without a sign.
     Follower,
-    /// A follower with this sign, and whether it would be the next leader.
+    /// A follower with this sign, and whether an election can still make it the next leader.
     Suspect(Sign, bool),
 }
 

@@ -19,12 +19,13 @@ use std::mem::discriminant;
 use checker::explore::{Found, Plan};
 use checker::properties::shared::ledger;
 use checker::witness::Reached;
-use models::authority;
 use models::client::Work;
 use models::config::Config;
+use models::state::broker::Stage;
 use models::state::client::Client;
 use models::state::slots::{Slot, Value};
 use models::terms::{Fault, Partition};
+use models::{World, authority};
 use rustc_hash::FxHashMap;
 use sim_core::{Purpose, SmallVec};
 
@@ -293,8 +294,7 @@ impl<'c, 's> Round<'c, 's> {
         let faults = Fault::ALL.iter().map(spent).fold(0, u8::saturating_add);
         let can_depose = self.race.elections_left() > 0;
         if self.suspects.iter().any(|suspect| suspect.signs.shows_flaw()) {
-            // With ZooKeeper, a slow controller can still hold an election for a fault that is long over.
-            let can_elect = can_depose || world.config().has_zookeeper();
+            let can_elect = can_depose || can_elect_late(world.config());
             self.flaw = self.flaw.max(if can_elect {
                 Flaw::BeforeElection
             } else {
@@ -302,6 +302,8 @@ impl<'c, 's> Round<'c, 's> {
             });
         }
         let promises = ledger(world.get(Slot::Ledger)).promises(self.partition);
+        let awaits_election =
+            can_depose || world.config().has_zookeeper() || !has_serving_leader(world, self.partition);
         let mut is_taken = false;
         let mut offer = |subject, suspect: &Suspect, symptoms: &[Key]| {
             let occupant = Occupant {
@@ -335,7 +337,11 @@ impl<'c, 's> Round<'c, 's> {
                     offer(CellSubject::Follower, suspect, symptoms);
                 }
                 for sign in suspect.signs.iter() {
-                    offer(CellSubject::Suspect(sign, suspect.is_next), suspect, symptoms);
+                    offer(
+                        CellSubject::Suspect(sign, suspect.is_next && awaits_election),
+                        suspect,
+                        symptoms,
+                    );
                 }
             });
         if is_taken {
@@ -397,6 +403,18 @@ impl<'c, 's> Round<'c, 's> {
                 .collect(),
         })
     }
+}
+
+/// Whether an election can come long after the last fault: ZooKeeper's controller can be slow, and a quorum can forget a decision
+/// with the disk of a voter.
+fn can_elect_late(config: &Config) -> bool {
+    let can_empty_disk = [Fault::Wipe, Fault::DirFail, Fault::RackWipe].map(|fault| config.faults.left(fault).allows());
+    config.has_zookeeper() || config.has_quorum() && can_empty_disk.contains(&true)
+}
+
+fn has_serving_leader(world: &World<'_>, partition: Partition) -> bool {
+    let leader = authority(world).partition(partition).and_then(|state| state.leader);
+    leader.is_some_and(|id| matches!(world.get(Slot::Life(id)), Value::Life(life) if life.stage == Stage::Serving))
 }
 
 fn can_change_signs(slot: Slot) -> bool {
