@@ -88,8 +88,9 @@ fn advice_says_what_remains() {
         "Each write waits",
     ];
     check(
+        // The search also finds that bug with acks=1, which decides the exit code.
         "explore tour --release 3.6 --set acks=1 --faults kill=3",
-        0,
+        1,
         verdict,
         &phrases,
     );
