@@ -32,6 +32,8 @@ fn a_raised_minimum_isr_is_found_with_default_flags_and_its_seed_repeats_alone()
     assert_eq!(found["property"], "no-committed-loss");
     assert!(replayed(&folder, &found).contains("operator: t min.insync.replicas=2"));
     assert_eq!(explore(&folder, "case.ron --jobs 3", 1), found);
+    // The guided runs find it first, and they have no seed of their own.
+    let found = explore(&folder, "case.ron --sampler explorer", 1);
     let alone = explore(
         &folder,
         &format!("case.ron --sampler explorer --runs 1 --seed {}", found["seed"]),

@@ -85,7 +85,7 @@ impl Survey<'_> {
         scenario.faults = faults.clone();
         scenario.faults.kill = crashes.saturating_add(1);
         let mut survey = self.of(&scenario);
-        survey.search_for_narrow_loss(RaceLength::CONFIRMING);
+        survey.search_for_narrow_loss(RaceLength::THOROUGH);
         let mut loss = survey.loss_by(cause)?.clone();
         loss.further_crashes = loss.faults.kill.saturating_sub(crashes);
         Some(loss)

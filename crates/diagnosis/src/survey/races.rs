@@ -43,7 +43,7 @@ impl RaceLength {
     const ALL_CAUSES: Self = Self([375_000, 375_000, 975_000]);
     /// For a question beside it, which deserves a long search only if a loss is near.
     pub const THOROUGH: Self = Self([EVENTS_OF_SHORT_SEARCH, 175_000, 975_000]);
-    /// For the loss behind a broken invariant, or behind an allowed loss.
+    /// For the bug behind an allowed loss.
     pub(super) const CONFIRMING: Self = Self([EVENTS_OF_SHORT_SEARCH, 175_000, 175_000]);
     /// For a variant of the question, such as one with other settings.
     pub(super) const SHORT: Self = Self([EVENTS_OF_SHORT_SEARCH; 3]);
