@@ -325,14 +325,13 @@ fn compare_with_leader(
             } else if let Msg::Fetched(fetched) = message
                 && let FetchResult::Records { batches, .. } = &fetched.result
                 && to == Node::Broker(id)
+                && lacks_any(leader.log, batches)
             {
-                if lacks_any(leader.log, batches) {
-                    let is_truncated = has_truncated(state, from, batches);
-                    signs.add_if(!is_truncated, Sign::ReceivesOtherRecords);
-                    signs.add_if(is_truncated, Sign::ReceivesTruncatedRecords);
-                    let is_trusted = is_fetching && from == Node::Broker(leader.id);
-                    signs.add_if(is_trusted, Sign::TrustsTruncatedRecords);
-                }
+                let is_truncated = has_truncated(state, from, batches);
+                signs.add_if(!is_truncated, Sign::ReceivesOtherRecords);
+                signs.add_if(is_truncated, Sign::ReceivesTruncatedRecords);
+                let is_trusted = is_fetching && from == Node::Broker(leader.id);
+                signs.add_if(is_trusted, Sign::TrustsTruncatedRecords);
             }
         }
     }
