@@ -20,7 +20,7 @@ pub const ALL: &[(&str, &str)] = &[
     ("isr-shrank", "the ISR became smaller than the assignment"),
     ("isr-whole-again", "the ISR reached the assignment again"),
     ("high-watermark-advanced", "a leader raised its high watermark"),
-    ("broker-restarted", "a broker registered a second life"),
+    ("broker-restarted", "a broker registered again after its restart"),
     ("fetch-refused", "a leader refused a fetch"),
     ("write-refused", "a producer got an error"),
     ("write-given-up", "a producer gave up"),

@@ -74,7 +74,7 @@ pub fn find(call: &mut Call<'_>, name: &str) -> Result<Kafka, CallError> {
 /// Like [`find`]. If whole servers are certain to run, a missing JDK is reported as the one that they need.
 pub fn find_for(call: &mut Call<'_>, name: &str, needs_servers: bool) -> Result<Kafka, CallError> {
     if call.settings.preset_flag().is_some() {
-        let refusal = CallError::usage("--release chooses rules of the model, but --kafka runs Kafka's own classes");
+        let refusal = CallError::usage("--release chooses a release of the model, but --kafka runs real Kafka classes");
         return Err(refusal.help("name the release with --kafka alone"));
     }
     crate::real_cluster::refuse_proposal(call)?;
@@ -112,7 +112,11 @@ pub fn play(
 ) -> Result<PlayedSteps, CallError> {
     let fixable = Classes::fixable();
     if let Some(name) = steps.fixes.iter().find(|name| !fixable.contains(&name.as_str())) {
-        let refusal = CallError::in_file(given, Kind::Trace, format!("Kafka's classes have no fix of `{name}`"));
+        let refusal = CallError::in_file(
+            given,
+            Kind::Trace,
+            format!("real Kafka classes have no fix of `{name}`"),
+        );
         return Err(refusal.help(format!("there are fixes of {}", fixable.join(", "))));
     }
     let change = |scenario: &mut Scenario| overrides::properties(scenario, properties);

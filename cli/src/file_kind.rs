@@ -150,7 +150,7 @@ impl File {
         match self {
             File::Scenario => "a scenario",
             File::Trace => "a trace",
-            File::Steps => "a file of steps",
+            File::Steps => "a steps file",
             File::Procedure => "a procedure for real Kafka",
             File::Card => "the card of a bug",
             File::Budgets => "the list of budgets of a catalogue of bugs",

@@ -71,7 +71,7 @@ fn reason_to_ignore(verb: &Verb, flag: Rules<'_>) -> Option<&'static str> {
             Some("this command only tries faults, with a few small records")
         }
         (Verb::Plan(_) | Verb::Whence(_), _) if key == "acks" => Some("this command is about writes with acks=all"),
-        (Verb::Ctl(_), _) => Some("the cluster keeps the rules that `sim serve` has given it"),
+        (Verb::Ctl(_), _) => Some("the cluster keeps the release and the settings that `sim serve` has given it"),
         (
             Verb::Run(_)
             | Verb::Test(_)
@@ -97,16 +97,16 @@ fn reason_to_ignore(verb: &Verb, flag: Rules<'_>) -> Option<&'static str> {
         (Verb::List(args), Rules::Preset(_)) if matches!(args.what, Some(ListKind::Switches | ListKind::Settings)) => {
             None
         }
-        (Verb::List(_), Rules::Preset(_)) => Some("this list is the same for all presets"),
+        (Verb::List(_), Rules::Preset(_)) => Some("this list is the same for all releases"),
         (Verb::List(_), Rules::Set(_)) => Some("a list has no scenario to change"),
         (Verb::Conform(_), _) => Some("a recording names its release and its settings"),
         (Verb::Validate(_), _) => Some("files are checked as they are"),
         (Verb::Selfcheck(_), _) => Some("the same scenarios run on every machine"),
-        (Verb::Merge(_), _) => Some("the parts have their own rules"),
+        (Verb::Merge(_), _) => Some("the parts have their own release and settings"),
         (Verb::Completions(_) | Verb::Man(_), _) => Some("no scenario is run"),
         (Verb::Spec(_), _) => Some("a specification has rules of its own"),
-        (Verb::Mutants(_) | Verb::Matrix(_), _) => Some("each bug has rules of its own"),
-        (Verb::Lab(_), _) => Some("each lab has rules of its own"),
+        (Verb::Mutants(_) | Verb::Matrix(_), _) => Some("each bug has its own release and settings"),
+        (Verb::Lab(_), _) => Some("each lab has its own release and settings"),
     }
 }
 
@@ -125,7 +125,7 @@ fn suggest_command(verb: &Verb, flag: Rules<'_>, typed: &str) -> String {
         (_, Rules::Set(word)) if word.split_once('=').is_some_and(|(key, value)| is_unread(key, value)) => {
             "`sim list settings --release 4.4` says which settings are modelled".to_owned()
         }
-        (Verb::List(_), Rules::Preset(name)) => format!("`sim list presets {name}` shows the preset"),
+        (Verb::List(_), Rules::Preset(name)) => format!("`sim list releases {name}` shows the release"),
         (Verb::Mutants(args), Rules::Preset(name)) if plane(name).is_some() => {
             let names: String = args.names.iter().map(|name| format!(" {name}")).collect();
             format!("`sim matrix{names} {typed}` tries the bugs under it")

@@ -326,7 +326,7 @@ pub fn storms(given: &str, text: &str) -> Option<Result<SavedStorms, CallError>>
 pub fn refuse_script_for_servers(given: &str, text: &str, kind: Kind) -> Result<(), CallError> {
     if storms(given, text).is_some() {
         let help = format!("`sim replay {} --kafka VERSION` repeats them", quoted(given));
-        return Err(CallError::in_file(given, kind, "only whole servers run storms").help(help));
+        return Err(CallError::in_file(given, kind, "only real Kafka servers run these random faults").help(help));
     }
     let Some(scenario) = script_for_servers(given, text) else {
         return Ok(());
@@ -335,7 +335,7 @@ pub fn refuse_script_for_servers(given: &str, text: &str, kind: Kind) -> Result<
         Control::ZooKeeper { .. } => "3.9.1",
         _ => "4.4.0",
     };
-    let message = "only whole servers play a script beside `Member` or `Transactional` clients";
+    let message = "only real Kafka servers play a script beside `Member` or `Transactional` clients";
     let help = format!(
         "`sim replay {} --kafka {kafka} --servers` plays it; to repeat the run of a search, give its --kafka and --seed",
         quoted(given)

@@ -51,7 +51,6 @@ mod usage;
 use std::process::ExitCode;
 use std::time::Instant;
 
-use clap::FromArgMatches;
 use clap::error::ErrorKind;
 
 use args::help::Extent;
@@ -102,7 +101,7 @@ fn parse(typed: &[String]) -> Result<Cli, clap::Error> {
         }
         parsed => parsed,
     };
-    Cli::from_arg_matches(&matches?)
+    args::call_of(&matches?)
 }
 
 fn call(cli: Cli) -> Exit {

@@ -35,7 +35,7 @@ pub fn help(name: &str) -> Option<String> {
         return Some(format!("`sim replay {name}` shows the trace of this finding"));
     }
     Some(match finding.and_then(Finding::servers_command) {
-        Some(command) => format!("this finding has no trace of the model: `{command}` plays it on whole servers"),
+        Some(command) => format!("this finding has no trace of the model: `{command}` plays it on real Kafka servers"),
         None => format!("this finding has no trace of the model: `sim list findings {name}` describes it"),
     })
 }

@@ -3,6 +3,7 @@
 use models::config::TimeModel;
 use models::terms::faults::Fault;
 use sim_advisor::racks;
+use sim_diagnosis::answer::phrases;
 use sim_formats::build::{CONSUMER_FAULTS, names};
 use sim_formats::scenario::RACE;
 use sim_formats::scenario::schema::{Clock, Faults, Scenario, Start};
@@ -10,8 +11,10 @@ use sim_formats::scenario::settings::{Release, SETTINGS, Scope, Setting, node_se
 use sim_formats::scenario::validate::{BROKERS_MAX, PARTITIONS_MAX};
 use sim_formats::workload;
 use sim_text::input::spelling::did_you_mean;
+use sim_text::renamed::{current_name, released_name};
 use sim_tools::coverage::{Class, Owner, has_class, is_listed};
 
+use crate::args::parse::Brokers;
 use crate::call::Call;
 use crate::exit::{CallError, known};
 use crate::settings::Settings;
@@ -49,8 +52,8 @@ pub fn set(scenario: &mut Scenario, word: &str) -> Result<(), CallError> {
     if let Some(kind) = key.strip_prefix("faults.") {
         return fault(&mut scenario.faults, kind, value, word);
     }
-    if FIELDS.contains(&key) {
-        return field(scenario, key, value);
+    if FIELDS.contains(&released_name(key)) {
+        return field(scenario, released_name(key), value);
     }
     if workload::KEYS.contains(&key) {
         return workload::set(scenario, &[(key, value)]).map_err(CallError::usage);
@@ -158,7 +161,7 @@ fn unknown(key: &str) -> CallError {
         .map(|setting| setting.name)
         .chain(names().switches.iter().map(|switch| switch.name))
         .chain(workload::KEYS)
-        .chain(FIELDS);
+        .chain(FIELDS.map(current_name));
     let refusal = CallError::usage(format!("--set knows no field, setting or switch `{key}`"));
     match did_you_mean(key, names) {
         Some(name) => refusal.help(format!("did you mean `{name}`?")),
@@ -233,6 +236,17 @@ fn resize(scenario: &mut Scenario, key: &str, count: u32) -> Result<(), CallErro
     Ok(())
 }
 
+/// Treats `--brokers N` beside a scenario as `--set brokers=N`, for the commands that take broker ids when they have no scenario.
+pub fn broker_count(settings: &mut Settings, brokers: Option<&Brokers>) -> Result<(), CallError> {
+    let Some(Brokers(ids)) = brokers else { return Ok(()) };
+    if !ids.iter().copied().eq(1..=ids.len() as u32) {
+        let refusal = CallError::usage("--brokers takes no ids here, because a scenario names its brokers");
+        return Err(refusal.help("give their number, as in `--brokers 5`"));
+    }
+    settings.overrides.insert(0, format!("brokers={}", ids.len()));
+    Ok(())
+}
+
 /// Refuses more replicas than `--set brokers` allows, because `replication.factor` would add the missing brokers.
 pub fn check_broker_count(settings: &Settings) -> Result<(), CallError> {
     let number = |name| {
@@ -290,13 +304,17 @@ pub fn fault_kinds() -> impl Iterator<Item = (&'static str, &'static str)> {
 }
 
 fn fault(budget: &mut Faults, kind: &str, number: &str, word: &str) -> Result<(), CallError> {
-    let names: Vec<&str> = fault_kinds().map(|(name, _)| name).collect();
+    let names: Vec<&str> = fault_kinds().map(|(name, _)| current_name(name)).collect();
     let kind = kind.replace('_', "-");
     let swapped = Vec::from_iter(kind.rsplit('-')).join("-");
     if swapped != kind && names.contains(&swapped.as_str()) {
         return Err(CallError::usage(format!("there is no fault `{kind}`")).help(format!("did you mean `{swapped}`?")));
     }
-    known("fault", "faults", &kind, &names)?;
+    let kind = Fault::ALL
+        .iter()
+        .find(|fault| phrases::is_name_of(**fault, &kind))
+        .map_or(released_name(&kind), |fault| fault.name());
+    known("fault", "faults", current_name(kind), &names)?;
     let left = match Fault::ALL.iter().find(|fault| fault.name() == kind) {
         Some(known) => budget.number_mut(*known),
         None if kind == RACE.0 => Some(&mut budget.race),

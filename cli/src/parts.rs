@@ -5,7 +5,6 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use clap::Parser;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use sim_text::input::diagnostic::Kind;
@@ -181,7 +180,8 @@ impl Parts {
     /// Parses the command line of the parts, and applies its global flags to this call.
     pub fn typed(&self, call: &mut Call<'_>) -> Result<Verb, CallError> {
         let line = std::iter::once("sim").chain(self.words.iter().map(String::as_str));
-        match Cli::try_parse_from(line) {
+        let matches = crate::args::command().try_get_matches_from(line);
+        match matches.and_then(|matches| crate::args::call_of(&matches)) {
             Ok(Cli {
                 global,
                 verb: Some(verb),

@@ -75,7 +75,7 @@ pub fn print<R: Report>(out: &mut Output, report: &R, exit: Option<Exit>) {
 /// `HOLDS`, `none found`, `INCONCLUSIVE` or `AS EXPECTED`. `explore`, `check`, `run`, `replay`, `sweep`, `test`, `spec raft` and
 /// `spec zab` have it. A timed run or a sweep without such a word has `none found` or `INCONCLUSIVE`. Notes, the replay of a part of a
 /// trace, and `--control-plane` have no `answer`.
-/// `sim run` answers whether a file of steps meets its expectations, so read `outcomes` for its losses.
+/// `sim run` answers whether a steps file meets its expectations, so read `outcomes` for its losses.
 ///
 /// The older key `verdict` is only about the checked properties, and these exempt what the settings allow. With `acks=1`, it can
 /// therefore be `holds` beside the answer `LOST`. `exit` also depends on what you expect, so an expected loss has the exit code 0.

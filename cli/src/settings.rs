@@ -13,6 +13,7 @@ use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::ron_options;
 use sim_text::encoding;
 use sim_text::input::diagnostic::{Diagnostic, Kind, Place};
+use sim_text::renamed::{current_name, released_name};
 
 use crate::args::{Global, Lang, Reduce, parse};
 use crate::exit::{CallError, known, reason};
@@ -36,7 +37,7 @@ pub struct Setting {
 
 /// Declares the settings, and the fields of sim.ron with the same names.
 macro_rules! settings {
-    ($($field:ident $name:literal $default:literal $about:literal $refuse:expr;)*) => {
+    ($($field:ident $name:literal $(or $alias:literal)?: $default:literal $about:literal $refuse:expr;)*) => {
         /// All settings.
         pub const SETTINGS: &[Setting] =
             &[$(Setting { name: $name, default: $default, about: $about, refuse: $refuse },)*];
@@ -44,7 +45,7 @@ macro_rules! settings {
         /// The fields of sim.ron.
         #[derive(Default, Deserialize)]
         #[serde(deny_unknown_fields, default)]
-        struct File { $($field: Option<ConfigValue>,)* }
+        struct File { $($(#[serde(alias = $alias)])? $field: Option<ConfigValue>,)* }
 
         impl File {
             fn get(&self, name: &str) -> Option<String> {
@@ -58,19 +59,19 @@ macro_rules! settings {
 }
 
 settings! {
-    ascii "ascii" "false" "ASCII output, without box drawing and arrows" |text| one_of(&["true", "false"], text);
-    color "color" "auto" "colours: auto, always, never" word::<ColorMode>;
-    format "format" "human" "output format: human, json, jsonl" word::<Format>;
-    jobs "jobs" "auto" "number of threads; auto is one per core, and results do not depend on it" |text| auto_or(parse::jobs, text);
-    lang "lang" "auto" "language of labs and lists: en, ko, auto" word::<Lang>;
-    max_mem "max-mem" "auto" "memory limit of a search; auto is half of the machine's" |text| auto_or(parse::memory, text);
-    max_states "max-states" "1000000000" "maximum number of states of a search; if it is set, check uses the explicit engine" |text| parse::size(text).map(|_| ());
-    max_tries "max-tries" "20000" "maximum number of candidates when shrinking" |text| parse::count(text).map(|_| ());
-    out "out" "out" "folder for traces" |_| Ok(());
-    preset "preset" "" "release that replaces the scenario's own" preset;
-    reduce "reduce" "auto" "reductions of the state space: auto, eager, coarse, none" reduce;
-    runs "runs" "1000" "number of seeds of a sampler; a script with random faults has 200, and the explorer 63" |text| parse::count(text).map(|_| ());
-    sampler "sampler" "auto" "sampling strategy; auto is explorer, or swarm with a number of runs" sampler;
+    ascii "ascii": "false" "ASCII output, without box drawing and arrows" |text| one_of(&["true", "false"], text);
+    color "color": "auto" "colours: auto, always, never" word::<ColorMode>;
+    format "format": "human" "output format: human, json, jsonl" word::<Format>;
+    jobs "jobs": "auto" "number of threads; auto is one per core, and results do not depend on it" |text| auto_or(parse::jobs, text);
+    lang "lang": "auto" "language of labs and lists: en, ko, auto" word::<Lang>;
+    max_mem "max-mem": "auto" "memory limit of a search; auto is half of the machine's" |text| auto_or(parse::memory, text);
+    max_states "max-states": "1000000000" "maximum number of states of a search; if it is set, check uses the explicit engine" |text| parse::size(text).map(|_| ());
+    max_tries "max-tries": "20000" "maximum number of candidates when shrinking" |text| parse::count(text).map(|_| ());
+    out "out": "out" "folder for traces" |_| Ok(());
+    preset "preset" or "release": "" "release that replaces the scenario's own" preset;
+    reduce "reduce": "auto" "reductions of the state space: auto, eager, coarse, none" reduce;
+    runs "runs": "1000" "number of seeds of a sampler; a script with random faults has 200, and the explorer 63" |text| parse::count(text).map(|_| ());
+    sampler "sampler": "auto" "sampling strategy; auto is explorer, or swarm with a number of runs" sampler;
 }
 
 fn one_of(words: &[&str], text: &str) -> Result<(), String> {
@@ -148,6 +149,8 @@ pub struct Settings {
     values: Vec<(String, Source)>,
     /// The `KEY=VALUE` words of `--set`.
     pub overrides: Vec<String>,
+    /// The names of `--release a,b`. With a single name, this is empty.
+    pub releases: Vec<String>,
     /// The `--racks` of a search.
     pub racks: Vec<crate::args::RackWord>,
     /// Whether wall-clock figures are printed.
@@ -189,7 +192,8 @@ impl Settings {
         let timing = if global.timing { Timing::Shown } else { Timing::Hidden };
         let mut settings = Settings {
             values,
-            overrides: global.set.clone(),
+            overrides: global.set.iter().map(|word| with_released_key(word)).collect(),
+            releases: Vec::new(),
             racks: Vec::new(),
             timing,
             verbosity,
@@ -198,9 +202,11 @@ impl Settings {
         settings.flag("color", global.color.map(name_of));
         settings.flag("lang", global.lang.map(name_of));
         settings.flag("ascii", global.ascii.then_some("true"));
-        if let Some(preset) = &global.preset {
-            known_preset(preset)?;
-            settings.flag("preset", Some(preset.clone()));
+        let releases = Vec::from_iter(global.preset.iter().flat_map(|list| list.split(',')).map(str::trim));
+        releases.iter().try_for_each(|name| known_preset(name))?;
+        match releases[..] {
+            [only] => settings.flag("preset", Some(only)),
+            _ => settings.releases = releases.into_iter().map(str::to_owned).collect(),
         }
         Ok(settings)
     }
@@ -328,6 +334,13 @@ impl Settings {
     }
 }
 
+fn with_released_key(word: &str) -> String {
+    let pair = word.split_once('=');
+    pair.map_or(word.to_owned(), |(key, value)| {
+        format!("{}={value}", released_name(key))
+    })
+}
+
 fn position(name: &str) -> usize {
     let position = SETTINGS.iter().position(|setting| setting.name == name);
     position.expect("only settings of the table are asked for")
@@ -346,8 +359,12 @@ pub fn name_of<T: ValueEnum>(value: T) -> String {
 pub fn known_preset(preset: &str) -> Result<(), CallError> {
     match of_release(preset, None) {
         Ok(Some(_)) => Ok(()),
-        Ok(None) => known("preset", "presets", preset, sim_formats::build::names().presets),
-        Err(why) => Err(CallError::usage(format!("there is no preset `{preset}`")).help(why)),
+        Ok(None) if preset == "unclean-enabled" => {
+            Err(CallError::usage("`unclean-enabled` is a setting, not a release")
+                .help("write `--release kraft --set unclean.leader.election.enable=true`"))
+        }
+        Ok(None) => known("release", "releases", preset, sim_formats::build::names().presets),
+        Err(why) => Err(CallError::usage(format!("there is no release `{preset}`")).help(why)),
     }
 }
 
@@ -368,11 +385,12 @@ pub fn problems(path: &str) -> Vec<Diagnostic> {
 
 /// Returns the value of the variable, of sim.ron, or the default.
 fn value_without_flag(setting: &Setting, global: &Global, file: Option<&(File, String)>) -> (String, Source) {
-    let variable = variable_of(setting.name);
-    if !global.no_config
-        && let Ok(value) = std::env::var(&variable)
-    {
-        return (value, Source::Variable(variable));
+    for variable in [setting.name, current_name(setting.name)].map(variable_of) {
+        if !global.no_config
+            && let Ok(value) = std::env::var(&variable)
+        {
+            return (value, Source::Variable(variable));
+        }
     }
     if let Some((file, shown)) = file
         && let Some(value) = file.get(setting.name)
@@ -390,7 +408,7 @@ fn variable_of(name: &str) -> String {
 fn refused(setting: &Setting, value: &str, source: &Source, expected: &str) -> CallError {
     let message = format!(
         "the setting {} from {source} expects {expected}, got `{value}`",
-        setting.name
+        current_name(setting.name)
     );
     match source {
         Source::File(file) => CallError::in_file(file, Kind::Io, message),
@@ -443,7 +461,10 @@ fn parse_file(text: &str, shown: &str) -> Result<File, CallError> {
     let refuse = |message: String| Diagnostic::error(Kind::Io, message).in_file(shown);
     let text = encoding::ron(shown, Kind::Io, text)?;
     ron_options().from_str(&text).map_err(|error| {
-        let names: Vec<String> = SETTINGS.iter().map(|setting| setting.name.replace('-', "_")).collect();
+        let names: Vec<String> = SETTINGS
+            .iter()
+            .map(|setting| current_name(setting.name).replace('-', "_"))
+            .collect();
         let start = error.span.start;
         let place = Place {
             line: start.line as u32,

@@ -82,7 +82,7 @@ pub fn play(steps: &Steps, scenario: &Scenario) -> Result<Played, CallError> {
 }
 
 pub fn play_showing(steps: &Steps, scenario: &Scenario, show: &dyn Fn(&Played)) -> Result<Played, CallError> {
-    crash::working_on(format!("the steps of {}, rules {}", scenario.name, scenario.preset));
+    crash::working_on(format!("the steps of {}, release {}", scenario.name, scenario.preset));
     steps.play_showing(scenario, STEPS_MAX, show).map_err(CallError)
 }
 

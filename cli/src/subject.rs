@@ -94,7 +94,7 @@ fn small_world(scenario: &Scenario) -> Result<Scenario, CallError> {
     let bug = embedded_bug(&scenario.name).ok_or_else(|| {
         let problem = format!("--small needs a bug of the catalogue, and `{}` is none", scenario.name);
         CallError::usage(problem)
-            .help("`sim list bugs` lists them; `--faults kill=1` limits the faults of other scenarios")
+            .help("`sim list bugs` lists them; `--faults crash=1` limits the faults of other scenarios")
     })?;
     let small = SmallWorld::of(&bug)?;
     Ok(small.world(scenario))

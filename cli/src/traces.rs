@@ -153,13 +153,13 @@ pub fn warn_about_rule_flags(call: &mut Call<'_>, trace: &TraceFile, given: &str
     });
     let ignored: Vec<(String, String)> = preset.into_iter().chain(sets).collect();
     for (flag, help) in ignored {
-        let message = format!("{flag} does not change a trace: it keeps the rules of its recording");
+        let message = format!("{flag} does not change a trace: it keeps the release and the settings of its recording");
         call.ignores(message, help);
     }
     if let (Some(preset), Source::Variable(name)) = (call.settings.preset(), call.settings.source("preset")) {
         let own = &trace.scenario.preset;
         call.out.hint(format_args!(
-            "{name}={preset} has no effect here: the trace keeps its rules, {own}"
+            "{name}={preset} has no effect here: the trace keeps its release, {own}"
         ));
     }
 }
@@ -170,7 +170,7 @@ fn other_preset(scenario: &Scenario, given: &str, preset: &str) -> String {
     let zookeeper = matches!(scenario.control, Control::ZooKeeper { .. });
     match plane(preset) {
         _ if preset == own && scenario.switches.is_empty() => {
-            "the trace already has this preset: remove the flag".to_owned()
+            "the trace already has this release: remove the flag".to_owned()
         }
         Some("zk") if !zookeeper => {
             format!("its cluster has no ZooKeeper: `sim run 23-zookeeper --release {preset}` plays one")
@@ -280,7 +280,7 @@ pub fn keep_session(session: &Session, folder: &str, name: &str, out: &mut Outpu
 
 /// Writes a file of steps to a folder as [`keep`] writes a trace.
 pub fn keep_steps(text: &str, folder: &str, name: &str, out: &mut Output) -> Result<String, CallError> {
-    keep_text(text, folder, (name, sim_steps::ENDING, "file of steps"), Some(out))
+    keep_text(text, folder, (name, sim_steps::ENDING, "steps file"), Some(out))
 }
 
 pub fn keep_text(

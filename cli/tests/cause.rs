@@ -36,7 +36,7 @@ fn an_explanation_names_the_rule_and_the_first_step_that_goes_otherwise() {
              searched            with the faults, commands and records of this trace, the violation is then in
                                  none of all 418,350 states.
 
-              see it      sim replay scenarios/bugs/kip-497/regression.trace.ron --diff
+              replay      sim replay scenarios/bugs/kip-497/regression.trace.ron --diff
         "#]],
     );
     check(
@@ -64,7 +64,7 @@ fn an_explanation_names_the_rule_and_the_first_step_that_goes_otherwise() {
              searched            with the faults, commands and records of this trace, 184,517 events then show
                                  no such violation. That is no proof.
 
-              see it      sim replay scenarios/bugs/kip-279/regression.trace.ron --diff
+              replay      sim replay scenarios/bugs/kip-279/regression.trace.ron --diff
         "#]],
     );
 }

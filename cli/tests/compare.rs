@@ -17,8 +17,8 @@ fn three_control_planes_lose_two_brokers_in_three_ways() {
         "23-separate --control zk,kraft,kraft-combined",
         expect![[r#"
             23-separate, seed 0, under 3 control planes
-              zk              preset zk-3.9
-              kraft           preset kraft-3.9
+              zk              release zk-3.9
+              kraft           release kraft-3.9
               kraft-combined  preset kraft-3.9
 
             after: kill broker 3
@@ -50,10 +50,10 @@ fn three_control_planes_lose_two_brokers_in_three_ways() {
               kraft-combined  156.636s  fresh client: four given up (delivery timeout, last error REQUEST_TIMED_OUT)
 
             after: start broker 3
-              zk                9.706s  zookeeper: broker 2 registers (life 2)
-                                9.706s  zookeeper: broker 3 registers (life 2)
-              kraft             8.712s  controller: broker 2 registers (life 2)
-                                8.713s  controller: broker 3 registers (life 2)
+              zk                9.706s  zookeeper: broker 2 registers (broker epoch 2)
+                                9.706s  zookeeper: broker 3 registers (broker epoch 2)
+              kraft             8.712s  controller: broker 2 registers (broker epoch 2)
+                                8.713s  controller: broker 3 registers (broker epoch 2)
                                 8.715s  controller: broker 2 serves
                                 8.716s  controller: broker 3 serves
               kraft-combined  156.653s  critical-data-0  isr 1,2,3 -> 1
@@ -61,8 +61,8 @@ fn three_control_planes_lose_two_brokers_in_three_ways() {
                               162.641s  critical-data-1  leader 2 -> 3   epoch 0 -> 1   isr 2,3,1 -> 3,1
                               162.642s  controller: broker 3 is fenced
                               162.642s  critical-data-1  leader 3 -> 1   epoch 1 -> 2   isr 3,1 -> 1
-                              162.644s  controller: broker 2 registers (life 2)
-                              162.644s  controller: broker 3 registers (life 2)
+                              162.644s  controller: broker 2 registers (broker epoch 2)
+                              162.644s  controller: broker 3 registers (broker epoch 2)
                               162.646s  controller: broker 2 serves
                               and 1 more row
 
@@ -95,7 +95,7 @@ fn the_last_broker_to_stop_waits_where_the_majority_went_with_the_others() {
         "19-last-one-first --control kraft,kraft-combined",
         expect![[r#"
             19-last-one-first, seed 0, under 2 control planes
-              kraft           preset kraft-3.9
+              kraft           release kraft-3.9
               kraft-combined  preset kraft-3.9
 
             after: stop broker 3 (clean)
@@ -106,7 +106,7 @@ fn the_last_broker_to_stop_waits_where_the_majority_went_with_the_others() {
               kraft-combined  nothing more
 
             after: start broker 1
-              kraft            19.512s  controller: broker 1 registers (life 2)
+              kraft            19.512s  controller: broker 1 registers (broker epoch 2)
                                19.513s  controller: broker 1 serves
               kraft-combined   16.035s  controller: broker 3 enters controlled shutdown
                                16.035s  everybody-0  leader 3 -> none   epoch 2 -> 3
@@ -147,7 +147,7 @@ fn a_release_that_does_the_same_later_does_the_same() {
     check(
         "09-polite --releases kraft-3.9,kraft-4.3",
         expect![[r#"
-            09-polite, seed 0, under 2 sets of rules
+            09-polite, seed 0, in 2 variants
 
             No difference.
 

@@ -378,7 +378,7 @@ fn any_release_is_a_preset() {
     check(
         &folder.line("run places.sh --release zk-3.5"),
         0,
-        &["Created topic", "zk-3.5 has the rules of the preset zk-3.9"],
+        &["Created topic", "zk-3.5 is modelled as zk-3.9"],
     );
     for (name, version) in [
         ("3.6", "3.6.0"),

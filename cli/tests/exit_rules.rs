@@ -62,7 +62,7 @@ const TABLE: &str = "
     holds             proof+ctrl-c                 130     0   -     -       -       -
     holds             loss+ctrl-c                  130     1   -     -     130     130
 
-    # Kafka's classes pass if one of several violations is the expected one.
+    # Real Kafka classes pass if one of several violations is the expected one.
     violates=loss     loss+duplicate                 1     1   -     -       0       -
 
     # With --fail-on new, they pass what the release has, too.
@@ -75,7 +75,7 @@ const TABLE: &str = "
     violates          loss+failure                   -     -   -     -       4       -
     holds             loss+failure                   -     -   -     -       1       -
 
-    # Without storms, whole servers do not recognise a known bug, so --fail-on new acts as bug, and any violation can be the expected bug.
+    # Without storms, real Kafka servers do not recognise a known bug, so --fail-on new acts as bug, and any violation can be the expected bug.
     fail-on=new       bug                            0     0   0     0       0       1
     violates=bug      duplicate                      1     1   1     1       1       0
     violates=bug,fail-on=bug  bug                    0     0   0     0       0       1

@@ -24,7 +24,7 @@ fn a_bug_that_the_runs_miss_is_searched_in_its_small_world() {
         also       lost (allowed: only one copy promised)   out/kafka-14292-0-lost.trace.ron
         property   VIOLATED shutdown-ends
         new bugs   not searched, because the search ended here. `--fail-on new` searches on
-        see it     sim replay out/kafka-14292-check.trace.ron
+        replay     sim replay out/kafka-14292-check.trace.ron
         note       No run found it, but a search of a smaller scenario did, after 312 states.
         again      sim explore kafka-14292 --runs 10 --seed 0
 

@@ -35,7 +35,7 @@ fn replay_shows_the_later_steps_as_they_were_recorded() {
         &folder,
         "replay old.trace.ron",
         expect![[r#"
-            old   preset hw-truncation   12 steps   violates no-committed-loss
+            old   release hw-truncation   12 steps   violates no-committed-loss
 
              1  client c1 -> broker 1   produce m1 (acks=all)
              2  broker 1 appends m1 at offset 0
@@ -43,7 +43,7 @@ fn replay_shows_the_later_steps_as_they_were_recorded() {
              4  broker 3 receives m1 (HW 0 in the response)
              5  broker 3 fetches offset 1
              6  broker 2 fetches offset 1                         <- m1 is committed here
-             7  broker 1 acknowledges m1 to c1                    <- and promised here
+             7  broker 1 acknowledges m1 to c1                    <- and acknowledged here
                   (as recorded from here on: step 8 no longer fits this build)
              8  kill broker 1
              9  controller: session of broker 1 ends
@@ -58,7 +58,7 @@ fn replay_shows_the_later_steps_as_they_were_recorded() {
         &folder,
         "replay old.trace.ron --only broker:3 --from 6",
         expect![[r#"
-        old   preset hw-truncation   12 steps   violates no-committed-loss
+        old   release hw-truncation   12 steps   violates no-committed-loss
 
               (as recorded from here on: step 8 no longer fits this build)
         10  deliver controller -> broker 3 metadata: Metadata [p0 leader 2 e1 isr 2,3] [broker 1 Fenced life 1]
@@ -70,7 +70,7 @@ fn replay_shows_the_later_steps_as_they_were_recorded() {
         &folder,
         "replay other.trace.ron --from 11",
         expect![[r#"
-            other   preset hw-truncation   12 steps   violates log-agreement
+            other   release hw-truncation   12 steps   violates log-agreement
 
             11  broker 2 killed
             12  its session ends; controller elects broker 3      leader 2 -> 3, epoch 1 -> 2, ISR 3
@@ -108,9 +108,9 @@ fn explain_tells_the_recorded_verdict() {
              3  broker 2 receives m1 (HW 0 in the response)
              4  broker 3 receives m1 (HW 0 in the response)
              6  broker 2 fetches offset 1                         <- m1 is committed here
-             7  broker 1 acknowledges m1 to c1                    <- and promised here
+             7  broker 1 acknowledges m1 to c1                    <- and acknowledged here
 
-              see it      sim replay old.trace.ron --diff
+              replay      sim replay old.trace.ron --diff
         "#]],
     );
     check(
@@ -123,7 +123,7 @@ fn explain_tells_the_recorded_verdict() {
 
             Its causes are unknown, because this build reproduces the trace only up to step 7.
 
-              see it      sim replay old.trace.ron --diff
+              replay      sim replay old.trace.ron --diff
         "#]],
     );
 }

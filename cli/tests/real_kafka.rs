@@ -4,7 +4,7 @@ use std::process::Command;
 
 use crate::folder::{Folder, Ran, ran, words};
 
-pub const NEEDS_JDK_25: &str = "whole servers need JDK 25";
+pub const NEEDS_JDK_25: &str = "real Kafka servers need JDK 25";
 
 /// Returns a command that finds no Java, no Maven and no release of Kafka.
 fn bare_command(folder: &Folder, line: &str) -> Command {
@@ -54,7 +54,7 @@ fn a_saved_run_names_its_release_but_no_folder_of_jars() {
         (script, NEEDS_JDK_25),
         (
             &storms.replace("Kafka 4.4.0", "Kafka ./jars"),
-            "only whole servers run storms",
+            "only real Kafka servers run these random faults",
         ),
     ] {
         folder.write("saved.ron", text);

@@ -312,7 +312,7 @@ fn each_command_for_traces_reads_a_session_or_a_window_of_it() {
     let session = include_str!("../../wire/tests/lost-record.session");
     std::fs::write(folder.path().join("run.session"), session).expect("the folder exists");
     let answers = [
-        ("explain", "m1 was promised and then lost."),
+        ("explain", "m1 was acknowledged and then lost."),
         ("explain --from 10s", "isr-complete does not hold of m1"),
         (
             "replay --record orders-0@0",

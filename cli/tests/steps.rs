@@ -120,7 +120,7 @@ fn each_command_for_traces_takes_steps_and_names() {
             stdout(&folder, &format!("{command} {given}"), 0);
         }
     }
-    assert!(stdout(&folder, "explain kip-101", 0).starts_with("m1 was promised and then lost"));
+    assert!(stdout(&folder, "explain kip-101", 0).starts_with("m1 was acknowledged and then lost"));
     for finding in ["moved-elr", "first-partition", "raised-min-isr"] {
         assert!(stdout(&folder, &format!("replay {finding}"), 0).contains("VIOLATED"));
     }
@@ -148,7 +148,7 @@ fn a_command_for_traces_refuses_steps_that_do_not_happen() {
 #[test]
 fn explain_follows_the_lost_record_whatever_is_violated() {
     let folder = kip_903();
-    assert!(stdout(&folder, "explain loss.steps", 0).contains("m1 was promised and then lost"));
+    assert!(stdout(&folder, "explain loss.steps", 0).contains("m1 was acknowledged and then lost"));
     folder.write(
         "accepted.steps",
         "kafka 4.4, acks=1\n1. m1 is acknowledged\n2. broker 1 is killed\nexpect: m1 is lost\n",

@@ -130,7 +130,7 @@ fn a_quorum_gets_elr_and_directory_ids_only_with_the_levels() {
         kraft.version was upgraded to 1.
         metadata.version was upgraded to 27.
         transaction.version was upgraded to 2.
-        sim: groups and transactions keep the protocols of the preset, whatever their levels are
+        sim: groups and transactions keep the protocols of the release, whatever their levels are
         $ docker stop kafka2
         kafka2
         $ kafka-topics --describe --topic t | grep -o 'Leader.*' | tr '\t' ' '

@@ -4,8 +4,11 @@ use crate::folder::{Folder, root};
 
 /// A file of the repository for each kind.
 const SHIPPED: [(&str, &str); 12] = [
-    ("cli/tests/notes/shop-0.ron", "scenario for whole servers"),
-    ("real/tests/real/full-disk.storms.ron", "storms for whole servers"),
+    ("cli/tests/notes/shop-0.ron", "scenario for real Kafka servers"),
+    (
+        "real/tests/real/full-disk.storms.ron",
+        "random faults for real Kafka servers",
+    ),
     ("real/findings/full-disk.plan.ron", "procedure"),
     ("real/findings/plain-move.steps", "steps"),
     ("real/findings/moved-elr.trace.ron", "trace"),

@@ -7,7 +7,7 @@ use std::process::{Command, Stdio};
 
 use crate::Error;
 
-const NEEDS_JDK: &str = "install a JDK, 17 or newer (25 for whole servers), and put it on PATH or set JAVA_HOME; \
+const NEEDS_JDK: &str = "install a JDK, 17 or newer (25 for real Kafka servers), and put it on PATH or set JAVA_HOME; \
                          only the commands that run real Kafka need it";
 
 /// Returns the path of a program of the JDK.

@@ -249,7 +249,7 @@ impl Finding {
             ("Releases", self.releases_text()),
             ("Conditions", self.conditions.clone()),
             ("Seen", self.seen.clone()),
-            ("Whole servers", self.servers_text()),
+            ("Real Kafka servers", self.servers_text()),
             ("Found by", self.found_by.clone()),
             ("Fix", self.fix.as_deref().unwrap_or("not tried").to_owned()),
             ("Ticket", self.ticket.as_deref().unwrap_or("none found").to_owned()),
@@ -372,7 +372,7 @@ impl Finding {
 impl Standing {
     pub fn text(self) -> &'static str {
         match self {
-            Self::Ours => "Found by this project, and not reported",
+            Self::Ours => "Suspected Kafka bug, not reported",
             Self::ReportedByOthers => "Reported by others",
             Self::Intended => "Intended by Kafka",
             Self::Withdrawn => "Withdrawn",

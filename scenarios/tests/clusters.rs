@@ -194,7 +194,7 @@ fn variables_are_read_in_each_form() {
     becomes(
         "confluent-image.yaml",
         expect![[r#"
-            release: Kafka 3.4, from confluentinc/cp-kafka:7.4.0; its preset is kraft-3.3
+            release: Kafka 3.4, from confluentinc/cp-kafka:7.4.0; it is modelled as kraft-3.3
             row: (process:Node(1),names:[k1],service:k1,image:confluentinc/cp-kafka:7.4.0,controller:k1:9093,log_dirs:[/var/lib/kafka/data])
             preset: "kraft-3.3"
             control: KraftCombined(nodes: [1])
@@ -515,7 +515,7 @@ fn resources_of_kubernetes_become_their_cluster() {
     becomes(
         "strimzi-zookeeper.yaml",
         expect![[r#"
-            release: Kafka 3.5, from version 3.5.1 of old; its preset is zk-3.9
+            release: Kafka 3.5, from version 3.5.1 of old; it is modelled as zk-3.9
             assumed: ids that Strimzi gives to new nodes: 0 (old-kafka-0), 1 (old-kafka-1), 2 (old-kafka-2)
             row: (process:Node(0),names:[old-kafka-0,old-kafka-bootstrap,old-kafka-brokers],log_dirs:[/var/lib/kafka/data/kafka-log0],storage:Volume())
             row: (process:Node(1),names:[old-kafka-1,old-kafka-bootstrap,old-kafka-brokers],log_dirs:[/var/lib/kafka/data/kafka-log1],storage:Volume())

@@ -62,7 +62,7 @@ broker 3 has stopped
 wipe broker 3
 t-0  broker 3 keeps what is below offset 0
 start broker 3
-controller: broker 3 registers (life 2)
+controller: broker 3 registers (broker epoch 2)
 controller: broker 3 serves
 t-0  isr 1,2 -> 1,2,3",
     );
@@ -96,7 +96,7 @@ broker 3 has stopped
 wipe broker 3
 t-0  broker 3 keeps what is below offset 0
 start broker 3
-controller: broker 3 registers (life 2)
+controller: broker 3 registers (broker epoch 2)
 controller: broker 3 serves
 t-0  isr 1,2 -> 1,2,3",
     );
@@ -118,7 +118,7 @@ start broker 3 on a disk of another cluster
 [RaftManager id=3] Unexpected error INCONSISTENT_CLUSTER_ID in FETCH response
 kill broker 3
 start broker 3
-controller: broker 3 registers (life 2)
+controller: broker 3 registers (broker epoch 2)
 controller: broker 3 serves
 t-0  isr 1,2 -> 1,2,3",
     );
@@ -341,12 +341,12 @@ fn a_cold_start_is_played_from_the_first_process() {
     assert_eq!(
         sentences,
         [
-            "  1.500s  controller: broker 1 registers (life 1)",
-            "  1.500s  controller: broker 2 registers (life 1)",
+            "  1.500s  controller: broker 1 registers (broker epoch 1)",
+            "  1.500s  controller: broker 2 registers (broker epoch 1)",
             "  1.501s  controller: broker 1 serves",
             "  1.501s  controller: broker 2 serves",
             " 20.000s  start broker 3",
-            " 21.500s  controller: broker 3 registers (life 1)",
+            " 21.500s  controller: broker 3 registers (broker epoch 1)",
             " 21.501s  controller: broker 3 serves",
             " 21.501s  controller: topic t exists",
             " 21.501s  t-0  leader 1   epoch 0   isr 1,2,3",

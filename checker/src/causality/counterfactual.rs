@@ -327,7 +327,7 @@ impl Outcome {
             (Self::Same, None) => "still broken".into(),
             (Self::Holds, Some(_)) => "nothing lost".into(),
             (Self::Holds, None) => "holds".into(),
-            (Self::NeverPromised, _) => "never promised".into(),
+            (Self::NeverPromised, _) => "never committed".into(),
             (Self::Other(found), _) => format!("{} ({})", found.property, found.about),
             (Self::Unsettled, _) => "inconclusive".into(),
         }

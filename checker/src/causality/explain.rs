@@ -109,9 +109,9 @@ impl Explanation {
         match &self.loss {
             Some(loss) if !loss.harms.is_empty() => headline_of_harm(loss),
             Some(loss) if loss.gone.is_empty() && loss.passed_by.is_none() && loss.sealed.is_none() => {
-                format!("{} was promised; no step here takes it away.", loss.record)
+                format!("{}; no step here takes it away.", guarantee(loss))
             }
-            Some(loss) => format!("{} was promised and then lost.", loss.record),
+            Some(loss) => format!("{} and then lost.", guarantee(loss)),
             None => {
                 let (Finding { property, about }, last) = (&self.finding, self.unfolding.last);
                 format!("{property} does not hold of {about} after step {last}.")
@@ -175,6 +175,16 @@ fn obedient(loss: &Loss) -> Vec<BrokerId> {
     ids.into_iter().collect()
 }
 
+/// Says why the record should have survived.
+fn guarantee(loss: &Loss) -> String {
+    let verb = if loss.acked.is_some() {
+        "acknowledged"
+    } else {
+        "committed"
+    };
+    format!("{} was {verb}", loss.record)
+}
+
 fn headline_of_harm(loss: &Loss) -> String {
     let harmed = loss.harms.iter().flat_map(|(_, harm)| harm.brokers.iter().copied());
     let harmed: Vec<BrokerId> = BTreeSet::from_iter(harmed).into_iter().collect();
@@ -194,8 +204,8 @@ fn headline_of_harm(loss: &Loss) -> String {
             )
         }
     };
-    let (record, harmed) = (loss.record, brokers(&harmed));
-    format!("{record} was promised. {cause} hit it on {harmed}{spread}.")
+    let (guarantee, harmed) = (guarantee(loss), brokers(&harmed));
+    format!("{guarantee}. {cause} hit it on {harmed}{spread}.")
 }
 
 /// Tells the history of a record whose files were harmed in the order of its steps, and then the rules.
@@ -287,10 +297,10 @@ fn promised(loss: &Loss, replayed: &ReplayedTrace<'_>) -> Paragraph {
                 "{leader} fetch past offset {}, so it raised its high watermark to {}.{answer}",
                 loss.offset, committed.high_watermark
             );
-            about("promised", committed.step, words)
+            about("committed", committed.step, words)
         }
         (None, Some((step, client, Acks::All))) => about(
-            "promised",
+            "acked",
             step,
             format!("{client} received the acknowledgement of {record}."),
         ),
@@ -299,9 +309,9 @@ fn promised(loss: &Loss, replayed: &ReplayedTrace<'_>) -> Paragraph {
                 "{client} used acks={} and received its response before any follower had fetched {record}.",
                 acks.text()
             );
-            about("promised", step, words)
+            about("acked", step, words)
         }
-        (None, None) => about("promised", 0, format!("{record} was committed before the first step.")),
+        (None, None) => about("committed", 0, format!("{record} was committed before the first step.")),
     }
 }
 

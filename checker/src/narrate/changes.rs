@@ -225,9 +225,11 @@ fn of_zookeeper(replayed: &ReplayedTrace<'_>, before: &ZooKeeper, after: &ZooKee
     let mut line = |what: String| lines.push(Line::new(Subject::ZooKeeper, what));
     for id in replayed.config().broker_ids() {
         match (before.cluster.broker(id), after.cluster.broker(id)) {
-            (None, Some(known)) => line(format!("registers broker {id} ({})", known.epoch)),
+            (None, Some(known)) => line(format!("registers broker {id} (broker epoch {})", known.epoch.0)),
             (Some(_), None) => line(format!("removes broker {id}")),
-            (Some(old), Some(new)) if old != new => line(format!("registers broker {id} ({})", new.epoch)),
+            (Some(old), Some(new)) if old != new => {
+                line(format!("registers broker {id} (broker epoch {})", new.epoch.0))
+            }
             (Some(_), Some(_)) | (None, None) => {}
         }
     }

@@ -104,7 +104,7 @@ fn note(replayed: &ReplayedTrace<'_>, step: &Step, node: Node, fact: &Fact) -> O
         Fact::Led { partition, .. } => {
             let missing = missing(replayed, step, node, *partition);
             let text = format!(
-                "{} {} promised, and not in this log",
+                "{} {} acknowledged, and not in this log",
                 records(&missing),
                 plural(missing.len(), "is", "are")
             );
@@ -138,8 +138,8 @@ fn note(replayed: &ReplayedTrace<'_>, step: &Step, node: Node, fact: &Fact) -> O
 /// Returns the note about an offset or a transaction of a client.
 fn of_progress(progress: &Progress) -> Option<String> {
     match progress {
-        Progress::OffsetCommitted(_, _, offset) => Some(format!("offset {offset} is promised here")),
-        Progress::Commit(number, Ending::Confirmed) => Some(format!("transaction {} is promised here", number + 1)),
+        Progress::OffsetCommitted(_, _, offset) => Some(format!("offset {offset} is acknowledged here")),
+        Progress::Commit(number, Ending::Confirmed) => Some(format!("transaction {} is acknowledged here", number + 1)),
         Progress::Processing(number, _) => Some(format!("transaction {} begins here", number + 1)),
         Progress::ReadCommitted(_) | Progress::Commit(_, Ending::Requested) => None,
     }
@@ -163,9 +163,9 @@ fn acknowledged(
     let known = promises(replayed, partition, step.number - 1);
     let committed = known.is_some_and(|known| known.committed.contains_key(&base));
     match acks {
-        Acks::All if committed => Some("and promised here".into()),
+        Acks::All if committed => Some("and acknowledged here".into()),
         Acks::All => Some(format!(
-            "{} {} promised here",
+            "{} {} acknowledged here",
             records(list),
             plural(list.len(), "is", "are")
         )),

@@ -426,7 +426,7 @@ impl StepFormatter<'_, '_> {
         match event {
             Event::Start(id) => format!("broker {id} restarts"),
             Event::Stop(id) => self.stop(id),
-            Event::Kill(id) => format!("broker {id} killed"),
+            Event::Kill(id) => format!("broker {id} crashes"),
             Event::Power(id) => format!("broker {id} loses power{}", self.power_loss(&[id])),
             Event::PowerAll => {
                 let all: Vec<BrokerId> = self.replayed.config().broker_ids().collect();
@@ -452,13 +452,13 @@ impl StepFormatter<'_, '_> {
                     between(from, to)
                 )
             }
-            Event::KillServer(down) => format!("a ZooKeeper server is killed ({down} down)"),
+            Event::KillServer(down) => format!("a ZooKeeper server crashes ({down} down)"),
             Event::StartServer(down) => format!("a ZooKeeper server starts ({down} down)"),
-            Event::KillZooKeeper(id) => format!("ZooKeeper server {id} killed"),
+            Event::KillZooKeeper(id) => format!("ZooKeeper server {id} crashes"),
             Event::PowerZooKeeper(id) => format!("ZooKeeper server {id} loses power"),
             Event::StartZooKeeper(id) => format!("ZooKeeper server {id} restarts"),
             Event::StartController(id) => format!("controller {id} restarts"),
-            Event::KillController(id) => format!("controller {id} killed"),
+            Event::KillController(id) => format!("controller {id} crashes"),
             Event::PowerController(id) => {
                 let forgotten = self.forgotten(Node::Voter(id));
                 format!(

@@ -55,7 +55,7 @@ impl SavedViolation {
         };
         print_wrapped(out, &format!("{label:<0$}", INDENT.len()), &text);
         if !self.fixes.is_empty() {
-            writeln!(out, "{INDENT}rules  {}", self.fixes.join(" "));
+            writeln!(out, "{INDENT}fixes  {}", self.fixes.join(" "));
         }
         if let Some(known) = self.known {
             writeln!(out, "{INDENT}page   {}", known.page);

@@ -5,10 +5,13 @@ use std::fmt::Display;
 use models::terms::faults::Fault;
 use serde_json::Value;
 use sim_core::words::joined;
+use sim_text::renamed::current_name;
 
-/// Returns `kill=1,power=2`, with this separator. `none` stands for an empty list.
+/// Returns `crash=1,power=2`, with this separator. `none` stands for an empty list.
 pub fn text(pairs: impl IntoIterator<Item = (impl Display, impl Display)>, separator: &str, none: &str) -> String {
-    let words = pairs.into_iter().map(|(key, value)| format!("{key}={value}"));
+    let words = pairs
+        .into_iter()
+        .map(|(key, value)| format!("{}={value}", current_name(&key.to_string())));
     joined_or(words, separator, none)
 }
 

@@ -68,7 +68,7 @@ pub fn assumption_json(assumption: &Assumption) -> serde_json::Value {
 /// Prints what a search has not exercised, one gap a line.
 pub fn print_gaps(out: &mut Output, gaps: impl IntoIterator<Item = impl std::fmt::Display>) {
     for (position, gap) in gaps.into_iter().enumerate() {
-        let heading = if position == 0 { "gaps       " } else { "           " };
+        let heading = if position == 0 { "however    " } else { "           " };
         print_wrapped(out, heading, &gap.to_string());
     }
 }

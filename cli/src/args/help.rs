@@ -13,22 +13,31 @@ pub enum Extent {
     All,
 }
 
-/// The commands of the first screen, in the order in which a new user needs them.
-const MAIN: [&str; 10] = [
-    "serve", "explore", "explain", "check", "run", "shell", "test", "audit", "autopsy", "list",
+/// The first screen: each use of `sim` with its commands and an example.
+const USES: [(&str, &[&str], &str); 4] = [
+    (
+        "Find a loss",
+        &["explore", "check"],
+        "explore --release 4.4 --set acks=1 --faults crash=1",
+    ),
+    (
+        "Keep it as a test",
+        &["export", "test"],
+        "export kip-101 --to rust-test",
+    ),
+    ("Reproduce a bug", &["replay", "explain", "run"], "replay kip-101"),
+    ("Learn", &["serve", "lab"], "lab list"),
 ];
 
 /// All commands by use, with those for contributors last.
 pub const GROUPS: [(&str, &[&str]); 8] = [
-    ("Learn and experiment", &["serve", "shell", "run", "lab", "page"]),
-    ("Search for violations", &["explore", "check", "merge"]),
+    ("Find a loss", &["explore", "check", "compare", "merge"]),
+    ("Keep it as a test", &["export", "test", "ctl"]),
     (
-        "Understand a trace",
-        &[
-            "explain", "replay", "report", "describe", "shrink", "branch", "compare", "export",
-        ],
+        "Reproduce a bug",
+        &["replay", "explain", "run", "report", "describe", "shrink", "branch"],
     ),
-    ("Test your program", &["test", "ctl"]),
+    ("Learn", &["serve", "lab", "shell", "page"]),
     ("Examine your cluster", &["audit", "plan", "autopsy", "lag", "whence"]),
     ("Compare with real Kafka", &["confirm", "record", "conform"]),
     ("Files and setup", &["list", "new", "validate", "completions", "man"]),
@@ -73,9 +82,10 @@ pub fn overview(sim: &Command, extent: Extent, width: usize) -> String {
     let mut parts = vec![paragraph(&about(sim), width)];
     match extent {
         Extent::Screen => {
-            parts.push("Example:\n  $ sim explore --seed 7\n".to_owned());
-            parts.push(table("Commands:", &listed(&MAIN), width));
-            let more = "`sim help explore` shows the examples and flags of a command.\n\
+            for (purpose, names, example) in USES {
+                parts.push(table(&format!("{purpose}:"), &listed(names), width) + &format!("  $ sim {example}\n"));
+            }
+            let more = "`sim help explore` describes a command, and `sim list` has faults and bugs.\n\
                         `sim help --all` lists all commands, the global flags and the exit codes.";
             parts.push(paragraph(more, width));
         }
@@ -118,7 +128,10 @@ fn of_command(command: &Command, path: &str, extent: Extent, width: usize) -> St
     rows.extend(positionals.iter().map(|arg| argument_row(arg, extent)));
     // `--release` is a global flag, but a reader looks here for each flag of the examples.
     if examples.iter().any(|line| line.contains(" --release ")) {
-        rows.push(("--release NAME".to_owned(), "Release of Kafka, such as 3.9".to_owned()));
+        rows.push((
+            "--release NAME".to_owned(),
+            "Release of Kafka, such as 3.9 or zk-3.9".to_owned(),
+        ));
     }
     if all_examples.iter().any(|line| line.contains(" --set ")) {
         rows.push(("--set KEY=VALUE".to_owned(), USUAL_SETTINGS.to_owned()));

@@ -22,7 +22,7 @@ Examples:
 That output does not name the release, so give it with --release. Otherwise the line `assumed` shows a guess. It does not show \
 the feature levels either, so without --features the audit assumes those of a new cluster.
 
-With -v, --fixes, --faults or --max-faults, a second table has the fewest faults in a row for each harm. \
+With -v, --fixes, --faults or --max-faults, a second table has the fewest faults in a row for each outcome. \
 Its column `hard` counts the faults that destroy data, which are power and wipe. The row for planned stops counts only the \
 unplanned faults. The cluster settles after each fault, so the audit does not find races between faults. `sim explore` does, \
 and with a script it also tests groups and transactions.
@@ -67,7 +67,7 @@ pub struct Audit {
         value_name = "KIND,..",
         value_enum,
         value_delimiter = ',',
-        default_value = "stop,kill,power,wipe",
+        default_value = "stop,crash,power,wipe",
         hide_short_help = true
     )]
     pub faults: Vec<Failure>,
@@ -105,6 +105,7 @@ pub enum Failure {
     /// An operator stops the broker.
     Stop,
     /// The process ends.
+    #[value(name = "crash", alias = "kill")]
     Kill,
     /// The machine loses power, and records that were not flushed.
     Power,

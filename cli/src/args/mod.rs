@@ -15,11 +15,12 @@ mod real;
 mod search;
 mod serve;
 mod shell;
+mod size;
 mod support;
 mod test;
 mod trace;
 
-use clap::{ArgAction, Args, CommandFactory, Parser, Subcommand, ValueEnum};
+use clap::{ArgAction, ArgMatches, Args, CommandFactory, FromArgMatches, Parser, Subcommand, ValueEnum};
 
 pub use self::real::{Confirm, Record};
 pub use autopsy::Autopsy;
@@ -72,16 +73,16 @@ pub struct Global {
     /// Language of the lessons, the web UI and `sim list`. All other output is English.
     #[arg(long, global = true, value_enum)]
     pub lang: Option<Lang>,
-    /// Release of Kafka, such as 3.9, in place of the scenario's: see `sim list releases`.
+    /// Release of Kafka, such as 3.9, zk-3.9, kraft or zookeeper: see `sim list releases`.
     #[arg(long = "release", alias = "preset", global = true, value_name = "NAME")]
     pub preset: Option<String>,
-    /// Set a topic, broker or producer setting, a switch, or a field such as `faults.kill`; repeatable.
+    /// Set a topic, broker or producer setting, a switch, or a field such as `faults.crash`; repeatable.
     #[arg(long, global = true, value_name = "KEY=VALUE")]
     pub set: Vec<String>,
     /// Print only errors and warnings to stderr.
     #[arg(short, long, global = true, conflicts_with = "verbose")]
     pub quiet: bool,
-    /// Print the statistics of a search, and more messages on stderr; `-vv` prints all of them.
+    /// Print the details of an answer, and more messages on stderr.
     #[arg(short, long, global = true, action = ArgAction::Count)]
     pub verbose: u8,
     /// Print elapsed times, which differ between runs.
@@ -114,19 +115,19 @@ pub enum Verb {
     Check(Check),
     /// Find what a change of the protocol fixes and what it breaks.
     Sweep(Sweep),
-    /// Run a scenario or a file of Kafka commands once.
+    /// Run a scenario, a steps file or Kafka commands once.
     Run(Run),
     /// Type the commands of Kafka's tools into a simulated cluster.
     Shell(Shell),
     /// Write the web UI as one HTML file.
     Page(Page),
-    /// Break a cluster in your browser, or connect real clients to it.
+    /// Open lessons in your browser, or a cluster for real clients.
     Serve(Serve),
     /// Inject a fault into a cluster that serves real clients.
     Ctl(Ctl),
     /// Test your own producer or consumer under faults.
     Test(Test),
-    /// Replay a trace step by step.
+    /// Replay a known bug or a saved trace step by step.
     Replay(Replay),
     /// Explain why a trace loses a record or violates a property.
     Explain(Explain),
@@ -160,7 +161,7 @@ pub enum Verb {
     Record(Record),
     /// Draw the state space of a scenario.
     Graph(Graph),
-    /// List the built-in scenarios, releases, properties and settings.
+    /// List the faults, releases, bugs, scenarios and settings.
     List(List),
     /// Do a lab exercise in a terminal, or write your own.
     Lab(Lab),
@@ -184,7 +185,17 @@ pub enum Verb {
 
 /// Returns the parser of the command line. [`help::attach`] adds the help texts to it.
 pub fn command() -> clap::Command {
-    Cli::command()
+    Cli::command().mut_subcommands(size::add_flags)
+}
+
+/// Returns the call that [`command`] has parsed.
+///
+/// # Errors
+/// If the matches come from another parser.
+pub fn call_of(matches: &ArgMatches) -> Result<Cli, clap::Error> {
+    let mut cli = Cli::from_arg_matches(matches)?;
+    cli.global.set.splice(0..0, size::settings(matches));
+    Ok(cli)
 }
 
 #[cfg(test)]

@@ -26,7 +26,7 @@ pub struct Page {
     #[arg(long, value_name = "FILE", default_value = "kafka.html")]
     pub out: String,
     /// Brokers of the cluster: a number, or ids such as 0,1,2. Default: 3.
-    #[arg(long, value_name = "N", value_parser = parse::brokers, conflicts_with = "scenario")]
+    #[arg(long, value_name = "N", value_parser = parse::brokers)]
     pub brokers: Option<parse::Brokers>,
     /// Seed of the run.
     #[arg(long, value_name = "N", allow_negative_numbers = true, value_parser = parse::seed, default_value = "0")]

@@ -6,23 +6,25 @@ use super::{OnOff, RackWord};
 use crate::args::parse;
 
 /// `sim explore`
-#[derive(Args, Debug)]
+#[derive(Args, Debug, Default)]
 #[command(after_long_help = "\
 `explore` says whether a record can be lost, duplicated, reordered or gone after it was read, and whether the cluster can get stuck. \
 Each such outcome is allowed by the settings, a known bug, or NEW. Without a scenario, it runs the built-in scenario `tour`, one \
-partition on three brokers: under old rules, under 4.4, and with unclean elections.
+partition on three brokers. If you give no release either, it compares old and new Kafka. With several releases, it searches each \
+one, and prints a table.
 
 Examples:
+  $ sim explore --release 4.4 --set acks=1 --faults crash=1
+  $ sim explore --release zk-3.9,kraft-3.9 --faults power=1
+  $ sim explore --release 3.9 --faults power=1,timeout=2 --fail-on new
   $ sim explore --seed 7
-  $ sim explore tour --release 4.4 --set acks=1 --faults kill=1
-  $ sim explore tour --release 3.9 --faults power=1,expiry=2 --fail-on new
 
 The exit code is 1 if a checked property is violated, and the scenario does not expect that. A loss with acks=1 violates none. With \
 --fail-on, the causes of the outcomes decide instead.
 
 By default, four stages take turns: all runs with few delays, all states if that is quick, runs that are guided towards a loss, \
 and up to 63 seeds, each of which starts many runs. With --runs, --sampler, --shard or --save, it only runs the seeds. Each is then a single run of the \
-strategy `swarm`, unless --sampler names another one. -v prints the violated properties, the events of each stage, and how much the runs covered.
+strategy `swarm`, unless --sampler names another one. -v prints the late messages, the outcomes that you did not ask about, the events of each stage, and how much the runs covered.
 
 A seed that meets a known bug runs again with the fix of that bug, so that it cannot hide another one. If there is no fix, only that run ends.
 
@@ -43,7 +45,7 @@ pub struct Explore {
     /// Time limit, instead of a number of seeds.
     #[arg(long, value_name = "TIME", allow_negative_numbers = true, value_parser = parse::time, conflicts_with = "runs")]
     pub budget: Option<std::time::Duration>,
-    /// Maximum number of faults of each kind, such as kill=2,power=1.
+    /// Maximum number of each fault, such as crash=2,power=1: see `sim list faults`.
     ///
     /// Replaces the numbers of the scenario. admin=2 keeps the first two operator commands of its list.
     #[arg(long, value_name = "KIND=N,..", value_delimiter = ',')]
@@ -81,15 +83,15 @@ pub struct Explore {
     /// Keep the trace as found. The search then ends at a known bug, too.
     #[arg(long, hide_short_help = true)]
     pub no_shrink: bool,
-    /// Run Kafka's own classes instead of the model: a version such as 4.4.0, a release's folder, or a built checkout.
+    /// Run real Kafka classes instead of the model: a version such as 4.4.0, a release's folder, or a built checkout.
     ///
     /// It needs a JDK and Maven. --runs is then the number of runs of one search (default: 3000), and each job is a JVM.
     #[arg(long, value_name = "KAFKA", conflicts_with_all = ["save", "shard", "sampler", "control_plane"])]
     pub kafka: Option<String>,
-    /// Run whole servers and Java clients, also where Kafka's single classes would do. It needs JDK 25.
+    /// Run real Kafka servers and Java clients, also where Kafka's single classes would do. It needs JDK 25.
     #[arg(long, requires = "kafka", hide_short_help = true)]
     pub servers: bool,
-    /// Compare decisions with Kafka's own classes, such as kafka-4.4.0.
+    /// Compare decisions with real Kafka classes, such as kafka-4.4.0.
     ///
     /// Takes a version or the folder of a release, and needs a JDK. Checks no properties. Without a scenario, it draws clusters, histories of groups, and subscriptions. From 4.0 on, it also compares the state of the brokers after each step, which needs Maven.
     #[arg(long, value_name = "KAFKA", conflicts_with_all = ["save", "shard", "property", "expect", "jobs"], hide_short_help = true)]
@@ -231,7 +233,7 @@ The lines below the verdict say what it does not cover. After a limit, `decided`
 finished. A loss that the settings allow, for example with acks=1, has the verdict LOST, and exit code 0 unless you add `--fail-on any`.
 
 More brokers or records cost comparatively little, but each further fault multiplies the work. No check that kills a member \
-of a controller quorum has finished, so use `--faults broker-kill=1` there, which spares the controllers.
+of a controller quorum has finished, so use `--faults broker-crash=1` there, which spares the controllers.
 
 With --workers, up to 16 processes pool their memory. Start the same build on all machines within a minute. Process 0 prints \
 the result. If one process dies or is silent for 30 seconds, all stop, and --resume continues from their checkpoints. --exact \
@@ -258,9 +260,9 @@ pub struct Check {
     /// Print the number of actions of each kind, the switches that were read, and the values of each variable.
     #[arg(long, hide_short_help = true)]
     pub coverage: bool,
-    /// Maximum number of faults of each kind, such as kill=2,power=1.
+    /// Maximum number of each fault, such as crash=2,power=1: see `sim list faults`.
     ///
-    /// Replaces the numbers of the scenario. admin=2 keeps the first two operator commands of its list. broker-kill=1 is a
+    /// Replaces the numbers of the scenario. admin=2 keeps the first two operator commands of its list. broker-crash=1 is a
     /// kill that spares the controllers of a quorum and the servers of ZooKeeper.
     #[arg(long, value_name = "KIND=N,..", value_delimiter = ',')]
     pub faults: Vec<String>,
@@ -393,7 +395,7 @@ pub struct Graph {
     /// Check only this property; repeatable.
     #[arg(long, value_name = "NAME")]
     pub property: Vec<String>,
-    /// Maximum number of faults of each kind, such as kill=2,power=1.
+    /// Maximum number of each fault, such as crash=2,power=1: see `sim list faults`.
     ///
     /// Replaces the numbers of the scenario. admin=2 keeps the first two operator commands of its list.
     #[arg(long, value_name = "KIND=N,..", value_delimiter = ',')]
@@ -425,7 +427,7 @@ Examples:
   $ sim spec isr-negotiation --replicas 3 --max-offset 2 --max-version 2
   $ sim spec raft --entries 1 --faults election=1,power=1 --off flush_before_ack
   $ sim spec zab --voters 3 --entries 2 --faults election=1,power=1
-  $ sim spec groups --faults expiry=1
+  $ sim spec groups --faults timeout=1
   $ sim spec handover --off revocation
   $ sim spec compaction --off tombstone_delay
   $ sim spec transactions --faults change=1,late=1

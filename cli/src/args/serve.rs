@@ -35,7 +35,7 @@ pub struct Serve {
     /// Scenario file, or name of a built-in scenario. Default: a cluster with the topic orders, or without topics with --kafka.
     pub scenario: Option<String>,
     /// Brokers of the cluster: a number, or ids such as 0,1,2. Default: 3.
-    #[arg(long, value_name = "N", value_parser = parse::brokers, conflicts_with = "scenario")]
+    #[arg(long, value_name = "N", value_parser = parse::brokers)]
     pub brokers: Option<parse::Brokers>,
     /// Seed of the run.
     #[arg(long, value_name = "N", allow_negative_numbers = true, value_parser = parse::seed, default_value = "0")]

@@ -20,7 +20,7 @@ pub struct Shell {
     /// Scenario file, or name of a built-in scenario. Default: a cluster without topics.
     pub scenario: Option<String>,
     /// Brokers of the cluster: a number, or ids such as 0,1,2. Default: 3.
-    #[arg(long, value_name = "N", value_parser = parse::brokers, conflicts_with = "scenario")]
+    #[arg(long, value_name = "N", value_parser = parse::brokers)]
     pub brokers: Option<parse::Brokers>,
     /// Take the cluster from a compose file, properties files, manifests, a folder with these, or a scenario; repeatable.
     #[arg(long, value_name = "FILE", conflicts_with_all = ["scenario", "brokers"])]

@@ -35,7 +35,7 @@ pub struct Conform {
 #[derive(Args, Debug)]
 #[command(after_long_help = "\
 Examples:
-  $ sim list presets
+  $ sim list releases
   $ sim list properties no-committed-loss
   $ sim list settings
   $ sim list settings --release kraft-3.9")]
@@ -55,7 +55,7 @@ pub enum ListKind {
     /// Built-in recordings of real clusters.
     Recordings,
     /// Kafka releases, and single KIPs.
-    #[value(alias = "releases")]
+    #[value(name = "releases", alias = "presets")]
     Presets,
     /// Feature flags of the protocol.
     Switches,
@@ -67,7 +67,7 @@ pub enum ListKind {
     Faults,
     /// Events of a script, with examples.
     Events,
-    /// Sentences of a file of steps, with their forms.
+    /// Sentences of a steps file, with their forms.
     Sentences,
     /// Sampling strategies.
     Samplers,

@@ -41,7 +41,7 @@ The exit code is 0 if no mistake was found, 1 for a mistake, and 3 if the test i
 pub struct Test {
     /// Scenario file, or name of a built-in scenario. Default: three brokers with min.insync.replicas=2.
     pub scenario: Option<String>,
-    /// Run a Java program inside whole servers of this release, in simulated time. It needs JDK 25.
+    /// Run a Java program inside real Kafka servers of this release, in simulated time. It needs JDK 25.
     #[arg(long, value_name = "KAFKA")]
     pub kafka: Option<String>,
     /// Number of seeds with --kafka. Default: 12.

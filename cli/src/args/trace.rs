@@ -20,16 +20,16 @@ A file with commands of Kafka's tools (.sh, .bat, or the code blocks of .md) run
 pub struct Run {
     /// Scenario file, name of a built-in scenario, or file with commands or steps.
     pub scenario: String,
-    /// Brokers of the cluster for a file with commands: a number, or ids such as 0,1,2. Default: 3.
+    /// Number of brokers. A file with commands has 3 by default, and also takes ids such as 0,1,2.
     #[arg(long, value_name = "N", value_parser = parse::brokers)]
     pub brokers: Option<parse::Brokers>,
     /// Cluster for a file with commands: a compose file, properties files, manifests, their folder, or a scenario; repeatable.
     #[arg(long, value_name = "FILE", conflicts_with = "brokers")]
     pub from: Vec<String>,
-    /// Run Kafka's own classes instead of the model: a version such as 4.4.0, a release's folder, or a built checkout.
+    /// Run real Kafka classes instead of the model: a version such as 4.4.0, a release's folder, or a built checkout.
     #[arg(long, value_name = "KAFKA")]
     pub kafka: Option<String>,
-    /// Run whole servers and Java clients, also where Kafka's single classes would do. It needs JDK 25.
+    /// Run real Kafka servers and Java clients, also where Kafka's single classes would do. It needs JDK 25.
     #[arg(long, requires = "kafka", hide_short_help = true)]
     pub servers: bool,
     /// Seed of the run.
@@ -98,13 +98,13 @@ exit code is then 5. `--renew` searches for the same violation with this build, 
 pub struct Replay {
     /// Trace or steps: a file, the name of a bug or a finding, or - for standard input.
     pub trace: String,
-    /// Take the steps on Kafka's own classes: a version such as 4.4.0, a release's folder, or a built checkout.
+    /// Take the steps on real Kafka classes: a version such as 4.4.0, a release's folder, or a built checkout.
     #[arg(long, value_name = "KAFKA")]
     pub kafka: Option<String>,
-    /// Run whole servers and Java clients, also where Kafka's single classes would do. It needs JDK 25.
+    /// Run real Kafka servers and Java clients, also where Kafka's single classes would do. It needs JDK 25.
     #[arg(long, requires = "kafka", hide_short_help = true)]
     pub servers: bool,
-    /// Seed of a run on whole servers (default: that of the file, or 0).
+    /// Seed of a run on real Kafka servers (default: that of the file, or 0).
     #[arg(long, value_name = "N", allow_negative_numbers = true, value_parser = parse::seed, requires = "servers", hide_short_help = true)]
     pub seed: Option<u64>,
     /// Print Kafka's own log under each step of its classes, down to this level (default: info).
@@ -322,12 +322,14 @@ pub enum ControlPlane {
     override_usage = "sim compare [OPTIONS] <--releases|--vary|--control> <VALUES> <INPUT>",
     group = clap::ArgGroup::new("rules"),
     after_long_help = "\
-A file of steps needs none of these flags, and is then played under each release. \
-For a trace, each side repeats the recorded steps as far as its release allows, and then settles. For a scenario, each side runs the \
-script with the same seed. The output has the steps that differ, then the verdicts. Differences in time alone \
+A steps file needs none of these flags, and is then played under each release. \
+If a scenario has a fault budget and no script, each side is searched as by `sim explore`. \
+For a trace, each side repeats the recorded steps as far as its release allows, and then settles. For a script, each side runs \
+it with the same seed. The output has the steps that differ, then the verdicts. Differences in time alone \
 do not count, and neither do broker sessions, registrations and fencing under several control planes.
 
 Examples:
+  $ sim compare tour --vary min.insync.replicas=1,2 --faults power=1,timeout=2
   $ sim compare out/hw-truncation-7.trace.ron --releases hw-truncation,kip-101
   $ sim compare 08-preferred-leaders --vary min.insync.replicas=1,2
   $ sim compare 23-separate --control zk,kraft,kraft-combined"
@@ -350,6 +352,9 @@ pub struct Compare {
     /// Control planes to compare, separated by commas; scenarios only.
     #[arg(long, value_name = "PLANE,..", value_enum, value_delimiter = ',', group = "rules")]
     pub control: Vec<ControlPlane>,
+    /// Maximum number of each fault in a search, such as crash=2,power=1.
+    #[arg(long, value_name = "KIND=N,..", value_delimiter = ',')]
+    pub faults: Vec<String>,
     /// Seed of a scenario (default: 0).
     #[arg(long, value_name = "N", allow_negative_numbers = true, value_parser = parse::seed)]
     pub seed: Option<u64>,

@@ -195,7 +195,7 @@ impl Report for ExplainReport<'_> {
                 Some(name) => format!("--only {}", quoted(&format!("client:{name}"))),
                 None => "--diff".to_owned(),
             };
-            writeln!(out, "\n  see it      sim replay {trace}{window} {flags}");
+            writeln!(out, "\n  replay      sim replay {trace}{window} {flags}");
         }
     }
 

@@ -15,14 +15,21 @@ use sim_diagnosis::known::{self, Known};
 use sim_formats::scenario::event_list::EVENTS;
 use sim_formats::scenario::settings::{SETTINGS, Setting, Support};
 use sim_steps::vocabulary::CHAPTERS;
+use sim_text::renamed::{current_name, released_name};
 
 use super::Call;
+use crate::answers::search_report::print_wrapped;
 use crate::args::help::USUAL_SETTINGS;
 use crate::args::{Lang, List, ListKind};
 use crate::exit::{CallError, CommandResult, Exit};
-use crate::process::output::{Format, Output, labelled_rows};
+use crate::process::output::{Format, Output, Verbosity, labelled_rows};
 use crate::report::Report;
 use crate::{input, overrides, settings, specs, trials};
+
+/// The columns that a list shows only with `-v`. The details of an item and the JSON always have them.
+const MINOR_COLUMNS: [&str; 5] = ["entry", "layer", "property", "file", "page"];
+/// The released JSON key for the result of a finding on real Kafka servers.
+const SERVERS_KEY: &str = "whole_servers";
 
 /// One item of a list.
 #[derive(Serialize)]
@@ -65,21 +72,26 @@ impl Item {
         self
     }
 
-    fn row(&self) -> Vec<String> {
-        let columns = self.columns.values().filter_map(Value::as_str);
-        let cells = [self.name.as_str()]
+    fn row(&self, columns: &[&str]) -> Vec<String> {
+        let cells = columns
+            .iter()
+            .map(|column| self.columns[*column].as_str().unwrap_or_default());
+        let row = [current_name(&self.name)]
             .into_iter()
-            .chain(columns)
+            .chain(cells)
             .chain([self.about.as_str()]);
-        cells.map(str::to_owned).collect()
+        row.map(str::to_owned).collect()
     }
 
     fn details(&self) -> Vec<Vec<String>> {
-        let mut rows = vec![vec!["name".to_owned(), self.name.clone()]];
+        let mut rows = vec![vec!["name".to_owned(), current_name(&self.name).to_owned()]];
         rows.push(vec!["meaning".to_owned(), self.about.clone()]);
         for (key, value) in &self.columns {
             let lines = value.as_str().unwrap_or_default().lines();
-            rows.extend(labelled_rows(&key.replace('_', " "), lines));
+            rows.extend(labelled_rows(
+                &key.replace(SERVERS_KEY, "real_servers").replace('_', " "),
+                lines,
+            ));
         }
         rows
     }
@@ -92,8 +104,7 @@ pub fn run(call: &mut Call<'_>, args: &List) -> CommandResult {
     let mut items = items(call, what)?;
     let Some(mut name) = args.name.as_deref() else {
         if what == ListKind::Settings && call.settings.preset().is_none() && call.out.format == Format::Human {
-            call.out
-                .line(format_args!("Kafka's settings for --set: {USUAL_SETTINGS}"));
+            print_wrapped(call.out, "Kafka's settings for --set: ", USUAL_SETTINGS);
             call.out
                 .line("`sim list settings --release 4.4` has all of them. These are the settings of sim itself:\n");
         }
@@ -108,9 +119,11 @@ pub fn run(call: &mut Call<'_>, args: &List) -> CommandResult {
         items.extend(known::all().iter().map(defect));
         name = builtin::current_name(name);
     }
-    let names: Vec<&str> = items.iter().map(|item| item.name.as_str()).collect();
-    input::known(&singular(word), word, name, &names)?;
-    let item = items.into_iter().find(|item| item.name == name);
+    let names: Vec<&str> = items.iter().map(|item| current_name(&item.name)).collect();
+    input::known(&singular(word), word, current_name(name), &names)?;
+    let item = items
+        .into_iter()
+        .find(|item| current_name(&item.name) == current_name(name));
     print_item(call, what, word, item.expect("its name was looked up"))
 }
 
@@ -120,7 +133,9 @@ fn overview(call: &mut Call<'_>) -> CommandResult {
         .iter()
         .filter_map(ValueEnum::to_possible_value);
     let about = |list: &clap::builder::PossibleValue| list.get_help().map(ToString::to_string).unwrap_or_default();
-    let items: Vec<Item> = lists.map(|list| Item::new(list.get_name(), about(&list))).collect();
+    let items: Vec<Item> = lists
+        .map(|list| Item::new(released_name(list.get_name()), about(&list)))
+        .collect();
     print(call, "lists", items, Form::Rows)
 }
 
@@ -137,12 +152,30 @@ fn print(call: &mut Call<'_>, what: &str, items: Vec<Item>, form: Form) -> Comma
     call.answer(&Listing { what, items, form }, Exit::Expected)
 }
 
+impl Listing<'_> {
+    /// Returns the header, and a row for each item.
+    fn rows(&self, verbosity: Verbosity) -> Vec<Vec<String>> {
+        let all = self
+            .items
+            .iter()
+            .take(1)
+            .flat_map(|item| item.columns.keys().map(String::as_str));
+        // Most bugs are named after their ticket, and `kind` says how the catalogue tests them.
+        let is_minor = |column| MINOR_COLUMNS.contains(&column) || self.what == "bugs";
+        let columns = Vec::from_iter(all.filter(|column| verbosity == Verbosity::Verbose || !is_minor(*column)));
+        let header = [&["name"], &columns[..], &["description"]].concat();
+        let mut rows = vec![header.iter().map(|word| word.to_uppercase()).collect()];
+        rows.extend(self.items.iter().map(|item| item.row(&columns)));
+        rows
+    }
+}
+
 impl Report for Listing<'_> {
     const SCHEMA: &'static str = "sim.list/1";
 
     fn text(&self, out: &mut Output) {
         match self.form {
-            Form::Rows => out.list(&self.items.iter().map(Item::row).collect::<Vec<_>>()),
+            Form::Rows => out.narrow_list(&self.rows(out.verbosity)),
             Form::Details => out.columns(&self.items[0].details()),
             Form::File => out.verbatim(self.items[0].columns["text"].as_str().unwrap_or_default()),
         }
@@ -155,7 +188,7 @@ impl Report for Listing<'_> {
     /// - `what`: The name of the list.
     /// - `items`: Each has `name` and `about`, and a key for each further column of the text.
     fn json(&self) -> Value {
-        json!({ "what": self.what, "items": self.items })
+        json!({ "what": released_name(self.what), "items": self.items })
     }
 }
 
@@ -349,7 +382,13 @@ fn with_finding(mut item: Item, finding: &Finding, lang: Lang) -> Item {
         .with("steps", lines.join("\n"))
         .with("what_to_do", account.advice.unwrap_or_default());
     for (label, text) in finding.facts() {
-        item = item.with(&label.to_lowercase().replace(' ', "_"), text);
+        item = item.with(
+            &label
+                .to_lowercase()
+                .replace(' ', "_")
+                .replace("real_kafka_servers", SERVERS_KEY),
+            text,
+        );
     }
     if let Some(translation) = korean.and(finding.korean.as_ref()) {
         item = item

@@ -83,7 +83,7 @@ fn releases(call: &Call<'_>) -> Result<Vec<&'static str>, CallError> {
     match (only, wanted.is_empty()) {
         (Some(only), true) => {
             let refusal = CallError::usage(format!("`{only}` is not a release: it has the rules of one proposal"));
-            Err(refusal.help("`sim list presets` lists the releases, such as zk-2.5 and kraft-4.0"))
+            Err(refusal.help("`sim list releases` lists the releases, such as zk-2.5 and kraft-4.0"))
         }
         _ => Ok(wanted),
     }

@@ -132,7 +132,7 @@ fn check_sampled(call: &Call<'_>, name: &str, scenario: &Scenario, seeds: u64) -
         on_violation: OnViolation::KeepGoing,
         ..built.plan()
     };
-    crash::working_on(format!("{}, rules {name}", scenario.name));
+    crash::working_on(format!("{}, release {name}", scenario.name));
     let forward: Vec<u64> = (0..seeds).collect();
     let backward: Vec<u64> = (0..seeds).rev().collect();
     let first = in_order(&plan, &forward);
@@ -176,7 +176,7 @@ fn texts(decisions: &[Decision<Kafka>]) -> Vec<String> {
 
 /// Plays a scripted scenario twice for each seed.
 fn check_script(scenario: &Scenario, seeds: u64) -> Result<ScenarioCheck, CallError> {
-    crash::working_on(format!("{}, rules {}", scenario.name, scenario.preset));
+    crash::working_on(format!("{}, release {}", scenario.name, scenario.preset));
     let once = |seed| -> Result<RunSummary, CallError> {
         let options = Options {
             seed,

@@ -154,7 +154,7 @@ impl Report for ShrinkReport<'_> {
         let left = counted(shrunk.found.trace.steps.len(), "step");
         writeln!(out, "{left} left, {} replayed.", counted(shrunk.tries, "candidate"));
         if let Some(path) = path.map(quoted) {
-            writeln!(out, "\n  see it      sim replay {path} --diff");
+            writeln!(out, "\n  replay      sim replay {path} --diff");
             writeln!(out, "  why         sim explain {path}");
         }
     }

@@ -258,10 +258,10 @@ fn validate_file(file: &str, lines: &mut Vec<Reading>) -> (&'static str, Vec<Dia
         return ("trace", problems_of(trace(file, &bytes)));
     }
     if let Some(saved) = input::storms(file, &text) {
-        return ("storms for whole servers", problems_of(saved));
+        return ("random faults for real Kafka servers", problems_of(saved));
     }
     if input::script_for_servers(file, &text).is_some() {
-        return ("scenario for whole servers", Vec::new());
+        return ("scenario for real Kafka servers", Vec::new());
     }
     scenario(file, &bytes[..bytes.len().min(FILE_BYTES_MAX + 1)])
 }

@@ -79,7 +79,7 @@ pub fn load(call: &mut Call<'_>, given: &str) -> Result<LoadedTrace, CallError> 
 /// Replays a trace as far as this build repeats it.
 pub fn repeat(mut trace: TraceFile, given: &str) -> Result<LoadedTrace, CallError> {
     crash::working_on(format!(
-        "{} of the trace {given}, rules {}",
+        "{} of the trace {given}, release {}",
         trace.scenario.name, trace.header.preset
     ));
     let built = trace.built()?;

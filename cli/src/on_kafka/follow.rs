@@ -127,8 +127,11 @@ fn property(violated: Option<&Violated>) -> Option<&str> {
 impl FollowReport<'_> {
     fn summary(&self) -> String {
         let way = match &self.followed.difference {
-            None => "Kafka's classes follow the model to its end".to_owned(),
-            Some(difference) => format!("Kafka's classes leave the model's way at its step {}", difference.step),
+            None => "real Kafka classes follow the model to its end".to_owned(),
+            Some(difference) => format!(
+                "real Kafka classes leave the model's way at its step {}",
+                difference.step
+            ),
         };
         if let Some(order) = &self.order {
             return format!("{}. {way}", order.summary);
@@ -200,7 +203,7 @@ impl Report for FollowReport<'_> {
         if let (Some(command), Verdict::NotAsInModel) = (&self.on_servers, self.verdict) {
             writeln!(
                 out,
-                "This does not refute the finding. Whole servers decide it: {command}"
+                "This does not refute the finding. Real Kafka servers decide it: {command}"
             );
         }
         writeln!(out, "\n{:>MARGIN$}  step", "model");
@@ -230,10 +233,10 @@ impl Report for FollowReport<'_> {
     /// The answer of `sim replay --kafka` for a trace of the model, and of `sim run --kafka` for steps with gaps.
     ///
     /// - `file`, `kafka`, `summary`: The input, the version whose classes have followed the model, and the outcome in words.
-    /// - `violated`, `violated_in_model`: The violation of Kafka's classes and that of the model, or null.
+    /// - `violated`, `violated_in_model`: The violation of real Kafka classes and that of the model, or null.
     /// - `difference`: The first `step` of the model after which their states differ, or null. `fields` has the `name` of each such
     ///   value, with that of the `model` and that of `kafka`. `known` is the name of its cause, or null.
-    /// - `steps`: Each `step` of Kafka's classes with its `text`, and the `model_step` that it belongs to.
+    /// - `steps`: Each `step` of real Kafka classes with its `text`, and the `model_step` that it belongs to.
     fn json(&self) -> Value {
         let difference = self.followed.difference.as_ref().map(|difference| {
             let fields = each(

@@ -87,7 +87,9 @@ fn run_to_follow(steps: &Steps, scenario: &Scenario, given: &str) -> Result<(Tra
     let passes = played.verdict == Verdict::AsExpected;
     if !passes && played.obstacle.iter().any(|it| steps.lines[it.line].number.is_some()) {
         let summary = steps.summary(&played);
-        let refusal = CallError::usage(format!("the model has no run for Kafka's classes to follow: {summary}"));
+        let refusal = CallError::usage(format!(
+            "the model has no run for real Kafka classes to follow: {summary}"
+        ));
         return Err(refusal.help(format!("`sim run {}` shows how far it gets", quoted(given))));
     }
     let expects_violation = passes && played.trace.header.violated.is_some() && !steps.properties().is_empty();
@@ -225,7 +227,7 @@ fn request_of_run<'a>(args: &'a Run, kafka: &'a str) -> Request<'a> {
 pub fn refuse(flag: Option<&str>) -> Result<(), CallError> {
     match flag {
         Some(flag) => Err(CallError::usage(format!(
-            "{flag} needs the model, and this is a run of Kafka's own classes"
+            "{flag} needs the model, and this is a run of real Kafka classes"
         ))),
         None => Ok(()),
     }

@@ -35,6 +35,8 @@ fn look_for_stdout() {
 
 /// Minimum width of a terminal for which text is wrapped.
 const WIDTH_MIN: usize = 40;
+/// The width of a list in a pipe or a file.
+const LIST_WIDTH: usize = 100;
 
 /// The characters that the output may use.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -319,6 +321,25 @@ impl Output {
             Some(width) if start > width / 2 => rows.iter().for_each(|row| self.line(stacked(row, width))),
             Some(_) | None => self.columns(rows),
         }
+    }
+
+    /// Like [`list`](Self::list), but it also stays within 100 columns in a pipe. All rows must have the same number of cells.
+    pub fn narrow_list(&mut self, rows: &[Vec<String>]) {
+        let width = self.width.unwrap_or(LIST_WIDTH);
+        let widest = |at: usize| rows.iter().map(|row| row[at].width() + 2).max().unwrap_or(0);
+        let last = rows.first().map_or(0, |row| row.len() - 1);
+        let start: usize = (0..last).map(widest).sum();
+        if start > width / 2 {
+            return rows.iter().for_each(|row| self.line(wrap(&stacked(row, width), width)));
+        }
+        let mut wrapped = Vec::new();
+        for row in rows {
+            let mut cells = row[..last].to_vec();
+            for line in sim_text::input::wrap::lines(&row[last], width - start) {
+                wrapped.push(cells.iter_mut().map(std::mem::take).chain([line]).collect());
+            }
+        }
+        self.columns(&wrapped);
     }
 
     /// Writes the answer as one object on one line.

@@ -182,7 +182,7 @@ impl Request<'_> {
         }
         let plan = plans::plan(call, self.given, Some(self.kafka))?.map_err(|obstacle| {
             CallError::io(format!(
-                "whole servers cannot force step {} ({}): {}",
+                "real Kafka servers cannot force step {} ({}): {}",
                 obstacle.step, obstacle.title, obstacle.why
             ))
         })?;
@@ -256,7 +256,7 @@ pub fn start(call: &mut Call<'_>, kafka: &Kafka, log: Option<&str>) -> Result<Se
 
 pub fn refuse(flag: Option<&str>) -> Result<(), CallError> {
     flag.map_or(Ok(()), |flag| {
-        Err(CallError::usage(format!("{flag} does not work on whole servers")).help(format!("remove {flag}")))
+        Err(CallError::usage(format!("{flag} does not work on real Kafka servers")).help(format!("remove {flag}")))
     })
 }
 

@@ -283,7 +283,7 @@ impl Report for ServersReport {
 
     /// # JSON: sim.servers/1
     ///
-    /// The answer of `sim run`, `sim replay` and `sim explore` on whole servers.
+    /// The answer of `sim run`, `sim replay` and `sim explore` on real Kafka servers.
     ///
     /// - `verdict`: For a plan, `seen`, `not-seen` or `not-forced`. Otherwise `violated`, `none-found` or `inconclusive`.
     ///   Steps have `seen` for an expected harm, and `violated` for an expectation that fails.

@@ -40,6 +40,7 @@ pub fn of_notes(call: &mut Call<'_>, args: &Run, text: &str, notes: &Notes) -> R
 /// Returns the scenario with this name, or a cluster with these brokers.
 pub fn scenario(call: &mut Call<'_>, given: Option<&str>, brokers: Option<&Brokers>) -> Result<Scenario, CallError> {
     if let Some(given) = given {
+        overrides::broker_count(&mut call.settings, brokers)?;
         return files::of_scenario(call, given);
     }
     without_topics(call, brokers, false)

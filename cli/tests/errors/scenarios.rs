@@ -172,12 +172,12 @@ fn scenarios_whose_meaning_is_wrong() {
         &folder,
         "run preset.ron",
         expect![[r#"
-            error[scenario]: there is no preset `kraft-4.9`
+            error[scenario]: there is no release `kraft-4.9`
              --> preset.ron:5:10
               |
             5 |  preset: "kraft-4.9",
               |          ^^^^^^^^^^^
-              = help: did you mean `kraft-3.9`? write `sim list presets` for all presets
+              = help: did you mean `kraft-3.9`? write `sim list releases` for all presets
             exit 4
         "#]],
     );
@@ -235,7 +235,7 @@ fn control_planes_that_are_not_modelled() {
         &folder,
         "run zookeeper.ron",
         expect![[r#"
-            error[scenario]: the preset `kraft-4.4` needs `control: Kraft(...)`
+            error[scenario]: the release `kraft-4.4` needs `control: Kraft(...)`
              --> zookeeper.ron:1:1
               |
             1 | (

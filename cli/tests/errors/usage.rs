@@ -149,7 +149,7 @@ fn names_that_do_not_exist_with_the_nearest_one() {
         &folder,
         "explore --release kraft-4.9",
         expect![[r#"
-            error[usage]: there is no preset `kraft-4.9`
+            error[usage]: there is no release `kraft-4.9`
               = help: the newest release that is modelled is Kafka 4.4
             exit 2
         "#]],
@@ -158,7 +158,7 @@ fn names_that_do_not_exist_with_the_nearest_one() {
         &folder,
         "explore --release zk-4.0",
         expect![[r#"
-            error[usage]: there is no preset `zk-4.0`
+            error[usage]: there is no release `zk-4.0`
               = help: Kafka 4.0 has no ZooKeeper: 3.9 is the last release with it
             exit 2
         "#]],
@@ -247,8 +247,8 @@ fn names_that_do_not_exist_with_the_nearest_one() {
         &folder,
         "list presets kraft-2.7",
         expect![[r#"
-            error[usage]: there is no preset `kraft-2.7`
-              = help: did you mean `kraft-3.7`? write `sim list presets` for all presets
+            error[usage]: there is no release `kraft-2.7`
+              = help: did you mean `kraft-3.7`? write `sim list releases` for all presets
             exit 2
         "#]],
     );
@@ -327,7 +327,7 @@ fn what_cannot_be_compared() {
         "compare tour",
         expect![[r#"
             error[usage]: a comparison needs one of --releases, --vary and --control
-              = help: only a file of steps is played under each release without them
+              = help: only a steps file is played under each release without them
             exit 2
         "#]],
     );
@@ -335,7 +335,7 @@ fn what_cannot_be_compared() {
         &folder,
         "compare tour --releases kraft-4.3",
         expect![[r#"
-            error[usage]: a comparison needs two sets of rules or more
+            error[usage]: a comparison needs at least two releases or values
               = help: separate them with commas
             exit 2
         "#]],
@@ -344,7 +344,7 @@ fn what_cannot_be_compared() {
         &folder,
         "compare tour --releases kraft-4.3,kraft-4.9",
         expect![[r#"
-            error[usage]: there is no preset `kraft-4.9`
+            error[usage]: there is no release `kraft-4.9`
               = help: the newest release that is modelled is Kafka 4.4
             exit 2
         "#]],

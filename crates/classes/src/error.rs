@@ -62,7 +62,7 @@ impl Failure {
 impl fmt::Display for Error {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Unsupported(parts) => write!(f, "Kafka's classes cannot run with {}", parts.join(", ")),
+            Self::Unsupported(parts) => write!(f, "real Kafka classes cannot run with {}", parts.join(", ")),
             Self::Jvm(failure, _) => match failure.kind {
  FailureKind::Misfit => write!(f, "this Kafka does not run in the simulator: {}", failure.reason),
  FailureKind::Crash => write!(f, "Kafka's code has thrown {}", failure.reason),
@@ -71,7 +71,7 @@ impl fmt::Display for Error {
             Self::Stopped => f.write_str("it was interrupted"),
             Self::Garbled(event) => write!(f, "the JVM has sent an event that is not understood: {event}"),
             Self::NotDeterministic => f.write_str(
-                "Kafka's classes have done something else than in an earlier run with the same steps, so they depend on a \
+                "real Kafka classes have done something else than in an earlier run with the same steps, so they depend on a \
                  clock, a random number or an order that the simulator does not control",
             ),
         }

@@ -340,7 +340,7 @@ fn notes(step: ObservedStep<'_>) -> Vec<String> {
                 let verb = plural(records.len(), "is", "are");
                 notes.push(format!("{} {verb} committed here", names(records)));
             }
-            (_, Fact::Acked { acks: Acks::All, .. }) => notes.push("and promised here".to_owned()),
+            (_, Fact::Acked { acks: Acks::All, .. }) => notes.push("and acknowledged here".to_owned()),
             (_, Fact::Acked { .. }) => notes.push("acknowledged by the leader alone".to_owned()),
             (_, Fact::Truncated { records, .. } | Fact::Lost { records, .. }) => {
                 let is_removed = |own: &Promise| {
@@ -361,7 +361,7 @@ fn notes(step: ObservedStep<'_>) -> Vec<String> {
                     earlier().filter(|own| own.partition == *partition && !step.run.keeps(step.number, *id, own));
                 notes.extend(missing.last().map(|promise| {
                     let how = if promise.is_acknowledgement {
-                        "promised"
+                        "acknowledged"
                     } else {
                         "committed"
                     };

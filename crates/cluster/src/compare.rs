@@ -96,7 +96,7 @@ pub fn under_preset(scenario: &Scenario, preset: &str) -> Scenario {
 const SETTLING_STEPS_MAX: usize = 5_000;
 
 /// Text for a step that is not possible under these rules.
-const IMPOSSIBLE: &str = "not possible under these rules";
+const IMPOSSIBLE: &str = "not possible in this variant";
 
 /// Repeats the decisions of a trace under these rules. Skips those that are not possible.
 ///

@@ -107,7 +107,7 @@ fn report(file: &str, head: &Head, tally: Tally, choices: usize) -> FileReport {
     FileReport {
         file: file.to_owned(),
         note: preset.as_ref().and_then(|p| p.note(head)),
-        preset: preset.map_or("no preset", |p| p.name).to_owned(),
+        preset: preset.map_or("not modelled", |p| p.name).to_owned(),
         cells,
         equal,
         differ,

@@ -296,7 +296,7 @@ impl fmt::Display for Gap {
                 f,
                 "these faults may be enough for a loss by a known bug: `sim list bugs {bug}`"
             ),
-            Self::LossWithLag(timeouts) => write!(f, "to let the followers lag, add expiry={timeouts} to --faults"),
+            Self::LossWithLag(timeouts) => write!(f, "to let the followers lag, add timeout={timeouts} to --faults"),
             Self::ReturningRecord => {
                 f.write_str("a record can be missing until the cluster settles, and faults in that time were not tried")
             }

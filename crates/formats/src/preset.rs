@@ -49,16 +49,21 @@ const FIRST_KRAFT: (u32, u32) = (2, 8);
 const USUAL_KRAFT: (u32, u32) = (3, 3);
 
 /// Returns the preset of a release such as `3.5`, `zk-2.7` or `kraft-4.4.0`. Returns `None` for other names.
+/// `kraft` and `zookeeper` mean the newest release with that controller.
 ///
 /// A name without a control plane gets `wanted` if the release has it, and else the usual one of the release.
 ///
 /// # Errors
 /// If there is no such release.
 pub fn of_release(name: &str, wanted: Option<ControlPlane>) -> Result<Option<&'static str>, String> {
+    let name = name.to_ascii_lowercase();
+    let newest = |plane| Ok(Some(FeatureRelease::newest(plane).preset.name));
     let (plane, version) = match name.split_once('-') {
-        Some(("zk", version)) => (Some(ControlPlane::ZooKeeper), version),
+        None if name == "kraft" => return newest(ControlPlane::Kraft),
+        None if name == "zookeeper" || name == "zk" => return newest(ControlPlane::ZooKeeper),
+        Some(("zk" | "zookeeper", version)) => (Some(ControlPlane::ZooKeeper), version),
         Some(("kraft", version)) => (Some(ControlPlane::Kraft), version),
-        _ => (None, name),
+        _ => (None, name.as_str()),
     };
     let numbers: Result<Vec<u32>, _> = version.trim_end_matches(".x").split('.').map(str::parse).collect();
     let Ok([major, minor, patch @ ..]) = numbers.as_deref() else {
@@ -128,13 +133,13 @@ pub fn stand_in(name: &str) -> Option<String> {
     let others = [ControlPlane::ZooKeeper, ControlPlane::Kraft].map(|plane| on(Some(plane)));
     Some(match others {
         [Some(other), _] if other != usual => {
-            format!("{name} has the rules of the preset {usual}, or with ZooKeeper those of {other}")
+            format!("{name} is modelled as {usual}, or with ZooKeeper as {other}")
         }
         [_, Some(other)] if other != usual => {
-            format!("{name} has the rules of the preset {usual}, or with KRaft those of {other}")
+            format!("{name} is modelled as {usual}, or with KRaft as {other}")
         }
         _ if usual.strip_prefix("kraft-") == Some(name) => return None,
-        _ => format!("{name} has the rules of the preset {usual}"),
+        _ => format!("{name} is modelled as {usual}"),
     })
 }
 
@@ -177,7 +182,7 @@ impl Preset {
     pub fn note(&self, head: &Head) -> Option<String> {
         let (major, minor) = head.version.line();
         let own = self.name.ends_with(&format!("-{major}.{minor}"));
-        (!own).then(|| format!("{} has no preset of its own: this is {self}", head.version))
+        (!own).then(|| format!("{} has no model of its own: this is {self}", head.version))
     }
 
     /// The preset of a recording: its own, or the next newer one with the rules turned back that came later. None if

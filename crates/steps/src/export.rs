@@ -64,7 +64,7 @@ pub fn steps_of(trace: &TraceFile, scenarios: Scenarios<'_>) -> Result<String, B
     let last_step = violated.map(|it| it.step).max(loss.as_ref().map(|(step, _)| *step));
     decisions.truncate(last_step.unwrap_or(usize::MAX));
     if decisions.len() > TRACE_STEPS_MAX {
-        let message = format!("a trace for a file of steps can have at most {TRACE_STEPS_MAX} steps");
+        let message = format!("a trace for a steps file can have at most {TRACE_STEPS_MAX} steps");
         return Err(refuse(&message, "`sim shrink` makes it shorter"));
     }
     for (header, has_client_names) in headers(&trace.scenario, scenarios) {
@@ -111,7 +111,7 @@ pub fn steps_of(trace: &TraceFile, scenarios: Scenarios<'_>) -> Result<String, B
         }
     }
     Err(refuse(
-        "no file of steps gives this trace back",
+        "no steps file gives this trace back",
         "`sim replay` prints its steps",
     ))
 }

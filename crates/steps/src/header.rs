@@ -89,13 +89,13 @@ pub const PHRASES: &[Phrase] = &[
     Phrase {
         template: "classes of kafka {word}",
         example: "the classes of Kafka 4.4.0",
-        remark: "The lines are for Kafka's own classes, and have no gaps. `--kafka` can name other classes.",
+        remark: "The lines are for real Kafka classes, and have no gaps. `--kafka` can name other classes.",
         apply: |header, words| header.classes = words.word("word"),
     },
     Phrase {
         template: "with fix of {word}",
         example: "with the fix of moved-elr",
-        remark: "Kafka's classes get our fix of this known bug. Repeat it for another one.",
+        remark: "Real Kafka classes get our fix of this known bug. Repeat it for another one.",
         apply: |header, words| header.fixes.extend(words.word("word").map(|name| name.to_lowercase())),
     },
 ];

@@ -163,7 +163,7 @@ const SUBJECTS: [(&str, &str); 9] = [
 const PHRASES: [(&str, &str); 3] = [
     (
         "through zookeeper|via zookeeper|using zookeeper|through zk|via zk|--zookeeper",
-        "cannot be asked: a file of steps does not choose between ZooKeeper and the Admin API for a command",
+        "cannot be asked: a steps file does not choose between ZooKeeper and the Admin API for a command",
     ),
     (
         "log recovery|recovers its log",
@@ -202,5 +202,5 @@ pub(crate) fn subject_of(line: &[Word]) -> Option<String> {
     }
     let is_in_line = |start: &str| line.iter().any(|word| word.lower.starts_with(start));
     let (subject, _) = SUBJECTS.iter().find(|(_, starts)| starts.split(' ').any(is_in_line))?;
-    Some(format!("cannot be asked: a file of steps has no {subject}"))
+    Some(format!("cannot be asked: a steps file has no {subject}"))
 }

@@ -247,7 +247,7 @@ impl Steps {
         let finer = clauses.find(|clause| matches!(clause.event(), Some(Event::OfClasses(_))));
         let problem = match finer {
             _ if self.classes.is_some() => {
-                let problem = of_header("these steps are for Kafka's own classes, and this command runs the model");
+                let problem = of_header("these steps are for real Kafka classes, and this command runs the model");
                 let help =
                     "`sim run` and `sim replay` take them, also with --kafka, and so do `sim report` and `sim confirm`";
                 return Err(Box::new(problem.help(help.to_owned())));
@@ -258,7 +258,7 @@ impl Steps {
             }
             None => return Ok(()),
         };
-        let help = "it needs Kafka's own classes (--kafka): begin the file with `the classes of Kafka 4.4.0`, and leave no gaps";
+        let help = "it needs real Kafka classes (--kafka): begin the file with `the classes of Kafka 4.4.0`, and leave no gaps";
         Err(Box::new(problem.help(help.to_owned())))
     }
 

@@ -97,7 +97,7 @@ impl Steps {
             }
             _ if !expected.is_empty() => expected.join(", and "),
             (None, Some(property)) => format!("all lines happen, and {property} is violated"),
-            (None, None) => "all lines happen, and this run of them violates nothing".to_owned(),
+            (None, None) => "all lines happen, and this run of them violates no checked property".to_owned(),
         }
     }
 

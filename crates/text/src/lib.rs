@@ -9,6 +9,7 @@
 
 pub mod encoding;
 pub mod input;
+pub mod renamed;
 pub mod terminal;
 pub mod whole_file;
 

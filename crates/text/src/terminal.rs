@@ -197,7 +197,7 @@ mod tests {
     #[test]
     fn commands_numbers_and_drawings_stay_whole() {
         for line in [
-            "  see it      sim replay out/a.trace.ron --diff",
+            "  replay      sim replay out/a.trace.ron --diff",
             "  kraft-4.4         none found         -       145,725",
             "  broker 1 L  |m1 e0|m2 e0|m3 e0|m4 e0|",
             "12 |  a line of a file with many words",

@@ -29,7 +29,7 @@ impl Cluster {
         let simulation = self
             .host
             .simulation()
-            .ok_or_else(|| Error::new("`Connections` needs whole servers: use `sim replay --kafka`"))?;
+            .ok_or_else(|| Error::new("`Connections` needs real Kafka servers: use `sim replay --kafka`"))?;
         let is_known =
             |name: &&str| *name == "client" || self.processes().iter().any(|process| process.to_string() == *name);
         if let Some(unknown) = [from, to].into_iter().find(|name| !is_known(name)) {

@@ -201,7 +201,9 @@ impl State {
         let response = match self.failure.is_none().then(|| self.response_to(order)) {
             Some(Ok(response)) => response,
             Some(Err(why)) => {
-                self.failure = Some(Error::new(format!("the simulation of whole servers has failed: {why}")));
+                self.failure = Some(Error::new(format!(
+                    "the simulation of real Kafka servers has failed: {why}"
+                )));
                 return done;
             }
             None => return done,

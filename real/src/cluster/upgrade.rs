@@ -54,7 +54,7 @@ impl Cluster {
             return Ok(self.runtime.clone());
         }
         if self.host.simulation().is_some() {
-            return Err(Error::new("whole servers run only one release at a time")
+            return Err(Error::new("real Kafka servers run only one release at a time")
                 .help("`sim confirm` and `sim record` can mix releases"));
         }
         Runtime::compile(&Kafka::find(&release.to_string(), &mut |_| {})?)

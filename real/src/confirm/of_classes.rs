@@ -28,7 +28,7 @@ const ISR_CHECK_MS: u64 = LAG_MS / 2;
 /// The default of `replica.high.watermark.checkpoint.interval.ms`.
 const CHECKPOINT_MS: u64 = 5_000;
 const UNFORCED_FILES: &str =
-    "no plan is made for the disk faults of Kafka's classes; confirm the trace of the model, or a written plan";
+    "no plan is made for the disk faults of real Kafka classes; confirm the trace of the model, or a written plan";
 
 /// A follower and its leader.
 type Route = (BrokerId, BrokerId);

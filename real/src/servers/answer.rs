@@ -126,7 +126,9 @@ pub fn summary(answer: &Answer) -> String {
         (Some(head), _) => head.reason.clone(),
         (None, Extent::Inconclusive(_, why)) => why.clone(),
         (None, Extent::Sample(place)) => format!("{place}, {NO_HARM}"),
-        (None, Extent::AllStates(_) | Extent::FirstViolation) => unreachable!("runs of whole servers are a sample"),
+        (None, Extent::AllStates(_) | Extent::FirstViolation) => {
+            unreachable!("runs of real Kafka servers are a sample")
+        }
     };
     format!("{}: {sentence}", answer.verdict())
 }
@@ -148,7 +150,7 @@ pub fn extent(runs: &[Played]) -> String {
     if workloads.is_empty() {
         return seeds;
     }
-    format!("{seeds} of storms ({})", Vec::from_iter(workloads).join(", "))
+    format!("{seeds} of random faults ({})", Vec::from_iter(workloads).join(", "))
 }
 
 /// Returns what a search says nothing about.

@@ -54,7 +54,7 @@ pub(super) fn start(kafka: &Kafka, progress: &mut dyn FnMut(&str)) -> Result<Sim
     let built = kafka.cached(SERVERS.name, (&sources, version))?;
     if is_whole(&built) != Some(true) {
         progress(&format!(
-            "the first use of Kafka {} as whole servers prepares its classes",
+            "the first use of Kafka {} with --servers prepares its classes",
             kafka.version()
         ));
         remove_old(&built, SERVERS.name);
@@ -98,7 +98,7 @@ pub(super) fn find_jdk() -> Result<(PathBuf, String), Error> {
         (release == JDK_RELEASE).then_some((std::path::absolute(bin).ok()?, version))
     });
     found.ok_or_else(|| {
-        Error::new("whole servers need JDK 25, and none was found")
+        Error::new("real Kafka servers need JDK 25, and none was found")
             .help("unpack Temurin 25 from https://adoptium.net, and set JAVA25_HOME to its folder")
     })
 }
@@ -143,7 +143,7 @@ fn build(kafka: &Kafka, bin: &Path, sources: &[(&str, &str)], target: &Path) -> 
         command.current_dir(&made);
         finish(command).map_err(|printed| {
             Error::new(format!(
-                "Kafka {} does not run as whole servers: {}",
+                "Kafka {} does not run with --servers: {}",
                 kafka.version(),
                 first_error(&printed)
             ))

@@ -132,7 +132,7 @@ impl Servers {
         };
         Ok(Journal {
             cluster: format!(
-                "whole servers of Kafka {} {}",
+                "real servers of Kafka {} {}",
                 self.kafka.version(),
                 nodes(cluster.head())
             ),

@@ -17,7 +17,7 @@ impl Setup {
         }
         let mut setup = Self::new(scenario, kafka)?;
         for command in commands.iter().flat_map(|text| text.lines()).map(str::to_owned) {
-            let refusal = |why| Error::new(format!("whole servers cannot run --setup {why}"));
+            let refusal = |why| Error::new(format!("real Kafka servers cannot run --setup {why}"));
             let event = Event::Run { command, at: None };
             setup.creations.extend(setup.commands(&event).map_err(refusal)?);
         }

@@ -45,7 +45,7 @@ enum Step {
 
 /// Returns the error for a user who asks for storms where they cannot run.
 pub(super) fn refusal_of_storms() -> Error {
-    Error::new("storms cannot run beside other faults, with this scenario, or on this release")
+    Error::new("the fault `storm` cannot run beside other faults, with this scenario, or on this release")
         .help("docs/kafka-classes.md#storms lists their limits")
 }
 

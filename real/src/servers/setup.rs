@@ -250,8 +250,8 @@ pub(super) fn refuse(lacking: Vec<String>) -> Result<(), Error> {
     if parts.is_empty() {
         return Ok(());
     }
-    let error = Error::new(format!("whole servers cannot run {}", parts.join(", or ")));
-    Err(error.help("without --kafka, the model runs it; docs/kafka-classes.md#whole-servers lists the limits"))
+    let error = Error::new(format!("real Kafka servers cannot run {}", parts.join(", or ")));
+    Err(error.help("without --kafka, the model runs it; docs/kafka-classes.md#real-kafka-servers lists the limits"))
 }
 
 fn lacking_fields(scenario: &Scenario) -> Vec<String> {
@@ -272,7 +272,7 @@ fn lacking_fields(scenario: &Scenario) -> Vec<String> {
         ),
         ("the field `first_partition`", !scenario.first_partition.is_empty()),
         (
-            "several releases (`broker_presets`)",
+            "several releases (`broker_releases`)",
             !scenario.broker_presets.is_empty(),
         ),
         (

@@ -304,7 +304,7 @@ fn each_side_refuses_the_steps_that_only_the_other_one_has() {
     let (steps, setup) = prepared(&format!("{SMALL}the disk of broker 1 stalls"));
     let problem = steps::check(&steps, &setup).unwrap_err();
     assert!(
-        problem.to_string().contains("Kafka's classes have no such step"),
+        problem.to_string().contains("real Kafka classes have no such step"),
         "{problem}"
     );
     for text in [

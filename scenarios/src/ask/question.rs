@@ -265,7 +265,7 @@ pub fn refuse_ignored_fields(scenario: &Scenario, given: &str) -> Result<(), Ref
     };
     if !scenario.script.is_empty() {
         let help = format!(
-            "`sim run {file}` plays it; `sim explore {file} --faults kill=1` adds random faults",
+            "`sim run {file}` plays it; `sim explore {file} --faults crash=1` adds random faults",
             file = quoted(given)
         );
         let message = "a search chooses all events itself, but this scenario has a script";

@@ -142,7 +142,7 @@ fn releases(bug: &Bug) -> Option<Diagnostic> {
             ))
         });
         if let Some(problem) = unknown {
-            return Some(problem.help("`sim list presets` has them: zk-2.5, kraft-4.0"));
+            return Some(problem.help("`sim list releases` has them: zk-2.5, kraft-4.0"));
         }
         (!rules::releases().any(|preset| named.contains(preset.name))).then(|| {
             let problem = card_error(path, format!("no release lies in `{named}`"));

@@ -81,7 +81,8 @@ impl LabFiles {
             match (line.strip_prefix("== "), tables.last_mut()) {
                 (Some(name), _) => tables.push((name.to_owned(), String::new())),
                 (None, Some((_, table))) => {
-                    table.push_str(line);
+                    // Labs that were saved before 0.6.0 call a broker epoch a life.
+                    table.push_str(&line.replace(" registers (life ", " registers (broker epoch "));
                     table.push('\n');
                 }
                 (None, None) => {}

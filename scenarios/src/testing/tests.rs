@@ -59,7 +59,7 @@ fn a_failing_seed_is_told_kept_and_repeated() {
     );
     assert!(told.contains(": VIOLATED no-committed-loss\n"), "{told}");
     assert!(
-        told.contains(&format!("\nsee it     sim replay {}\n", quoted(&path))),
+        told.contains(&format!("\nreplay     sim replay {}\n", quoted(&path))),
         "{told}"
     );
     let replayed = replay_folder(&out);

@@ -171,12 +171,12 @@ fn text_of_the_input_cannot_steer_the_terminal() {
     check(
         &problems(text)[0],
         expect![[r#"
-            error[scenario]: there is no preset `?]2J? `
+            error[scenario]: there is no release `?]2J? `
              --> lab.ron:1:71
               |
             1 | ... [101]), brokers: [1], preset: "�]2J? ")
               |                                   ^^^^^^^^
-              = help: write `sim list presets` for all presets
+              = help: write `sim list releases` for all presets
         "#]],
     );
 }

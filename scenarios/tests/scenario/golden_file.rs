@@ -105,12 +105,12 @@ fn every_problem_of_a_file_is_told_at_once() {
               = help: did you mean `name`? fields: name, about, preset, control, brokers,
                       topics, ...
 
-            error[scenario]: there is no preset `kraft-9.9`
+            error[scenario]: there is no release `kraft-9.9`
              --> lab.ron:3:13
               |
             3 |     preset: "kraft-9.9",
               |             ^^^^^^^^^^^
-              = help: did you mean `kraft-3.9`? write `sim list presets` for all presets
+              = help: did you mean `kraft-3.9`? write `sim list releases` for all presets
 
             error[scenario]: expected a whole number, got `many`
              --> lab.ron:6:38

@@ -170,19 +170,19 @@ fn names_of_other_owners() {
         "\"kraft-3.9\"",
         "\"kraft-39\"",
         expect![[r#"
-        error[scenario]: there is no preset `kraft-39`
+        error[scenario]: there is no release `kraft-39`
          --> lab.ron:4:13
           |
         4 |     preset: "kraft-39",
           |             ^^^^^^^^^^
-          = help: did you mean `kraft-3.9`? write `sim list presets` for all presets
+          = help: did you mean `kraft-3.9`? write `sim list releases` for all presets
     "#]],
     );
     check_sample(
         "\"kraft-3.9\"",
         "\"zk-3.9\"",
         expect![[r#"
-            error[scenario]: the preset `zk-3.9` needs `control: ZooKeeper(...)`
+            error[scenario]: the release `zk-3.9` needs `control: ZooKeeper(...)`
              --> lab.ron:4:13
               |
             4 |     preset: "zk-3.9",
@@ -206,12 +206,12 @@ fn names_of_other_owners() {
                |                      ^
               = note: brokers are declared at lab.ron:6:14
 
-            error[scenario]: there is no preset `mysql`
+            error[scenario]: there is no release `mysql`
              --> lab.ron:52:41
                |
             52 |     broker_presets: {4: "kraft-3.8", 3: "mysql"},
                |                                         ^^^^^^^
-              = help: write `sim list presets` for all presets
+              = help: write `sim list releases` for all presets
         "#]],
     );
     check_sample(

@@ -21,6 +21,7 @@ fn declaration(sources: &Sources) -> Option<String> {
     let mut fields = String::new();
     for row in between(budget, "\nbudget! {\n", "\n}")?.lines() {
         let (field, kind) = row.trim().trim_end_matches(',').split_once(": ")?;
+        let field = field.rsplit(' ').next()?.trim_matches('"');
         let about = between(kinds, &format!(" {kind} \""), "\";")?.rsplit('"').next()?;
         fields += &format!("/// {about}\n{field}: u8,\n");
     }

@@ -188,13 +188,15 @@ impl StepFormatter<'_, '_> {
     }
 
     fn registration(&self, from: Node, epoch: BrokerEpoch) -> String {
-        let broker = self.node(from);
+        let (broker, epoch) = (self.node(from), epoch.0);
         if self.refused() {
             format!("{broker} registers too early: its old session is still active")
         } else if self.replaces_newer_registration(from) {
-            format!("the registration of a dead process of {broker} ({epoch}) replaces that of a later one")
+            format!(
+                "the registration of a dead process of {broker} (broker epoch {epoch}) replaces that of a later one"
+            )
         } else {
-            format!("{broker} registers ({epoch})")
+            format!("{broker} registers (broker epoch {epoch})")
         }
     }
 

@@ -41,7 +41,7 @@ impl StepFormatter<'_, '_> {
     pub(super) fn zk_answer(&self, to: Node, answer: &ZkResponse) -> String {
         let me = self.node(to);
         match answer {
-            ZkResponse::Connected(epoch) => format!("{me} is registered ({epoch})"),
+            ZkResponse::Connected(epoch) => format!("{me} is registered (broker epoch {})", epoch.0),
             ZkResponse::NodeExists => format!("{me} cannot register: the node of its previous session still exists"),
             ZkResponse::Expired(_) => format!("{me} detects that its session has expired"),
             ZkResponse::Elected(epoch, ..) => format!("{me} is the controller (controller epoch {})", epoch.0),

@@ -51,7 +51,7 @@ impl<'o> Outcome<'o> {
 ///   does in its place, `error` is the code of a refusal, and `possible` lists sentences that can happen there.
 /// - `steps_tried`: The size of the search.
 /// - `delays`: At a limit, the number of delays up to which all runs were searched, or null.
-/// - `outcomes`: See `docs/json.md#outcomes`. It is null for Kafka's classes.
+/// - `outcomes`: See `docs/json.md#outcomes`. It is null for real Kafka classes.
 /// - `expectations`: The plain ones together, and each other one: its `text`, whether it `needs_all_orders`, and `as_expected`. As it
 ///   is written, it `holds` `always`, `sometimes`, `until-settled` or `never`. At a limit, that is `at-least-once`, `not-always` or `unknown`.
 ///   A denial that does not cover the whole run has its `from_line`.

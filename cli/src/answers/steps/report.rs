@@ -129,7 +129,7 @@ impl Report for StepsReport<'_> {
 
     /// # JSON: sim.steps/1
     ///
-    /// The answer of `sim run` for a file of steps (see `docs/steps.md`).
+    /// The answer of `sim run` for a steps file (see `docs/steps.md`).
     ///
     /// - `file`: The file.
     /// - `lines`: Each has its `number`, which is null for an expectation, its `text`, its `standard` form, and the `steps` at which it happens.

@@ -56,7 +56,7 @@ pub(super) fn print(out: &mut Output, audited: &AuditReport<'_>) {
         audited
             .trace
             .iter()
-            .map(|file| Line::Whole("see it", format!("sim replay {}", quoted(file)))),
+            .map(|file| Line::Whole("replay", format!("sim replay {}", quoted(file)))),
     );
     if audited.single.already.contains_key(&Impact::Leader) {
         lines.push(Line::Whole(
@@ -99,12 +99,8 @@ fn failures(audited: &AuditReport<'_>, tables_max: usize) -> Vec<Line> {
             ),
         ));
     }
-    lines.extend(survival.why(cluster, catalogued).map(|why| Line::Prose("why", why)));
-    lines.extend(under(
-        "helps",
-        survival.advice.iter().map(Advice::sentence),
-        Line::Prose,
-    ));
+    lines.extend(survival.why(cluster, catalogued).map(|why| Line::Prose("cause", why)));
+    lines.extend(under("try", survival.advice.iter().map(Advice::sentence), Line::Prose));
     lines.extend(under(
         "bugs",
         survival.bugs.iter().map(Outcome::possibility),
@@ -271,7 +267,7 @@ fn races(audited: &AuditReport<'_>) -> Vec<Line> {
     racks.sort_unstable();
     racks.dedup();
     let faults = match racks.len() {
-        0 => "--faults cut=1,kill=1".to_owned(),
+        0 => "--faults cut=1,crash=1".to_owned(),
         count => format!("--racks {count} --faults rack-cut=1,rack-power=1"),
     };
     let command = format!(

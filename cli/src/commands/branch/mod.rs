@@ -171,7 +171,7 @@ fn save(call: &mut Call<'_>, opened: &LoadedTrace, at: usize, branched: BranchRu
     }
     writeln!(
         call.out,
-        "\n  see it      sim replay {} --diff --from {}",
+        "\n  replay      sim replay {} --diff --from {}",
         quoted(&path),
         at + 1
     );

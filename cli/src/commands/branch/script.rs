@@ -65,7 +65,7 @@ pub fn run(call: &mut Call<'_>, opened: &LoadedTrace, label: &str, wanted: &str)
     call.out.line(&path);
     writeln!(call.out, "  as it was   {}", outcome(&before));
     writeln!(call.out, "  the branch  {}", outcome(&after));
-    writeln!(call.out, "\n  see it      sim replay {} --diff", quoted(&path));
+    writeln!(call.out, "\n  replay      sim replay {} --diff", quoted(&path));
     Ok(Exit::Expected)
 }
 

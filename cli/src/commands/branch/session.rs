@@ -42,7 +42,7 @@ pub fn run(call: &mut Call<'_>, args: &Branch) -> CommandResult {
         .line("clients send the same requests in both, whatever the responses");
     writeln!(
         call.out,
-        "\n  see it      sim replay {} --from {}",
+        "\n  replay      sim replay {} --from {}",
         quoted(&path),
         seconds(at)
     );

@@ -7,6 +7,7 @@ use serde::Serialize;
 use sim_core::Budget;
 use sim_diagnosis::answer::Answer;
 use sim_diagnosis::answer::text::Line;
+use sim_text::renamed::current_name;
 
 use crate::answers::known::SavedViolation;
 use crate::answers::outcomes;
@@ -122,7 +123,11 @@ impl<'s> Bounds<'s> {
             parts.push(format!("partitions {}", self.partitions));
         }
         parts.push(format!("records {}", self.records));
-        parts.extend(self.faults.iter().map(|(fault, left)| format!("{fault}<={left}")));
+        parts.extend(
+            self.faults
+                .iter()
+                .map(|(fault, left)| format!("{}<={left}", current_name(fault))),
+        );
         if ["kill", BROKER_KILL, "power"]
             .iter()
             .any(|kind| self.faults.contains_key(*kind))
@@ -130,6 +135,6 @@ impl<'s> Bounds<'s> {
             parts.push("restart after each".to_owned());
         }
         parts.extend(self.max_depth.map(|depth| format!("depth<={depth}")));
-        format!("{}   rules {}", parts.join(", "), self.preset)
+        format!("{}   release {}", parts.join(", "), self.preset)
     }
 }

@@ -62,7 +62,10 @@ pub fn print_left_out(out: &mut Output, searched: &CheckReport<'_>) {
         .filter(|left| left.name != no_acked_loss::ABOUT.name)
         .partition(|left| left.is_promised);
     let mut heading = "left out   ";
-    for (properties, kind) in [(promised, "properties promised by Kafka"), (others, "not promised")] {
+    for (properties, kind) in [
+        (promised, "properties that Kafka guarantees"),
+        (others, "other properties"),
+    ] {
         let names: Vec<&str> = properties.iter().map(|left| left.name).collect();
         if !names.is_empty() {
             print_wrapped(out, heading, &format!("{kind}: {}", names.join(", ")));

@@ -13,6 +13,7 @@ use scenarios::ask::{self, Question};
 use sim_formats::scenario::schema::Scenario;
 use sim_search::search::Order as SearchOrder;
 use sim_text::input::diagnostic::{Diagnostic, Kind};
+use sim_text::renamed::released_name;
 
 use super::Call;
 use crate::args::{Check, Order, Reduce};
@@ -41,7 +42,7 @@ pub fn run(call: &mut Call<'_>, args: &Check) -> CommandResult {
     question.exhaustive.kills_only_brokers = kills_only_brokers;
     let preset = call.settings.preset().map(|preset| format!("-{preset}"));
     let name = format!("{}{}-check", scenario.name, preset.unwrap_or_default());
-    crash::working_on(format!("{}, rules {}", scenario.name, scenario.preset));
+    crash::working_on(format!("{}, release {}", scenario.name, scenario.preset));
     call.out
         .note(format_args!("searching {} under {}", scenario.name, scenario.preset));
     let _lock = open_files(call, args, &mut question, &name, subject.given)?;
@@ -191,12 +192,14 @@ fn apply_flags(call: &mut Call<'_>, args: &Check) -> Result<(), CallError> {
 
 /// Returns the words of `--faults` with `kill` in place of `broker-kill`, and whether that was among them.
 fn fault_words(words: &[String]) -> Result<(Vec<String>, bool), CallError> {
-    let number_of =
-        |kind: &str, word: &str| Some(word.replace('_', "-").strip_prefix(kind)?.strip_prefix('=')?.to_owned());
+    let number_of = |kind: &str, word: &str| {
+        let (name, number) = word.split_once('=')?;
+        (released_name(&name.replace('_', "-")) == kind).then(|| number.to_owned())
+    };
     let has = |kind: &str| words.iter().any(|word| number_of(kind, word).is_some());
     if has(BROKER_KILL) && has("kill") {
-        let refusal = CallError::usage(format!("--faults takes either kill or {BROKER_KILL}"));
-        return Err(refusal.help("kill=N includes the kills of brokers"));
+        let refusal = CallError::usage("--faults takes either crash or broker-crash");
+        return Err(refusal.help("crash=N includes the crashes of brokers"));
     }
     let as_kill =
         |word: &String| number_of(BROKER_KILL, word).map_or_else(|| word.clone(), |number| format!("kill={number}"));

@@ -237,7 +237,7 @@ fn remarks(searched: &CheckReport<'_>) -> Vec<Line> {
         let switches = pairs::set_flags(&scenario.switches);
         lines.push(Line::Prose(
             "note",
-            "these rules lose a record with three brokers and two crashes".to_owned(),
+            "this release loses a record with three brokers and two crashes".to_owned(),
         ));
         lines.push(Line::Whole(
             "try",

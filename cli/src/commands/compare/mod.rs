@@ -64,7 +64,7 @@ impl Experiment {
 pub fn run(call: &mut Call<'_>, args: &Compare) -> CommandResult {
     if let (Some(preset), Some(_)) = (call.settings.preset_flag(), args.presets.first()) {
         let all = args.presets.join(",");
-        let message = format!("--release {preset} has no effect here: --releases names the rules");
+        let message = format!("--release {preset} has no effect here: --releases names the releases");
         let help = format!(
             "`sim compare {} --releases {all},{preset}` compares all of them",
             args.input
@@ -76,7 +76,7 @@ pub fn run(call: &mut Call<'_>, args: &Compare) -> CommandResult {
     }
     if !names_rules(args) {
         let refusal = CallError::usage("a comparison needs one of --releases, --vary and --control");
-        return Err(refusal.help("only a file of steps is played under each release without them"));
+        return Err(refusal.help("only a steps file is played under each release without them"));
     }
     // The scenario of a bug has no script, so only its trace can be compared.
     let is_bug = traces::embedded(&args.input).is_some() && args.control.is_empty() && args.seed.is_none();
@@ -145,10 +145,7 @@ fn names_rules(args: &Compare) -> bool {
 
 fn of_steps(call: &mut Call<'_>, args: &Compare, steps: &Steps) -> CommandResult {
     if let Some(seed) = args.seed {
-        call.ignores(
-            format!("--seed {seed} does not change a file of steps"),
-            "remove the flag",
-        );
+        call.ignores(format!("--seed {seed} does not change a steps file"), "remove the flag");
     }
     let scenario = steps::cluster((steps, &args.input), &call.settings, |_| Ok(()), call.out)?;
     let variants = match names_rules(args) {
@@ -170,7 +167,7 @@ fn trace(call: &mut Call<'_>, args: &Compare) -> Result<TraceFile, CallError> {
         return Err(problem.into());
     }
     call.out.hint(format_args!(
-        "{}: each side performs the steps that its rules allow",
+        "{}: each side performs the steps that its release allows",
         problem.message
     ));
     Ok(opened.trace)
@@ -235,7 +232,9 @@ fn variants(
         variants.push((name.to_owned(), scenario));
     }
     if variants.len() < 2 {
-        return Err(CallError::usage("a comparison needs two sets of rules or more").help("separate them with commas"));
+        return Err(
+            CallError::usage("a comparison needs at least two releases or values").help("separate them with commas")
+        );
     }
     Ok(variants)
 }

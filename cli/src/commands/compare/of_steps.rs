@@ -77,11 +77,7 @@ impl Report for ComparedSteps<'_> {
             ""
         };
         let name = traces::stem(self.given);
-        writeln!(
-            out,
-            "{doubt}{lines} of {name}, under {} sets of rules\n",
-            self.sides.len()
-        );
+        writeln!(out, "{doubt}{lines} of {name}, in {} variants\n", self.sides.len());
         let row = |side: &Side| {
             let releases = releases_of(&side.name).unwrap_or_default();
             let outcomes = side
@@ -102,7 +98,7 @@ impl Report for ComparedSteps<'_> {
 
     /// # JSON: sim.compare.steps/1
     ///
-    /// The answer of `sim compare` for a file of steps.
+    /// The answer of `sim compare` for a steps file.
     ///
     /// - `input`: The file.
     /// - `sides`: Each has the name of its `rules`, and the keys of an outcome in `sim.steps/1`. If its cluster cannot be simulated, it

@@ -85,10 +85,8 @@ fn preset(call: &Call<'_>, (major, minor): (u32, u32)) -> Result<String, CallErr
         .map_or_else(|| format!("kraft-{major}.{minor}"), str::to_owned);
     match name.starts_with("kraft-") && models::rules::preset(&name).is_some() {
         true => Ok(name),
-        false => Err(
-            CallError::usage(format!("`{name}` is no preset of a release with KRaft"))
-                .help(format!("name one, such as --release {}", models::rules::NEWEST)),
-        ),
+        false => Err(CallError::usage(format!("`{name}` is not a release with KRaft"))
+            .help(format!("name one, such as --release {}", models::rules::NEWEST))),
     }
 }
 

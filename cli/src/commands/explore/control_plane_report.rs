@@ -243,7 +243,7 @@ impl Report for Differences {
 
     /// # JSON: sim.control-plane/1
     ///
-    /// `sim explore --control-plane` compares the decisions of the model with those of Kafka's classes. In a difference, `request` is
+    /// `sim explore --control-plane` compares the decisions of the model with those of real Kafka classes. In a difference, `request` is
     /// the last step.
     ///
     /// The answer has the fields of [`Differences`].

@@ -82,7 +82,7 @@ fn answer(call: &mut Call<'_>, args: &Explore, sets: Vec<RuleSet>) -> Result<(Ex
             break;
         }
         let scenario = &set.question.scenario;
-        crash::working_on(format!("{}, rules {}", scenario.name, set.label));
+        crash::working_on(format!("{}, release {}", scenario.name, set.label));
         call.out
             .note(format_args!("exploring {} under {}", scenario.name, set.label));
         let is_long = set.question.sampling.strategy == Strategy::Default && (!limits::is_tour(args) || time.is_some());

@@ -76,7 +76,7 @@ fn allows_faults(scenario: &Scenario, given: &str) -> Result<(), CallError> {
         let message = "`explore` adds random faults to a script, but this scenario allows none";
         let problem = Diagnostic::error(Kind::Scenario, message.to_owned()).about("script");
         let help = format!(
-            "`sim run {file}` plays it once; `sim explore {file} --faults kill=1` allows one fault",
+            "`sim run {file}` plays it once; `sim explore {file} --faults crash=1` allows one fault",
             file = quoted(given)
         );
         return Err(input::with_position(problem.help(help), given));

@@ -211,7 +211,7 @@ fn print_control_violation(out: &mut Output, folder: Option<&str>, row: &Row<'_>
         );
     } else {
         let faults = control.search.faults.iter().copied();
-        let faults = pairs::text(faults.filter(|(fault, _)| *fault != Fault::Admin), ",", "kill=0");
+        let faults = pairs::text(faults.filter(|(fault, _)| *fault != Fault::Admin), ",", "crash=0");
         let steps = control.search.shortest_steps.unwrap_or(0);
         writeln!(
             out,

@@ -70,7 +70,7 @@ impl Report for NewBug {
             "\n{steps} show it. Fill in the card and the story: docs/changing-the-protocol.md#add-a-bug."
         );
         let trace = quoted(&format!("{folder}/regression.trace.ron"));
-        writeln!(out, "  see it      sim replay {trace} --diff");
+        writeln!(out, "  replay      sim replay {trace} --diff");
     }
 
     /// # JSON: sim.new/1

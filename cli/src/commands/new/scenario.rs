@@ -5,6 +5,7 @@ use sim_advisor::import::ImportResult;
 use sim_formats::scenario::load::to_ron;
 use sim_formats::scenario::schema::Scenario;
 use sim_text::input::quote::quoted;
+use sim_text::renamed::current_name;
 
 use super::files::{check_name, write_file};
 use crate::args::New;
@@ -52,8 +53,20 @@ pub fn run(call: &mut Call<'_>, args: &New) -> CommandResult {
         call.out,
     )?;
     check(&scenario, &args.from.join(", "), "no scenario was written")?;
-    write_file(&path, &to_ron(&scenario))?;
+    write_file(&path, &with_current_names(&to_ron(&scenario)))?;
     call.answer(&NewScenario { path, imported }, Exit::Expected)
+}
+
+/// Renames the outer fields that stored files spell in the released way, because the user will read and edit this file.
+fn with_current_names(text: &str) -> String {
+    let renamed = |text: String, name| {
+        text.replacen(
+            &format!("\n    {name}: "),
+            &format!("\n    {}: ", current_name(name)),
+            1,
+        )
+    };
+    ["preset", "broker_presets"].into_iter().fold(text.to_owned(), renamed)
 }
 
 /// The file of a new scenario, and what it leaves open.

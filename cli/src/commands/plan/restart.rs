@@ -234,7 +234,10 @@ fn proof(proof: &Proof, partitions: usize) -> String {
     };
     let below = match proof.below.len() {
         0 => "no partition below its minimum".to_owned(),
-        _ => format!("below the minimum: {}", listed(Vec::from_iter(&proof.below), NAMES_MAX)),
+        _ => format!(
+            "below min.insync.replicas: {}",
+            listed(Vec::from_iter(&proof.below), NAMES_MAX)
+        ),
     };
     let scope = match proof.is_sample && proof.partitions < partitions {
         true => format!(

@@ -120,7 +120,7 @@ pub fn explore(
     );
     report::violation(call.out, &found.violation.failure.reason, found.violation.property);
     let path = quoted(&path?);
-    writeln!(call.out, "\n  see it      sim replay {path} --diff");
+    writeln!(call.out, "\n  replay      sim replay {path} --diff");
     writeln!(call.out, "  smaller     sim shrink {path}");
     Ok(exit)
 }

@@ -129,7 +129,7 @@ impl Search {
             small.violation.property,
             counted(small.decisions.len(), "step")
         );
-        writeln!(call.out, "\n  see it      sim replay {} --diff", quoted(&path));
+        writeln!(call.out, "\n  replay      sim replay {} --diff", quoted(&path));
         Ok(Exit::Expected)
     }
 }

@@ -159,10 +159,10 @@ pub fn head(out: &mut Output, opened: &LoadedTrace) {
     let steps = counted(opened.trace.steps.len(), "step");
     // The release itself may not have the violation.
     let has_switches = opened.trace.header.violated.is_some() && !opened.trace.scenario.switches.is_empty();
-    let changes = if has_switches { " with changed rules" } else { "" };
+    let changes = if has_switches { " with changed switches" } else { "" };
     writeln!(
         out,
-        "{}   preset {}{changes}   {steps}   {violates}",
+        "{}   release {}{changes}   {steps}   {violates}",
         opened.name, opened.trace.header.preset
     );
     out.line("");

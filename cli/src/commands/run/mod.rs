@@ -51,7 +51,8 @@ pub fn run(call: &mut Call<'_>, args: &Run) -> CommandResult {
             None => steps::run(call, args, &steps),
         };
     }
-    without_brokers(args)?;
+    refuse_from(args)?;
+    overrides::broker_count(&mut call.settings, args.brokers.as_ref())?;
     if !args.then.is_empty() {
         return notes::run_after_script(call, args);
     }
@@ -67,7 +68,7 @@ pub fn run(call: &mut Call<'_>, args: &Run) -> CommandResult {
     args.write_expected.as_deref().map_or(Ok(()), can_store)?;
     args.save.as_deref().map_or(Ok(()), traces::can_save_as)?;
     crash::working_on(format!(
-        "{}, rules {}, seed {}",
+        "{}, release {}, seed {}",
         scenario.name, scenario.preset, args.seed
     ));
     let played = play(call.out, args, &scenario, until)?;
@@ -98,7 +99,7 @@ pub fn run(call: &mut Call<'_>, args: &Run) -> CommandResult {
         let trace = played.trace()?;
         traces::save_as(&trace, file)?;
         call.out
-            .hint(format_args!("  see it      sim replay {} --diff", quoted(file)));
+            .hint(format_args!("  replay      sim replay {} --diff", quoted(file)));
     }
     Ok(exit)
 }
@@ -149,7 +150,7 @@ fn read_expected_table(file: &str) -> Result<String, CallError> {
 }
 
 /// Refuses `--brokers` and `--no-wait` for a scenario, which names its brokers and its waits.
-fn without_brokers(args: &Run) -> Result<(), CallError> {
+fn refuse_from(args: &Run) -> Result<(), CallError> {
     if args.no_wait && args.then.is_empty() {
         return Err(CallError::usage("--no-wait needs a file with commands, or --then"));
     }
@@ -158,11 +159,7 @@ fn without_brokers(args: &Run) -> Result<(), CallError> {
             "--from needs a file with commands, because a scenario has its cluster",
         ));
     }
-    if args.brokers.is_none() {
-        return Ok(());
-    }
-    let refusal = CallError::usage("--brokers needs a file with commands, because a scenario names its brokers");
-    Err(refusal.help("`sim run notes.sh --brokers 3` runs the commands of notes.sh"))
+    Ok(())
 }
 
 fn until(word: Option<&str>) -> Result<Until, CallError> {

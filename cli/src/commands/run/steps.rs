@@ -62,7 +62,7 @@ pub fn run(call: &mut Call<'_>, args: &Run, steps: &Steps) -> CommandResult {
     if let Some(file) = &args.save {
         traces::save_as(&played.trace, file)?;
         call.out
-            .hint(format_args!("  see it      sim replay {} --diff", quoted(file)));
+            .hint(format_args!("  replay      sim replay {} --diff", quoted(file)));
     }
     Ok(exit)
 }
@@ -97,7 +97,7 @@ fn tell(trace: &TraceFile, notes: &RunNotes, given: &str) -> Result<Vec<ToldStep
 fn refuse_flags(args: &Run) -> Result<(), CallError> {
     match steps::flags_of_scenario(args).next() {
         Some(flag) => Err(
-            CallError::usage(format!("{flag} needs a scenario or commands, not a file of steps"))
+            CallError::usage(format!("{flag} needs a scenario or commands, not a steps file"))
                 .help("`sim replay` and `sim describe` take the file like a trace"),
         ),
         None => Ok(()),

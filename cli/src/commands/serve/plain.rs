@@ -23,7 +23,7 @@ pub fn form(show: &Show, lines: &str) -> String {
     for (command, output) in show.outcomes.iter().flat_map(|outcome| &outcome.transcript) {
         let _ = writeln!(out, "<b>$ {}</b>\n{}", escaped(command), escaped(&output.join("\n")));
     }
-    out.push_str("</pre><p><label>Command <input name=\"add\"></label> <label>Rules of <select name=\"preset\">");
+    out.push_str("</pre><p><label>Command <input name=\"add\"></label> <label>Release <select name=\"preset\">");
     for preset in names().presets {
         let selected = if *preset == show.preset() { " selected" } else { "" };
         let _ = write!(out, "<option{selected}>{preset}</option>");

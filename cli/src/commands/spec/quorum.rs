@@ -8,6 +8,7 @@ use models::rules::{NotASwitch, Switch};
 use sim_diagnosis::answer::{SearchEnd, SearchGoal};
 use sim_search::engine::BfsOptions;
 use sim_text::input::spelling::did_you_mean;
+use sim_text::renamed::{current_name, released_name};
 
 use super::flags::refuse_foreign;
 use super::quorum_report::{Bounds, ChangedSwitches, QuorumReport, properties};
@@ -141,7 +142,7 @@ fn subject(args: &Spec) -> Result<(QuorumModel, Bounds), CallError> {
     if reduced.voters == Voters::Alike && !subject.has_alike() {
         let refusal = CallError::usage("`--reduce alike`: something tells the voters of this quorum apart");
         return Err(refusal
-            .help("it needs three voters without observers and controllers, and no fault expiry, reconfig or fail"));
+            .help("it needs three voters without observers and controllers, and no fault timeout, reconfig or fail"));
     }
     Ok((subject, bounds(off)))
 }
@@ -229,14 +230,14 @@ fn apply_switches(
 }
 
 fn faults(args: &Spec, entries: u8) -> Result<Faults, CallError> {
-    let names: Vec<&str> = Kind::ALL.iter().map(|kind| kind.name()).collect();
+    let names: Vec<&str> = Kind::ALL.iter().map(|kind| current_name(kind.name())).collect();
     let mut faults = Faults::entries(entries);
     for word in &args.faults {
         let Some((kind, number)) = word.split_once('=') else {
             return Err(CallError::usage(format!("--faults expects KIND=N, got `{word}`")));
         };
         let kind = kind.trim().replace('_', "-");
-        let Some(known) = Kind::named(&kind) else {
+        let Some(known) = Kind::named(&kind).or_else(|| Kind::named(released_name(&kind))) else {
             return Err(unknown("a quorum", "fault", &kind, &names, "faults"));
         };
         let number = number.trim().parse();

@@ -9,6 +9,7 @@ use serde_json::{Value, json};
 use sim_core::Budget;
 use sim_diagnosis::answer::{SearchEnd, Verdict};
 use sim_search::engine::{SearchReport, SearchVerdict, Stopped};
+use sim_text::renamed::current_name;
 
 use crate::answers::pairs;
 use crate::answers::search_report::{
@@ -51,7 +52,10 @@ impl Bounds {
             parts.push("a client".to_owned());
         }
         parts.push(format!("entries {}", self.entries));
-        parts.extend(self.spent().map(|(kind, left)| format!("{kind}<={left}")));
+        parts.extend(
+            self.spent()
+                .map(|(kind, left)| format!("{}<={left}", current_name(kind))),
+        );
         let rules = match &self.off[..] {
             [] => "newest".to_owned(),
             off => format!("newest but {}", pairs::text(off.iter().cloned(), ", ", "")),

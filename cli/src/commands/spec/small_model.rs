@@ -3,6 +3,7 @@
 use checker::spec::Guard;
 use scenarios::small_models::{BoundKind, Parameters, SmallModel};
 use sim_diagnosis::answer::{SearchEnd, SearchGoal};
+use sim_text::renamed::{current_name, released_name};
 
 use super::flags::refuse_foreign;
 use crate::args::Spec;
@@ -93,8 +94,14 @@ fn read_faults(args: &Spec, model: &SmallModel, parameters: &mut Parameters) -> 
     let kinds: Vec<&str> = budgets.map(|bound| bound.name).collect();
     for fault in &args.faults {
         let (kind, count) = fault.split_once('=').unwrap_or((fault, ""));
+        let kind = if kinds.contains(&kind) {
+            kind
+        } else {
+            released_name(kind)
+        };
         let Some(count) = count.parse().ok().filter(|_| kinds.contains(&kind)) else {
             let message = format!("sim spec {} does not know the fault {fault}", model.name);
+            let kinds = Vec::from_iter(kinds.iter().copied().map(current_name));
             return Err(CallError::usage(message).help(match kinds.first() {
                 Some(first) => format!("it knows {}, as in {first}=1", kinds.join(", ")),
                 None => "it has no faults".to_owned(),

@@ -393,7 +393,7 @@ impl Files {
             return Some(if is_own {
                 named
             } else {
-                format!("{named}; its preset is {preset}")
+                format!("{named}; it is modelled as {preset}")
             });
         }
         if let (Some(features), ControlPlane::Kraft) = (&self.features, plane) {

@@ -163,7 +163,7 @@ fn price_of_stop(failure: Failure) -> &'static str {
 fn price((key, value): &Change, condition: &Condition, cluster: &Cluster) -> Option<&'static str> {
     let number: usize = value.parse().unwrap_or(0);
     match *key {
-        MIN_ISR => (number < condition.min_isr).then_some("Fewer copies of each record are promised"),
+        MIN_ISR => (number < condition.min_isr).then_some("A write can then succeed with fewer copies"),
         REPLICATION if number <= condition.replicas.len() => {
             (cluster.rack_count() >= QUORUM).then_some("That needs a reassignment across the racks")
         }

@@ -173,7 +173,7 @@ impl Disks {
             DirectoryChange::SpoilCheckpoint(_) => self.has_malformed_file = true,
             DirectoryChange::RemoveCheckpoint(_) | DirectoryChange::RemoveMarker => {}
             DirectoryChange::Empty | DirectoryChange::Format | DirectoryChange::Add => {
-                panic!("Kafka's classes offer no step to {change} a directory")
+                panic!("real Kafka classes offer no step to {change} a directory")
             }
         }
     }

@@ -58,7 +58,7 @@ fn of_change(change: DirectoryChange) -> String {
         DirectoryChange::RemoveCheckpoint(file) => return format!("remove {}", file.name()),
         DirectoryChange::SpoilCheckpoint(file) => return format!("spoil {}", file.name()),
         DirectoryChange::Empty | DirectoryChange::Format | DirectoryChange::Add => {
-            panic!("Kafka's classes offer no step to {change} a directory")
+            panic!("real Kafka classes offer no step to {change} a directory")
         }
     };
     verb.to_owned()

@@ -80,7 +80,7 @@ impl Searched<'_> {
             _ if built.checks_nothing() => Some("no property applies to this scenario".to_owned()),
             _ if !missing.is_empty() => Some(format!("no run reaches {}", missing.join(", "))),
             _ if has_budget && self.outcome.spent.is_empty() => Some("no fault of the budget ever happens".to_owned()),
-            Some(kind) if expected.threshold.is_none() => Some(format!("Kafka's classes have thrown {kind}")),
+            Some(kind) if expected.threshold.is_none() => Some(format!("real Kafka classes have thrown {kind}")),
             Some(_) | None => None,
         }
     }

@@ -96,7 +96,7 @@ pub(crate) fn draw(like: &Scenario, walks: Walks, turn: u64, random: &mut Stream
     let loaded =
         load(&like.name, text.as_bytes(), &names()).unwrap_or_else(|problems| panic!("{text} has {problems:?}"));
     let prepare =
-        |scenario: &Scenario| Setup::new(scenario, &[]).expect("it has only what Kafka's classes can run with");
+        |scenario: &Scenario| Setup::new(scenario, &[]).expect("it has only what real Kafka classes can run with");
     // A run then goes on after a loss that its settings allow.
     let mut properties = property_names(prepare(&loaded.scenario).built());
     properties.retain(|name| *name != "no-committed-loss");

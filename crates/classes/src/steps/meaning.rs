@@ -66,11 +66,13 @@ pub fn check(steps: &Steps, setup: &Setup) -> Result<(), Box<Diagnostic>> {
             return Err(Box::new(problem(format!("`{name}` does not apply to this cluster"))));
         }
         if let Some(refusal) = setting_of_brokers(clause).as_ref().and_then(refusal_of) {
-            return Err(Box::new(problem(format!("Kafka's classes cannot run with {refusal}"))));
+            return Err(Box::new(problem(format!(
+                "real Kafka classes cannot run with {refusal}"
+            ))));
         }
         if actions(clause, config, &cluster).is_none() {
             let help = "without gaps, a line names one message that arrives, one timer, one fault or one command: see docs/steps.md";
-            let problem = problem("Kafka's classes have no such step".to_owned());
+            let problem = problem("real Kafka classes have no such step".to_owned());
             return Err(Box::new(problem.help(help.to_owned())));
         }
     }

@@ -66,7 +66,10 @@ impl Changes {
         for id in world.config().broker_ids() {
             match (self.registered.get(&id), tree.cluster.broker(id)) {
                 (Some(old), Some(new)) if *old == new.epoch => {}
-                (_, Some(new)) => lines.push(format!("zookeeper: broker {id} registers ({})", new.epoch)),
+                (_, Some(new)) => lines.push(format!(
+                    "zookeeper: broker {id} registers (broker epoch {})",
+                    new.epoch.0
+                )),
                 (Some(_), None) => lines.push(format!("zookeeper: the session of broker {id} is over")),
                 (None, None) => {}
             }
@@ -395,7 +398,9 @@ fn sent_without_answer(built: &ClusterSetup, node: Node, action: &Action<Kafka>)
 
 fn metadata(built: &ClusterSetup, record: &LogRecord) -> Option<String> {
     match record {
-        LogRecord::RegisterBroker(id, epoch) => Some(format!("controller: broker {id} registers ({epoch})")),
+        LogRecord::RegisterBroker(id, epoch) => {
+            Some(format!("controller: broker {id} registers (broker epoch {})", epoch.0))
+        }
         LogRecord::BrokerChange(id, _, state) => Some(match state {
             BrokerState::Fenced => format!("controller: broker {id} is fenced"),
             BrokerState::Unfenced => format!("controller: broker {id} serves"),

@@ -104,7 +104,7 @@ fn update(
     if changes(Feature::Group) || changes(Feature::Transaction) {
         context
             .notes_mut()
-            .note_once("groups and transactions keep the protocols of the preset, whatever their levels are");
+            .note_once("groups and transactions keep the protocols of the release, whatever their levels are");
     }
     Ok(None)
 }

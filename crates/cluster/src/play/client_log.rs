@@ -185,10 +185,10 @@ impl ClientLog {
                 }
                 _ if !got.is_success => {}
                 RequestKind::Commit if written.is_some() => {
-                    promises.entry(0).or_insert((got.at, "promised", words));
+                    promises.entry(0).or_insert((got.at, "confirmed", words));
                 }
                 RequestKind::Commit if has_word(&one.request, partition) => {
-                    promises.insert(period, (got.at, "promised", words));
+                    promises.insert(period, (got.at, "confirmed", words));
                 }
                 RequestKind::Fetch if has_word(&got.text, partition) => events.push((got.at, "asked", words)),
                 RequestKind::Commit | RequestKind::Fetch | RequestKind::Heartbeat | RequestKind::Other => {}

@@ -79,7 +79,7 @@ impl Played {
     pub fn head(&self) -> String {
         let scenario = &self.scenario;
         format!(
-            "scenario  {}      preset {}      seed {}\n",
+            "scenario  {}      release {}      seed {}\n",
             scenario.name, scenario.preset, self.seed
         )
     }

@@ -49,6 +49,13 @@ fn noun(fault: Fault, number: u8) -> &'static str {
     if number == 1 { one } else { several }
 }
 
+/// Whether a word of `--faults` is what an answer calls this fault, with hyphens: `power-loss` or `crashes`.
+pub fn is_name_of(fault: Fault, word: &str) -> bool {
+    [1, 2]
+        .into_iter()
+        .any(|number| noun(fault, number) == word.replace('-', " "))
+}
+
 fn phrases(faults: &Faults, numeral: fn(u8) -> String) -> Vec<String> {
     let phrase = |(fault, number)| {
         let noun = match (fault, &faults.admin[..]) {

@@ -78,7 +78,7 @@ fn check_cluster(scenario: &Scenario, migration: &Migration, pace: TimeModel) ->
     let (path, sentence) = if !matches!(scenario.control, Control::ZooKeeper { .. }) {
         ("migration", "a migration needs `control: ZooKeeper(..)`")
     } else if presets.any(|preset| preset != NEWEST_WITH_ZOOKEEPER) {
-        ("migration", "a migration is modelled only for the preset `zk-3.9`")
+        ("migration", "a migration is modelled only for the release `zk-3.9`")
     } else if has_servers(scenario) {
         (
             "migration",

@@ -80,7 +80,7 @@ fn at_start(scenario: &Scenario, name: &str, path: &str) -> Result<Features, Ref
 }
 
 pub(super) fn switched(scenario: &Scenario, name: &str, path: &str) -> Result<Features, Refusal> {
-    let known = preset(name).ok_or_else(|| refuse(path, format!("there is no preset `{name}`")))?;
+    let known = preset(name).ok_or_else(|| refuse(path, format!("there is no release `{name}`")))?;
     with_changes(scenario, known.features)
 }
 

@@ -46,7 +46,7 @@ impl LaterRules {
         if name == scenario.preset || for_control(name, &scenario.control) != scenario.preset {
             return None;
         }
-        let named = name.rsplit('-').next()?;
+        let named = name.rsplit('-').next().filter(|version| version.contains('.'))?;
         let (plane, _) = release_named(&scenario.preset)?;
         let rules_of = line_of(&scenario.preset)?;
         if last_of(named) >= last_of(rules_of) {
@@ -80,10 +80,7 @@ impl LaterRules {
 impl fmt::Display for LaterRules {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (named, line, preset) = (&self.named, &self.rules_of, &self.preset);
-        write!(
-            f,
-            "Kafka {named} gets the rules of the last {line} release (preset {preset})"
-        )?;
+        write!(f, "Kafka {named} is modelled as the last {line} release ({preset})")?;
         if self.fixes.is_empty() {
             return write!(f, "; no modelled fix is known to be later than {named}.");
         }

@@ -12,6 +12,7 @@ use sim_text::input::source::{Source, pointed};
 use sim_text::input::spelling::{did_you_mean, listed};
 use sim_text::input::text::Text;
 use sim_text::input::time_span::TimeSpan;
+use sim_text::renamed::current_name;
 
 use crate::scenario::event::{AdminCommand, Disk, ElectionKind, Event, StopKind};
 use crate::scenario::schema::{Acks, Client, Clock, Control, Expectation, Reset, Start};
@@ -128,7 +129,11 @@ pub fn explain(fault: &Fault, source: &Source<'_>, outline: &Outline) -> Diagnos
 }
 
 fn fields_help(word: &str, expected: &[&str]) -> Text {
-    let fields = listed(expected, FIELDS_SHOWN);
+    let is_current = |name: &&str| current_name(name) == *name || !expected.contains(&current_name(name));
+    let fields = listed(
+        &Vec::from_iter(expected.iter().copied().filter(is_current)),
+        FIELDS_SHOWN,
+    );
     match did_you_mean(word, expected.iter().copied()) {
         Some(name) => say::HELP_MEANT_FIELDS.with(&[("name", &name), ("fields", &fields)]),
         None => say::HELP_FIELDS.with(&[("fields", &fields)]),

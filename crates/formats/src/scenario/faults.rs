@@ -18,7 +18,7 @@ pub const CONSUMER_FAULTS: [(&str, &str); 2] = [
     ),
 ];
 
-/// The fault that only Kafka's own classes have: name and description.
+/// The fault that only real Kafka classes have: name and description.
 pub const RACE: (&str, &str) = (
     "race",
     "A thread of a broker stalls at a lock, and other steps overtake it; needs --kafka.",
@@ -26,9 +26,10 @@ pub const RACE: (&str, &str) = (
 
 /// Declares [`Faults`] with a field for each kind of the model.
 macro_rules! budget {
-    ($($field:ident: $kind:ident,)*) => {
-        /// Each number is the maximum of faults of its kind in one run, as in `faults: (kill: 1, wipe: 1)`. `--set faults.kill=2`
+    ($($field:ident $(or $alias:literal)?: $kind:ident,)*) => {
+        /// Each number is the maximum of faults of its kind in one run, as in `faults: (crash: 1, wipe: 1)`. `--set faults.crash=2`
         /// changes one on the command line. `snapshot` needs a quorum of controllers, and the faults of racks need `racks`.
+        /// `kill` and `expiry` are the older names of `crash` and `timeout`, and saved files still use them.
         ///
         /// With a script, `sim explore` runs the script many times and adds these faults. It saves the first violation as a trace,
         /// and as a scenario with only the faults that it needs. It also saves the runs with the most lost and the most redelivered
@@ -41,19 +42,19 @@ macro_rules! budget {
         pub struct Faults {
             $(
                 #[doc = concat!("See [`Fault::", stringify!($kind), "`].")]
-                #[serde(skip_serializing_if = "is_default")]
+                #[serde(skip_serializing_if = "is_default" $(, alias = $alias)?)]
                 pub $field: u8,
             )*
             /// A consumer of a group is killed, and starts again. It needs a script.
-            #[serde(skip_serializing_if = "is_default")]
+            #[serde(skip_serializing_if = "is_default", alias = "consumer_crash")]
             pub consumer_kill: u8,
             /// A consumer of a group is paused, possibly for longer than its session. It needs a script.
             #[serde(skip_serializing_if = "is_default")]
             pub consumer_pause: u8,
-            /// A thread of a broker stalls at a lock, and other steps overtake it. It needs Kafka's own classes (`--kafka`).
+            /// A thread of a broker stalls at a lock, and other steps overtake it. It needs real Kafka classes (`--kafka`).
             #[serde(skip_serializing_if = "is_default")]
             pub race: u8,
-            /// A few seconds of dense faults, and then a check. It needs whole servers (`--servers`), and no other fault.
+            /// A few seconds of dense faults, and then a check. It needs real Kafka servers (`--servers`), and no other fault.
             #[serde(skip_serializing_if = "is_default")]
             pub storm: u8,
             /// Operator commands. Each happens at most once, at a moment that the search chooses. Example:
@@ -83,7 +84,7 @@ macro_rules! budget {
 }
 
 budget! {
-    kill: Kill,
+    kill or "crash": Kill,
     power: Power,
     power_all: PowerAll,
     wipe: Wipe,
@@ -96,7 +97,7 @@ budget! {
     slow_disk: SlowDisk,
     dir_fail: DirFail,
     full_disk: FullDisk,
-    expiry: Expiry,
+    expiry or "timeout": Expiry,
     snapshot: Snapshot,
     store: Store,
     damage: Damage,

@@ -2,6 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use sim_text::renamed::released_name;
+
 /// The parts that are missing from a scenario with errors.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Gaps {
@@ -18,7 +20,7 @@ impl Gaps {
 
     /// Marks a field of the scenario as incomplete.
     pub fn in_field(&mut self, field: &str) {
-        self.fields.insert(field.to_owned());
+        self.fields.insert(released_name(field).to_owned());
     }
 
     /// Marks every field as incomplete.

@@ -13,6 +13,8 @@ use sim_text::input::path::Path;
 use sim_text::input::quote::quoted;
 use sim_text::input::source::Source;
 
+use crate::fixes::LaterRules;
+use crate::preset::for_control;
 use crate::scenario::control_characters::control_characters;
 use crate::scenario::event::Event;
 use crate::scenario::gaps::Gaps;
@@ -107,9 +109,10 @@ fn load_text(file: &str, decoded: &str, names: &Names<'_>) -> Result<Loaded, Vec
                 .help(help),
         ]);
     }
-    let parsed = parse(&source, &outline);
+    let mut parsed = parse(&source, &outline);
     let mut problems = parsed.problems;
-    if let Some(scenario) = &parsed.scenario {
+    if let Some(scenario) = &mut parsed.scenario {
+        resolve_release(scenario);
         let mut findings = validate(scenario, names, &parsed.gaps);
         findings.extend(control_characters(scenario));
         findings.truncate(FINDINGS_MAX);
@@ -122,6 +125,16 @@ fn load_text(file: &str, decoded: &str, names: &Names<'_>) -> Result<Loaded, Vec
             warnings: problems,
         }),
         _ => Err(limited(problems)),
+    }
+}
+
+/// Lets a file name its release as `--release` does, such as `3.9`. If the model would give that release later fixes, the name stays
+/// and is refused, because a scenario has no field that could carry the warning.
+fn resolve_release(scenario: &mut Scenario) {
+    let named = scenario.preset.clone();
+    scenario.preset = for_control(&named, &scenario.control).to_owned();
+    if LaterRules::of(&named, scenario).is_some() {
+        scenario.preset = named;
     }
 }
 

@@ -61,7 +61,7 @@ impl Scenario {
             }))
             .chain((self.faults.storm > 0).then(|| Gap {
                 name: "the fault storm".to_owned(),
-                reason: "only whole servers run storms, so it needs --kafka and --servers".to_owned(),
+                reason: "only real Kafka servers run this fault, so it needs --kafka and --servers".to_owned(),
             }))
             .chain(self.gaps_of_defaults())
             .chain(self.upgraded_coordinators())

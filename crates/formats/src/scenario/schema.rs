@@ -44,8 +44,9 @@ pub struct Scenario {
     pub about: Option<About>,
     /// The release of Kafka (see `docs/presets.md#releases-and-switches`). Names that begin with `zk-` need `control: ZooKeeper(...)`, and the others KRaft. With
     /// `--release`, a scenario takes the control plane of the release. There, a bare version such as `3.5` keeps the control
-    /// plane of your files, or else means KRaft from 3.3 on. Default: the newest release. Example: `preset: "kraft-3.9"`.
-    #[serde(default = "newest_preset")]
+    /// plane of your files, or else means KRaft from 3.3 on. Default: the newest release. `preset` is the older name of this field.
+    /// Example: `release: "kraft-3.9"`.
+    #[serde(default = "newest_preset", alias = "release")]
     pub preset: String,
     /// KRaft or ZooKeeper. Example: `control: Kraft(controllers: [101])`.
     pub control: Control,
@@ -103,8 +104,8 @@ pub struct Scenario {
     /// `switches: {"elr": "off"}`.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub switches: BTreeMap<String, ConfigValue>,
-    /// Gives single brokers another release, for a cluster in the middle of an upgrade. Example: `broker_presets: {1: "kraft-3.8"}`.
-    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    /// Gives single brokers another release, for a cluster in the middle of an upgrade. Example: `broker_releases: {1: "kraft-3.8"}`.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty", alias = "broker_releases")]
     pub broker_presets: BTreeMap<NodeId, String>,
     /// The finalized feature levels at the start (see `docs/scenarios.md#search-an-upgrade`). Default: those of a new cluster of the oldest release.
     /// Example: `features: {"metadata.version": "3.9"}`.
@@ -169,7 +170,7 @@ pub struct Scenario {
     /// The format version of this file. Default: 1. Example: `version: 1`.
     #[serde(default = "format_version", skip_serializing_if = "is_format_version")]
     pub version: u32,
-    /// The run that a search continues. It comes from a file of steps.
+    /// The run that a search continues. It comes from a steps file.
     #[serde(skip)]
     pub prelude: Option<Box<Prelude>>,
 }

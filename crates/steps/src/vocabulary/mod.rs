@@ -74,7 +74,7 @@ pub const CHAPTERS: &[Chapter] = &[
         sentences: states::SENTENCES,
     },
     Chapter {
-        title: "Steps that only Kafka's classes have",
+        title: "Steps that only real Kafka classes have",
         sentences: classes::SENTENCES,
     },
 ];

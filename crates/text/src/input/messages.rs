@@ -74,7 +74,7 @@ messages! {
     HELP_NAME "help-name" "it becomes part of file names: up to 80 of a-z, 0-9, `-`, `_` and `.`, the first a \
         letter or digit";
     NAME_UNKNOWN "name-unknown" "there is no {what} `{word}`";
-    PRESET_NEEDS "preset-needs" "the preset `{preset}` needs `control: {control}(...)`";
+    PRESET_NEEDS "preset-needs" "the release `{preset}` needs `control: {control}(...)`";
     BROKERS_NONE "brokers-none" "a cluster needs at least one broker";
     CONTROLLERS_NONE "controllers-none" "a cluster needs at least one controller";
     NODE_TWICE "node-twice" "node {node} is listed twice";

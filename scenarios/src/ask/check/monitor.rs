@@ -40,6 +40,6 @@ pub(super) fn refusal(trouble: SearchError) -> Refusal {
         SearchError::Process(_) => {
             problem.help("start all processes again; --resume continues from the last checkpoint")
         }
-        SearchError::OtherSubject(_) => problem.help("scenario, preset, faults and flags must match the saved search"),
+        SearchError::OtherSubject(_) => problem.help("scenario, release, faults and flags must match the saved search"),
     })
 }

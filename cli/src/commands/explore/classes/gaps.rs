@@ -105,7 +105,7 @@ pub fn of_finding(finding: &Finding) -> Option<Gap> {
             "exception",
             kind,
             format!(
-                "Kafka's classes have thrown {kind}: {}",
+                "real Kafka classes have thrown {kind}: {}",
                 finding.violation.failure.reason
             ),
         )),

@@ -172,7 +172,7 @@ fn scenario(call: &mut Call<'_>, args: &Explore, default: (&str, &str)) -> Resul
 fn all_harms(setup: &Setup) -> Result<Vec<&'static str>, CallError> {
     let open = Survey::new(Judge::of(setup.scenario()), scenarios::catalogued, 0).open_properties();
     if open.contains(&"no-sent-loss") {
-        let refusal = CallError::usage("--fail-on any cannot watch the records of acks=0 in Kafka's classes");
+        let refusal = CallError::usage("--fail-on any cannot watch the records of acks=0 in real Kafka classes");
         return Err(refusal.help("without --kafka, the model shows their loss"));
     }
     let mut names = property_names(setup.built());

@@ -101,9 +101,9 @@ impl ClassesReport<'_> {
         }
         let switches = phrases::switches(self.scenario);
         let settings = phrases::settings(&answer.scenario).join(", ");
-        let classes = format!("the classes of Kafka {}{switches}, {settings}", self.version);
+        let classes = format!("real classes of Kafka {}{switches}, {settings}", self.version);
         let mut lines = answer.lines_about(classes, Vec::new());
-        lines.retain(|line| !matches!(line, Line::Whole("see it", _)));
+        lines.retain(|line| !matches!(line, Line::Whole("replay", _)));
         let cluster = lines
             .iter()
             .position(|line| matches!(line, Line::Prose("cluster", _)))
@@ -116,7 +116,7 @@ impl ClassesReport<'_> {
             .gaps()
             .into_iter()
             .filter(|gap| !has_new || ["fix", "guess", "unshrunk"].contains(&gap.kind));
-        lines.extend(under("gaps", gaps::in_lines(gaps), Line::Prose));
+        lines.extend(under("however", gaps::in_lines(gaps), Line::Prose));
         if !has_new && answer.watched.is_empty() && !answer.outcomes.iter().any(answer::Outcome::is_loss) {
             let text = "losses and duplicates that the settings allow: --fail-on any watches them";
             lines.push(Line::Prose("unchecked", text.to_owned()));
@@ -168,7 +168,7 @@ impl ClassesReport<'_> {
         let kafka = quoted(self.args.kafka.as_deref().unwrap_or(self.version));
         if let Ok(file) = &saved.file {
             let command = format!("sim replay {} --kafka {kafka}", quoted(file));
-            lines.push(Line::Whole("see it", command));
+            lines.push(Line::Whole("replay", command));
         }
         lines
     }
@@ -229,7 +229,7 @@ impl Report for ClassesReport<'_> {
 
     /// # JSON: sim.explore/1
     ///
-    /// With `--kafka`, there is one result. The `trace` of a violation is a file of steps, and `run` is the number of the run that has
+    /// With `--kafka`, there is one result. The `trace` of a violation is a steps file, and `run` is the number of the run that has
     /// found it. Its `switches` are `fix:NAME` for each known bug that had to be fixed. A gap can have the kind `exception`, `guess`,
     /// `unshrunk` or `fix`. The `property` of a step that never ends is `step-ends`.
     /// Its `model` says whether the model has the violation, too: the `outcome` is `found`, `impossible` or `not-found`, `known` is the
@@ -238,7 +238,7 @@ impl Report for ClassesReport<'_> {
     ///
     /// - `kafka`: The version whose classes have run.
     /// - `clusters`: The number of clusters, with those that the seed has drawn.
-    /// - `exceptions`: The exceptions of Kafka's classes, in the form of `violations`.
+    /// - `exceptions`: The exceptions of real Kafka classes, in the form of `violations`.
     /// - `stopped`: Why the search has broken off, if it has.
     /// - `digest`: A hash of all events of all runs. It does not depend on `--jobs`.
     ///

@@ -51,7 +51,7 @@ pub fn run(call: &mut Call<'_>, args: &Explore, scenario: &Scenario, kafka: &Kaf
             let Ok(played) = result.map_err(|error| failure = Some(error)) else {
                 break 'search;
             };
-            let result = played.outcomes.first().map_or("no harm", |outcome| &outcome.text);
+            let result = played.outcomes.first().map_or("none found", |outcome| &outcome.text);
             call.out.hint(format_args!("seed {}: {result}", played.journal.seed));
             let decides = played.outcomes.iter().any(|it| criteria.counts(it) && it.bug.is_none());
             runs.push(played);
@@ -127,7 +127,7 @@ fn report(
             let mut report = ServersReport::of_script(shortest, &answer, &criteria);
             report.saved = Some(file);
             report.is_brief = run.storms.is_some();
-            report.rows.push(("see it", format!("{command} --log")));
+            report.rows.push(("replay", format!("{command} --log")));
             report
         }
         None => {
@@ -136,7 +136,7 @@ fn report(
             if let Some(run) = runs.iter().find(|run| !run.failures.is_empty()) {
                 let (_, command) = save(call, args, setup, run)?;
                 let first = format!("in seed {}, {}", run.journal.seed, run.failures[0]);
-                report.rows.extend([("exception", first), ("see it", command)]);
+                report.rows.extend([("exception", first), ("replay", command)]);
             }
             report
         }
@@ -159,7 +159,7 @@ fn add_extent(report: &mut ServersReport, runs: &[Played]) {
     let is_new = |it: &Outcome| it.allowed.is_none() && it.bug.is_none();
     let new = runs.iter().filter(|run| run.outcomes.iter().any(is_new)).count();
     let records: u64 = runs.iter().map(|run| run.acknowledged).sum();
-    let found = format!("{harmed} with a harm, {new} of them new. {records} records were acknowledged");
+    let found = format!("{harmed} with a finding, {new} of them new. {records} records were acknowledged");
     let searched = format!("{}, {found}. A random search is not a proof", extent(runs));
     report.rows.push(("searched", searched));
     if harmed == 0 {

@@ -13,10 +13,10 @@ impl Answer {
     fn without_effect(&self) -> Vec<String> {
         let never = |fault| match fault {
             Fault::Wipe | Fault::Shorten | Fault::RemoveFile | Fault::SpoilFile => {
-                format!("The fault {fault} NEVER HAPPENED: it needs a stopped broker, as with kill=1 or stop=1.")
+                format!("The fault {fault} NEVER HAPPENED: it needs a stopped broker, as with crash=1 or stop=1.")
             }
             Fault::Restore => {
-                format!("The fault {fault} NEVER HAPPENED: it needs two stops of a broker, as with kill=2.")
+                format!("The fault {fault} NEVER HAPPENED: it needs two stops of a broker, as with crash=2.")
             }
             _ => format!("The fault {fault} NEVER HAPPENED."),
         };

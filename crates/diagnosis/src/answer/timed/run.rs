@@ -340,7 +340,7 @@ fn outage(world: &World<'_>) -> Option<Outcome> {
     let cause = match (checker::properties::find(PROPERTY)?.end?.check)(world) {
         Ok(()) => Cause::allowed(
             Allowed::NoEligibleReplica,
-            "the disks have lost all promised copies of a record, so only an unclean election gives the partition a leader",
+            "the disks of min.insync.replicas brokers have lost a record, so only an unclean election gives the partition a leader",
         ),
         Err(_) => of_manual_recovery(world, &partition.to_string()).unwrap_or(Cause::New),
     };

@@ -66,8 +66,8 @@ pub fn needed_plane(control: &Control, preset: &str) -> Option<&'static str> {
 /// names of an earlier release.
 fn preset(judge: &Judge<'_>, preset: &str, path: &Path, findings: &mut Vec<Finding>) {
     let unknown = judge.name(
-        "preset",
-        Listing::Command("presets"),
+        "release",
+        Listing::Command("releases"),
         preset,
         judge.names.presets,
         path.clone(),
@@ -170,7 +170,7 @@ fn broker_presets(judge: &Judge<'_>, findings: &mut Vec<Finding>) {
         let path = Path::field("broker_presets").key(broker);
         findings.extend(
             judge
-                .broker("broker_presets names", *broker, path.clone())
+                .broker("broker_releases names", *broker, path.clone())
                 .map(Finding::at_key),
         );
         preset(judge, name, &path, findings);

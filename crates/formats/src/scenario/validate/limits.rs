@@ -66,7 +66,7 @@ pub(super) fn check(scenario: &Scenario) -> Vec<Finding> {
         ("operator commands", "faults", scenario.faults.admin.len(), ELEMENTS_MAX),
         ("settings", "settings", scenario.settings.len(), ELEMENTS_MAX),
         ("switches", "switches", scenario.switches.len(), ELEMENTS_MAX),
-        ("presets of brokers", "broker_presets", presets.len(), ELEMENTS_MAX),
+        ("releases of brokers", "broker_presets", presets.len(), ELEMENTS_MAX),
         ("controllers", "initial_controllers", initial.len(), CONTROLLERS_MAX),
         ("racks", "racks", scenario.racks.len(), ELEMENTS_MAX),
         ("properties", "properties", scenario.properties.len(), ELEMENTS_MAX),

@@ -139,10 +139,12 @@ fn child<'o>(text: &str, node: &'o Node, segment: &Segment) -> Option<&'o Item> 
     let Shape::Group { items, .. } = &node.shape else {
         return None;
     };
+    let named = |name: &str| items.iter().find(|item| key_of(text, item) == Some(name));
+    let in_either_spelling = |name: &str| named(name).or_else(|| named(crate::renamed::current_name(name)));
     match segment {
         Segment::Index(index) => items.get(*index),
-        Segment::Field(name) => items.iter().find(|item| key_of(text, item) == Some(*name)),
-        Segment::Key(key) => items.iter().find(|item| key_of(text, item) == Some(key.as_str())),
+        Segment::Field(name) => in_either_spelling(name),
+        Segment::Key(key) => in_either_spelling(key),
     }
 }
 
