@@ -58,6 +58,9 @@ pub fn set(scenario: &mut Scenario, word: &str) -> Result<(), CallError> {
     if workload::KEYS.contains(&key) {
         return workload::set(scenario, &[(key, value)]).map_err(CallError::usage);
     }
+    // `sim list settings` and our hints print `max` for a setting without a limit.
+    let is_unlimited = value == "max" && topic_setting(key).or_else(|| node_setting(key)).is_some();
+    let value = if is_unlimited { &i64::MAX.to_string() } else { value };
     match scenario.set(key, value) {
         true => Ok(()),
         false => Err(unknown(key)),
@@ -137,11 +140,11 @@ pub fn value_in(scenario: &Scenario, key: &str) -> Option<String> {
 fn other_way(key: &str) -> Option<&'static str> {
     Some(match key {
         "transactional.id" | "transaction.timeout.ms" | "isolation.level" => {
-            r#"`sim new scenario mine` writes a file. Give it the client `Transactional(id: "p", topic: "t", records: 2, ends: [Commit])`"#
+            r#"`sim list scenarios tour` prints a scenario to copy. Give it the client `Transactional(id: "p", topic: "t", records: 2, ends: [Commit])`"#
         }
         "racks" | "zones" => "write `--racks 3`, or `--racks 1=a,2=b,3=c`",
         _ if has_class(Owner::Producer, key, Class::Modelled) => {
-            "it belongs into the `properties` of a `KafkaProducer`: `sim new scenario mine` writes a file to edit"
+            "it belongs into the `properties` of a `KafkaProducer`: `sim list scenarios tour` prints a scenario to copy"
         }
         _ if has_class(Owner::Consumer, key, Class::Modelled) => {
             "it belongs to a consumer of a scenario, or to a console consumer in `sim shell`"
@@ -212,7 +215,9 @@ fn field(scenario: &mut Scenario, key: &str, value: &str) -> Result<(), CallErro
 /// Changes the number of brokers, or of the partitions of each topic, and lets Kafka place all replicas again.
 fn resize(scenario: &mut Scenario, key: &str, count: u32) -> Result<(), CallError> {
     if scenario.topics.is_empty() {
-        let refusal = CallError::usage(format!("--set {key} changes only a scenario that declares topics"));
+        let refusal = CallError::usage(format!(
+            "--{key} or --set {key} changes only a scenario that declares topics"
+        ));
         return Err(refusal.help("ask with `tour`, or change the input itself"));
     }
     if key == "brokers" {

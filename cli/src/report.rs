@@ -16,6 +16,11 @@ pub trait Report {
         None
     }
 
+    /// Whether the answer begins with the parts of its input that are not modelled.
+    fn names_gaps(&self) -> bool {
+        WITH_GAPS.iter().any(|start| Self::SCHEMA.starts_with(start))
+    }
+
     fn text(&self, out: &mut Output);
 
     /// Returns an object with the keys between `schema` and `exit`.
@@ -43,7 +48,7 @@ const WITH_GAPS: [&str; 10] = [
 
 /// Prints a report in the format of the output. A report of a command that goes on has no exit code.
 pub fn print<R: Report>(out: &mut Output, report: &R, exit: Option<Exit>) {
-    if !WITH_GAPS.iter().any(|start| R::SCHEMA.starts_with(start)) {
+    if !report.names_gaps() {
         out.gaps.clear();
         out.later_rules = None;
     }

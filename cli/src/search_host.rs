@@ -159,7 +159,11 @@ impl Host for SearchHost<'_> {
             let trace = traces::record(&case.scenario, 0, &case.found).ok()?;
             traces::keep_quietly(&trace, self.settings.out(), &name).ok()
         });
-        screen.out.hint(format_args!("found so far: {}", outcome.possibility()));
+        screen.out.hint(format_args!(
+            "found so far: {}, in {}",
+            outcome.possibility(),
+            self.label
+        ));
         if let Some(path) = path {
             screen
                 .out

@@ -10,6 +10,7 @@ use scenarios::bugs::small::SmallWorld;
 use sim_formats::build::{meets_need, names};
 use sim_formats::scenario::load;
 use sim_formats::scenario::schema::{Client, Expectation, Faults, Scenario};
+use sim_formats::workload::REPLICATION;
 use sim_text::input::diagnostic::Severity;
 
 use crate::call::Call;
@@ -53,7 +54,11 @@ pub fn subject<'a>(
         overrides::properties(scenario, properties)
     };
     let mut scenario = steps::scenario_to_search(given, &call.settings, change, call.out)?;
-    if named.is_none() {
+    let has_size = call
+        .settings
+        .overridden_keys()
+        .any(|key| key == "brokers" || key == REPLICATION);
+    if named.is_none() && !has_size {
         keep_two_brokers(&mut scenario)?;
     }
     refuse_ignored_fields(&scenario, given)?;

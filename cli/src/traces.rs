@@ -172,6 +172,11 @@ fn other_preset(scenario: &Scenario, given: &str, preset: &str) -> String {
         _ if preset == own && scenario.switches.is_empty() => {
             "the trace already has this release: remove the flag".to_owned()
         }
+        _ if preset == own => {
+            format!(
+                "the trace changes switches of this release: `sim explain {given}` shows the step with and without the fix"
+            )
+        }
         Some("zk") if !zookeeper => {
             format!("its cluster has no ZooKeeper: `sim run 23-zookeeper --release {preset}` plays one")
         }

@@ -160,7 +160,7 @@ fn no_adviser_contradicts_the_autopsy() {
         "verdict The loss of rack a stops the writes",
         "The loss of a leader whose followers lag",
         "After the loss of rack a, the quorum has no majority",
-        "why the leader alone satisfies",
+        "cause the leader alone satisfies",
     ] {
         assert!(said.contains(words), "{words}: {audited:?}");
     }

@@ -18,6 +18,8 @@ fn an_explanation_names_the_rule_and_the_first_step_that_goes_otherwise() {
         expect![[r#"
             isr-complete does not hold of m1 after step 5.
 
+             must hold           Every broker that can be elected cleanly (ISR and ELR) has every committed
+                                 record.
              last       step 5   broker 3 fetches offset 1
              because    step 4   broker 3 receives m1 (HW 0 in the response) [message broker 3 -> broker 1]
                         step 3   broker 2 lags for longer than replica.lag.time.max.ms: broker 1 requests ISR
@@ -26,15 +28,10 @@ fn an_explanation_names_the_rule_and_the_first_step_that_goes_otherwise() {
              faults     step 3   broker 2 lags for longer than replica.lag.time.max.ms: broker 1 requests ISR
                                  1,3
 
-             known               kip-497, a defect of Kafka: the high watermark advances without a member of the
-                                 ISR. See scenarios/bugs/kip-497/story.md
-             cause               maximal_isr is off. With it on the same steps violate nothing: until the
-                                 controller responds to an ISR proposal, the leader counts the members of the
-                                 old and of the proposed ISR (KIP-497).
-             here       step 5   broker 3 fetches offset 1; broker 1 HW 0 -> 1 (m1 is committed here)
-             otherwise  step 5   broker 3 fetches offset 1
-             searched            with the faults, commands and records of this trace, the violation is then in
-                                 none of all 418,350 states.
+             cause               known bug KIP-497: the high watermark advances without a member of the ISR
+                                 sim list bugs kip-497
+             the bug    step 5   broker 3 fetches offset 1; broker 1 HW 0 -> 1 (m1 is committed here)
+             if fixed   step 5   broker 3 fetches offset 1
 
               replay      sim replay scenarios/bugs/kip-497/regression.trace.ron --diff
         "#]],
@@ -44,6 +41,8 @@ fn an_explanation_names_the_rule_and_the_first_step_that_goes_otherwise() {
         expect![[r#"
             isr-complete does not hold of m1 after step 21.
 
+             must hold           Every broker that can be elected cleanly (ISR and ELR) has every committed
+                                 record.
              last       step 21  broker 3 receives the new ISR 2,3
              because    step 20  controller accepts ISR 2,3 of broker 3 [message controller -> broker 3]
                         step 19  broker 2 fetches offset 1 [role of broker 3]
@@ -52,17 +51,13 @@ fn an_explanation_names_the_rule_and_the_first_step_that_goes_otherwise() {
              faults     step 4   the session of broker 1 ends
                         step 12  the session of broker 2 ends
 
-             known               kip-279, a defect of Kafka: the leader returns an end offset for an epoch that
-                                 it never had. See scenarios/bugs/kip-279/story.md
-             cause               truncation is end-of-epoch. With epoch-and-end the same steps violate nothing.
-                                 It says how a follower determines the offset to which it truncates its log
-                                 (KIP-101, KIP-279, KIP-595).
-             here       step 18  broker 2 receives end offset 1 for epoch 1
-             otherwise  step 18  broker 2 receives epoch 0 instead of 1, with end offset 1 and truncates its log
+             cause               known bug KIP-279, fixed in 2.0.0: the leader returns an end offset for an
+                                 epoch that it never had
+                                 sim list bugs kip-279
+             the bug    step 18  broker 2 receives end offset 1 for epoch 1
+             if fixed   step 18  broker 2 receives epoch 0 instead of 1, with end offset 1 and truncates its log
                                  to 0; broker 2 log [m2@0 e1] -> [] LEO 1 -> 0 (m2 is removed; it was never
                                  committed)
-             searched            with the faults, commands and records of this trace, 184,517 events then show
-                                 no such violation. That is no proof.
 
               replay      sim replay scenarios/bugs/kip-279/regression.trace.ron --diff
         "#]],
@@ -120,7 +115,7 @@ fn the_cause_of_a_bug_of_coordinators_is_its_switch() {
         ("kafka-19999", "marker_epoch is greater."),
         ("commit-unreplicated", "commit_replicated is off."),
     ] {
-        let ran = Folder::with_scenarios().line(&format!("explain scenarios/bugs/{bug}/regression.trace.ron"));
+        let ran = Folder::with_scenarios().line(&format!("explain scenarios/bugs/{bug}/regression.trace.ron -v"));
         assert!(ran.stdout.contains(cause), "{}", ran.stdout);
     }
 }

@@ -1,5 +1,6 @@
 //! The tests of the `sim` command in one program. They run `sim` as users do.
 
+mod advice;
 mod answer_key;
 mod answers;
 mod autopsy;
@@ -58,6 +59,7 @@ mod migration;
 mod named_releases;
 #[path = "../../scenarios/tests/needs.rs"]
 mod needs;
+mod newcomer;
 mod nightly;
 mod not_modelled;
 mod old_traces;

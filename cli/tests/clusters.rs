@@ -139,7 +139,7 @@ fn a_given_preset_replaces_the_assumed_release() {
     let ran = folder.line("new scenario mine --from elr.txt --release kraft-3.9");
     assert_eq!(ran.code, 0, "{}", ran.stderr);
     assert!(!ran.stdout.contains("release"), "{}", ran.stdout);
-    assert!(folder.read("mine.ron").contains("preset: \"kraft-3.9\""));
+    assert!(folder.read("mine.ron").contains("release: \"kraft-3.9\""));
     let ran = folder.line("new scenario old --from elr.txt --release zk-2.5");
     assert_eq!(ran.code, 0, "{}", ran.stderr);
     assert_eq!(folder.line("validate old.ron").code, 0);

@@ -19,7 +19,7 @@ fn three_control_planes_lose_two_brokers_in_three_ways() {
             23-separate, seed 0, under 3 control planes
               zk              release zk-3.9
               kraft           release kraft-3.9
-              kraft-combined  preset kraft-3.9
+              kraft-combined  release kraft-3.9
 
             after: kill broker 3
               zk                5.997s  zookeeper: the session of broker 2 is over
@@ -96,7 +96,7 @@ fn the_last_broker_to_stop_waits_where_the_majority_went_with_the_others() {
         expect![[r#"
             19-last-one-first, seed 0, under 2 control planes
               kraft           release kraft-3.9
-              kraft-combined  preset kraft-3.9
+              kraft-combined  release kraft-3.9
 
             after: stop broker 3 (clean)
               kraft            12.010s  controller: broker 3 enters controlled shutdown
@@ -147,9 +147,9 @@ fn a_release_that_does_the_same_later_does_the_same() {
     check(
         "09-polite --releases kraft-3.9,kraft-4.3",
         expect![[r#"
-            09-polite, seed 0, in 2 variants
+            09-polite, seed 0, under 2 releases
 
-            No difference.
+            No difference in this one run, in which no fault was injected beyond the events of the script.
 
             kraft-3.9  no violation
             kraft-4.3  no violation

@@ -413,7 +413,7 @@ fn a_built_in_scenario_takes_the_control_plane_of_the_preset() {
     check(
         &folder.line("explore --release zk-3.9 --runs 3 --expect any --no-shrink"),
         0,
-        &["zk-3.9"],
+        &["Kafka 3.9 (ZooKeeper)"],
     );
 }
 

@@ -71,6 +71,44 @@ fn every_console_block_prints_what_it_says() {
     );
 }
 
+/// The test above shows that the documented outputs are the real ones, and also checks stderr and the lines behind `...`.
+#[test]
+fn no_example_of_the_manual_prints_a_retired_word() {
+    let mut examples = 0;
+    for path in repository::files("md").into_iter().filter(|path| is_of_manual(path)) {
+        for documented in commands(&repository::read(&path)) {
+            assert_eq!(
+                retired_word(&documented, &documented.output.join(" ")),
+                None,
+                "{path}: sim {}",
+                documented.command
+            );
+            examples += 1;
+        }
+    }
+    assert!(examples > 50, "only {examples} examples");
+    let example = &commands("```console\n$ sim list\n```\n")[0];
+    assert_eq!(
+        retired_word(example, "Found by this\n   project"),
+        Some("found by this project")
+    );
+}
+
+fn is_of_manual(path: &str) -> bool {
+    path == "README.md" || path.starts_with("docs/")
+}
+
+/// Returns a word that text for people must no longer contain. The JSON keeps the released spellings.
+fn retired_word(documented: &Documented, output: &str) -> Option<&'static str> {
+    if documented.command.contains("--format json") {
+        return None;
+    }
+    let text = Vec::from_iter(output.split_whitespace()).join(" ").to_lowercase();
+    ["preset", "rule set", "expiry", "found by this project"]
+        .into_iter()
+        .find(|word| text.contains(word))
+}
+
 #[test]
 #[ignore = "slow"]
 fn every_example_of_the_help_text_runs() {
@@ -154,8 +192,8 @@ const WITH_FOLLOW_UPS: [(&str, usize); 10] = [
         "mutants kip-101 --seeds 1 --check-max-states 1000 --control-events 1000",
         1,
     ),
-    ("explore --seed 7", 3),
-    ("explore tour --release hw-truncation --no-shrink --out raw", 2),
+    ("explore --seed 7", 2),
+    ("explore tour --release hw-truncation --no-shrink --out raw", 1),
     ("check --release hw-truncation", 1),
     ("run tour --save tour.trace.ron", 1),
     (
@@ -295,6 +333,11 @@ fn difference(path: &str, documented: &Documented, ran: &Ran) -> Option<String> 
             "{place}: exit {}, not {}\n{}",
             ran.code, documented.code, ran.stderr
         ));
+    }
+    if is_of_manual(path)
+        && let Some(word) = retired_word(documented, &format!("{}{}", ran.stdout, ran.stderr))
+    {
+        return Some(format!("{place} prints the retired word `{word}`"));
     }
     let actual: Vec<&str> = ran.stdout.lines().collect();
     let expected: Vec<&str> = documented.output.iter().map(String::as_str).collect();

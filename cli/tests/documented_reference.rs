@@ -3,6 +3,7 @@
 use serde_json::Value;
 use sim_cli::args::help::{self, Extent, GROUPS};
 use sim_formats::scenario::settings::{Release, SETTINGS, Scope, Setting, Support};
+use sim_text::renamed::current_name;
 
 use crate::folder::{Folder, root};
 use crate::help::commands;
@@ -48,7 +49,7 @@ fn the_manual_has_the_current_properties_faults_and_witnesses() {
         text += &format!("| {} |\n{}|\n", keys.join(" | "), "|---".repeat(keys.len()));
         for item in items {
             let cell = |key: &&str| match item[*key].as_str().unwrap_or_default() {
-                name if *key == "name" => format!("`{name}`"),
+                name if *key == "name" => format!("`{}`", current_name(name)),
                 other => escaped(other),
             };
             text += &format!("| {} |\n", keys.iter().map(cell).collect::<Vec<_>>().join(" | "));
@@ -65,7 +66,11 @@ fn the_manual_has_the_current_settings() {
         let [name, value, about] = ["name", "value", "about"].map(|key| item[key].as_str().unwrap());
         // The flag `--format` above has changed this one.
         let default = shown_default(if name == "format" { "human" } else { value });
-        text += &format!("| `{}` | {default} | {} |\n", name.replace('-', "_"), escaped(about));
+        text += &format!(
+            "| `{}` | {default} | {} |\n",
+            current_name(name).replace('-', "_"),
+            escaped(about)
+        );
     }
     text += "\n## Settings of Kafka\n";
     for scope in [Scope::Topic, Scope::Node, Scope::Producer, Scope::Consumer] {

@@ -167,7 +167,7 @@ fn an_old_release_names_its_famous_loss_and_the_rules_that_cure_it() {
     assert_eq!(names(&checked["known"]["violations"]), ["kip-966"]);
     assert_eq!(checked["known"]["fixes"][0], "elr=on");
     let explained = folder
-        .line(&format!("explain {}", checked["trace"].as_str().unwrap()))
+        .line(&format!("explain -v {}", checked["trace"].as_str().unwrap()))
         .stdout;
     assert!(
         explained.contains("but elr=on and unclean_shutdown=leaves-elr together"),

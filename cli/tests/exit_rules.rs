@@ -15,7 +15,7 @@ use sim_steps::Verdict;
 ///
 /// | found | meaning |
 /// |---|---|
-/// | `nothing`, `proof` | no harm in some runs, or in all states |
+/// | `nothing`, `proof` | nothing went wrong in some runs, or in all states |
 /// | `limit`, `vacuous`, `unconfirmed`, `unfinished` | the kinds of [`Doubt`] |
 /// | `allowed` | a loss that `acks=1` allows, and that violates no checked property |
 /// | `bug`, `loss`, `duplicate`, `invariant` | a violation: the loss of a known bug, and three new ones |
@@ -222,14 +222,14 @@ fn whole_servers_word_their_verdict_by_what_they_have_checked() {
             "holds",
             &unchecked,
             false,
-            "INCONCLUSIVE: no harm in this run, but that does not cover a group",
+            "INCONCLUSIVE: nothing went wrong in this run, but that does not cover a group",
             3,
         ),
         (
             "violates",
             &clean,
             false,
-            "INCONCLUSIVE: the expected violation does no harm",
+            "INCONCLUSIVE: the expected violation has no effect on clients",
             3,
         ),
         ("holds", &lossy, true, "LOST: m1 is gone", 1),

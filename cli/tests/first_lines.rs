@@ -30,12 +30,12 @@ fn the_search_itself_finds_a_narrow_race_in_an_old_release_and_with_four_replica
             "forgotten-proposal",
             "late metadata makes the leader forget",
             "lacks it",
-            "Writes stop if a broker is down",
+            "if messages are late",
         ];
         let text = check(
             &format!("explore tour {flags} --faults kill=3 -v"),
             1,
-            "LOST in a narrow race: three crashes and",
+            "LOST: three crashes can",
             &phrases,
         );
         assert!(!text.contains("Only a stored trace"), "{text}");
@@ -48,7 +48,7 @@ fn a_check_has_the_timeouts_that_its_faults_cause() {
     check(
         "check tour --release 3.6 --faults slow-disk=1,kill=1",
         1,
-        "VIOLATED: one crash, one stalled disk and",
+        "VIOLATED: one crash and one stalled disk",
         &["forgotten-proposal"],
     );
     // One record is enough, because the stalled disk of the leader makes both followers lag.
@@ -75,15 +75,21 @@ fn a_proof_names_its_records_and_has_no_gap_for_timeouts() {
 
 #[test]
 fn a_green_without_a_proof_names_its_bound() {
-    let bound = "nor in any run with one record and at most one delay. That is no proof.";
-    check("explore tour --release 4.4 --faults kill=2", 0, "none found", &[bound]);
+    let bound = "we found no loss when at most one connection is slow";
+    check(
+        "explore tour --release 4.4 --faults kill=2 -v",
+        0,
+        "none found",
+        &[bound, "That is not a proof"],
+    );
 }
 
 #[test]
 fn advice_says_what_remains() {
-    let verdict = "LOST: one crash can lose an acknowledged record. acks=1 allows this.";
+    let verdict = "LOST: one crash can lose an acknowledged record";
     let phrases = [
-        "--set acks=all: prevents this loss, but three crashes",
+        "your settings allow this: with acks=1",
+        "--set acks=all. That prevents this loss, but not another",
         "forgotten-proposal",
         "Each write waits",
     ];
@@ -164,12 +170,12 @@ fn the_verdict_has_the_mildest_faults_and_a_cause_of_its_own_release() {
     for (flags, verdict) in [
         (
             "zk-2.0 --set acks=1 --faults expiry=1,power-all=1,kill=1",
-            "acks=1 allows this",
+            "allow this: with acks=1",
         ),
         ("zk-2.8 --faults power-all=1,power=1", "LOST: one power loss can lose"),
         (
             "3.8 --set replication.factor=2 --faults cut=1,kill=1,dir-fail=1",
-            "KIP-966) cluster",
+            "cause known bug KIP-966",
         ),
     ] {
         check(
@@ -224,16 +230,15 @@ fn a_weak_setting_hides_no_bug_that_the_recommended_ones_have() {
     check(
         line,
         1,
-        "LOST: one power loss can lose an acknowledged record (known bug lossy-restart)",
-        &[],
+        "LOST: one power loss can lose an acknowledged record",
+        &["cause known bug lossy-restart"],
     );
 }
 
 #[test]
 #[ignore = "slow"]
 fn a_blackout_alone_is_the_first_loss() {
-    let verdict =
-        "LOST: one power loss of all brokers can lose an acknowledged record. Kafka does not promise to survive this.";
+    let verdict = "LOST: one power loss of all brokers can lose an acknowledged record";
     for flags in [
         "3.3 --set max.in.flight.requests.per.connection=5 --faults power-all=1,power=1",
         "3.6 --faults power-all=1,pause=2",
@@ -242,7 +247,7 @@ fn a_blackout_alone_is_the_first_loss() {
             &format!("explore tour --release {flags}"),
             1,
             verdict,
-            &["lose the unflushed m1"],
+            &["lose the unflushed m1", "cause a limit of Kafka"],
         );
     }
 }
@@ -337,7 +342,7 @@ fn the_number_of_replicas_is_not_blamed_if_all_brokers_lose_power() {
         "check tour --release 4.3 --set replication.factor=1 --faults power-all=1",
         0,
         "LOST",
-        &["Kafka does not promise to survive this"],
+        &["no number of replicas keeps it"],
     );
 }
 
@@ -377,13 +382,13 @@ fn a_setting_is_blamed_only_for_its_own_loss() {
     check(
         "explore tour --release zk-3.9 --racks 2 --faults rack-power=1 --fail-on new",
         0,
-        "LOST: one rack without power can lose an acknowledged record (known bug lossy-restart)",
-        &[],
+        "LOST: one rack without power can lose an acknowledged record",
+        &["cause known bug lossy-restart"],
     );
     check(
         "explore tour --release zk-2.3 --set acks=0 --faults kill=1,wipe=1 --fail-on new",
         0,
         "LOST: one crash",
-        &["acks=0 allows this"],
+        &["allow this: with acks=0"],
     );
 }

@@ -25,7 +25,7 @@ fn fits(help: &str) -> bool {
 }
 
 #[test]
-fn the_first_screen_has_ten_commands_and_all_has_each_once() {
+fn the_first_screen_has_nine_commands_and_all_has_each_once() {
     let folder = Folder::new();
     let (first, all) = (folder.line("--help").stdout, folder.line("help --all").stdout);
     for same in ["", "-h", "help"] {
@@ -34,7 +34,7 @@ fn the_first_screen_has_ten_commands_and_all_has_each_once() {
     assert!(fits(&first), "{first}");
     let sim = sim_cli::args::command();
     let rows = |help: &str, verb: &clap::Command| help.matches(&format!("\n  {}  ", verb.get_name())).count();
-    assert_eq!(sim.get_subcommands().map(|verb| rows(&first, verb)).sum::<usize>(), 10);
+    assert_eq!(sim.get_subcommands().map(|verb| rows(&first, verb)).sum::<usize>(), 9);
     for verb in sim.get_subcommands() {
         assert_eq!(rows(&all, verb), 1, "{}\n{all}", verb.get_name());
     }

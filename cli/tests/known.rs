@@ -34,7 +34,7 @@ fn seeds_are_grouped_by_their_defects_with_any_number_of_threads_and_shards() {
     let folder = folder_with("mixed-operations.ron");
     let line = "explore mixed-operations.ron --keep-going --runs 24";
     let whole = folder.line(&format!("{line} --jobs 1"));
-    assert!(whole.stdout.contains("moved-elr, found by"), "{}", whole.stdout);
+    assert!(whole.stdout.contains("sim list bugs moved-elr"), "{}", whole.stdout);
 
     assert_eq!(
         (whole.code, &whole.stdout),
@@ -175,7 +175,11 @@ fn a_rule_that_breaks_another_property_is_no_cause() {
 #[test]
 fn an_explanation_says_that_kafka_accepts_a_risk() {
     let ran = Folder::with_scenarios().line("explain scenarios/bugs/acks-one/regression.trace.ron");
-    assert!(ran.stdout.contains("acks-one. Kafka accepts this"), "{}", ran.stdout);
+    assert!(
+        ran.stdout.contains("your settings allow this: with acks=1"),
+        "{}",
+        ran.stdout
+    );
 }
 
 #[test]
@@ -212,6 +216,8 @@ fn a_sweep_shows_that_half_of_a_fix_breaks_what_the_whole_one_does_not() {
 fn a_withdrawn_finding_is_not_called_a_defect_of_kafka() {
     let folder = Folder::new();
     let explained = folder.line("explain kafka-13407").stdout;
+    assert!(explained.contains("error of the model: kafka-13407"), "{explained}");
+    let explained = folder.line("explain -v kafka-13407").stdout;
     assert!(explained.contains("kafka-13407 is withdrawn: "), "{explained}");
     let listed = folder.line("list defects").stdout;
     let errors = listed.lines().filter(|line| line.contains("model error"));

@@ -67,6 +67,7 @@ fn prose_can_be_korean_and_names_stay() {
     assert!(korean.contains("리더") && !english.contains("리더"), "{korean}");
     let names = |text: &str| {
         text.lines()
+            .filter(|line| !line.starts_with(' '))
             .map(|line| line.split_whitespace().next().unwrap().to_owned())
             .collect::<Vec<_>>()
     };

@@ -42,7 +42,7 @@ fn a_run_ends_with_the_lost_records() {
 fn a_comparison_names_the_records_that_all_sides_lose() {
     let lines = folder().line("compare gone.ron --releases kraft-3.9,kraft-4.4").stdout;
     assert!(
-        lines.contains("kraft-4.4  LOST: paid1 was acknowledged, and is gone (allowed: "),
+        lines.contains("kraft-4.4  LOST: paid1 was acknowledged, and is gone (allowed by design: "),
         "{lines}"
     );
     assert!(
@@ -146,7 +146,7 @@ fn suggestions_name_the_path_of_a_program_that_is_not_installed() {
     let folder = Folder::new();
     let answer = ran(folder.path_command(&[]).output().expect("the program was built")).stdout;
     let path = sim_text::input::quote::quoted(env!("CARGO_BIN_EXE_sim"));
-    assert!(answer.contains(&format!("$ {path} explore --seed 7")), "{answer}");
+    assert!(answer.contains(&format!("$ {path} replay kip-101")), "{answer}");
     let answer = folder.by_cargo("").stdout;
-    assert!(answer.contains("$ cargo run --release -- explore --seed 7"), "{answer}");
+    assert!(answer.contains("$ cargo run --release -- replay kip-101"), "{answer}");
 }

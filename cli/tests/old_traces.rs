@@ -72,7 +72,7 @@ fn replay_shows_the_later_steps_as_they_were_recorded() {
         expect![[r#"
             other   release hw-truncation   12 steps   violates log-agreement
 
-            11  broker 2 killed
+            11  broker 2 crashes (killed)
             12  its session ends; controller elects broker 3      leader 2 -> 3, epoch 1 -> 2, ISR 3
                   check: m1 was acknowledged at offset 0, but leader 3 ends at offset 0
                   VIOLATED log-agreement

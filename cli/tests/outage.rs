@@ -53,7 +53,7 @@ fn a_release_that_is_given_is_not_assumed() {
     folder.write("outage.txt", OUTAGE);
     let ran = folder.line("new scenario mine --from outage.txt --release kraft-3.9");
     assert!(!ran.stdout.contains("release"), "{}", ran.stdout);
-    assert!(folder.read("mine.ron").contains("preset: \"kraft-3.9\""));
+    assert!(folder.read("mine.ron").contains("release: \"kraft-3.9\""));
 }
 
 #[test]

@@ -89,7 +89,7 @@ fn acks_one_loses_a_record_with_one_crash_and_keeps_its_verdict_and_exit_code() 
 }
 
 #[test]
-fn an_answer_fits_a_screen_and_its_last_line_repeats_it() {
+fn an_answer_fits_a_screen_and_its_row_again_repeats_it() {
     for line in [
         "explore orders.ron --set acks=1 --faults kill=1",
         "check orders.ron --faults reset=1",
@@ -101,7 +101,11 @@ fn an_answer_fits_a_screen_and_its_last_line_repeats_it() {
             text.lines().count() <= 20 && text.lines().all(|line| line.len() <= 100),
             "{text}"
         );
-        let again = text.lines().last().unwrap().strip_prefix("again      sim ").unwrap();
+        let details = folder.line(&format!("{line} -v")).stdout;
+        let again = details
+            .lines()
+            .find_map(|row| row.strip_prefix("again      sim "))
+            .unwrap();
         assert_eq!(folder.line(again).stdout, text);
     }
 }
@@ -304,7 +308,8 @@ fn a_known_bug_that_the_seeds_miss_is_found_and_announced() {
             ran.stdout
         );
         assert!(
-            ran.stderr.contains("found so far: one power loss, two timeouts and"),
+            ran.stderr
+                .contains("found so far: one power loss and two timeouts can lose"),
             "{}",
             ran.stderr
         );

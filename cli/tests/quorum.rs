@@ -56,19 +56,19 @@ fn an_ensemble_holds_within_its_bounds() {
     check(
         "zab --entries 1 --faults election=1,kill=1",
         expect![[r#"
-        bounds     voters 3, entries 1, election<=1, kill<=1   rules newest
-        explored   18,202 states, 56,135 transitions, depth 26, frontier empty
-                   reductions none   most values of one slot: 102 (node 3)
-        verdict    HOLDS within these bounds
-                     zxid-unique             holds
-                     leader-completeness     holds
-                     one-leader-per-epoch    holds
-                     linear-history          holds
-                     no-rollback             holds
-        reached    4 of 5 witnesses: "leader established", "established twice", "transaction committed",
-                   "log cut"
-        exit 0
-    "#]],
+            bounds     voters 3, entries 1, election<=1, crash<=1   rules newest
+            explored   18,202 states, 56,135 transitions, depth 26, frontier empty
+                       reductions none   most values of one slot: 102 (node 3)
+            verdict    HOLDS within these bounds
+                         zxid-unique             holds
+                         leader-completeness     holds
+                         one-leader-per-epoch    holds
+                         linear-history          holds
+                         no-rollback             holds
+            reached    4 of 5 witnesses: "leader established", "established twice", "transaction committed",
+                       "log cut"
+            exit 0
+        "#]],
     );
 }
 

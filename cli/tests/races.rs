@@ -17,7 +17,7 @@ fn all<'v>(list: &'v Value, key: &str) -> Vec<&'v str> {
 
 /// Returns the text of an answer without its line breaks.
 #[track_caller]
-fn prose(line: &str, code: i32) -> String {
+pub fn prose(line: &str, code: i32) -> String {
     let ran = folder().line(line);
     assert_eq!(ran.code, code, "sim {line}\n{}{}", ran.stdout, ran.stderr);
     ran.stdout.split_whitespace().collect::<Vec<_>>().join(" ")
@@ -146,10 +146,17 @@ fn the_tour_finds_all_its_losses_by_searching() {
     for seed in 0..4 {
         let whole = answer(&folder(), &format!("explore --seed {seed}"), 0);
         let rows = whole["results"].as_array().unwrap();
+        let (control, rows) = rows.split_last().unwrap();
+        assert_eq!(control["answer"], "none found");
         let found: Vec<String> = rows.iter().map(|row| causes(row).remove(0)).collect();
         assert_eq!(
             found,
-            ["lost: kip-101", "lost: forgotten-proposal", "lost: unclean election"]
+            [
+                "lost: kip-101",
+                "lost: forgotten-proposal",
+                "lost: unclean election",
+                "lost: kip-101"
+            ]
         );
         assert!(
             rows.iter().all(|row| row["outcomes"][0]["stage"].is_string()),
@@ -194,10 +201,10 @@ fn a_proof_says_that_lagging_followers_would_lose_a_record() {
             "{text}"
         );
         assert!(
-            text.contains("If the followers lag, these faults DO LOSE a record"),
+            text.contains("if the followers lag, these faults do lose a record"),
             "{text}"
         );
-        assert!(text.contains("add expiry=2 to --faults"), "{text}");
+        assert!(text.contains("add timeout=2 to --faults"), "{text}");
     }
     let checked = answer(&folder(), &format!("check {question}"), 0);
     assert_eq!(all(&checked["gaps"], "name"), ["lag"]);

@@ -280,7 +280,7 @@ fn a_cluster_for_real_clients_takes_faults_from_ctl_but_not_from_other_sites() {
         folder
             .sim(&["replay", "run.session"])
             .stdout
-            .contains("broker 1 killed")
+            .contains("broker 1 crashes")
     );
     assert_eq!(ctl(".status").code, 4);
 }
@@ -318,7 +318,7 @@ fn each_command_for_traces_reads_a_session_or_a_window_of_it() {
             "replay --record orders-0@0",
             " 1  client outside -> broker 1   produce m1",
         ),
-        ("replay --from 6s --to 6.08s", "broker 1 killed"),
+        ("replay --from 6s --to 6.08s", "broker 1 crashes"),
         ("report --record m1", "1 trace, 54 steps"),
         ("shrink", "13 steps left"),
         ("branch --at 5.6s kill 2", "the branch   0 acknowledged records missing"),

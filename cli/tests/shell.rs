@@ -24,7 +24,7 @@ fn the_manual_has_a_page_for_each_command() {
     let page = folder.line("man explore").stdout;
     assert!(page.contains(".TH sim-explore 1"), "{page}");
     assert!(
-        page.contains("Sampling strategy") && page.contains("sim explore tour"),
+        page.contains("Sampling strategy") && page.contains("faults crash=1"),
         "{page}"
     );
     let unknown = folder.line("man exlore");

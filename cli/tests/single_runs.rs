@@ -89,7 +89,7 @@ fn a_property_that_was_not_evaluated_is_not_ok() {
 
 #[test]
 fn the_summary_begins_with_the_lost_record_and_the_offline_partition() {
-    let expected = "\nverdict     LOST: bill-1 was acknowledged, and is gone (allowed: only one copy promised)\n\
+    let expected = "\nverdict     LOST: bill-1 was acknowledged, and is gone (allowed: a single in-sync replica)\n\
         also        STUCK: bills-0 has no leader, although all its replicas run (allowed: no replica is eligible)\noutages ";
     check(NEW_DISK, "run a.ron", 0, &[expected]);
 }
@@ -166,7 +166,7 @@ fn a_fixed_bug_names_its_fix_however_its_card_words_that() {
 #[test]
 fn a_finding_is_a_known_bug_only_if_it_has_a_ticket() {
     for (bug, label) in [
-        ("forgotten-proposal", "(forgotten-proposal, found by this project)"),
+        ("forgotten-proposal", "(suspected bug forgotten-proposal)"),
         ("kafka-15591", "(known bug KAFKA-15591)"),
     ] {
         let text = check("", &format!("replay {bug}"), 0, &[]);

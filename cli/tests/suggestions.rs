@@ -5,7 +5,8 @@ use std::collections::BTreeSet;
 use crate::folder::{Folder, Ran, root, words};
 
 /// Labels of lines that end with a command.
-const LABELS: [&str; 10] = [
+const LABELS: [&str; 11] = [
+    "replay",
     "more",
     "see it",
     "why",

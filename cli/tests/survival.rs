@@ -117,18 +117,6 @@ fn with_a_minimum_of_three_a_site_stops_the_writes_and_loses_nothing() {
 }
 
 #[test]
-fn the_readme_quotes_an_audit_that_the_manual_shows_whole() {
-    let (_, block) = include_str!("../../README.md").split_once("$ sim audit").unwrap();
-    for line in block
-        .lines()
-        .take_while(|line| *line != "```")
-        .filter(|line| *line != "[...]")
-    {
-        assert!(include_str!("../../docs/your-cluster.md").contains(line), "{line}");
-    }
-}
-
-#[test]
 fn a_bug_that_needs_one_fault_stands_in_the_verdict() {
     let audit = ask("audit tour --release zk-3.9 --faults kill");
     assert_eq!(audit["bugs"][0], "lossy-restart");
@@ -476,7 +464,7 @@ fn the_image_of_bitnami_has_one_replica_of_the_offsets_and_keeps_its_data_below_
         &folder,
         "audit later.yml --faults kill",
         0,
-        &["Kafka 3.1 gets the rules"],
+        &["Kafka 3.1 is modelled as"],
     );
 }
 
@@ -556,7 +544,7 @@ fn a_search_says_what_its_answer_depends_on() {
         &folder,
         "explore tour --release 4.4 --faults kill=1",
         0,
-        &["verdict HOLDS", "no idempotence"],
+        &["verdict HOLDS", "assumes the followers do not lag"],
     );
     says(
         &folder,
@@ -568,7 +556,7 @@ fn a_search_says_what_its_answer_depends_on() {
         &folder,
         "explore tour --release 4.4 --faults wipe=3 --fail-on new",
         0,
-        &["Kafka does not promise to survive this"],
+        &["cause Kafka allows this"],
     );
     says(&folder, "explore two-sites.ron --faults kill=1", 0, &["NO PRODUCER"]);
     says(

@@ -252,8 +252,8 @@ fn flags_without_effect_are_refused() {
     for (line, code) in [
         ("run notes.sh --until 10s", 2),
         ("run notes.sh --format json", 2),
-        ("run tour --brokers 3", 2),
-        ("shell tour --brokers 3", 2),
+        ("run tour --brokers 0,1,2", 2),
+        ("shell tour --brokers 0,1,2", 2),
         ("shell --brokers 0", 2),
         ("run empty.md", 4),
         ("run missing.sh", 4),

@@ -54,7 +54,7 @@ fn a_raised_minimum_loses_a_record_unless_the_elr_is_off() {
     let (text, _) = check(&folder, "case.ron", 1);
     assert_first_line(
         &text,
-        "VIOLATED: one crash, one timeout, one changed setting and two delays can lose",
+        "VIOLATED: one crash, one timeout and one changed setting can lose",
     );
     assert_eq!(answer(&folder, "case.ron --set elr=off")["verdict"], "holds");
 }
@@ -69,7 +69,7 @@ fn a_raised_minimum_is_found_in_the_world_with_every_command() {
     let (text, answer) = check(&folder, "case.ron --expect violates", 0);
     assert_first_line(
         &text,
-        "VIOLATED: one timeout and one changed setting can violate a property",
+        "VIOLATED: one timeout and one changed setting can break an invariant",
     );
     assert_eq!(answer["known"]["violations"][0]["known"]["name"], "raised-min-isr");
 }
@@ -146,7 +146,7 @@ fn idempotence_is_checked_by_default_and_listed_if_it_is_left_out() {
 fn faults_that_the_flag_drops_are_named() {
     let (text, answer) = check(&folder_with("raised-min-isr"), "case.ron --faults power=1 -v", 0);
     assert!(
-        text.contains("leaves out these faults of the scenario: kill=1,expiry=1,admin=1\n"),
+        text.contains("leaves out these faults of the scenario: crash=1,timeout=1,admin=1\n"),
         "{text}"
     );
     assert_eq!(answer["dropped_faults"], json!({ "kill": 1, "expiry": 1, "admin": 1 }));
@@ -198,7 +198,7 @@ fn a_search_at_its_memory_limit_names_the_largest_budget_that_it_has_decided() {
     let line = "scenarios/worlds/two-records.ron --set proposal_kept=on --faults kill=3 --max-mem 192MiB";
     let (text, answer) = check(&folder, &format!("{line} --jobs 1"), 3);
     assert_first_line(&text, "INCONCLUSIVE: stopped at ");
-    assert!(text.contains("in runs with at most kill=1\n"), "{text}");
+    assert!(text.contains("in runs with at most crash=1\n"), "{text}");
     assert_eq!(answer["decided_faults"], json!([{ "kill": 1 }]));
     assert_eq!(folder.line(&format!("check {line} --jobs 2")).stdout, text);
 }
@@ -256,7 +256,7 @@ fn a_kill_of_a_broker_spares_the_controllers_of_a_quorum() {
     );
     let (text, answer) = check(&folder, "case.ron --faults broker-kill=1 -v", 0);
     assert!(
-        text.contains("broker-kill<=1") && text.contains("\"broker restarted\""),
+        text.contains("broker-crash<=1") && text.contains("\"broker restarted\""),
         "{text}"
     );
     assert_eq!(answer["bounds"]["faults"], json!({ "broker-kill": 1 }));

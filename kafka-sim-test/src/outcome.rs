@@ -74,7 +74,7 @@ impl Outcome {
         saved: Result<PathBuf, String>,
     ) -> TestCaseError {
         let mut verdict = timed::text::events(outcomes);
-        verdict.extend(outcomes.iter().take(1).flat_map(|worst| worst.cause.lines()));
+        verdict.extend(outcomes.iter().take(1).flat_map(answer::Outcome::cause_lines));
         let mut lines: Vec<String> = verdict.iter().map(ToString::to_string).collect();
         lines.extend(["the property does not hold for this script".to_owned(), String::new()]);
         lines.extend(self.story.iter().map(|line| format!("  {line}")));

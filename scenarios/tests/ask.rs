@@ -37,9 +37,9 @@ fn the_library_gives_the_second_answer_of_the_readme() {
     question.seeds = 12;
     let findings = ask::explore(&question, &()).unwrap();
     let (readme, text) = (include_str!("../../README.md"), findings.to_string());
-    let start: Vec<&str> = text.lines().take(10).collect();
+    let start: Vec<&str> = text.lines().take(9).collect();
     assert!(
-        start[0].starts_with("verdict    LOST: one crash") && start[9].starts_with("helps"),
+        start[0].starts_with("verdict    LOST: one crash") && start[8].starts_with("try"),
         "{text}"
     );
     assert!(readme.contains(&start.join("\n")), "{text}");

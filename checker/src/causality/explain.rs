@@ -97,21 +97,27 @@ pub fn explain(replayed: &ReplayedTrace<'_>, causality: &Causality, finding: &Fi
 }
 
 impl Explanation {
-    /// Returns the explanation as text for one screen.
+    /// Returns the explanation as text for one screen. Unlike [`headline`](Self::headline), it calls the record "promised", because
+    /// released programs search for that word.
     pub fn text(&self, replayed: &ReplayedTrace<'_>) -> String {
         let paragraphs = self.paragraphs(replayed);
         let paragraphs: String = paragraphs.iter().map(ToString::to_string).collect();
-        format!("{}\n\n{paragraphs}", self.headline())
+        format!("{}\n\n{paragraphs}", self.headline_with("promised"))
     }
 
-    /// Returns the first sentence of the text.
+    /// Returns one sentence about what has gone wrong.
     pub fn headline(&self) -> String {
+        let is_acknowledged = self.loss.iter().any(|loss| loss.acked.is_some());
+        self.headline_with(if is_acknowledged { "acknowledged" } else { "committed" })
+    }
+
+    fn headline_with(&self, guarantee: &str) -> String {
         match &self.loss {
-            Some(loss) if !loss.harms.is_empty() => headline_of_harm(loss),
+            Some(loss) if !loss.harms.is_empty() => headline_of_harm(loss, guarantee),
             Some(loss) if loss.gone.is_empty() && loss.passed_by.is_none() && loss.sealed.is_none() => {
-                format!("{}; no step here takes it away.", guarantee(loss))
+                format!("{} was {guarantee}; no step here takes it away.", loss.record)
             }
-            Some(loss) => format!("{} and then lost.", guarantee(loss)),
+            Some(loss) => format!("{} was {guarantee} and then lost.", loss.record),
             None => {
                 let (Finding { property, about }, last) = (&self.finding, self.unfolding.last);
                 format!("{property} does not hold of {about} after step {last}.")
@@ -175,17 +181,7 @@ fn obedient(loss: &Loss) -> Vec<BrokerId> {
     ids.into_iter().collect()
 }
 
-/// Says why the record should have survived.
-fn guarantee(loss: &Loss) -> String {
-    let verb = if loss.acked.is_some() {
-        "acknowledged"
-    } else {
-        "committed"
-    };
-    format!("{} was {verb}", loss.record)
-}
-
-fn headline_of_harm(loss: &Loss) -> String {
+fn headline_of_harm(loss: &Loss, guarantee: &str) -> String {
     let harmed = loss.harms.iter().flat_map(|(_, harm)| harm.brokers.iter().copied());
     let harmed: Vec<BrokerId> = BTreeSet::from_iter(harmed).into_iter().collect();
     let cause = match loss.harms.iter().all(|(_, harm)| harm.is_limit()) {
@@ -204,8 +200,8 @@ fn headline_of_harm(loss: &Loss) -> String {
             )
         }
     };
-    let (guarantee, harmed) = (guarantee(loss), brokers(&harmed));
-    format!("{guarantee}. {cause} hit it on {harmed}{spread}.")
+    let (record, harmed) = (loss.record, brokers(&harmed));
+    format!("{record} was {guarantee}. {cause} hit it on {harmed}{spread}.")
 }
 
 /// Tells the history of a record whose files were harmed in the order of its steps, and then the rules.

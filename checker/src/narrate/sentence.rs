@@ -426,7 +426,7 @@ impl StepFormatter<'_, '_> {
         match event {
             Event::Start(id) => format!("broker {id} restarts"),
             Event::Stop(id) => self.stop(id),
-            Event::Kill(id) => format!("broker {id} crashes"),
+            Event::Kill(id) => format!("broker {id} crashes (killed)"),
             Event::Power(id) => format!("broker {id} loses power{}", self.power_loss(&[id])),
             Event::PowerAll => {
                 let all: Vec<BrokerId> = self.replayed.config().broker_ids().collect();

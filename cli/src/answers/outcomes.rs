@@ -17,7 +17,7 @@ use crate::report::{each, sparse};
 use crate::settings::{Settings, Source, name_of};
 use crate::traces;
 
-/// Gives each outcome a trace. `saved` has the runs that have a file already. Without any, the worst outcome gets the plain name.
+/// Saves the trace of each outcome that the output names. `saved` has the runs that have a file already. Without any, the worst outcome gets the plain name.
 pub fn save(
     call: &mut Call<'_>,
     answer: &mut Answer,
@@ -25,6 +25,7 @@ pub fn save(
     name: &str,
     seed: u64,
 ) -> Result<(), CallError> {
+    let is_named = Vec::from_iter(answer.outcomes.iter().map(|outcome| answer.names_trace_of(outcome)));
     for (position, outcome) in answer.outcomes.iter_mut().enumerate() {
         let Some(case) = &outcome.case else { continue };
         if let Some((_, path)) = saved
@@ -32,6 +33,9 @@ pub fn save(
             .find(|(other, _)| other.found.decisions == case.found.decisions)
         {
             outcome.trace = Some((*path).to_owned());
+            continue;
+        }
+        if call.out.is_short() && !is_named[position] {
             continue;
         }
         let file = match &outcome.cause {
@@ -130,7 +134,7 @@ pub fn label_and_text(line: Line) -> (&'static str, String) {
 /// - `counts`: Whether `--fail-on` counts it. False if the scenario's properties ask about something else, unless it is a loss or new.
 /// - `faults`, `further_crashes`: The faults of its run by kind, and how many of its crashes exceed the fault budget.
 /// - `delays`: What must be late for a loss. Null for other outcomes, and if no search has found that out.
-/// - `stage`: The stage of `sim explore` that has found it (see `docs/checking.md#how-a-search-works`).
+/// - `stage`: The stage of `sim explore` that has found it (see `docs/search.md#stages`).
 /// - `only_by_stored_trace`: Always false, because no stored trace takes part in a search. It remains for scripts of earlier releases.
 /// - `property`, `reason`, `story`, `trace`: The property that its run violates and how, its main steps, and the path of its trace.
 pub fn json(outcomes: &[Outcome]) -> Value {
@@ -186,6 +190,7 @@ impl Again {
         let scenario = scenario.map(|given| format!(" {}", quoted(given))).unwrap_or_default();
         Self(format!("sim {verb}{scenario}"))
             .each("release", settings.named_preset())
+            .list("release", &settings.releases)
             .each("set", &settings.overrides)
             .list("racks", &Vec::from_iter(settings.racks.iter().map(ToString::to_string)))
     }

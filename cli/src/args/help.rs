@@ -23,7 +23,7 @@ const USES: [(&str, &[&str], &str); 4] = [
     (
         "Keep it as a test",
         &["export", "test"],
-        "export kip-101 --to rust-test",
+        "explore --release 4.4 --faults crash=1 --fail-on any",
     ),
     ("Reproduce a bug", &["replay", "explain", "run"], "replay kip-101"),
     ("Learn", &["serve", "lab"], "lab list"),

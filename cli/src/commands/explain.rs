@@ -4,12 +4,12 @@ use std::collections::BTreeSet;
 
 use checker::causality::{AlternativeRules, Causality, Explanation, Judge, counterfactuals, paragraph, table, why};
 use checker::narrate::{Layout, ReplayedTrace, Step, entry, short};
+use checker::properties;
 use models::terms::ids::{Node, RecordId};
 use serde_json::{Value, json};
 use sim_core::Action;
 use sim_diagnosis::answer::Cause;
 use sim_diagnosis::cause::{Diagnosis, diagnose};
-use sim_diagnosis::known::Known;
 use sim_diagnosis::search::Effort;
 use sim_text::input::quote::quoted;
 use wire::Purpose;
@@ -59,14 +59,15 @@ pub fn run(call: &mut Call<'_>, args: &Explain) -> CommandResult {
         sections.push(("story", story(&replayed_trace, &explanation)));
         if explanation.loss.is_none() {
             let loss = opened.explained_loss(&replayed_trace, &causality);
-            sections.extend(loss.map(|loss| ("lost", loss.text(&replayed_trace))));
+            sections.extend(loss.map(|loss| ("lost", text_of(&loss, &replayed_trace))));
         }
         printed = print_before_searches(call.out, args, &sections);
         diagnosis = diagnose(&opened.trace, &replayed_trace, &explanation, Effort::USUAL);
-        if let Some(diagnosis) = &mut diagnosis {
-            diagnosis.known = bug_of(&opened, &explanation).or(diagnosis.known);
-        }
-        sections.extend(diagnosis.as_ref().map(|diagnosis| ("cause", diagnosis.text())));
+        sections.extend(
+            diagnosis
+                .as_mut()
+                .map(|diagnosis| ("cause", cause_of(call.out, &opened, &explanation, diagnosis))),
+        );
         if args.counterfactuals {
             sections.push(counterfactual_section(&opened, &replayed_trace, &explanation)?);
         }
@@ -82,12 +83,20 @@ pub fn run(call: &mut Call<'_>, args: &Explain) -> CommandResult {
     Ok(opened.end(call))
 }
 
-/// Returns the bug that a search and a replay name for the same violation.
-fn bug_of(opened: &LoadedTrace, explanation: &Explanation) -> Option<&'static Known> {
-    opened.outcomes()?.iter().find_map(|outcome| match outcome.cause {
-        Cause::Bug { known, .. } if outcome.property == explanation.finding.property => Some(known),
-        _ => None,
-    })
+/// Names the cause that a search and a replay name for the same violation. `-v` and the JSON also list the other candidates.
+fn cause_of(out: &Output, opened: &LoadedTrace, explanation: &Explanation, diagnosis: &mut Diagnosis) -> String {
+    let outcomes = opened.outcomes().unwrap_or_default();
+    let outcome = outcomes
+        .iter()
+        .find(|outcome| outcome.property == explanation.finding.property);
+    if let Some(Cause::Bug { known, .. }) = outcome.map(|outcome| &outcome.cause) {
+        diagnosis.known = Some(known);
+    }
+    if out.is_short() {
+        diagnosis.short_text(outcome.or(outcomes.first()))
+    } else {
+        diagnosis.text()
+    }
 }
 
 /// Lets the user read the story while the searches run. Returns the number of sections that it has printed.
@@ -103,6 +112,18 @@ fn print_before_searches(out: &mut Output, args: &Explain, sections: &[(&str, St
     sections.len()
 }
 
+fn text_of(explanation: &Explanation, replayed_trace: &ReplayedTrace<'_>) -> String {
+    let paragraphs: String = explanation
+        .paragraphs(replayed_trace)
+        .iter()
+        .map(ToString::to_string)
+        .collect();
+    // Without a lost record, the headline has only the name of a property.
+    let about = properties::about(&explanation.finding.property).filter(|_| explanation.loss.is_none());
+    let claim = about.map_or_else(String::new, |about| paragraph("must hold", None, about.claim));
+    format!("{}\n\n{claim}{paragraphs}", explanation.headline())
+}
+
 /// Returns the text of an explanation. The history of a lost record has no commands of an operator, so they follow it.
 fn story(replayed_trace: &ReplayedTrace<'_>, explanation: &Explanation) -> String {
     let is_command = |step: &&Step| matches!(step.action, Action::Command(Node::Controller | Node::Broker(_), _));
@@ -111,7 +132,7 @@ fn story(replayed_trace: &ReplayedTrace<'_>, explanation: &Explanation) -> Strin
         .filter(is_command)
         .filter(|step| explanation.slice.contains(&step.number));
     let commands = commands.map(|step| paragraph("command", Some(step.number), &short(replayed_trace, step)));
-    explanation.text(replayed_trace) + &commands.collect::<String>()
+    text_of(explanation, replayed_trace) + &commands.collect::<String>()
 }
 
 /// Returns the sections that `--dot`, `--why`, `--message` and `--step` ask for.
@@ -245,7 +266,7 @@ fn of_record(
     followed: (RecordId, RecordId),
 ) -> Vec<(&'static str, String)> {
     let story = match opened.explanation(replayed_trace, causality) {
-        Some(explanation) => explanation.text(replayed_trace),
+        Some(explanation) => text_of(&explanation, replayed_trace),
         None => {
             let steps = steps_about(opened, replayed_trace, &StepFilter::following(followed));
             format!("{} was neither acknowledged nor committed.\n\n{steps}", followed.0)

@@ -28,6 +28,7 @@ use crate::{input, overrides, settings, specs, trials};
 
 /// The columns that a list shows only with `-v`. The details of an item and the JSON always have them.
 const MINOR_COLUMNS: [&str; 5] = ["entry", "layer", "property", "file", "page"];
+const WORD_LEN_MAX: usize = 80;
 /// The released JSON key for the result of a finding on real Kafka servers.
 const SERVERS_KEY: &str = "whole_servers";
 
@@ -80,7 +81,16 @@ impl Item {
             .into_iter()
             .chain(cells)
             .chain([self.about.as_str()]);
-        row.map(str::to_owned).collect()
+        // A long choice such as `(a|b|c)` needs spaces at which it can wrap.
+        let is_unbreakable = |cell: &str| cell.split(' ').any(|word| word.len() > WORD_LEN_MAX);
+        row.map(|cell| {
+            if is_unbreakable(cell) {
+                cell.replace('|', " | ")
+            } else {
+                cell.to_owned()
+            }
+        })
+        .collect()
     }
 
     fn details(&self) -> Vec<Vec<String>> {

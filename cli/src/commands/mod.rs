@@ -47,7 +47,10 @@ use crate::settings::Settings;
 use crate::{evidence, ignored_flags, overview, traces};
 
 /// Runs the command that the user typed.
-pub fn call(verb: Option<Verb>, settings: Settings, out: &mut Output) -> CommandResult {
+pub fn call(mut verb: Option<Verb>, settings: Settings, out: &mut Output) -> CommandResult {
+    if !settings.releases.is_empty() {
+        take_releases(verb.as_mut(), &settings.releases)?;
+    }
     let mut call = Call { out, settings };
     let mut is_in_doubt = false;
     let mut last_hint = None;
@@ -73,6 +76,26 @@ pub fn call(verb: Option<Verb>, settings: Settings, out: &mut Output) -> Command
         Exit::Expected if is_in_doubt => Ok(Exit::Inconclusive),
         exit => Ok(exit),
     }
+}
+
+/// Gives the list of `--release a,b` to a command that compares releases, and refuses it for any other.
+fn take_releases(verb: Option<&mut Verb>, releases: &[String]) -> Result<(), CallError> {
+    let is_of_model = |args: &Explore| {
+        args.kafka.is_none()
+            && args.control_plane.is_none()
+            && !args.scenario.as_deref().is_some_and(traces::is_session)
+    };
+    match verb {
+        Some(Verb::Explore(args)) if is_of_model(args) => {}
+        Some(Verb::Compare(args)) if args.vary.is_none() && args.control.is_empty() => {
+            args.presets.extend_from_slice(releases)
+        }
+        _ => {
+            let help = format!("`sim explore --release {}` searches each of them", releases.join(","));
+            return Err(CallError::usage("--release takes only one release here").help(help));
+        }
+    }
+    Ok(())
 }
 
 fn dispatch(mut call: Call<'_>, verb: Option<Verb>) -> CommandResult {
@@ -113,7 +136,7 @@ fn dispatch(mut call: Call<'_>, verb: Option<Verb>) -> CommandResult {
         Some(Verb::Record(args)) => record::run(&mut call, &args),
         Some(Verb::Mutants(args)) => mutants::run(&mut call, &args),
         Some(Verb::Matrix(args)) => matrix::run(&mut call, &args),
-        Some(Verb::Compare(args)) => compare::run(&mut call, &args),
+        Some(Verb::Compare(args)) => compare::run(&mut call, &args, explore::search_side),
         Some(Verb::New(args)) => new::run(&mut call, &args),
         Some(Verb::Selfcheck(args)) => selfcheck::run(&mut call, &args),
         Some(Verb::Completions(args)) => completions::run(&mut call, &args),

@@ -281,6 +281,11 @@ impl Output {
         }
     }
 
+    /// Whether the answer leaves out its details, which `-v` and the JSON have.
+    pub fn is_short(&self) -> bool {
+        self.format == Format::Human && self.verbosity < Verbosity::Verbose
+    }
+
     /// Whether lines are wrapped to the width of a terminal.
     pub fn wraps(&self) -> bool {
         self.width.is_some()

@@ -131,10 +131,10 @@ fn settings() {
         &folder,
         "list",
         expect![[r#"
-            error[io]: the settings cannot be understood: Unexpected field named `jbs` in `File`, expected one of `ascii`, `color`, `format`, `jobs`, `lang`, `max_mem`, `max_states`, `max_tries`, `out`, `preset`, `reduce`, `runs`, or `sampler` instead
+            error[io]: the settings cannot be understood: Unexpected field named `jbs` in `File`, expected one of `ascii`, `color`, `format`, `jobs`, `lang`, `max_mem`, `max_states`, `max_tries`, `out`, `preset`, `release`, `reduce`, `runs`, or `sampler` instead
              --> sim.ron:1:2
               = help: settings: ascii, color, format, jobs, lang, max_mem, max_states,
-                      max_tries, out, preset, reduce, runs, sampler
+                      max_tries, out, release, reduce, runs, sampler
             exit 4
         "#]],
     );
@@ -166,9 +166,9 @@ fn an_error_as_json_is_one_object_a_line_on_stderr() {
         &folder,
         "run field.ron --format json",
         expect![[r#"
-        {"kind":"scenario","severity":"error","file":"field.ron","line":5,"column":2,"path":"scrpt","message":"there is no field `scrpt` here","help":"did you mean `script`? fields: name, about, preset, control, brokers, topics, ...","notes":[]}
-        exit 4
-    "#]],
+            {"kind":"scenario","severity":"error","file":"field.ron","line":5,"column":2,"path":"scrpt","message":"there is no field `scrpt` here","help":"did you mean `script`? fields: name, about, release, control, brokers, topics, ...","notes":[]}
+            exit 4
+        "#]],
     );
     check(
         &folder,

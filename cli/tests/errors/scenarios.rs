@@ -13,15 +13,15 @@ fn scenarios_whose_text_is_wrong() {
         &folder,
         "run field.ron",
         expect![[r#"
-        error[scenario]: there is no field `scrpt` here
-         --> field.ron:5:2
-          |
-        5 |  scrpt: [],
-          |  ^^^^^
-          = help: did you mean `script`? fields: name, about, preset, control, brokers,
-                  topics, ...
-        exit 4
-    "#]],
+            error[scenario]: there is no field `scrpt` here
+             --> field.ron:5:2
+              |
+            5 |  scrpt: [],
+              |  ^^^^^
+              = help: did you mean `script`? fields: name, about, release, control, brokers,
+                      topics, ...
+            exit 4
+        "#]],
     );
     folder.write("event.ron", scenario(" script: [\n  Stp(broker: 2, how: Kill),\n ],\n"));
     check(
@@ -177,7 +177,7 @@ fn scenarios_whose_meaning_is_wrong() {
               |
             5 |  preset: "kraft-4.9",
               |          ^^^^^^^^^^^
-              = help: did you mean `kraft-3.9`? write `sim list releases` for all presets
+              = help: did you mean `kraft-3.9`? write `sim list releases` for all releases
             exit 4
         "#]],
     );
@@ -192,7 +192,7 @@ fn scenarios_whose_meaning_is_wrong() {
             5 |  script: [Stop(broker: 2, how: Kill)],
               |          ^^^^^^^^^^^^^^^^^^^^^^^^^^^^
               = help: `sim run script.ron` plays it once;
-                      `sim explore script.ron --faults kill=1` allows one fault
+                      `sim explore script.ron --faults crash=1` allows one fault
             exit 4
         "#]],
     );
@@ -206,7 +206,7 @@ fn scenarios_whose_meaning_is_wrong() {
             5 |  script: [Stop(broker: 2, how: Kill)],
               |          ^^^^^^^^^^^^^^^^^^^^^^^^^^^^
               = help: `sim run script.ron` plays it;
-                      `sim explore script.ron --faults kill=1` adds random faults
+                      `sim explore script.ron --faults crash=1` adds random faults
             exit 4
         "#]],
     );

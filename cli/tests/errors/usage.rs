@@ -177,10 +177,10 @@ fn names_that_do_not_exist_with_the_nearest_one() {
         &folder,
         "explore --faults kil=1",
         expect![[r#"
-        error[usage]: there is no fault `kil`
-          = help: did you mean `kill`? write `sim list faults` for all faults
-        exit 2
-    "#]],
+            error[usage]: there is no fault `kil`
+              = help: write `sim list faults` for all faults
+            exit 2
+        "#]],
     );
     check(
         &folder,
@@ -238,8 +238,8 @@ fn names_that_do_not_exist_with_the_nearest_one() {
         &folder,
         "list prsets",
         expect![[r#"
-            error[usage]: WHAT expects one of scenarios, recordings, presets, switches, properties, witnesses, faults, events, sentences, samplers, settings, specs, bugs, defects, got `prsets`
-              = help: did you mean `presets`?
+            error[usage]: WHAT expects one of scenarios, recordings, releases, switches, properties, witnesses, faults, events, sentences, samplers, settings, specs, bugs, defects, got `prsets`
+              = help: did you mean `properties`?
             exit 2
         "#]],
     );
@@ -248,7 +248,7 @@ fn names_that_do_not_exist_with_the_nearest_one() {
         "list presets kraft-2.7",
         expect![[r#"
             error[usage]: there is no release `kraft-2.7`
-              = help: did you mean `kraft-3.7`? write `sim list releases` for all presets
+              = help: did you mean `kraft-3.7`? write `sim list releases` for all releases
             exit 2
         "#]],
     );

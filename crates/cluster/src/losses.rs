@@ -96,7 +96,7 @@ pub fn losses(
         value: value(one.record),
     };
     let loss = |(fate, records): (Fate, Vec<Missing>)| {
-        let (state, promised, reason) = match &fate {
+        let (state, promised, mut reason) = match &fate {
             Fate::Gone { reason, promised } => (State::Gone, *promised, words(reason)),
             Fate::Unreadable(holders) => {
                 let verb = if holders.len() == 1 { "has" } else { "have" };
@@ -122,11 +122,17 @@ pub fn losses(
             Fate::Unreadable(_) | Fate::Hidden { .. } => None,
         };
         let last_gone = records.last().filter(|_| cause.is_some());
+        let copies = last_gone.map(&copies).unwrap_or_default();
+        let is_destroyed = |copy: &LostCopy| copy.removal.as_ref().is_some_and(CopyLossCause::is_of_disk);
+        // No election could have saved such a record.
+        if matches!(cause, Some(Reason::Unclean(_))) && !copies.is_empty() && copies.iter().all(is_destroyed) {
+            "every disk with a copy has lost it".clone_into(&mut reason);
+        }
         Loss {
             state,
             promised,
             reason,
-            copies: last_gone.map(&copies).unwrap_or_default(),
+            copies,
             records: records.iter().map(named).collect(),
             cause,
             harms,

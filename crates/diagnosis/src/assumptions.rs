@@ -32,7 +32,7 @@ pub fn assumptions_of(scenario: &Scenario, config: &Config) -> Vec<Assumption> {
     let of_control_plane = match config.control {
         Control::Kraft => Some(Assumption::ControllersWork),
         Control::ZooKeeper { .. } if config.can_lose_data() => Some(Assumption::ZooKeeperKeepsData),
-        Control::Quorum if scenario.faults.rack_wipe > 0 && has_separate_voters => {
+        Control::Quorum if scenario.faults.rack_wipe > 0 && scenario.faults.wipe == 0 && has_separate_voters => {
             Some(Assumption::ControllersKeepData)
         }
         Control::ZooKeeper { .. } | Control::Quorum => None,
@@ -42,6 +42,16 @@ pub fn assumptions_of(scenario: &Scenario, config: &Config) -> Vec<Assumption> {
 }
 
 impl Assumption {
+    /// Returns what a user adds to the command to search without this assumption.
+    pub(crate) fn flag_to_drop(self) -> Option<&'static str> {
+        match self {
+            Self::FollowersKeepUp => Some("timeout=2 to --faults"),
+            Self::ControllersWork => Some("--set controllers=3"),
+            Self::ControllersKeepData => Some("wipe=1 to --faults"),
+            Self::ZooKeeperKeepsData => None,
+        }
+    }
+
     /// Returns its name in the JSON.
     pub fn name(self) -> &'static str {
         match self {

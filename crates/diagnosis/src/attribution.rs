@@ -38,7 +38,7 @@ pub fn attribute(catalogue: Catalogue, case: &Case) -> Option<&'static Known> {
     identify(case).or_else(|| attribute_run(catalogue, case, &find))
 }
 
-/// Returns the bug by which the same steps also lose the record with the recommended settings.
+/// Returns the bug or the accepted risk by which the same steps also lose the record with the recommended settings.
 pub(crate) fn behind_settings(catalogue: Catalogue, case: &Case) -> Option<&'static Known> {
     // They allow a loss in a blackout, too.
     let faults = small_scenario(case).faults;
@@ -62,7 +62,7 @@ pub(crate) fn behind_settings(catalogue: Catalogue, case: &Case) -> Option<&'sta
     if same.is_allowed() {
         return None;
     }
-    attribute(catalogue, &same).filter(|bug| bug.kind == KnownKind::Defect)
+    attribute(catalogue, &same)
 }
 
 fn in_newest_release(case: &Case, scenario: Scenario) -> Scenario {

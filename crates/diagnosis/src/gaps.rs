@@ -16,9 +16,10 @@ use sim_explorer::CAUSES_OF_TIMEOUTS;
 use sim_formats::build::{ClusterSetup, commands};
 use sim_formats::scenario::event::AdminCommand;
 use sim_formats::scenario::schema::Scenario;
+use sim_text::renamed::current_name;
 
 use crate::catalogue::Catalogue;
-use crate::known::{self, unexplained_omissions};
+use crate::known::{self, bug_name, unexplained_omissions};
 
 /// A mechanism, by the property that is about it and the witness of its use.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -249,6 +250,16 @@ fn closed_races(scenario: &Scenario, config: &Config) -> Vec<Gap> {
     gaps
 }
 
+/// Describes the race that a switch lets a search reach.
+fn race_behind(switch: &str) -> &'static str {
+    match switch {
+        "registration_race" => "a follower that fetches before it has registered",
+        "truncation_race" => "events between a follower's fetch response and its truncation",
+        "send_race" => "a log that is truncated while a fetch response is sent from it",
+        _ => "a race between two threads of a broker",
+    }
+}
+
 impl Gap {
     /// Returns its kind and its subject, as the JSON has them.
     pub fn kind_and_name(&self) -> (&'static str, &str) {
@@ -274,12 +285,12 @@ impl fmt::Display for Gap {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Timeouts => {
-                f.write_str("timeouts of followers and requests are fully searched only with the fault `expiry`")
+                f.write_str("timeouts of followers and requests are fully searched only with the fault `timeout`")
             }
             Self::PartialCommit => f.write_str(
                 "a transaction that commits only its records or only its offsets can be missed (half-commit)",
             ),
-            Self::Fault(fault) => write!(f, "the fault {fault} never happened"),
+            Self::Fault(fault) => write!(f, "the fault {} never happened", current_name(fault.name())),
             Self::Command(command) => write!(f, "{command} never succeeded"),
             Self::Mechanism(mechanism) => write!(f, "{}, which {} is about", mechanism.if_unused, mechanism.property),
             Self::NoController => f.write_str("liveness was not judged in states without an active controller"),
@@ -287,7 +298,8 @@ impl fmt::Display for Gap {
                 f.write_str("liveness was not judged after a broker had applied an outdated list of live brokers")
             }
             Self::ClosedRace { bug, switch } => {
-                write!(f, "this release has the bug {bug}, which needs `--set {switch}=open`")
+                let (bug, race) = (bug_name(bug), race_behind(switch));
+                write!(f, "the search leaves out {race} (bug {bug}): add `--set {switch}=open`")
             }
             Self::Unmodelled { bug, title } => {
                 write!(f, "this release has the bug {bug}, which the model lacks: {title}")
@@ -296,11 +308,17 @@ impl fmt::Display for Gap {
                 f,
                 "these faults may be enough for a loss by a known bug: `sim list bugs {bug}`"
             ),
-            Self::LossWithLag(timeouts) => write!(f, "to let the followers lag, add timeout={timeouts} to --faults"),
+            Self::LossWithLag(timeouts) => write!(
+                f,
+                "if the followers lag, these faults do lose a record: add timeout={timeouts} to --faults"
+            ),
             Self::ReturningRecord => {
                 f.write_str("a record can be missing until the cluster settles, and faults in that time were not tried")
             }
-            Self::EndedRuns(known) => write!(f, "each run that met {known} ended there"),
+            Self::EndedRuns(known) => write!(
+                f,
+                "each run that met the known problem {known} ended there, so it could hide another one"
+            ),
             Self::Omitted(property) => {
                 write!(f, "the scenario omits {property}, and its reason names no known defect")
             }

@@ -120,6 +120,14 @@ impl KnownKind {
     }
 }
 
+/// Returns the name of a bug as Kafka writes it: `KIP-101`, but `full-disk`.
+pub fn bug_name(name: &str) -> String {
+    match name.split_once('-') {
+        Some(("kip" | "kafka", number)) if number.parse::<u32>().is_ok() => name.to_uppercase(),
+        _ => name.to_owned(),
+    }
+}
+
 impl Known {
     /// Returns the switches of its fix. An accepted risk has none.
     pub fn fix(&self) -> BTreeMap<String, ConfigValue> {

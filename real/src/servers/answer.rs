@@ -102,12 +102,15 @@ impl<'s> Criteria<'s> {
 
     fn without_harm(&self, place: &str, unchecked: &[String]) -> Answer {
         let extent = if !unchecked.is_empty() {
-            let why = format!("no harm {place}, but that does not cover {}", unchecked.join(", or "));
+            let why = format!(
+                "nothing went wrong {place}, but that does not cover {}",
+                unchecked.join(", or ")
+            );
             Extent::Inconclusive(Doubt::Incomplete, why)
         } else if self.expected.expects_violation() {
             Extent::Inconclusive(
                 Doubt::Incomplete,
-                format!("the expected violation does no harm {place}"),
+                format!("the expected violation has no effect on clients {place}"),
             )
         } else {
             Extent::Sample(place.to_owned())
@@ -122,7 +125,7 @@ impl<'s> Criteria<'s> {
 /// Returns the first line of an answer of [`Criteria`].
 pub fn summary(answer: &Answer) -> String {
     let sentence = match (answer.head(), &answer.extent) {
-        (Some(head), _) if head.cause.name().is_some() => format!("{} ({})", head.reason, head.cause.label()),
+        (Some(head), _) if head.cause.name().is_some() => format!("{} ({})", head.reason, head.cause),
         (Some(head), _) => head.reason.clone(),
         (None, Extent::Inconclusive(_, why)) => why.clone(),
         (None, Extent::Sample(place)) => format!("{place}, {NO_HARM}"),

@@ -56,7 +56,7 @@ fn each_plan_for_whole_servers_is_valid_and_the_program_has_it_unless_it_is_a_co
     for entry in std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/findings")).unwrap() {
         let path = entry.unwrap().path();
         let text = std::fs::read_to_string(&path).unwrap();
-        if text.starts_with("// For real Kafka servers.") {
+        if text.starts_with("// For whole servers.") {
             let plan = Plan::parse(&text).unwrap_or_else(|why| panic!("{}: {why}", path.display()));
             assert!(path.ends_with(format!("{}.plan.ron", plan.name)), "{}", plan.name);
             names.push(plan.name);

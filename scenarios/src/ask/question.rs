@@ -76,6 +76,8 @@ pub struct Sampling {
     pub also_asked: &'static [Harm],
     /// Whether the default strategy searches for a change that prevents the worst outcome.
     pub seeks_remedy: bool,
+    /// Whether the default strategy only looks briefly for one loss, and does not simplify it.
+    pub is_brief: bool,
     /// With limits, the small world of a bug of the catalogue is searched if the seeds miss that bug.
     pub small_world: Option<TrialLimits>,
 }
@@ -186,6 +188,7 @@ impl Question {
                 repeats: Repeats::Some,
                 also_asked: &[],
                 seeks_remedy: true,
+                is_brief: false,
                 small_world: Some(TrialLimits::default()),
             },
             exhaustive: Exhaustive {

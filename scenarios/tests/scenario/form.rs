@@ -176,7 +176,7 @@ fn text_of_the_input_cannot_steer_the_terminal() {
               |
             1 | ... [101]), brokers: [1], preset: "�]2J? ")
               |                                   ^^^^^^^^
-              = help: write `sim list releases` for all presets
+              = help: write `sim list releases` for all releases
         "#]],
     );
 }

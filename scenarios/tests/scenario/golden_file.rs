@@ -35,7 +35,7 @@ fn section_9_unknown_field() {
               |
             4 |  scrpt: [],
               |  ^^^^^
-              = help: did you mean `script`? fields: name, about, preset, control, brokers,
+              = help: did you mean `script`? fields: name, about, release, control, brokers,
                       topics, ...
         "#]],
     );
@@ -102,7 +102,7 @@ fn every_problem_of_a_file_is_told_at_once() {
               |
             2 |     nme: "x",
               |     ^^^
-              = help: did you mean `name`? fields: name, about, preset, control, brokers,
+              = help: did you mean `name`? fields: name, about, release, control, brokers,
                       topics, ...
 
             error[scenario]: there is no release `kraft-9.9`
@@ -110,7 +110,7 @@ fn every_problem_of_a_file_is_told_at_once() {
               |
             3 |     preset: "kraft-9.9",
               |             ^^^^^^^^^^^
-              = help: did you mean `kraft-3.9`? write `sim list releases` for all presets
+              = help: did you mean `kraft-3.9`? write `sim list releases` for all releases
 
             error[scenario]: expected a whole number, got `many`
              --> lab.ron:6:38
@@ -523,7 +523,7 @@ fn values_of_a_wrong_kind() {
                |
             46 |     faults: (topic.replication: 1, power: 1, cut_one_way: 2, admin: [Ele...
                |              ^^^^^^^^^^^^^^^^^
-              = help: fields: kill, power, power_all, wipe, pause, stop, ...
+              = help: fields: crash, power, power_all, wipe, pause, stop, ...
         "#]],
     );
     check_sample(

@@ -170,13 +170,13 @@ fn names_of_other_owners() {
         "\"kraft-3.9\"",
         "\"kraft-39\"",
         expect![[r#"
-        error[scenario]: there is no release `kraft-39`
-         --> lab.ron:4:13
-          |
-        4 |     preset: "kraft-39",
-          |             ^^^^^^^^^^
-          = help: did you mean `kraft-3.9`? write `sim list releases` for all presets
-    "#]],
+            error[scenario]: there is no release `kraft-39`
+             --> lab.ron:4:13
+              |
+            4 |     preset: "kraft-39",
+              |             ^^^^^^^^^^
+              = help: did you mean `kraft-3.9`? write `sim list releases` for all releases
+        "#]],
     );
     check_sample(
         "\"kraft-3.9\"",
@@ -199,7 +199,7 @@ fn names_of_other_owners() {
         "{3: \"kraft-3.8\"}",
         "{4: \"kraft-3.8\", 3: \"mysql\"}",
         expect![[r#"
-            error[scenario]: broker_presets names broker 4, but the cluster has brokers 1, 2, 3
+            error[scenario]: broker_releases names broker 4, but the cluster has brokers 1, 2, 3
              --> lab.ron:52:22
                |
             52 |     broker_presets: {4: "kraft-3.8", 3: "mysql"},
@@ -211,7 +211,7 @@ fn names_of_other_owners() {
                |
             52 |     broker_presets: {4: "kraft-3.8", 3: "mysql"},
                |                                         ^^^^^^^
-              = help: write `sim list releases` for all presets
+              = help: write `sim list releases` for all releases
         "#]],
     );
     check_sample(

@@ -70,8 +70,20 @@ impl Report for StepsReport<'_> {
 
     fn text(&self, out: &mut Output) {
         let (steps, outcome) = (self.steps, &self.outcome);
+        let mut events = timed::text::events(&outcome.answer.outcomes);
+        // A loss that the settings allow violates no property, so without an expectation the headline would read as an all-clear.
+        let has_expectation = outcome.played.is_none_or(|played| !played.expected.is_empty())
+            || steps.lines.iter().any(|line| line.number.is_none());
+        let has_loss = outcome.answer.outcomes.iter().any(answer::Outcome::is_loss);
+        if has_loss
+            && !has_expectation
+            && outcome.violated.is_none()
+            && outcome.answer.verdict() == answer::Verdict::AsExpected
+        {
+            outcomes::print(out, &std::mem::take(&mut events));
+        }
         outcomes::print_headline(out, outcome.answer.verdict(), &outcome.summary);
-        outcomes::print(out, &timed::text::events(&outcome.answer.outcomes));
+        outcomes::print(out, &events);
         match outcome.played {
             Some(played) => outcomes::print(out, &self.heading(played)),
             None => writeln!(
@@ -239,7 +251,7 @@ impl StepsReport<'_> {
                 } else {
                     "with at most one"
                 };
-                let text = format!("all runs {bound} delayed connection: none found. That is no proof");
+                let text = format!("all runs {bound} delayed connection: none found. That is not a proof");
                 return vec![Paragraph::Prose("searched", text)];
             }
             None if has_failed && self.steps.expects_trouble() => "until one order failed the expectation".to_owned(),

@@ -37,7 +37,11 @@ impl Report for CheckReport<'_> {
             Vec::new()
         };
         closing.extend(remarks(self));
-        closing.push(self.again.clone());
+        closing.extend(self.answer.new_bugs_line());
+        closing.extend(self.question.expected.exit_line(self.answer));
+        if self.answer.head().is_none() || !out.is_short() {
+            closing.push(self.again.clone());
+        }
         outcomes::print(out, &self.answer.lines(scenarios::catalogued, closing));
         if out.verbosity >= Verbosity::Verbose || self.args.coverage {
             print_details(out, self);
@@ -53,6 +57,7 @@ impl Report for CheckReport<'_> {
 
 /// Prints the violated properties, the bounds, and the statistics of the search.
 fn print_details(out: &mut Output, searched: &CheckReport<'_>) {
+    outcomes::print(out, &searched.answer.detail_lines());
     out.line("");
     if let Some(case) = searched.checked.counterexample() {
         let shortest = match searched.checked.outcome.cycles {
@@ -228,6 +233,10 @@ fn remarks(searched: &CheckReport<'_>) -> Vec<Line> {
     }
     if let Some(threshold) = &searched.question.expected.threshold {
         lines.extend(threshold.line(searched.answer));
+    }
+    if searched.args.scenario.is_none() && !searched.args.faults.is_empty() && scenario.brokers.len() == 2 {
+        let text = "this is the smallest cluster. For the three replicas of `explore`, begin with `sim check tour`";
+        lines.push(Line::Prose("note", text.to_owned()));
     }
     let is_smallest = searched.args.scenario.is_none() && searched.args.faults.is_empty();
     let has_old_rules = scenario

@@ -1,6 +1,7 @@
 //! `sim compare`: runs one experiment under several sets of rules, and shows where they diverge and how each one ends.
 
 mod of_steps;
+mod searched;
 
 use std::collections::BTreeSet;
 
@@ -12,10 +13,13 @@ use sim_cluster::compare::{
 use sim_cluster::losses::{Loss, LostRecord, State, names};
 use sim_cluster::play::{Options, Until, play};
 use sim_core::Span;
-use sim_diagnosis::answer::{Outcome, timed};
+use sim_diagnosis::answer::{Answer, Outcome, timed};
+use sim_formats::preset::{for_control, of_release};
 use sim_formats::scenario::schema::Scenario;
+use sim_formats::scenario::validate::needed_plane;
 use sim_formats::trace::TraceFile;
 use sim_steps::Steps;
+use sim_text::input::diagnostic::Kind;
 use sim_text::input::numbers::seconds;
 
 use super::Call;
@@ -53,6 +57,17 @@ impl Experiment {
         }
     }
 
+    /// Says how little it means that the sides agree.
+    fn limit(&self) -> &'static str {
+        match self {
+            Experiment::Trace(_) => "",
+            Experiment::Script(scenario) if scenario.script.is_empty() && scenario.meanwhile.is_empty() => {
+                " in this one run, in which no fault was injected. `sim explore` searches with faults"
+            }
+            Experiment::Script(_) => " in this one run, in which no fault was injected beyond the events of the script",
+        }
+    }
+
     fn scenario(&self) -> &Scenario {
         match self {
             Experiment::Trace(trace) => &trace.scenario,
@@ -61,7 +76,7 @@ impl Experiment {
     }
 }
 
-pub fn run(call: &mut Call<'_>, args: &Compare) -> CommandResult {
+pub fn run(call: &mut Call<'_>, args: &Compare, search: searched::SearchSide) -> CommandResult {
     if let (Some(preset), Some(_)) = (call.settings.preset_flag(), args.presets.first()) {
         let all = args.presets.join(",");
         let message = format!("--release {preset} has no effect here: --releases names the releases");
@@ -72,6 +87,7 @@ pub fn run(call: &mut Call<'_>, args: &Compare) -> CommandResult {
         call.ignores(message, help);
     }
     if let Some(steps) = steps::read(&args.input)? {
+        refuse_faults(args)?;
         return of_steps(call, args, &steps);
     }
     if !names_rules(args) {
@@ -79,21 +95,50 @@ pub fn run(call: &mut Call<'_>, args: &Compare) -> CommandResult {
         return Err(refusal.help("only a steps file is played under each release without them"));
     }
     // The scenario of a bug has no script, so only its trace can be compared.
-    let is_bug = traces::embedded(&args.input).is_some() && args.control.is_empty() && args.seed.is_none();
+    let is_bug = traces::embedded(&args.input).is_some()
+        && args.control.is_empty()
+        && args.seed.is_none()
+        && args.faults.is_empty();
     let is_bug = is_bug && input::built_in(&args.input).is_none_or(|builtin| builtin.scenario().script.is_empty());
     let experiment = if is_bug || loaded::is_trace(&args.input) {
         Experiment::Trace(Box::new(trace(call, args)?))
     } else {
-        let scenario = input::scenario(&args.input, &call.settings, |_| Ok(()), call.out)?;
+        let change = |scenario: &mut Scenario| overrides::faults(scenario, &args.faults);
+        let scenario = input::scenario(&args.input, &call.settings, change, call.out)?;
         Experiment::Script(Box::new(scenario))
     };
     if let (Experiment::Trace(_), false) = (&experiment, args.control.is_empty()) {
         return Err(CallError::usage("a trace belongs to one control plane")
             .help("compare a scenario instead: its script runs under each control plane"));
     }
+    compare(call, args, &experiment, search)
+}
+
+fn refuse_faults(args: &Compare) -> Result<(), CallError> {
+    if args.faults.is_empty() {
+        return Ok(());
+    }
+    let help = "the command `explore` adds faults to a script or to steps, also under several releases";
+    Err(CallError::usage("--faults needs at least one fault, and a scenario without a script").help(help))
+}
+
+fn compare(
+    call: &mut Call<'_>,
+    args: &Compare,
+    experiment: &Experiment,
+    search: searched::SearchSide,
+) -> CommandResult {
     let mut sides = Vec::new();
     let mut outcomes = Vec::new();
-    let variants = variants(call, args, &experiment, matches!(experiment, Experiment::Script(_)))?;
+    let variants = variants(call, args, experiment, matches!(experiment, Experiment::Script(_)))?;
+    let answers = match experiment {
+        Experiment::Script(_) => searched::answers(call, args, &variants, search)?,
+        Experiment::Trace(_) => Vec::new(),
+    };
+    if answers.is_empty() {
+        refuse_faults(args)?;
+    }
+    let exit = Exit::Expected.unless_interrupted(answers.iter().any(|(_, answer)| answer.is_interrupted));
     let has_one_plane =
         args.control.is_empty() && variants.windows(2).all(|pair| pair[0].1.control == pair[1].1.control);
     for (name, scenario) in variants {
@@ -102,12 +147,12 @@ pub fn run(call: &mut Call<'_>, args: &Compare) -> CommandResult {
         sides.push(side);
         outcomes.push(of_side);
     }
-    let differ = match &experiment {
+    let differ = match experiment {
         Experiment::Trace(_) => steps_apart(&sides),
         Experiment::Script(_) if has_one_plane => acts_apart(&sides, Counted::All),
         Experiment::Script(_) => acts_apart(&sides, Counted::Served),
     };
-    let (experiment, sides) = (&experiment, &sides);
+    let sides = &sides;
     call.answer(
         &CompareReport {
             args,
@@ -115,8 +160,9 @@ pub fn run(call: &mut Call<'_>, args: &Compare) -> CommandResult {
             sides,
             outcomes,
             differ,
+            answers,
         },
-        Exit::Expected,
+        exit,
     )
 }
 
@@ -189,12 +235,14 @@ fn variants(
     for preset in &args.presets {
         crate::settings::known_preset(preset)?;
         let change = |scenario: &mut Scenario| {
-            sim_formats::preset::for_control(preset, &scenario.control).clone_into(&mut scenario.preset);
+            for_control(preset, &scenario.control).clone_into(&mut scenario.preset);
             Ok(())
         };
         let mut bare = under_preset(scenario, &scenario.preset);
         if may_change_plane {
-            input::follow_preset(&mut bare, preset)?;
+            follow_release(&mut bare, args, preset)?;
+        } else {
+            refuse_other_controller(scenario, args, preset)?;
         }
         let scenario = input::apply_overrides(bare, &args.input, &call.settings, change, call.out)?;
         variants.push((preset.clone(), scenario));
@@ -239,6 +287,30 @@ fn variants(
     Ok(variants)
 }
 
+/// Gives a scenario the controller of a release. As in `sim explore`, the tour gets the usual one.
+fn follow_release(scenario: &mut Scenario, args: &Compare, release: &str) -> Result<(), CallError> {
+    match of_release(release, None) {
+        Ok(Some(usual)) if args.input == input::TOUR => input::follow_preset(scenario, usual),
+        _ => input::follow_preset(scenario, release),
+    }
+}
+
+/// Recorded steps name the messages of one kind of controller, so they cannot be repeated with the other.
+fn refuse_other_controller(scenario: &Scenario, args: &Compare, release: &str) -> Result<(), CallError> {
+    if needed_plane(&scenario.control, for_control(release, &scenario.control)).is_none() {
+        return Ok(());
+    }
+    let message = format!(
+        "these steps run on {}, and {release} has another kind of controller",
+        scenario.preset
+    );
+    let help = format!(
+        "`sim explore --release {}` searches each release instead",
+        args.presets.join(",")
+    );
+    Err(CallError::in_file(&args.input, Kind::Scenario, message).help(help))
+}
+
 /// The sides of an experiment, and the places where they differ.
 struct CompareReport<'c> {
     args: &'c Compare,
@@ -247,10 +319,16 @@ struct CompareReport<'c> {
     /// Those of each side.
     outcomes: Vec<Vec<Outcome>>,
     differ: Vec<Difference<'c>>,
+    /// The name and the answer of each side, if the sides were searched.
+    answers: Vec<(String, Answer)>,
 }
 
 impl Report for CompareReport<'_> {
     const SCHEMA: &'static str = "sim.compare/1";
+
+    fn names_gaps(&self) -> bool {
+        !self.answers.is_empty()
+    }
 
     fn text(&self, out: &mut Output) {
         let CompareReport {
@@ -259,7 +337,11 @@ impl Report for CompareReport<'_> {
             sides,
             outcomes,
             differ,
+            answers,
         } = self;
+        if !answers.is_empty() {
+            return crate::answers::outcomes::print(out, &searched::lines(args, answers));
+        }
         let what = match experiment {
             Experiment::Trace(trace) => {
                 let steps = counted(trace.steps.len(), "step");
@@ -267,8 +349,10 @@ impl Report for CompareReport<'_> {
             }
             Experiment::Script(scenario) => format!("{}, seed {}", scenario.name, args.seed.unwrap_or(0)),
         };
-        let rules = if args.control.is_empty() {
-            "sets of rules"
+        let rules = if args.vary.is_some() {
+            "settings"
+        } else if args.control.is_empty() {
+            "releases"
         } else {
             "control planes"
         };
@@ -276,7 +360,7 @@ impl Report for CompareReport<'_> {
         if !args.control.is_empty() {
             let presets = sides
                 .iter()
-                .map(|side| vec![format!("  {}", side.name), format!("preset {}", side.preset)]);
+                .map(|side| vec![format!("  {}", side.name), format!("release {}", side.preset)]);
             out.columns(&presets.collect::<Vec<_>>());
         }
         for difference in differ.iter().take(args.rows) {
@@ -286,7 +370,7 @@ impl Report for CompareReport<'_> {
         if differ.is_empty() && outages_differ {
             out.line("\nThe outages differ.");
         } else if differ.is_empty() {
-            out.line("\nNo difference.");
+            writeln!(out, "\nNo difference{}.", experiment.limit());
         } else if differ.len() > args.rows {
             let more = counted(differ.len() - args.rows, "more place");
             writeln!(out, "\n{more} that differ: --rows shows them.");
@@ -326,7 +410,7 @@ impl Report for CompareReport<'_> {
         let difference = |place: &Difference<'_>| json!({ "step": place.step(), "cells": each(&place.cells, cell) });
         let outages_differ = outages_differ(self.sides);
         let has_account = outages_differ || !self.args.control.is_empty();
-        json!({
+        let mut json = json!({
             "input": self.args.input,
             "kind": match self.experiment {
                 Experiment::Trace(trace) if trace.pace() == TimeModel::Free => "trace",
@@ -339,7 +423,11 @@ impl Report for CompareReport<'_> {
             "differences": each(&self.differ, difference),
             "outages_differ": outages_differ,
             "verdicts": each(self.sides.iter().zip(&self.outcomes), |(side, all)| side_json(side, all, has_account)),
-        })
+        });
+        for (at, (name, answer)) in self.answers.iter().enumerate() {
+            searched::add_json(&mut json["verdicts"][at], name, answer);
+        }
+        json
     }
 }
 

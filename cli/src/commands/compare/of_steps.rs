@@ -87,13 +87,13 @@ impl Report for ComparedSteps<'_> {
             let mut text = self.summary(side);
             for outcome in outcomes {
                 text += &match outcome.is_loss() && text.ends_with(" lost") {
-                    true => format!(" ({})", outcome.cause.label()),
+                    true => format!(" ({})", outcome.short_cause()),
                     false => format!("; {}", outcome.summary()),
                 };
             }
             vec![side.name.clone(), releases, text]
         };
-        out.table(&["rules", "releases", "outcome"], self.sides.iter().map(row));
+        out.table(&["variant", "releases", "outcome"], self.sides.iter().map(row));
     }
 
     /// # JSON: sim.compare.steps/1

@@ -10,13 +10,17 @@ mod report;
 mod row;
 mod rules;
 mod session;
+mod tour;
 
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 use models::config::TimeModel;
 use scenarios::ask;
 use scenarios::ask::question::Strategy;
+use sim_diagnosis::answer::Answer;
 use sim_formats::build::build;
+use sim_formats::scenario::schema::Scenario;
+use sim_formats::workload::KEYS;
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 
 use super::Call;
@@ -26,6 +30,7 @@ use crate::input::TOUR;
 use crate::parts::Parts;
 use crate::process::{crash, interrupt};
 use crate::search_host::SearchHost;
+use crate::subject::crash_for_each_wipe;
 use crate::{input, traces};
 use limits::{apply_flags, refuse_explorer};
 use row::Row;
@@ -51,7 +56,7 @@ pub fn run(call: &mut Call<'_>, args: &Explore) -> CommandResult {
     let is_quick = limits::is_tour(args) && args.budget.is_none();
     call.out.deferred = is_quick.then(Vec::new);
     apply_flags(call, args)?;
-    let sets = rules::of(call, args)?;
+    let sets = rule_sets(call, args)?;
     let (exit, rows) = answer(call, args, sets)?;
     let warnings = call.out.deferred.take().unwrap_or_default();
     call.out.problems(&warnings);
@@ -65,11 +70,22 @@ pub fn run(call: &mut Call<'_>, args: &Explore) -> CommandResult {
 pub fn merge(call: &mut Call<'_>, args: &Explore, parts: Parts) -> CommandResult {
     let mut saved = parts::SavedRuns::of(parts)?;
     apply_flags(call, args)?;
-    let mut sets = rules::of(call, args)?;
+    let mut sets = rule_sets(call, args)?;
     for set in &mut sets {
         set.question.sampling.saved_runs = Some(saved.runs_of(set)?);
     }
     answer(call, args, sets).map(|(exit, _)| exit)
+}
+
+fn rule_sets(call: &mut Call<'_>, args: &Explore) -> Result<Vec<RuleSet>, CallError> {
+    let settings = &call.settings;
+    let has_release = settings.preset().is_some() || !settings.releases.is_empty();
+    // The tour compares releases for one producer and three replicas. With others, the question is about the newest release.
+    let has_other_cluster = !settings.racks.is_empty() || settings.overridden_keys().any(|key| KEYS.contains(&key));
+    if limits::is_tour(args) && !has_release && !has_other_cluster {
+        return tour::rows(call, args);
+    }
+    rules::of(call, args)
 }
 
 /// Explores all sets of rules, and prints the answer.
@@ -81,17 +97,7 @@ fn answer(call: &mut Call<'_>, args: &Explore, sets: Vec<RuleSet>) -> Result<(Ex
         if interrupt::is_requested() {
             break;
         }
-        let scenario = &set.question.scenario;
-        crash::working_on(format!("{}, release {}", scenario.name, set.label));
-        call.out
-            .note(format_args!("exploring {} under {}", scenario.name, set.label));
-        let is_long = set.question.sampling.strategy == Strategy::Default && (!limits::is_tour(args) || time.is_some());
-        let host = SearchHost::new(call, time, &set.label, is_long.then_some(&set.file));
-        let findings = ask::explore(&set.question, &host).map_err(|problem| refusal(args, &set, *problem))?;
-        let early_traces = host.finish();
-        let row = Row::save(call, set, findings)?;
-        early_traces.replace_by(&row.answer);
-        rows.push(row);
+        rows.push(search(call, args, set, time)?);
     }
     let exit = Exit::worst(rows.iter().map(|row| row.exit)).unless_interrupted(interrupt::is_requested());
     let missing = rows
@@ -106,10 +112,54 @@ fn answer(call: &mut Call<'_>, args: &Explore, sets: Vec<RuleSet>) -> Result<(Ex
         elapsed: start.elapsed(),
     };
     crate::report::print(call.out, &report, Some(exit));
+    let unlisted = Vec::from_iter(
+        rows.iter()
+            .filter(|row| !row.is_listed())
+            .filter_map(|row| row.answer.head()?.trace.clone()),
+    );
+    if call.out.is_short() && !unlisted.is_empty() {
+        call.out
+            .hint(format_args!("-v also shows the losses in {}", unlisted.join(" and ")));
+    }
     if let Some(Err(refusal)) = missing {
         call.out.problems(&refusal.0);
     }
     Ok((exit, rows))
+}
+
+fn search(call: &mut Call<'_>, args: &Explore, set: RuleSet, time: Option<Duration>) -> Result<Row, CallError> {
+    let scenario = &set.question.scenario;
+    crash::working_on(format!("{}, release {}", scenario.name, set.label));
+    call.out
+        .note(format_args!("exploring {} under {}", scenario.name, set.label));
+    let is_long = set.question.sampling.strategy == Strategy::Default && (!limits::is_tour(args) || time.is_some());
+    let host = SearchHost::new(call, time, &set.label, is_long.then_some(&set.file));
+    let findings = ask::explore(&set.question, &host).map_err(|problem| refusal(args, &set, *problem))?;
+    let early_traces = host.finish();
+    let row = Row::save(call, set, findings)?;
+    early_traces.replace_by(&row.answer);
+    Ok(row)
+}
+
+/// Searches one side of `sim compare` as this command would, so that the two never disagree.
+pub fn search_side(
+    call: &mut Call<'_>,
+    args: &Explore,
+    name: &str,
+    mut scenario: Scenario,
+) -> Result<Answer, CallError> {
+    if limits::is_tour(args) {
+        crash_for_each_wipe(&mut scenario.faults);
+    }
+    let side = name.replace(|letter: char| !letter.is_ascii_alphanumeric() && letter != '.', "-");
+    let file = format!("{}-{side}", scenario.name);
+    let mut set = rules::set_of(call, args, scenario);
+    (set.label, set.file) = (name.to_owned(), file);
+    set.question.sampling.seeks_remedy = false;
+    if let Some((key, _)) = name.split_once('=') {
+        set.question.ask_about(key);
+    }
+    Ok(search(call, args, set, None)?.answer)
 }
 
 /// Places a problem in the scenario. If a script cannot have the random faults of `--faults`, it is an error of the call.

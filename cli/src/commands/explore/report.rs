@@ -11,8 +11,8 @@ use scenarios::bugs::embedded_bug;
 use scenarios::catalogued;
 use serde_json::{Value, json};
 use sim_cluster::losses::Loss;
-use sim_diagnosis::answer::text::{self, Line};
-use sim_diagnosis::answer::{Answer, Outcome, Verdict};
+use sim_diagnosis::answer::text::{Comparison, Line};
+use sim_diagnosis::answer::{Outcome, Verdict};
 use sim_formats::build::uncounted_losses;
 use sim_text::input::quote::quoted;
 
@@ -42,18 +42,61 @@ impl ExploreReport<'_> {
         (self.settings.timing == Timing::Shown).then_some(self.elapsed.as_millis() as u64)
     }
 
-    fn answer_lines(&self) -> Vec<Line> {
-        let (args, rows) = (self.args, self.rows);
-        let again = again(self.settings, args, rows).line();
-        match rows {
-            [] => Vec::new(),
-            [row] => row.answer.lines(catalogued, [remarks(self, row), vec![again]].concat()),
-            [first, ..] => {
-                let has_green = rows.iter().any(|row| row.explored.first.is_none());
-                let note = if has_green { strategy_note(self, first) } else { None };
-                comparison(rows, note.into_iter().chain([again]))
+    fn answer_lines(&self, is_short: bool) -> Vec<Line> {
+        let mut lines = match self.rows {
+            [] => return Vec::new(),
+            [row] if is_short => row.answer.lines(catalogued, remarks(self, row)),
+            [row] => {
+                let mut lines = [
+                    row.answer.lines(catalogued, remarks(self, row)),
+                    row.answer.detail_lines(),
+                ]
+                .concat();
+                if row.set.question.expected.threshold.is_none() {
+                    lines.extend(row.answer.new_bugs_line());
+                }
+                lines
             }
+            _ => self.comparison(is_short),
+        };
+        // With a time limit, the command as it was typed does not repeat the search.
+        if !is_short || self.args.budget.is_some() {
+            lines.push(again(self.settings, self.args, self.rows).line());
         }
+        lines
+    }
+
+    /// Returns the table for several rows, with the reason for the exit code.
+    fn comparison(&self, is_short: bool) -> Vec<Line> {
+        let mut rows = Vec::from_iter(self.rows.iter().filter(|row| !is_short || row.is_listed()));
+        rows.sort_by_key(|row| row.set.place.unwrap_or(usize::MAX));
+        let table = Comparison {
+            heading: "release",
+            rows: rows.iter().map(|row| (row.set.title.as_str(), &row.answer)).collect(),
+            has_story: self.settings.releases.is_empty(),
+        };
+        let mut lines = table.lines();
+        let stand_ins = rows.iter().filter_map(|row| row.set.later_rules.as_ref());
+        lines.splice(1..1, stand_ins.map(|rules| Line::Prose("", rules.to_string())));
+        for row in &rows {
+            let threshold = row.set.question.expected.threshold.as_ref();
+            let unmet = threshold.and_then(|threshold| Some(outcomes::label_and_text(threshold.line(&row.answer)?).1));
+            let unmet = unmet.or_else(|| unmet_claim(row));
+            lines.extend(unmet.map(|text| Line::Prose("expected", format!("in {}: {text}", row.set.title))));
+        }
+        if rows.iter().all(|row| row.exit == Exit::Expected) {
+            lines.extend(
+                rows.iter()
+                    .rev()
+                    .find_map(|row| row.set.question.expected.exit_line(&row.answer)),
+            );
+        }
+        lines.extend(
+            rows.iter()
+                .find(|row| row.explored.first.is_none())
+                .and_then(|row| strategy_note(self, row)),
+        );
+        lines
     }
 
     fn events(&self) -> u64 {
@@ -65,7 +108,7 @@ impl Report for ExploreReport<'_> {
     const SCHEMA: &'static str = "sim.explore/1";
 
     fn verdict(&self) -> Option<Verdict> {
-        match self.answer_lines().first()? {
+        match self.answer_lines(false).first()? {
             Line::Verdict(verdict, _) => Some(*verdict),
             Line::Prose(..) | Line::Whole(..) | Line::Bare(_) => None,
         }
@@ -73,7 +116,7 @@ impl Report for ExploreReport<'_> {
 
     fn text(&self, out: &mut Output) {
         let rows = self.rows;
-        outcomes::print(out, &self.answer_lines());
+        outcomes::print(out, &self.answer_lines(out.is_short()));
         if out.verbosity >= Verbosity::Verbose {
             out.line("");
             rows.iter().for_each(|row| print_violations(out, row));
@@ -109,25 +152,15 @@ impl Report for ExploreReport<'_> {
     }
 }
 
-/// Returns the answer for several sets of rules: one table, and the steps of its first outcome.
-fn comparison(rows: &[Row], closing: impl Iterator<Item = Line>) -> Vec<Line> {
-    let answers: Vec<(&str, &Answer)> = rows.iter().map(|row| (row.set.label.as_str(), &row.answer)).collect();
-    let unmet = rows.iter().filter(|row| row.exit != Exit::Expected);
-    let unmet = unmet.filter_map(|row| {
-        Some(Line::Prose(
-            "expected",
-            format!("of {}: {}", row.set.label, unmet_claim(row)?),
-        ))
-    });
-    text::comparison(&answers, unmet.chain(closing).collect())
-}
-
 /// Says how the result differs from the violation that was expected, or from `--expect holds`.
 fn unmet_claim(row: &Row) -> Option<String> {
     let claim = &row.set.question.expected.claim;
     match (&row.explored.first, row.exit) {
         _ if row.set.question.expected.threshold.is_some() => None,
-        (Some(lost), Exit::Unexpected) => Some(format!("{claim}, but {} is violated", lost.property)),
+        // That no violation was expected goes without saying.
+        (Some(lost), Exit::Unexpected) if row.set.question.expected.expects_violation() => {
+            Some(format!("{claim}, but {} is violated", lost.property))
+        }
         (None, Exit::Inconclusive) if !checks_nothing(row) && row.explored.vacuous.is_none() => {
             Some(format!("{claim}, but no run has one. That is INCONCLUSIVE"))
         }
@@ -176,13 +209,14 @@ fn remarks(report: &ExploreReport<'_>, row: &Row) -> Vec<Line> {
     if !question.scenario.properties.is_empty() && !row.explored.not_applicable.is_empty() && !checks_nothing(row) {
         lines.push(Line::Prose("unchecked", summary(&row.explored.not_applicable)));
     }
-    // That no violation was expected goes without saying.
     if question.expected.expects_violation() {
         lines.extend(unmet_claim(row).map(|text| Line::Prose("expected", text)));
     }
     if let Some(threshold) = &question.expected.threshold {
+        lines.extend(row.answer.new_bugs_line());
         lines.extend(threshold.line(&row.answer));
     }
+    lines.extend(question.expected.exit_line(&row.answer));
     lines.extend(suggest_exhaustive_search(args, row));
     lines
 }
@@ -357,11 +391,12 @@ fn suggest_exhaustive_search(args: &Explore, row: &Row) -> Option<Line> {
 ///
 /// - `rule_set`, `answer`: The release, and the word of its verdict.
 /// - `verdict`: `violated`, `none-found`, `inconclusive` or `not-applicable`. The last has exit code 3, and means that no property
-///   applies.
+///   applies. A loss that the settings allow violates no property, so read `answer` to see whether a record is lost.
 /// - `outcomes`, `helps`: See `docs/json.md#outcomes`.
 /// - `all_states`: Their number, if a search of all states has replaced the runs.
 /// - `bounded`: No run with one record loses it with up to `faults_without_delay` faults, or with up to `faults_with_one_delay` and a
-///   delay (see `docs/checking.md#how-a-search-works`).
+///   delay (see `docs/search.md#stages`).
+/// - `later_rules`: With a list of releases, see `docs/json.md#limits-of-a-result`.
 /// - `hollow`: The reason for `inconclusive`.
 /// - `gaps`: See `docs/json.md#gaps`.
 /// - `assumes`: What an answer without a loss takes for granted, each with its `text` and its `name`: `no-lag`, `no-controller-failure`,
@@ -426,6 +461,7 @@ fn row_json(row: &Row) -> Value {
         "search": row.explored.small_world.as_ref().map(search),
         "known": lost.and_then(|lost| lost.known),
         "violations": each(row.files.groups.iter().enumerate(), group),
+        "later_rules": row.set.later_rules,
         "hollow": row.explored.vacuous,
         "bounded": (bound.faults_without_delay > 0).then(|| {
             json!({ "faults_without_delay": bound.faults_without_delay, "faults_with_one_delay": bound.faults_with_delay })
@@ -445,7 +481,8 @@ fn row_json(row: &Row) -> Value {
 }
 
 /// The keys that the JSON of a row has only with a value.
-const OPTIONAL: [&str; 20] = [
+const OPTIONAL: [&str; 21] = [
+    "later_rules",
     "assumes",
     "stages",
     "bounded",

@@ -1,10 +1,10 @@
-//! Selects the sets of rules to explore: the scenario's own, or those of the tour.
+//! Selects what to search: one scenario, or that scenario under each release of a list.
 
 use models::config::TimeModel;
 use scenarios::ask::Question;
-use scenarios::builtin;
+use sim_diagnosis::answer::text::release_title;
+use sim_formats::fixes::LaterRules;
 use sim_formats::scenario::schema::{Client, Faults, Scenario};
-use sim_formats::workload::KEYS;
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 use sim_text::input::quote::quoted;
 
@@ -19,8 +19,14 @@ use crate::{input, overrides, steps};
 
 /// One scenario under one set of rules.
 pub struct RuleSet {
-    /// The name in the table.
+    /// The name in the JSON and in saved parts.
     pub label: String,
+    /// The name of its row in a table.
+    pub title: String,
+    /// The place of its row in a table. A row without one is shown only with `-v`.
+    pub place: Option<usize>,
+    /// The fixes that the model has, although the release that the user has named in a list does not.
+    pub later_rules: Option<LaterRules>,
     /// The base name of its trace files.
     pub file: String,
     /// Its scenario has the changes of the command line.
@@ -28,6 +34,17 @@ pub struct RuleSet {
 }
 
 impl RuleSet {
+    pub fn new(label: &str, question: Question) -> Self {
+        Self {
+            label: label.to_owned(),
+            title: release_title(&question.scenario, ""),
+            place: Some(0),
+            later_rules: None,
+            file: label.to_owned(),
+            question,
+        }
+    }
+
     /// Returns true if its runs are plays.
     pub fn has_script(&self) -> bool {
         !self.question.scenario.script.is_empty()
@@ -37,19 +54,28 @@ impl RuleSet {
 /// Returns the sets of rules for a call.
 pub fn of(call: &mut Call<'_>, args: &Explore) -> Result<Vec<RuleSet>, CallError> {
     let given = args.scenario.as_deref().unwrap_or(TOUR);
-    // The tour compares rules for one producer and three replicas. With others, the question is about the newest release.
-    if given == TOUR
-        && call.settings.preset().is_none()
-        && call.settings.racks.is_empty()
-        && !call.settings.overridden_keys().any(|key| KEYS.contains(&key))
-    {
-        let tour = builtin::tour().into_iter();
-        let sets = tour
-            .map(|stop| stop_of_the_tour(call, args, stop))
-            .collect::<Result<Vec<RuleSet>, CallError>>()?;
-        warn_in_search(call, &sets[0].question.scenario);
-        return Ok(sets);
+    if !call.settings.releases.is_empty() {
+        return of_each_release(call, args, given);
     }
+    Ok(vec![of_scenario(call, args, given)?])
+}
+
+/// Asks under each release of `--release a,b` exactly what a call with only that release would ask.
+fn of_each_release(call: &mut Call<'_>, args: &Explore, given: &str) -> Result<Vec<RuleSet>, CallError> {
+    let mut sets = Vec::new();
+    for name in call.settings.releases.clone() {
+        call.settings.flag("preset", Some(&name));
+        let mut set = of_scenario(call, args, given)?;
+        set.title = release_title(&set.question.scenario, &name);
+        set.later_rules = call.out.later_rules.take();
+        set.question.sampling.seeks_remedy = false;
+        sets.push(set);
+    }
+    call.settings.flag("preset", Some(""));
+    Ok(sets)
+}
+
+fn of_scenario(call: &mut Call<'_>, args: &Explore, given: &str) -> Result<RuleSet, CallError> {
     let scenario = steps::scenario_to_search(given, &call.settings, changes(args), call.out)?;
     if scenario.script.is_empty() {
         refuse_ignored_fields(&scenario, given)?;
@@ -61,7 +87,7 @@ pub fn of(call: &mut Call<'_>, args: &Explore) -> Result<Vec<RuleSet>, CallError
         overrides::applicable(&scenario, &args.property, TimeModel::Clock)?;
         refuse_explorer(args, "a script")?;
     }
-    Ok(vec![set_of(call, args, scenario)])
+    Ok(set_of(call, args, scenario))
 }
 
 /// Reads a scenario that has no script.
@@ -84,7 +110,7 @@ fn allows_faults(scenario: &Scenario, given: &str) -> Result<(), CallError> {
     Ok(())
 }
 
-fn set_of(call: &Call<'_>, args: &Explore, mut scenario: Scenario) -> RuleSet {
+pub fn set_of(call: &Call<'_>, args: &Explore, mut scenario: Scenario) -> RuleSet {
     let file = if is_tour(args) {
         expect_on_tour(&mut scenario, &args.faults);
         scenario.preset.clone()
@@ -93,26 +119,11 @@ fn set_of(call: &Call<'_>, args: &Explore, mut scenario: Scenario) -> RuleSet {
     } else {
         format!("{}-{}", scenario.name, scenario.preset)
     };
+    let label = scenario.preset.clone();
     RuleSet {
-        label: scenario.preset.clone(),
         file,
-        question: question(call, args, scenario),
+        ..RuleSet::new(&label, question(call, args, scenario))
     }
-}
-
-fn stop_of_the_tour(call: &mut Call<'_>, args: &Explore, stop: builtin::RuleSet) -> Result<RuleSet, CallError> {
-    let scenario = input::apply_overrides(stop.scenario, TOUR, &call.settings, changes(args), call.out)?;
-    overrides::applicable(&scenario, &args.property, TimeModel::Free)?;
-    let mut question = question(call, args, scenario);
-    // The table has no room for it.
-    question.sampling.seeks_remedy = false;
-    // With the faults of the tour, a row that expects a loss shows only that loss.
-    question.sampling.asks_for_all &= !args.faults.is_empty();
-    Ok(RuleSet {
-        label: stop.name.to_owned(),
-        file: stop.name.to_owned(),
-        question,
-    })
 }
 
 /// Applies the flags of this command to a scenario. The tour gets what a question needs: a consumer to ask about reads, and a

@@ -111,7 +111,7 @@ impl Effect {
             (None, _) => "safe",
         };
         match self.cause(catalogue) {
-            Some(cause) if !cause.is_allowed() => format!("{fate} ({})", cause.label()),
+            Some(cause) if !cause.is_allowed() => format!("{fate} ({cause})"),
             Some(_) | None => fate.to_owned(),
         }
     }
@@ -455,7 +455,7 @@ impl Advice {
 
 /// Describes a bug by which one broker loses records.
 fn quick_return(bug: &Outcome) -> String {
-    let (has_power_loss, cause) = (bug.faults.power > 0, bug.cause.label());
+    let (has_power_loss, cause) = (bug.faults.power > 0, &bug.cause);
     let lost = if has_power_loss {
         "its power or its disk"
     } else {

@@ -29,6 +29,7 @@ pub use checker::properties::Harm;
 pub use exit::Exit;
 pub use expected::{Claim, Expected, Threshold};
 pub use goal::{SearchEnd, SearchGoal};
+pub(crate) use outcome::FAULTS_THAT_DESTROY_DATA;
 pub use outcome::{Cause, NO_EXCEPTION, Outcome, STEP_ENDS};
 use sim_explorer::Bound;
 use sim_formats::scenario::schema::Scenario;
@@ -62,6 +63,10 @@ pub struct Answer {
     /// What a search that has found no loss takes for granted.
     pub assumptions: Vec<Assumption>,
     pub stages: StageEvents,
+    /// The seed of a random search.
+    pub seed: Option<u64>,
+    /// Whether a search of all states has found no loss, although another property is violated.
+    pub is_loss_ruled_out: bool,
     pub remedy: Option<Remedy>,
     /// Whether the user has ended the search.
     pub is_interrupted: bool,
@@ -156,6 +161,8 @@ impl Answer {
             gaps: Vec::new(),
             assumptions: Vec::new(),
             stages: StageEvents::new(),
+            seed: None,
+            is_loss_ruled_out: false,
             remedy: None,
             is_interrupted: false,
         }
@@ -188,6 +195,7 @@ impl Answer {
         self.violations.extend(other.violations);
         self.bound.faults_with_delay = self.bound.faults_with_delay.min(other.bound.faults_with_delay);
         self.bound.faults_without_delay = self.bound.faults_without_delay.min(other.bound.faults_without_delay);
+        self.is_loss_ruled_out &= other.is_loss_ruled_out;
         self.is_interrupted |= other.is_interrupted;
         if matches!(other.extent, Extent::Inconclusive(..)) {
             self.extent = other.extent;

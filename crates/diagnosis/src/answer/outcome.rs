@@ -2,6 +2,7 @@
 
 use checker::losses::Premise;
 use models::state::ledger::Excuse;
+use models::terms::Fault;
 use sim_explorer::{Delay, Relief, Timeouts};
 use sim_formats::scenario::schema::{FailOn, Faults};
 
@@ -22,6 +23,9 @@ use crate::small::{fault_count, small_scenario};
 pub const NO_EXCEPTION: &str = "no-exception";
 /// Stands for a property if Kafka's own classes never return from a step.
 pub const STEP_ENDS: &str = "step-ends";
+
+/// The faults by which a single broker loses data.
+pub(crate) const FAULTS_THAT_DESTROY_DATA: [Fault; 3] = [Fault::Power, Fault::Wipe, Fault::DirFail];
 
 /// Why it happens.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -112,15 +116,14 @@ impl Cause {
             ),
             Premise::Committed(Excuse::UncleanElection) => Self::allowed(
                 Allowed::UncleanElection,
-                "an unclean election chooses a leader that is not in sync, and the others copy its log",
+                "a replica that is not in sync can become the leader, and the others copy its log",
             ),
-            Premise::Committed(Excuse::CopiesDestroyed { promised: 1, .. }) => Self::allowed(
-                Allowed::OneCopyPromised,
-                "these settings promise only one copy of a record, and a disk has lost it",
-            ),
+            Premise::Committed(Excuse::CopiesDestroyed { promised: 1, .. }) => {
+                Self::allowed(Allowed::OneCopyPromised, "losing one copy can be enough")
+            }
             Premise::Committed(Excuse::CopiesDestroyed { promised, .. }) => Self::allowed(
                 Allowed::CopiesDestroyed,
-                &format!("min.insync.replicas promises {promised} copies of a record, and at least so many are gone"),
+                &format!("a record can be lost if as many disks lose it as min.insync.replicas ({promised})"),
             ),
             Premise::Committed(Excuse::UncleanShutdowns { promised, .. }) => Self::allowed(
                 Allowed::UncleanShutdowns,
@@ -328,6 +331,12 @@ impl Outcome {
         fault_count(&self.faults)
     }
 
+    /// Returns the number of faults that can destroy data. They are rarer than the other faults.
+    pub(crate) fn disk_fault_count(&self) -> usize {
+        let counts = FAULTS_THAT_DESTROY_DATA.map(|fault| usize::from(self.faults.number(fault)));
+        counts.iter().sum()
+    }
+
     /// Orders the outcomes of an answer. Of two with the same harm, a bug in a narrow race is the less likely, and then the one with more faults.
     pub fn rank(&self) -> impl Ord + use<> {
         // If the settings let a record vanish, the fix of a bug with the same harm would not help.
@@ -348,7 +357,7 @@ impl Outcome {
             self.harm,
             self.further_crashes,
             self.is_narrow() && !self.cause.is_allowed(),
-            (self.fault_count(), self.faults.power_all),
+            (self.fault_count(), self.faults.power_all, self.disk_fault_count()),
             !self.cause.is_allowed(),
             self.delays.as_ref().map_or(usize::MAX, Vec::len),
         )

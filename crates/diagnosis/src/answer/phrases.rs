@@ -15,6 +15,7 @@ use sim_formats::workload::{IDEMPOTENCE, IN_FLIGHT};
 
 use crate::catalogue::Catalogue;
 use crate::kinds::has_rack_faults;
+pub use crate::known::bug_name;
 
 /// Returns the noun for so many faults of a kind.
 fn noun(fault: Fault, number: u8) -> &'static str {
@@ -87,10 +88,17 @@ pub fn spent(faults: &Faults) -> String {
     }
 }
 
-/// Returns the faults of a race: `three crashes and four delays`.
-pub(super) fn spent_with_delays(faults: &Faults, delays: usize) -> String {
-    let delays = format!("{} delays", spelled(delays.try_into().unwrap_or(u8::MAX)));
-    prose_list(phrases(faults, spelled).into_iter().chain([delays]), "and")
+/// Returns the faults of a run for a table: `3 crashes and late messages`.
+pub(super) fn needs(faults: &Faults, is_narrow: bool) -> String {
+    let mut parts = phrases(faults, |number| number.to_string());
+    if is_narrow {
+        parts.push("late messages".to_owned());
+    }
+    if parts.is_empty() {
+        "no fault".to_owned()
+    } else {
+        prose_list(parts, "and")
+    }
 }
 
 /// Returns what is late, such as `metadata for broker 1`.
@@ -150,14 +158,6 @@ pub fn budget(faults: &Faults) -> String {
         0 => "no faults".to_owned(),
         1..=KINDS_NAMED => format!("up to {}", prose_list(kinds, "and")),
         many => format!("{many} kinds of faults"),
-    }
-}
-
-/// Returns the name of a bug as Kafka writes it: `KIP-101`, but `full-disk`.
-pub fn bug_name(name: &str) -> String {
-    match name.split_once('-') {
-        Some(("kip" | "kafka", number)) if number.parse::<u32>().is_ok() => name.to_uppercase(),
-        _ => name.to_owned(),
     }
 }
 

@@ -405,6 +405,11 @@ impl Narrator<'_> {
         if !ineligible.is_empty() && joined.is_none() {
             self.tell(Some(partition), Event::Ineligible(ineligible));
         }
+        // An election implies only that the old leader has left the ISR.
+        let followers = Vec::from_iter(left.iter().copied().filter(|id| Some(*id) != old.leader));
+        if old.leader.is_some() && old.leader != new.leader && !followers.is_empty() {
+            self.tell(Some(partition), Event::Left(followers));
+        }
         let event = match (new.leader, joined) {
             (Some(broker), _) if old.leader != new.leader && is_down(after, broker) => Event::ElectedWhileDown(broker),
             (Some(broker), _) if old.leader != new.leader => Event::Elected {

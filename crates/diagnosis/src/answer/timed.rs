@@ -18,7 +18,7 @@ use sim_core::Failure;
 use sim_formats::scenario::schema::{Scenario, Start};
 use sim_formats::trace::TraceFile;
 
-use super::{Cause, Harm, Outcome};
+use super::{Allowed, Cause, Harm, Outcome};
 use crate::case::Case;
 use crate::catalogue::Catalogue;
 use crate::judge::Judge;
@@ -166,6 +166,9 @@ impl Run {
             } else if let Cause::Allowed { risk, .. } = &mut outcome.cause {
                 *risk = risk.or_else(|| causes.expected_risk());
             }
+            if let Some(cause) = self.cause_behind_setting(&outcome, repeat, catalogue) {
+                outcome.cause = cause;
+            }
             if outcome.cause == Cause::New {
                 outcome.cause = causes.among(&all).unwrap_or(Cause::New);
             }
@@ -188,6 +191,32 @@ impl Run {
         }
         outcomes.sort_by_key(Outcome::rank);
         outcomes
+    }
+
+    /// A setting is not the cause of a loss if the same run also loses the record with its safer value. Returns the cause of that run.
+    fn cause_behind_setting(&self, loss: &Outcome, repeat: Option<Repeat<'_>>, catalogue: Catalogue) -> Option<Cause> {
+        // A search has already judged an outcome with a case.
+        let (Cause::Allowed { by, .. }, Harm::Lost, None) = (&loss.cause, loss.harm, &loss.case) else {
+            return None;
+        };
+        let (key, value) = match by {
+            Allowed::OneCopyPromised => ("min.insync.replicas", "2"),
+            Allowed::UncleanElection => ("unclean.leader.election.enable", "false"),
+            _ => return None,
+        };
+        let mut safer = self.scenario.clone();
+        if !safer.set(key, value) || safer == self.scenario {
+            return None;
+        }
+        let run = match repeat {
+            Some(repeat) => repeat(&safer)?,
+            None => Run::of_steps(&safer, self.built.config.pace, &self.decisions, 0)?,
+        };
+        let same = run
+            .outcomes(repeat, catalogue)
+            .into_iter()
+            .find(|other| other.is_loss() && other.subject == loss.subject)?;
+        (same.cause != Cause::New && !same.cause.is_same_as(&loss.cause)).then_some(same.cause)
     }
 
     /// Judges a violation without a clock as a search does, so that a trace keeps the cause with which it was saved.

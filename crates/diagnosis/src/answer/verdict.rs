@@ -94,7 +94,7 @@ impl fmt::Display for Verdict {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Harm(harm) => f.pad(&harm.word().to_uppercase()),
-            Self::NarrowLoss => f.pad("LOST in a narrow race"),
+            Self::NarrowLoss => f.pad("LOST"),
             Self::Violated => f.pad("VIOLATED"),
             Self::Holds => f.pad("HOLDS"),
             Self::NoneFound => f.pad("none found"),

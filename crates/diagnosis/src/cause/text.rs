@@ -4,6 +4,7 @@ use checker::causality::paragraph;
 use sim_core::words::{counted, grouped, truncated_list};
 
 use super::{Cause, Causes, Diagnosis, Evidence, Refutation};
+use crate::answer::{self, Outcome};
 use crate::known::{Known, KnownKind};
 use crate::search::Coverage;
 
@@ -19,15 +20,8 @@ impl Diagnosis {
             text += &cause.text(label);
             text += &paragraph("searched", None, &self.searched(cause));
         }
-        if !self.smallest_cure.is_empty() {
-            let rules = self.smallest_cure.iter().map(|(rule, value)| format!("{rule}={value}"));
-            let rules = rules.collect::<Vec<_>>().join(" and ");
-            let words = format!(
-                "no rule by itself, but {rules} together. The same steps still fail if one of them is missing."
-            );
-            text += &self.causes.without_single_rule(&words);
-        } else if self.causes.found.is_empty() && self.known.is_none() {
-            text += &self.causes.text();
+        if !self.smallest_cure.is_empty() || self.causes.found.is_empty() && self.known.is_none() {
+            text += &self.without_cause();
         }
         let labels = std::iter::once("no cause").chain(std::iter::repeat(""));
         for ((rule, value, refutation), label) in self.refuted.iter().zip(labels) {
@@ -39,6 +33,48 @@ impl Diagnosis {
             text += &paragraph(label, None, &words);
         }
         text
+    }
+
+    /// Returns one cause. `outcome` is what a search or a replay reports for the same violation, so that all commands agree.
+    pub fn short_text(&self, outcome: Option<&Outcome>) -> String {
+        let Some(outcome) = outcome.filter(|outcome| outcome.cause != answer::Cause::New) else {
+            return match (
+                self.known,
+                self.causes.labelled().min_by_key(|(_, label)| *label != "cause"),
+            ) {
+                (Some(bug), _) => known(bug),
+                (None, Some((cause, label))) => cause.text(label) + &paragraph("searched", None, &self.searched(cause)),
+                (None, None) => self.without_cause(),
+            };
+        };
+        let mut text = paragraph("cause", None, &outcome.cause_sentence());
+        let answer::Cause::Bug { known, .. } = outcome.cause else {
+            return text;
+        };
+        text += &paragraph("", None, &format!("sim list bugs {}", known.name));
+        if let Some(fix) = self
+            .causes
+            .found
+            .iter()
+            .find(|cause| known.fix().contains_key(cause.rule))
+            && let Some(parts) = &fix.parts
+        {
+            text += &paragraph("the bug", Some(parts.step), &parts.here);
+            text += &paragraph("if fixed", Some(parts.step), &parts.otherwise);
+        }
+        text
+    }
+
+    /// Says that no single rule is the cause, and which rules are the cause together.
+    fn without_cause(&self) -> String {
+        if self.smallest_cure.is_empty() {
+            return self.causes.text();
+        }
+        let rules = self.smallest_cure.iter().map(|(rule, value)| format!("{rule}={value}"));
+        let rules = rules.collect::<Vec<_>>().join(" and ");
+        let words =
+            format!("no rule by itself, but {rules} together. The same steps still fail if one of them is missing.");
+        self.causes.without_single_rule(&words)
     }
 
     /// Describes the search for a cause.

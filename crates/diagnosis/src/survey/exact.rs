@@ -4,6 +4,7 @@ use std::ops::ControlFlow;
 
 use checker::exact::Question;
 use checker::exact::{self, ExactOptions};
+use checker::properties::no_acked_loss;
 use checker::witness::{self, Reached};
 use models::Kafka;
 use models::terms::Fault;
@@ -49,6 +50,16 @@ impl Survey<'_> {
     /// Searches all states if that is quick, and adds the outcomes that it meets.
     pub fn prove(&mut self) -> Option<Proof> {
         self.prove_with(&self.open_properties())
+    }
+
+    /// Whether a quick search of all states shows that no acknowledged record is lost, whichever other properties are violated.
+    pub fn rules_out_losses(&self) -> bool {
+        let losses = self.applicable(|name| name == no_acked_loss::ABOUT.name);
+        if losses.is_empty() || self.loss().is_some() {
+            return false;
+        }
+        let proof = self.of(&checking(self.scenario(), &losses)).prove_with(&[]);
+        proof.is_some_and(|proof| proof.exercise.reached.has("record-acked"))
     }
 
     /// Whether the scenario is so small that [`prove`](Self::prove) tries it.

@@ -9,10 +9,11 @@ use sim_formats::scenario::schema::{Faults, Scenario};
 
 use super::bounded::WORK;
 use super::{ALLOWABLE, EVENTS, RaceLength, Survey};
-use crate::answer::{Cause, Harm, Outcome};
+use crate::answer::{Cause, FAULTS_THAT_DESTROY_DATA, Harm, Outcome};
 use crate::case::{Case, checking};
 use crate::remaining::NO_PROMISED_LOSS;
 use crate::remaining::Remaining;
+use crate::small::fault_count;
 
 /// The events of a search that continues a run. The harm is only a few moves away. The loss behind a verdict gets more.
 const EVENTS_TO_HARM: u64 = 3_000;
@@ -114,13 +115,7 @@ impl Survey<'_> {
 
     /// Looks for the worst outcome with fewer faults. Shrinking cannot find such a run if it has another order of events.
     pub fn minimise_faults(&mut self) {
-        // A search ends at the loss in a blackout, although the fault of one broker may be enough.
-        if self
-            .worst()
-            .is_some_and(|worst| worst.is_loss() && worst.faults.power_all > 0)
-        {
-            let mut milder = self.scenario().clone();
-            milder.faults.power_all = 0;
+        if let Some(milder) = self.with_milder_faults() {
             let mut survey = self.of(&milder).asking(self.also_asked);
             survey.search_with_few_delays(|harm| harm == Harm::Lost);
             survey.search_for_losses();
@@ -132,6 +127,25 @@ impl Survey<'_> {
         if let Some(sooner) = self.with_one_further_crash().or_else(|| self.with_few_delays()) {
             self.keep(sooner);
         }
+    }
+
+    /// A search ends at its first loss, although one broker may suffice in place of a blackout, or a shutdown in place of a second power
+    /// loss. Returns the scenario in which to look for that.
+    fn with_milder_faults(&self) -> Option<Scenario> {
+        let worst = self.worst().filter(|worst| worst.is_loss())?;
+        let mut milder = self.scenario().clone();
+        if worst.faults.power_all > 0 {
+            milder.faults.power_all = 0;
+            return Some(milder);
+        }
+        if worst.disk_fault_count() < 2 || worst.fault_count() >= fault_count(&milder.faults) {
+            return None;
+        }
+        let fault = FAULTS_THAT_DESTROY_DATA
+            .into_iter()
+            .max_by_key(|fault| worst.faults.number(*fault))?;
+        *milder.faults.number_mut(fault)? = worst.faults.number(fault) - 1;
+        Some(milder)
     }
 
     fn worst(&self) -> Option<&Outcome> {

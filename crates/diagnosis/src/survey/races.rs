@@ -19,7 +19,7 @@ use super::in_order::run_in_order;
 use crate::answer::{Cause, Outcome};
 use crate::assumptions::{Assumption, assumptions_of};
 use crate::case::checking;
-use crate::gaps::Gap;
+use crate::gaps::{Gap, lacks_timeouts};
 use crate::judge::Judged;
 use crate::kinds::{Kind, for_races};
 use crate::remaining::{NO_PROMISED_LOSS, Remaining};
@@ -30,6 +30,9 @@ const EVENTS_OF_FIRST_ROUND: u64 = 25_000;
 const DOUBLINGS_MAX: u64 = 3;
 /// The events of the first two rounds, which are enough for one fault.
 const EVENTS_OF_SHORT_SEARCH: u64 = 75_000;
+/// The events for three or more faults with ZooKeeper, without and with a flaw. Its rarer losses take millions of events to find.
+const EVENTS_OF_ZOOKEEPER: u64 = 775_000;
+const EVENTS_OF_ZOOKEEPER_FLAW: u64 = 4_975_000;
 /// Naming a cause takes as long as thousands of runs, so a round ends once it has met so many losses with a known cause.
 const REPEATED_LOSSES_MAX: u32 = 5;
 
@@ -46,7 +49,7 @@ impl RaceLength {
     /// For the bug behind an allowed loss.
     pub(super) const CONFIRMING: Self = Self([EVENTS_OF_SHORT_SEARCH, 175_000, 175_000]);
     /// For a variant of the question, such as one with other settings.
-    pub(super) const SHORT: Self = Self([EVENTS_OF_SHORT_SEARCH; 3]);
+    pub const SHORT: Self = Self([EVENTS_OF_SHORT_SEARCH; 3]);
     /// For a loss that is known, but with one fault less.
     pub(super) const SIMPLIFYING: Self = Self([EVENTS_OF_FIRST_ROUND, EVENTS_OF_FIRST_ROUND, EVENTS_OF_SHORT_SEARCH]);
 }
@@ -81,6 +84,8 @@ pub struct Races<'r> {
     can_allow_loss: bool,
     /// With more than three replicas, fewer of the runs hit the brokers of a race in the right order.
     has_many_replicas: bool,
+    /// The number of replicas if the cluster has ZooKeeper, whose races take many more steps.
+    zookeeper_replicas: Option<usize>,
 }
 
 struct RoundResult {
@@ -104,6 +109,12 @@ impl Races<'_> {
 impl<'s> Survey<'s> {
     pub fn begin_races<'r>(&self, goal: RaceGoal, jobs: usize, is_stopped: &'r (dyn Fn() -> bool + Sync)) -> Races<'r> {
         let config = Remaining::of(self.scenario()).built().config;
+        let replicas = config
+            .partitions
+            .iter()
+            .map(|placed| placed.assignment.len())
+            .max()
+            .unwrap_or(0);
         Races {
             goal,
             jobs,
@@ -115,7 +126,8 @@ impl<'s> Survey<'s> {
             allowed_at_loss: 0,
             flaw: Flaw::None,
             can_allow_loss: can_allow_loss(&config),
-            has_many_replicas: config.partitions.iter().any(|placed| placed.assignment.len() > 3),
+            has_many_replicas: replicas > 3,
+            zookeeper_replicas: config.has_zookeeper().then_some(replicas),
         }
     }
 
@@ -164,11 +176,19 @@ impl<'s> Survey<'s> {
             RaceGoal::AllCauses => RaceLength::ALL_CAUSES,
             RaceGoal::MainLoss | RaceGoal::Endless => RaceLength::MAIN,
         };
-        let of_cluster = match self.failures(2) {
-            0 => return 0,
-            1 => by_flaw[races.flaw as usize].min(EVENTS_OF_SHORT_SEARCH),
-            3.. if races.has_many_replicas => 2 * by_flaw[races.flaw as usize] + EVENTS_OF_FIRST_ROUND,
-            _ => by_flaw[races.flaw as usize],
+        let usual = by_flaw[races.flaw as usize];
+        let doubled = 2 * usual + EVENTS_OF_FIRST_ROUND;
+        let is_unanswered = !matches!(races.goal, RaceGoal::FirstLoss(_)) && self.loss().is_none();
+        let of_cluster = match (self.failures(2), races.zookeeper_replicas) {
+            (0, _) => return 0,
+            (1, _) => usual.min(EVENTS_OF_SHORT_SEARCH),
+            // A pause, a cut link or a stalled disk brings timeouts with it, which act as a third fault.
+            (2, _) if races.has_many_replicas && lacks_timeouts(self.scenario()) => doubled,
+            (3.., Some(_)) if is_unanswered && races.flaw != Flaw::None => EVENTS_OF_ZOOKEEPER_FLAW,
+            (3.., Some(3)) if is_unanswered => EVENTS_OF_ZOOKEEPER,
+            (3.., Some(4..)) if is_unanswered => 2 * EVENTS_OF_ZOOKEEPER + EVENTS_OF_FIRST_ROUND,
+            (3.., _) if races.has_many_replicas => doubled,
+            _ => usual,
         };
         // Only every second round has the quorum, or each kind of partition.
         let whole = of_cluster * races.clusters.len().min(2) as u64;

@@ -1,7 +1,11 @@
 //! Tries the usual advice against the worst outcome, and keeps the first change with which a search no longer finds it.
 
+use std::collections::BTreeSet;
+
+use checker::losses::Premise;
 use models::config::TimeModel;
 use models::rules::NEWEST;
+use models::state::ledger::Excuse;
 use sim_cluster::compare::Plane;
 use sim_explorer::Levels;
 use sim_formats::build::build;
@@ -11,19 +15,20 @@ use sim_formats::scenario::schema::{Control, Scenario};
 use super::bounded::WORK;
 use super::{ALLOWABLE, EVENTS, RaceLength, Survey};
 use crate::answer::{Allowed, Cause, Harm, Outcome, Remedy};
-use crate::case::{checking, first_error};
+use crate::case::{Case, checking, first_error};
+use crate::catalogue::Catalogue;
 use crate::gaps::Gap;
 
 const RELEASE: &str = "--release";
 const MIN_ISR: &str = "min.insync.replicas";
-/// A second change may answer what the first one leaves.
-const CHANGES_MAX: usize = 2;
+/// Each further change answers what the one before it leaves.
+const CHANGES_MAX: usize = 3;
 
 /// A setting with its new value.
 type Change = (&'static str, String);
 
 /// Returns the changes to try, the cheapest first.
-fn advice(outcome: &Outcome, scenario: &Scenario) -> Vec<Vec<Change>> {
+fn advice(outcome: &Outcome, scenario: &Scenario, catalogue: Catalogue) -> Vec<Vec<Change>> {
     let set = |key, value: &str| vec![(key, value.to_owned())];
     let mut all = match &outcome.cause {
         Cause::Allowed { by, .. } => match by {
@@ -44,7 +49,8 @@ fn advice(outcome: &Outcome, scenario: &Scenario) -> Vec<Vec<Change>> {
             _ => Vec::new(),
         },
         Cause::Bug { fixed_in: Some(_), .. } => vec![set(RELEASE, NEWEST)],
-        Cause::Bug { .. } if outcome.is_narrow() => vec![set(MIN_ISR, &replicas(scenario).to_string())],
+        // The bugs of ZooKeeper's controller have no fix, but they went away with it.
+        Cause::Bug { known, .. } if !affects(catalogue, &known.name, NEWEST) => vec![set(RELEASE, NEWEST)],
         Cause::Bug { .. } => Vec::new(),
         Cause::New => return Vec::new(),
     };
@@ -53,7 +59,27 @@ fn advice(outcome: &Outcome, scenario: &Scenario) -> Vec<Vec<Change>> {
     {
         all.push(set("flush.messages", "1"));
     }
+    // The further replica lets writes go on while one broker restarts.
+    if let Some(Premise::Committed(
+        Excuse::CopiesDestroyed { promised, .. } | Excuse::UncleanShutdowns { promised, .. },
+    )) = outcome.case.as_ref().and_then(Case::premise)
+        && outcome.disk_fault_count() > 0
+        && promised == 2
+    {
+        let more_replicas = if replicas(scenario) < 4 {
+            set("replication.factor", "4")
+        } else {
+            Vec::new()
+        };
+        all.push([more_replicas, set(MIN_ISR, "3")].concat());
+    }
     all
+}
+
+fn affects(catalogue: Catalogue, bug: &str, release: &str) -> bool {
+    catalogue()
+        .iter()
+        .any(|entry| entry.known.name == bug && entry.presets.contains(&release))
 }
 
 fn replicas(scenario: &Scenario) -> u64 {
@@ -77,7 +103,8 @@ fn price((key, value): &Change, scenario: &Scenario) -> Option<&'static str> {
     match *key {
         MIN_ISR if *value == replicas(scenario).to_string() => Some("Writes stop if a broker is down"),
         MIN_ISR if value == "2" => Some("Writes stop while only one replica is in sync"),
-        MIN_ISR => Some("Writes stop while fewer replicas are in sync"),
+        MIN_ISR => Some("Writes stop with fewer replicas in sync"),
+        "replication.factor" if value == "4" => Some("Each record takes the space of four copies"),
         _ => price_of(key),
     }
 }
@@ -96,45 +123,70 @@ impl Survey<'_> {
 
     fn remedy_after(&self, earlier: &[Change], outcome: &Outcome, changes_left: usize) -> Option<Remedy> {
         let changes_left = changes_left.checked_sub(1)?;
-        advice(outcome, self.scenario()).into_iter().find_map(|further| {
-            let mut changes = earlier.to_vec();
-            changes.retain(|(key, _)| further.iter().all(|(other, _)| other != key));
-            changes.extend(further);
-            let scenario = changed(self.scenario(), &changes)?;
-            let remedy = self.what_remains(outcome, &scenario)?;
-            if let Some(remaining) = &remedy.remaining {
-                let needs_more = remaining.fault_count() > outcome.fault_count()
-                    || remaining.is_narrow() && !remaining.cause.is_allowed();
-                if remaining.cause.is_same_as(&outcome.cause) {
-                    return None;
-                } else if !needs_more && let Some(better) = self.remedy_after(&changes, remaining, changes_left) {
-                    return Some(better);
+        advice(outcome, self.scenario(), self.catalogue)
+            .into_iter()
+            .find_map(|further| {
+                let mut changes = earlier.to_vec();
+                changes.retain(|(key, _)| further.iter().all(|(other, _)| other != key));
+                changes.extend(further);
+                let scenario = changed(self.scenario(), &changes)?;
+                let remedy = self.what_remains(outcome, &changes, &scenario)?;
+                if let Some(remaining) = &remedy.remaining {
+                    let needs_more = remaining.fault_count() > outcome.fault_count()
+                        || remaining.is_narrow() && !remaining.cause.is_allowed();
+                    if remaining.cause.is_same_as(&outcome.cause) {
+                        return None;
+                    } else if !needs_more && let Some(better) = self.remedy_after(&changes, remaining, changes_left) {
+                        return Some(better);
+                    }
                 }
-            }
-            let flag = |(key, value): &Change| match *key {
-                RELEASE => format!("{RELEASE} {value}"),
-                _ => format!("--set {key}={value}"),
-            };
-            let mut prices: Vec<&str> = changes.iter().filter_map(|change| price(change, &scenario)).collect();
-            if scenario.control != self.scenario().control {
-                prices.push("That needs a migration to KRaft");
-            }
-            Some(Remedy {
-                flags: changes.iter().map(flag).collect::<Vec<String>>().join(" "),
-                prices,
-                ..remedy
+                let flag = |(key, value): &Change| match *key {
+                    RELEASE => format!("{RELEASE} {value}"),
+                    _ => format!("--set {key}={value}"),
+                };
+                let mut prices: Vec<&str> = changes.iter().filter_map(|change| price(change, &scenario)).collect();
+                if scenario.control != self.scenario().control {
+                    prices.push("You must migrate to KRaft");
+                }
+                Some(Remedy {
+                    flags: changes.iter().map(flag).collect::<Vec<String>>().join(" "),
+                    prices,
+                    ..remedy
+                })
             })
+    }
+
+    /// Replays the run of an outcome with these changes, and returns its outcome if it still ends in the same way.
+    fn replayed_with(&self, found: &Outcome, changes: &[Change]) -> Option<Outcome> {
+        let case = found.case.as_ref()?;
+        // The steps of a ZooKeeper cluster mean nothing to KRaft.
+        let scenario = changed(&case.scenario, changes).filter(|changed| changed.control == case.scenario.control)?;
+        let judged = self
+            .judge
+            .for_scenario(&scenario)
+            .judge_whole(&case.repeated_in(&scenario)?);
+        Some(Outcome {
+            delays: found.delays.clone(),
+            ..Outcome::of(&judged, self.catalogue)
         })
     }
 
-    /// Searches a changed scenario for the harm of an outcome. Returns `None` if that says nothing.
-    fn what_remains(&self, outcome: &Outcome, scenario: &Scenario) -> Option<Remedy> {
+    /// Replays the runs that were found so far in a changed scenario, and searches it again. Returns `None` if that says nothing.
+    fn what_remains(&self, outcome: &Outcome, changes: &[Change], scenario: &Scenario) -> Option<Remedy> {
         let harm = outcome.harm;
         let is_about_harm =
             |name: &str| Harm::of(name) == harm && (ALLOWABLE.contains(&name) || harm == Harm::Duplicated);
         let properties = self.of(scenario).applicable(is_about_harm);
         let narrowed = checking(scenario, &properties);
         let mut survey = self.of(&narrowed);
+        let found = || {
+            self.outcomes
+                .iter()
+                .filter(|found| found.harm == harm && found.further_crashes == 0)
+        };
+        survey
+            .outcomes
+            .extend(found().filter_map(|found| self.replayed_with(found, changes)));
         let worst = |survey: &Survey<'_>| {
             let within_budget = survey
                 .outcomes
@@ -173,9 +225,16 @@ impl Survey<'_> {
             Gap::NotRuledOut(bug) if harm != Harm::Duplicated && harm != Harm::Reordered => Some(*bug),
             _ => None,
         });
+        let mut open_bugs: BTreeSet<&str> = open_bugs.collect();
+        // A bug can survive the change although its exact steps do not.
+        let other_bugs = found().filter(|found| !found.cause.is_allowed() && !found.is_like(outcome));
+        let other_bugs = other_bugs.filter_map(|found| found.cause.name());
+        open_bugs.extend(other_bugs.filter(|bug| affects(self.catalogue, bug, &scenario.preset)));
+        let remaining = worst(&survey);
+        open_bugs.retain(|bug| remaining.iter().all(|remaining| remaining.cause.name() != Some(bug)));
         (!(self.judge.is_stopped)()).then(|| Remedy {
-            remaining: worst(&survey),
-            open_bugs: open_bugs.collect(),
+            remaining,
+            open_bugs: Vec::from_iter(open_bugs),
             ..Remedy::default()
         })
     }

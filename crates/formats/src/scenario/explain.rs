@@ -131,7 +131,7 @@ pub fn explain(fault: &Fault, source: &Source<'_>, outline: &Outline) -> Diagnos
 fn fields_help(word: &str, expected: &[&str]) -> Text {
     let is_current = |name: &&str| current_name(name) == *name || !expected.contains(&current_name(name));
     let fields = listed(
-        &Vec::from_iter(expected.iter().copied().filter(is_current)),
+        Vec::from_iter(expected.iter().copied().filter(is_current)),
         FIELDS_SHOWN,
     );
     match did_you_mean(word, expected.iter().copied()) {

@@ -13,14 +13,12 @@ use sim_text::input::path::Path;
 use sim_text::input::quote::quoted;
 use sim_text::input::source::Source;
 
-use crate::fixes::LaterRules;
-use crate::preset::for_control;
 use crate::scenario::control_characters::control_characters;
 use crate::scenario::event::Event;
 use crate::scenario::gaps::Gaps;
 use crate::scenario::layout::{layout, line};
 use crate::scenario::names::Names;
-use crate::scenario::schema::Scenario;
+use crate::scenario::schema::{Control, Scenario};
 use crate::scenario::syntax::{PROBLEMS_MAX, parse, ron_options};
 use crate::scenario::validate::{Finding, Point, validate};
 
@@ -112,7 +110,7 @@ fn load_text(file: &str, decoded: &str, names: &Names<'_>) -> Result<Loaded, Vec
     let mut parsed = parse(&source, &outline);
     let mut problems = parsed.problems;
     if let Some(scenario) = &mut parsed.scenario {
-        resolve_release(scenario);
+        resolve_release(scenario, names);
         let mut findings = validate(scenario, names, &parsed.gaps);
         findings.extend(control_characters(scenario));
         findings.truncate(FINDINGS_MAX);
@@ -128,13 +126,19 @@ fn load_text(file: &str, decoded: &str, names: &Names<'_>) -> Result<Loaded, Vec
     }
 }
 
-/// Lets a file name its release as `--release` does, such as `3.9`. If the model would give that release later fixes, the name stays
-/// and is refused, because a scenario has no field that could carry the warning.
-fn resolve_release(scenario: &mut Scenario) {
-    let named = scenario.preset.clone();
-    scenario.preset = for_control(&named, &scenario.control).to_owned();
-    if LaterRules::of(&named, scenario).is_some() {
-        scenario.preset = named;
+/// Lets a file name its release as `3.9`, `kraft` or `zookeeper`. A version without a model of its own stays and is refused, because a
+/// scenario has no field that could carry the warning about later fixes.
+fn resolve_release(scenario: &mut Scenario, names: &Names<'_>) {
+    let (prefix, newest) = match scenario.control {
+        Control::ZooKeeper { .. } => ("zk-", "zookeeper"),
+        Control::Kraft { .. } | Control::KraftCombined { .. } => ("kraft-", "kraft"),
+    };
+    let is_meant = |name: &&&str| {
+        name.strip_prefix(prefix)
+            .is_some_and(|version| [version, newest].contains(&&*scenario.preset))
+    };
+    if let Some(name) = names.presets.iter().rfind(is_meant) {
+        (*name).clone_into(&mut scenario.preset);
     }
 }
 

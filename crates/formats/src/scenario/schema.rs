@@ -77,7 +77,7 @@ pub struct Scenario {
     /// `grown: [Topic((name: "later")), Broker(2)]`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub grown: Vec<Extension>,
-    /// The faults that a search may cause, or that `sim explore` adds to a script. Example: `faults: (kill: 1)`.
+    /// The faults that a search may cause, or that `sim explore` adds to a script. Example: `faults: (crash: 1)`.
     #[serde(default, skip_serializing_if = "is_default")]
     pub faults: Faults,
     /// The limits of a run or a search. Example: `bounds: (time: "60s")`.

@@ -171,6 +171,7 @@ impl<'s> ShortSearches<'s> {
         }
         if self.may_search {
             answer.remedy = answer.head().and_then(|head| self.survey.remedy(head));
+            answer.is_loss_ruled_out = answer.violated.is_some() && self.survey.rules_out_losses();
         }
         answer
     }

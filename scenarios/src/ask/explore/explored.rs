@@ -8,7 +8,7 @@ use checker::properties::applies::{NotApplicable, summary};
 use checker::shrink::Minimal;
 use sim_cluster::play::Played;
 use sim_core::words::counted;
-use sim_diagnosis::answer::{Answer, Doubt, Extent, Outcome, Violation};
+use sim_diagnosis::answer::{Answer, Doubt, Extent, Outcome, SearchStage, Violation};
 use sim_diagnosis::case::Case;
 use sim_diagnosis::gaps::{Exercise, Gap, Gaps, unmodelled_bugs};
 use sim_diagnosis::judge::Judged;
@@ -223,8 +223,6 @@ impl Explored {
         if self.first.is_none() {
             self.vacuous = self.why_vacuous(search).or(gaps.main_question);
         }
-        // A seed stands for many short runs, so a count such as "1 random run" would understate a search that needed few seeds.
-        let is_cut_short = search.question.has_short_searches() && self.tried.runs < search.question.seeds;
         let mut answer = with_extent(match (&self.coverage, &self.vacuous) {
             (Coverage::NoPropertyApplies, _) => {
                 let why = format!("no property was checked; {}", summary(&self.not_applicable));
@@ -233,11 +231,10 @@ impl Explored {
             (_, Some(why)) => Extent::Inconclusive(Doubt::Incomplete, why.clone()),
             (Coverage::Proved(proof), None) => Extent::AllStates(proof.states),
             (Coverage::Seeds, None) if has_ended_early => Extent::FirstViolation,
-            (Coverage::Seeds, None) if events_of_races > 0 || is_cut_short => {
-                Extent::Sample(counted(events_of_races + self.tried.events, "random event"))
-            }
-            (Coverage::Seeds, None) => Extent::Sample(counted(self.tried.runs, "random run")),
+            (Coverage::Seeds, None) => Extent::Sample(counted(events_of_races + self.tried.events, "random event")),
         });
+        answer.seed = Some(search.question.first_seed);
+        answer.stages.insert(SearchStage::Seeds, self.tried.events);
         if let Some((_, seed)) = self.tried.losing
             && !answer.outcomes.iter().any(Outcome::is_loss)
         {

@@ -27,7 +27,9 @@ pub(super) fn explore(search: &Search<'_>) -> Result<Findings<Explored>, Refusal
         .asking(question.sampling.also_asked)
         .counting_delays(question.sampling.strategy == Strategy::Default)
         .announcing(&announce);
-    let mut explored = if question.has_short_searches() {
+    let mut explored = if question.sampling.is_brief {
+        search_briefly(search, &mut survey)?
+    } else if question.has_short_searches() {
         take_turns(search, &mut survey)
     } else {
         run_seeds_first(search, &mut survey)?
@@ -117,6 +119,29 @@ fn search_few_delays(survey: &mut Survey<'_>) {
     }
 }
 
+/// Runs `races` until a loss, `few-delays` only if there is none, and the seeds.
+fn search_briefly(search: &Search<'_>, survey: &mut Survey<'_>) -> Result<Explored, Refusal> {
+    let length = if search.question.expected.expects_violation() {
+        RaceLength::MAIN
+    } else {
+        RaceLength::SHORT
+    };
+    survey.during(SearchStage::Races, |survey| survey.search_for_narrow_loss(length));
+    if survey.loss().is_none() {
+        survey.during(SearchStage::FewDelays, |survey| {
+            survey.search_with_few_delays(|harm| harm == Harm::Lost)
+        });
+    }
+    let mut seeds = Seeds::new(search);
+    seeds.run_all()?;
+    Ok(survey.during(SearchStage::Seeds, |survey| {
+        survey.count(seeds.events());
+        let explored = seeds.finish(None);
+        repeats::add_outcomes(search, survey, &explored, false);
+        explored
+    }))
+}
+
 /// Runs all seeds, for a scenario that waits for one violation, or for a user who has chosen how to sample.
 fn run_seeds_first(search: &Search<'_>, survey: &mut Survey<'_>) -> Result<Explored, Refusal> {
     let (question, mut seeds) = (search.question, Seeds::new(search));
@@ -148,7 +173,7 @@ fn run_seeds_first(search: &Search<'_>, survey: &mut Survey<'_>) -> Result<Explo
 fn explain(search: &Search<'_>, survey: &mut Survey<'_>, explored: &mut Explored) -> Answer {
     let (question, sampling) = (search.question, &search.question.sampling);
     let is_default = sampling.strategy == Strategy::Default;
-    let is_thorough = is_default && sampling.shrinks;
+    let is_thorough = is_default && sampling.shrinks && !sampling.is_brief;
     if is_thorough {
         // Shrinking keeps the order of a run, and another order may need fewer faults.
         survey.during(SearchStage::Explain, Survey::minimise_faults);

@@ -102,7 +102,7 @@ impl ClassesReport<'_> {
         let switches = phrases::switches(self.scenario);
         let settings = phrases::settings(&answer.scenario).join(", ");
         let classes = format!("real classes of Kafka {}{switches}, {settings}", self.version);
-        let mut lines = answer.lines_about(classes, Vec::new());
+        let mut lines = answer.lines_about(classes, Vec::from_iter(answer.new_bugs_line()));
         lines.retain(|line| !matches!(line, Line::Whole("replay", _)));
         let cluster = lines
             .iter()

@@ -51,7 +51,7 @@ pub fn run(call: &mut Call<'_>, args: &Explore, scenario: &Scenario, kafka: &Kaf
             let Ok(played) = result.map_err(|error| failure = Some(error)) else {
                 break 'search;
             };
-            let result = played.outcomes.first().map_or("none found", |outcome| &outcome.text);
+            let result = played.outcomes.first().map_or("clean", |outcome| &outcome.text);
             call.out.hint(format_args!("seed {}: {result}", played.journal.seed));
             let decides = played.outcomes.iter().any(|it| criteria.counts(it) && it.bug.is_none());
             runs.push(played);

@@ -8,7 +8,6 @@ use serde::{Serialize, Serializer};
 use sim_core::words::{labelled_list, plural};
 
 use super::{Event, Story, StoryStep};
-use crate::answer::Harm;
 
 impl fmt::Display for StoryStep {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -97,7 +96,7 @@ fn copies(holders: &[BrokerId], others: &[BrokerId]) -> String {
 
 impl Story {
     /// Returns its sentences. If there are more than `count_max`, it leaves out those that follow from the later ones.
-    pub(in crate::answer) fn sentences(&self, harm: Harm, count_max: usize) -> Vec<String> {
+    pub(in crate::answer) fn sentences(&self, count_max: usize) -> Vec<String> {
         let steps = self.steps.iter().map(|step| (step.to_string(), Some(&step.event)));
         let closing = self.closing.iter().map(|text| (text.clone(), None));
         // Each sentence has its event, unless it tells two.
@@ -124,11 +123,7 @@ impl Story {
             }
         }
         if sentences.len() > count_max {
-            sentences.retain(|(_, event)| match event {
-                Some(Event::Repair(_)) => false,
-                Some(Event::Appended(..) | Event::AppendedAgain(..)) => harm != Harm::Lost,
-                _ => true,
-            });
+            sentences.retain(|(_, event)| !matches!(event, Some(Event::Repair(_))));
         }
         sentences.into_iter().map(|(text, _)| text).collect()
     }
@@ -144,6 +139,6 @@ fn after_same_broker<'t>(previous: &str, sentence: &'t str) -> Option<&'t str> {
 
 impl Serialize for Story {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        self.sentences(Harm::Lost, usize::MAX).serialize(serializer)
+        self.sentences(usize::MAX).serialize(serializer)
     }
 }

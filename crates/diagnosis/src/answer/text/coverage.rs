@@ -1,15 +1,13 @@
-//! Words what a search has covered: the first sentence of a green, and how narrow a loss is.
+//! Words what a search has covered: the verdict without a finding, the effort, the assumptions and the warnings.
 
 use checker::properties;
 use models::terms::Fault;
 use sim_core::words::{counted, grouped, labelled_list, plural, prose_list};
 
 use super::Line;
-use crate::answer::{Answer, Cause, Extent, Harm, Origin, Outcome, phrases};
+use crate::answer::{Answer, Cause, Extent, Harm, Origin, Outcome, SearchStage, phrases};
 use crate::gaps::Gap;
 use crate::small::fault_count;
-
-const QUIET_FAULTS: &str = "faults come only while the cluster is quiet";
 
 impl Answer {
     pub(super) fn asks_about_losses(&self) -> bool {
@@ -53,45 +51,41 @@ impl Answer {
             .sum()
     }
 
-    /// Returns the runs with so many faults that were all searched, such as `with one record and no delay`.
+    /// Describes the runs with so many faults that were all searched without a loss.
     fn exhausted(&self, faults: usize) -> Option<String> {
         let with_delay = usize::from(self.bound.faults_with_delay);
-        let without_delay = usize::from(self.bound.faults_without_delay);
-        Some(match without_delay {
+        let timing = match usize::from(self.bound.faults_without_delay) {
             0 => return None,
-            _ if with_delay >= faults => "with one record and at most one delay".to_owned(),
-            _ if without_delay >= faults => "with one record and no delay".to_owned(),
-            fewer => format!("with one record, no delay and at most {}", counted(fewer, "fault")),
-        })
-    }
-
-    /// Like [`exhausted`](Self::exhausted), for a green about losses.
-    fn exhausted_within_budget(&self) -> Option<String> {
-        if self.asks_about_losses() {
-            self.exhausted(fault_count(&self.scenario.faults))
-        } else {
-            None
-        }
-    }
-
-    /// Names the delays of a loss, and for a narrow race the runs that lose nothing.
-    pub(super) fn race_lines(&self, head: &Outcome) -> Vec<Line> {
-        let Some(delays) = head.delays.as_ref().filter(|delays| !delays.is_empty()) else {
-            return Vec::new();
+            _ if with_delay >= faults => "at most one connection is slow".to_owned(),
+            without_delay if without_delay >= faults => "every message arrives on time".to_owned(),
+            fewer => format!(
+                "every message arrives on time, with at most {}",
+                counted(fewer, "fault")
+            ),
         };
-        let mut lines = vec![Line::Prose(
-            "late",
-            prose_list(delays.iter().copied().map(phrases::delay), "and"),
-        )];
-        if head.is_narrow()
-            && head.is_loss()
-            && let Some(runs) = self.exhausted(head.fault_count())
-        {
+        Some(format!(
+            "we found no loss when {timing}, if faults come only between requests (tested with one record)"
+        ))
+    }
+
+    /// Names the late messages of a loss, and the runs with better timing that lose nothing.
+    pub(super) fn timing_lines(&self) -> Vec<Line> {
+        let mut lines = Vec::new();
+        let head = self.head();
+        if let Some(delays @ [_, ..]) = head.and_then(|head| head.delays.as_deref()) {
             lines.push(Line::Prose(
-                "otherwise",
-                format!("none found {runs}, if {QUIET_FAULTS}"),
+                "late",
+                prose_list(delays.iter().copied().map(phrases::delay), "and"),
             ));
         }
+        let faults = match head {
+            Some(head) if head.is_narrow() && head.is_loss() => head.fault_count(),
+            None if self.asks_about_losses() && matches!(self.extent, Extent::Sample(_)) => {
+                fault_count(&self.scenario.faults)
+            }
+            Some(_) | None => return lines,
+        };
+        lines.extend(self.exhausted(faults).map(|text| Line::Prose("timing", text)));
         lines
     }
 
@@ -108,33 +102,44 @@ impl Answer {
             counted(self.records(), "record")
         };
         let faults = fault_count(&happened);
+        let condition = if self.gaps.iter().any(|gap| matches!(gap, Gap::LossWithLag(_))) {
+            " while all followers are in sync"
+        } else {
+            ""
+        };
         match &self.extent {
             Extent::AllStates(_) if self.asks_about_losses() && faults > 0 => format!(
-                "{} {} no acknowledged record, in any order of events with {records}",
+                "{} {} no acknowledged record{condition}, in any order of events with {records}",
                 phrases::spent(&happened),
                 plural(faults, "loses", "lose")
             ),
             Extent::AllStates(_) if self.records() == 0 => format!("with {budget}, {claim}, in any order of events"),
             Extent::AllStates(_) => format!("with {budget}, {claim}, in any order of events with {records}"),
-            Extent::Sample(runs) => {
-                let exhausted = self
-                    .exhausted_within_budget()
-                    .map(|runs| format!(", nor in any run {runs}"));
-                format!(
-                    "with {budget}, {claim} in {runs}{}. That is no proof.",
-                    exhausted.unwrap_or_default()
-                )
+            Extent::Sample(_) if self.asks_about_losses() => {
+                format!("no acknowledged record was lost with {budget}{condition}")
             }
+            Extent::Sample(_) => format!("with {budget}, {claim}"),
             Extent::FirstViolation => unreachable!("a violation has an outcome"),
             Extent::Inconclusive(_, why) => why.clone(),
         }
     }
 
-    pub(super) fn assumptions_line(&self) -> Option<Line> {
-        let assumptions = self.assumptions.iter().map(ToString::to_string);
-        // `sim check` says in its line `unchecked` that it leaves out all other faults.
-        (!self.assumptions.is_empty() && self.origin != Origin::Check)
-            .then(|| Line::Prose("assumes", prose_list(assumptions, "and")))
+    /// Returns the assumptions, and on request the flags that drop them.
+    pub(super) fn assumed(&self, has_flags: bool) -> Option<String> {
+        // `sim check` says in its row `unchecked` that it leaves out all other faults.
+        if self.assumptions.is_empty() || self.origin == Origin::Check {
+            return None;
+        }
+        let mut text = prose_list(self.assumptions.iter().map(ToString::to_string), "and");
+        let flags = Vec::from_iter(
+            self.assumptions
+                .iter()
+                .filter_map(|assumption| assumption.flag_to_drop()),
+        );
+        if has_flags && !flags.is_empty() {
+            text += &format!(". To test that too, add {}", flags.join(", and "));
+        }
+        Some(text)
     }
 
     /// Returns the known bugs for which the faults suffice, although no search has found their loss.
@@ -146,33 +151,77 @@ impl Answer {
         self.gaps.iter().filter_map(name).collect()
     }
 
-    /// Names those bugs beside losses that the settings allow, because such a bug would fail a test that the allowed loss passes.
-    pub(super) fn open_bugs_line(&self) -> Option<Line> {
-        let mut losses = self.outcomes.iter().filter(|outcome| outcome.is_loss()).peekable();
-        let bugs = self.open_bugs();
-        if bugs.is_empty() || losses.peek().is_none() || !losses.all(|loss| loss.cause.is_allowed()) {
-            return None;
+    /// Returns what the search has not covered, if that could change the answer.
+    pub(super) fn warnings(&self) -> Vec<String> {
+        let has_loss = self.head().is_some_and(Outcome::is_loss);
+        let matters = |gap: &&Gap| match gap {
+            Gap::Omitted(_) => true,
+            // The verdict names these faults, and the bugs share one sentence below.
+            Gap::Fault(_) | Gap::NotRuledOut(_) => false,
+            // Nothing else can undo a loss that was found.
+            _ => !has_loss,
+        };
+        let mut warnings = Vec::from_iter(self.gaps.iter().filter(matters).map(Gap::to_string));
+        // Such a bug would fail a test that an allowed loss passes.
+        let is_allowed = self
+            .outcomes
+            .iter()
+            .all(|outcome| !outcome.is_loss() || outcome.cause.is_allowed());
+        if is_allowed && !self.open_bugs().is_empty() {
+            let first = self.open_bugs()[0].to_lowercase();
+            let bugs = labelled_list("bug", self.open_bugs());
+            warnings.push(format!(
+                "a loss by the {bugs} is not ruled out: `sim list bugs {first}`"
+            ));
         }
-        let text = format!("a loss by the {} is not ruled out", labelled_list("bug", bugs));
-        Some(Line::Prose("not found", text))
+        warnings
     }
 
-    pub(super) fn extent_line(&self, head: Option<&Outcome>) -> Option<Line> {
+    /// Returns the events that were simulated for this question. A proof counts other work, and `explain` asks other questions.
+    pub(super) fn events(&self) -> u64 {
+        let stages = [SearchStage::FewDelays, SearchStage::Races, SearchStage::Seeds];
+        stages.iter().filter_map(|stage| self.stages.get(stage)).sum()
+    }
+
+    pub(super) fn searched_line(&self, head: Option<&Outcome>) -> Option<Line> {
+        let effort = match (self.seed, &self.extent) {
+            (Some(seed), _) if self.events() > 0 => {
+                Some(format!("{} with seed {seed}", counted(self.events(), "event")))
+            }
+            (_, Extent::Sample(runs)) => Some(runs.clone()),
+            _ => None,
+        };
+        let text = match (&self.extent, head) {
+            (Extent::AllStates(states), None) => format!("all {}: none found", counted(*states, "state")),
+            (Extent::AllStates(states), Some(_)) if self.origin == Origin::Check && self.violated.is_none() => {
+                format!(
+                    "all {} states. Each checked property HOLDS, because Kafka allows this",
+                    grouped(states)
+                )
+            }
+            (Extent::Inconclusive(_, why), Some(_)) => format!("INCONCLUSIVE for anything else: {why}"),
+            (Extent::Sample(_), None) if self.origin == Origin::Explore && self.scenario.script.is_empty() => {
+                format!("{}. That is not a proof; `sim check` can try for one", effort?)
+            }
+            (Extent::Sample(_), None) => format!("{}. That is not a proof", effort?),
+            _ => effort?,
+        };
+        Some(Line::Prose("searched", text))
+    }
+
+    /// Says whether the search has found anything beside the known bugs and what the settings allow.
+    pub fn new_bugs_line(&self) -> Option<Line> {
+        if self.head()?.cause == Cause::New {
+            return None;
+        }
         let has_bug = self.counted().any(|outcome| matches!(outcome.cause, Cause::Bug { .. }));
-        let (label, text) = match (&self.extent, head) {
-            (_, Some(head)) if head.cause == Cause::New => return None,
-            (Extent::Inconclusive(..) | Extent::FirstViolation, None) => return None,
-            (Extent::Inconclusive(_, why), Some(_)) => ("new bugs", format!("INCONCLUSIVE: {why}")),
-            (Extent::FirstViolation, Some(_)) => (
-                "new bugs",
-                "not searched, because the search ended here. `--fail-on new` searches on".to_owned(),
-            ),
-            (Extent::AllStates(states), None) => ("searched", format!("all {}: none found", counted(*states, "state"))),
-            (Extent::AllStates(states), Some(_)) if self.origin == Origin::Check && self.violated.is_none() => (
-                "searched",
-                format!("all {} states. Each checked property HOLDS", grouped(states)),
-            ),
-            (Extent::AllStates(states), Some(_)) => {
+        let text = match &self.extent {
+            Extent::Inconclusive(..) => return None,
+            Extent::AllStates(_) if self.origin == Origin::Check && self.violated.is_none() => return None,
+            Extent::FirstViolation => {
+                "not searched, because the search ended here. `--fail-on new` searches on".to_owned()
+            }
+            Extent::AllStates(states) => {
                 let fixes = if self.gaps.contains(&Gap::Timeouts) {
                     ", without the timeouts behind these faults"
                 } else if has_bug && self.violated.is_some() {
@@ -180,17 +229,18 @@ impl Answer {
                 } else {
                     ""
                 };
-                (
-                    "new bugs",
-                    format!("none found in all {} states{fixes}", grouped(states)),
-                )
+                format!("none found in all {} states{fixes}", grouped(states))
             }
-            (Extent::Sample(_), None) => {
-                self.exhausted_within_budget()?;
-                ("searched", format!("in the runs with one record, {QUIET_FAULTS}"))
-            }
-            (Extent::Sample(runs), Some(_)) => ("new bugs", format!("none found in {runs}. That is no proof")),
+            Extent::Sample(runs) => format!("none found in {runs}. That is not a proof"),
         };
-        Some(Line::Prose(label, text))
+        // Without a loss, these are among the warnings.
+        let ended = self
+            .gaps
+            .iter()
+            .filter(|gap| matches!(gap, Gap::EndedRuns(_)) && self.head().is_some_and(Outcome::is_loss));
+        Some(Line::Prose(
+            "new bugs",
+            ended.fold(text, |text, gap| format!("{text}; {gap}")),
+        ))
     }
 }

@@ -1,16 +1,19 @@
 //! Words the second line of a verdict: the other harms, and what the search does not cover.
 
+use std::collections::BTreeSet;
+
 use models::terms::Fault;
-use sim_core::words::{labelled_list, plural, prose_list};
+use sim_core::words::prose_list;
+use sim_text::renamed::current_name;
 
 use super::noun;
-use crate::answer::phrases::{self, bug_name};
+use crate::answer::phrases;
 use crate::answer::{Answer, Extent, Harm, Origin, Outcome};
 use crate::gaps::Gap;
 
 impl Answer {
     /// Names what the scenario asks for, and what has had less effect than a user would expect.
-    fn without_effect(&self) -> Vec<String> {
+    pub(super) fn without_effect(&self) -> Vec<String> {
         let never = |fault| match fault {
             Fault::Wipe | Fault::Shorten | Fault::RemoveFile | Fault::SpoilFile => {
                 format!("The fault {fault} NEVER HAPPENED: it needs a stopped broker, as with crash=1 or stop=1.")
@@ -18,9 +21,9 @@ impl Answer {
             Fault::Restore => {
                 format!("The fault {fault} NEVER HAPPENED: it needs two stops of a broker, as with crash=2.")
             }
-            _ => format!("The fault {fault} NEVER HAPPENED."),
+            _ => format!("The fault {} NEVER HAPPENED.", current_name(fault.name())),
         };
-        let mut sentences: Vec<String> = self.unused_faults().take(1).map(never).collect();
+        let mut sentences: Vec<String> = self.unused_faults().map(never).collect();
 
         if self.scenario.faults.wipe > 0 && self.unused_faults().all(|fault| fault != Fault::Wipe) {
             sentences.push("A wipe empties only the disk of a broker that has already stopped.".to_owned());
@@ -29,7 +32,10 @@ impl Answer {
             sentences.push("The search takes no backup of a running broker.".to_owned());
         }
         if self.scenario.clients.is_empty() && self.scenario.script.is_empty() && self.scenario.prelude.is_none() {
-            sentences.push("The scenario has NO PRODUCER, so it has no record to lose.".to_owned());
+            sentences.push(
+                "The scenario has NO PRODUCER, so it has no record to lose. `sim list scenarios tour` shows one."
+                    .to_owned(),
+            );
         }
         if phrases::predates_minimum(&self.scenario) {
             sentences
@@ -49,11 +55,7 @@ impl Answer {
         let mut sentences = Vec::new();
         let mut beside = self.beside_a_loss();
         if self.origin == Origin::Check && loss.delays.is_none() && !loss.cause.is_allowed() {
-            sentences.push("Its delays were not counted, so it may need a narrow race.".to_owned());
-        } else if loss.cause.name() == Some("lossy-restart") {
-            sentences.push(
-                "The broker must return while it is in the ISR: within seconds, or as its last member.".to_owned(),
-            );
+            sentences.push("It may also need several late messages, which this search does not count.".to_owned());
         } else if loss.story.has_overlapping_stops && beside.is_none() {
             beside = Some("The shutdowns overlap: wait for a complete ISR after each broker.".to_owned());
         }
@@ -68,59 +70,60 @@ impl Answer {
         }
         if head.is_some_and(|head| head.further_crashes > 0) && !self.outcomes.iter().any(Outcome::is_loss) {
             let within_budget = format!("With {}, no loss was found.", phrases::budget(&self.scenario.faults));
-            return Some([vec![within_budget], self.about_gaps(head)].concat().join(" "));
+            return Some([vec![within_budget], self.about_gaps()].concat().join(" "));
         }
-        let mut possible: Vec<&Outcome> = self
-            .outcomes
-            .iter()
-            .filter(|outcome| outcome.further_crashes == 0)
-            .collect();
-        let mut absent = self.watched.clone();
-        absent.retain(|harm| possible.iter().all(|outcome| outcome.harm != *harm) && *harm != Harm::BrokenInvariant);
-        absent.retain(|harm| *harm != Harm::BrokenTransaction || !self.gaps.contains(&Gap::PartialCommit));
-        absent
-            .retain(|harm| *harm != Harm::Lost || head.map_or(!self.asks_about_losses(), |head| head.relief.is_none()));
-        possible.retain(|outcome| {
-            head.is_none_or(|head| head.harm != outcome.harm) && outcome.harm < Harm::BrokenInvariant
-        });
-        // An outage that nobody has asked about stands only under `also`, and so does what the settings allow.
-        possible.retain(|outcome| (outcome.harm != Harm::Stuck || outcome.counts()) && !outcome.is_minor());
-        possible.sort_by_key(|outcome| outcome.harm);
-        possible.dedup_by_key(|outcome| outcome.harm);
         let mut sentences = self.without_effect();
-        if !possible.is_empty() {
-            let with_cause = |outcome: &&Outcome| match outcome.cause.is_allowed() {
-                true => outcome.effect(),
-                false => format!("{} ({})", outcome.effect(), outcome.cause.label()),
-            };
-            let start = if head.is_some() {
-                "Faults can also"
-            } else {
-                "But faults can"
-            };
-            sentences.push(format!(
-                "{start} {}.",
-                prose_list(possible.iter().map(with_cause), "and")
-            ));
+        if self.is_loss_ruled_out {
+            sentences.push("No acknowledged record is lost, in any order of events.".to_owned());
+        } else if head.is_some() && self.extent == Extent::FirstViolation && !self.outcomes.iter().any(Outcome::is_loss)
+        {
+            sentences.push("This search ended early, and does not say whether a record can be lost.".to_owned());
         }
-        let nouns = prose_list(absent.iter().map(|harm| noun(*harm)), "or");
-        // A search past a known bug has its fix, so it proves nothing about the release.
-        let is_proved = matches!(self.extent, Extent::AllStates(_)) && self.violated.is_none();
-        match &self.extent {
-            Extent::FirstViolation | Extent::Inconclusive(..) => {}
-            _ if absent.is_empty()
-                || self
-                    .gaps
-                    .iter()
-                    .any(|gap| matches!(gap, Gap::Unmodelled { .. } | Gap::NotRuledOut(_))) => {}
-            _ if is_proved => sentences.push(format!("There is no {nouns}.")),
-            _ if head.is_some_and(|head| head.harm == Harm::BrokenInvariant) => sentences.push(format!(
-                "No {nouns} was found. The search behind this violation was short."
-            )),
-            Extent::AllStates(_) | Extent::Sample(_) => sentences.push(format!("No {nouns} was found.")),
+        if self.outcomes.iter().any(Outcome::is_loss) {
+            sentences.push("Faults can also lose a record: see below.".to_owned());
         }
-        sentences.extend(self.about_gaps(head));
+        sentences.extend(self.absent_harms(|harm| harm == Harm::Lost || self.is_asked_by_name(harm)));
+        sentences.extend(self.about_gaps());
         (!sentences.is_empty()).then(|| sentences.join(" "))
+    }
+
+    /// Names the outcomes that the search has looked for and not found, unless the verdict does.
+    pub(super) fn absent_harms(&self, is_wanted: impl Fn(Harm) -> bool) -> Option<String> {
+        let head = self.head();
+        let is_absent = |harm: &&Harm| match harm {
+            _ if self
+                .outcomes
+                .iter()
+                .any(|outcome| outcome.harm == **harm && outcome.further_crashes == 0) =>
+            {
+                false
+            }
+            Harm::BrokenInvariant => false,
+            Harm::BrokenTransaction => !self.gaps.contains(&Gap::PartialCommit),
+            Harm::Lost => {
+                !self.is_loss_ruled_out && head.map_or(!self.asks_about_losses(), |head| head.relief.is_none())
+            }
+            _ => true,
+        };
+        let absent = self.watched.iter().filter(is_absent).filter(|harm| is_wanted(**harm));
+        let nouns = prose_list(absent.map(|harm| noun(*harm)), "or");
+        if nouns.is_empty()
+            || self
+                .gaps
+                .iter()
+                .any(|gap| matches!(gap, Gap::Unmodelled { .. } | Gap::NotRuledOut(_)))
+        {
+            return None;
+        }
+        Some(match &self.extent {
+            Extent::FirstViolation | Extent::Inconclusive(..) => return None,
+            // A search past a known bug has its fix, so it proves nothing about the release.
+            Extent::AllStates(_) if self.violated.is_none() => format!("There is no {nouns}."),
+            _ if head.is_some_and(|head| head.harm == Harm::BrokenInvariant) => {
+                format!("No {nouns} was found. The search behind this violation was short.")
+            }
+            Extent::AllStates(_) | Extent::Sample(_) => format!("No {nouns} was found."),
+        })
     }
 
     fn beside_a_loss(&self) -> Option<String> {
@@ -140,39 +143,16 @@ impl Answer {
         asks_otherwise.then(|| format!("But in this search, {}.", self.claim()))
     }
 
-    fn about_gaps(&self, head: Option<&Outcome>) -> Vec<String> {
-        let open = self.open_bugs();
-        let mut sentences = Vec::new();
-        if !open.is_empty() {
-            sentences.push(format!(
-                "A loss by the {} is NOT RULED OUT.",
-                labelled_list("bug", open)
-            ));
-        }
-        if self.gaps.iter().any(|gap| matches!(gap, Gap::LossWithLag(_))) {
-            sentences.push("If the followers lag, these faults DO LOSE a record.".to_owned());
-        }
-        if self.gaps.contains(&Gap::Timeouts) {
-            sentences.push("Timeouts are searched only in part.".to_owned());
-        }
-        if self.gaps.contains(&Gap::PartialCommit) {
-            sentences.push("The search can miss a transaction that commits in part.".to_owned());
-        }
-        let bug_of = |gap: &Gap| match gap {
-            Gap::ClosedRace { bug, .. } | Gap::Unmodelled { bug, .. } => Some(bug_name(bug)),
+    /// Warns of the limits that the row `however` then explains, for a reader who stops after the verdict.
+    fn about_gaps(&self) -> Vec<String> {
+        let warning = |gap: &Gap| match gap {
+            Gap::NotRuledOut(_) => Some("A loss by a known bug is NOT RULED OUT."),
+            Gap::Timeouts => Some("Timeouts are searched only in part."),
+            Gap::PartialCommit => Some("The search can miss a transaction that commits in part."),
+            Gap::ClosedRace { .. } | Gap::Unmodelled { .. } => Some("The search leaves out a known bug."),
             _ => None,
         };
-        let bugs: Vec<String> = self.gaps.iter().filter_map(bug_of).collect();
-        if !bugs.is_empty() {
-            sentences.push(format!("The search cannot reach the {}.", labelled_list("bug", bugs)));
-        } else if head.is_none_or(Outcome::is_minor)
-            && self
-                .gaps
-                .iter()
-                .any(|gap| !matches!(gap, Gap::Timeouts | Gap::NotRuledOut(_) | Gap::LossWithLag(_)))
-        {
-            sentences.push(format!("See the {} below.", plural(self.gaps.len(), "gap", "gaps")));
-        }
-        sentences
+        let warnings: BTreeSet<&str> = self.gaps.iter().filter_map(warning).collect();
+        warnings.into_iter().map(str::to_owned).collect()
     }
 }

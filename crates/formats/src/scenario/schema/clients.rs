@@ -18,7 +18,7 @@ pub use crate::scenario::producer::IN_FLIGHT_MAX;
 /// In a scenario without a script or a clock, a search also reorders the requests of groups and transactions. Its faults can then hit
 /// their coordinators, as in `scenarios/worlds/group-failover.ron` and `scenarios/worlds/transaction-failover.ron`. Such a scenario
 /// uses `Group`, `Member`, `Idempotent` or `Transactional`. These clients retry for ever, so each timeout counts against the fault
-/// budget `expiry`. So does the expiry of an idle transactional id, if you set `transactional.id.expiration.ms`.
+/// budget `timeout`. So does the expiry of an idle transactional id, if you set `transactional.id.expiration.ms`.
 ///
 /// To choose the brokers of a coordinator, list `__consumer_offsets` or `__transaction_state` in `topics`. Otherwise the topic has
 /// one partition, unless you set `offsets.topic.num.partitions` or `transaction.state.log.num.partitions`. If an operator adds
@@ -165,7 +165,7 @@ pub enum Client {
     },
     /// Has the behaviour and the defaults of the Java client of the release, or of librdkafka. With a script, its
     /// application sends every 100 ms. In a search it sends at any time, and each draw of the partitioner is explored. Each timeout
-    /// of a request or of a delivery then counts against the fault budget `expiry`.
+    /// of a request or of a delivery then counts against the fault budget `timeout`.
     ///
     /// Without idempotence, retries change the order of records. `sim check reordering` finds such a trace. The
     /// check holds with one request in flight, or with idempotence. Example:
@@ -206,7 +206,7 @@ pub struct Source {
 /// The way in which a member stops.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum MemberStop {
-    /// Its process may end, which counts against the fault budget `kill`.
+    /// Its process may end, which counts against the fault budget `crash`.
     Exit,
     /// It may send only heartbeats after a `JoinGroup`, which counts against the fault budget `pause`.
     Hang,

@@ -1,0 +1,182 @@
+//! Words the cause of an outcome: a setting that the user can change, a limit of Kafka, or a bug.
+
+use std::fmt;
+
+use super::Line;
+use crate::answer::phrases::bug_name;
+use crate::answer::story::Event;
+use crate::answer::{Allowed, Cause, Outcome};
+use crate::case::Case;
+
+const SUSPECTED: &str = "a suspected Kafka bug, not reported or fixed";
+
+/// Prints a few words for a table or a parenthesis, such as `known bug KIP-966`.
+impl fmt::Display for Cause {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Allowed {
+                by: Allowed::OneCopyPromised | Allowed::CopiesDestroyed,
+                ..
+            } => f.write_str("allowed by design: too many copies destroyed"),
+            Self::Allowed {
+                by: by @ Allowed::UncleanShutdowns,
+                ..
+            } => write!(f, "allowed by design: {by}"),
+            Self::Bug {
+                known, is_ours: true, ..
+            } => write!(f, "suspected bug {}", known.name),
+            Self::Allowed { .. } | Self::Bug { .. } | Self::New => f.write_str(&self.label()),
+        }
+    }
+}
+
+impl Cause {
+    /// Returns the released label that the JSON and the library have, such as `allowed: acks=1`. Text for people uses `Display`.
+    pub fn label(&self) -> String {
+        match self {
+            Self::Allowed { by, .. } => format!("allowed: {by}"),
+            Self::Bug { known, .. } if known.is_withdrawn => format!("error of the model: {}", known.name),
+            Self::Bug { known, is_ours, .. } if *is_ours => format!("{}, found by this project", known.name),
+            Self::Bug { known, .. } => format!("known bug {}", bug_name(&known.name)),
+            Self::New => "NEW".to_owned(),
+        }
+    }
+
+    /// Like [`label`](Self::label), with the first release that has a fix.
+    pub fn label_with_fix(&self) -> String {
+        self.label() + &self.first_fix()
+    }
+
+    /// Returns `, fixed in 0.11.0`, or nothing.
+    fn first_fix(&self) -> String {
+        let Self::Bug {
+            fixed_in: Some(releases),
+            ..
+        } = self
+        else {
+            return String::new();
+        };
+        format!(
+            ", fixed in {}",
+            releases.split([' ', ',', ';']).next().unwrap_or(releases)
+        )
+    }
+
+    /// Returns the row `cause`.
+    pub fn lines(&self) -> Vec<Line> {
+        vec![Line::Prose("cause", self.sentence() + &self.reference())]
+    }
+
+    /// Returns the command that describes a bug, as the end of a sentence.
+    fn reference(&self) -> String {
+        match self {
+            Self::Bug { known, .. } => format!(". See `sim list bugs {}`", known.name),
+            Self::Allowed { .. } | Self::New => String::new(),
+        }
+    }
+
+    fn sentence(&self) -> String {
+        match self {
+            Self::Allowed { why, .. } => format!("Kafka allows this: {why}"),
+            Self::Bug {
+                known,
+                is_ours: true,
+                fixed_in: None,
+            } => format!("{SUSPECTED}: {}", known.title),
+            Self::Bug { known, .. } => format!("{self}{}: {}", self.first_fix(), known.title),
+            Self::New => "NEW: neither your settings nor a known bug of this release explain this".to_owned(),
+        }
+    }
+}
+
+impl Outcome {
+    /// Returns the row `cause`. Unlike [`Cause::lines`], it knows the faults and the settings of the run.
+    pub fn cause_lines(&self) -> Vec<Line> {
+        let story_shows_bug = self
+            .story
+            .steps
+            .iter()
+            .any(|step| matches!(step.event, Event::ProposalDropped(_)));
+        let sentence = match self.cause.name() {
+            Some("forgotten-proposal") if story_shows_bug => SUSPECTED.to_owned(),
+            Some("lossy-restart") if !self.cause.is_allowed() => format!(
+                "{}: a broker stays in the ISR without its records if it returns within seconds, or as the last member",
+                self.cause
+            ),
+            _ => self.cause_sentence(),
+        };
+        vec![Line::Prose("cause", sentence + &self.cause.reference())]
+    }
+
+    pub(crate) fn cause_sentence(&self) -> String {
+        match (&self.cause, self.setting_to_blame()) {
+            _ if self.is_lost_in_blackout() => {
+                "a limit of Kafka: brokers acknowledge a record before they flush it, so if all of them lose power, no number of \
+                 replicas keeps it"
+                    .to_owned()
+            }
+            (Cause::Allowed { by: Allowed::UncleanElection | Allowed::OneCopyPromised, why, .. }, Some(setting)) => {
+                format!("your settings allow this: with {setting}, {why}")
+            }
+            (Cause::Allowed { why, .. }, Some(_)) => format!("your settings allow this: {why}"),
+            _ => self.cause.sentence(),
+        }
+    }
+
+    /// Returns the cause in a few words.
+    pub fn short_cause(&self) -> String {
+        match (&self.cause, self.setting_to_blame()) {
+            _ if self.is_lost_in_blackout() => format!("allowed: {}", Allowed::AllLosePower),
+            (
+                Cause::Allowed {
+                    by: Allowed::OneCopyPromised,
+                    ..
+                },
+                Some(setting),
+            ) => format!("allowed: {setting}"),
+            _ => self.cause.to_string(),
+        }
+    }
+
+    pub(super) fn short_cause_with_fix(&self) -> String {
+        self.short_cause() + &self.cause.first_fix()
+    }
+
+    fn is_lost_in_blackout(&self) -> bool {
+        let Cause::Allowed { by, .. } = self.cause else {
+            return false;
+        };
+        self.faults.power_all > 0 && matches!(by, Allowed::OneCopyPromised | Allowed::CopiesDestroyed)
+    }
+
+    /// Returns the setting that allows this outcome. There is none if the faults are more than any usual settings survive.
+    fn setting_to_blame(&self) -> Option<String> {
+        let Cause::Allowed { by, .. } = self.cause else {
+            return None;
+        };
+        let has_followers = |case: &Case| {
+            case.scenario
+                .topics
+                .iter()
+                .any(|topic| case.scenario.replication_of(topic) > 1)
+        };
+        let setting = match (by, &self.case) {
+            (Allowed::AcksNone | Allowed::AcksOne | Allowed::NoIdempotence | Allowed::ResetToLatest, _) => {
+                &by.to_string()
+            }
+            (Allowed::UncleanElection, _) if !self.faults.admin.is_empty() => return None,
+            (Allowed::UncleanElection, Some(case)) if case.scenario.unclean_recovery().is_some() => {
+                "unclean.recovery.strategy=aggressive"
+            }
+            (Allowed::UncleanElection, _) => "unclean.leader.election.enable=true",
+            (Allowed::OneCopyPromised, Some(case)) if !has_followers(case) => "replication.factor=1",
+            (Allowed::OneCopyPromised, Some(case)) if case.needs_unclean_setting() => {
+                "unclean.leader.election.enable=true and min.insync.replicas=1"
+            }
+            (Allowed::OneCopyPromised, Some(_)) => "min.insync.replicas=1",
+            (Allowed::OneCopyPromised, None) => "a single in-sync replica",
+            _ => return None,
+        };
+        Some(setting.to_owned())
+    }
+}
