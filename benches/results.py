@@ -26,9 +26,9 @@ SEARCHES = [
     "two-records.ron --reduce none",
     "two-records.ron --reduce eager",
     "two-records.ron",
-    "two-records.ron --faults kill=1,reset=1",
-    "two-records.ron --faults kill=1,late=1",
-    "two-records.ron --faults kill=1,expiry=1 --expect any",
+    "two-records.ron --faults crash=1,reset=1",
+    "two-records.ron --faults crash=1,late=1",
+    "two-records.ron --faults crash=1,timeout=1 --expect any",
     "two-leader-changes.ron",
     "two-in-flight.ron",
     "transaction-failover.ron",
@@ -70,7 +70,7 @@ def specification(line):
 
 
 def exploration():
-    line = "tour --preset kraft-4.4 --runs 10000 --jobs 1"
+    line = "tour --release kraft-4.4 --runs 10000 --jobs 1"
     found, _, cost = answer("explore", *line.split())
     return {"arguments": line, "events": found["events"], **cost}
 

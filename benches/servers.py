@@ -52,7 +52,7 @@ def search(command: list[str], folder: Path) -> tuple[list[str], list[Usage]]:
             for line in sim.stderr or []:
                 if line.startswith("seed ") and (usage := usage_of_jvm(sim.pid)):
                     usages.append(usage)
-                if not line.endswith("no harm\n"):
+                if not line.endswith("clean\n"):
                     print(" ", line, end="", flush=True)
         answer.seek(0)
         return [run["digest"] for run in json.load(answer)["runs"]], usages

@@ -60,12 +60,12 @@ RACES = [
 # Each fault with the further ones with which all properties hold. Only searches that end within seconds are here.
 PAIRS = {
     "kraft-4.4": {
-        "reset": "kill power stop reset late",
-        "late": "kill power stop late",
-        "wipe": "kill power stop dir-fail",
+        "reset": "crash power stop reset late",
+        "late": "crash power stop late",
+        "wipe": "crash power stop dir-fail",
     },
     "zk-3.9": {
-        "reset": "kill pause cut cut-one-way expiry reset late slow-disk",
+        "reset": "crash pause cut cut-one-way timeout reset late slow-disk",
         "late": "late slow-disk",
         "slow-disk": "slow-disk",
         "wipe": "stop",

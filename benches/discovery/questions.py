@@ -10,10 +10,12 @@ import argparse
 import json
 import os
 import random
+import signal
 import statistics
 import subprocess
 import sys
 import tempfile
+import time
 from pathlib import Path
 from typing import NamedTuple
 
@@ -78,12 +80,26 @@ def draw(draws: random.Random, has_quorum: bool) -> Question:
     return Question(draws.choice(ZOOKEEPER + KRAFT), None, replicas, min(replicas, draws.choice([1, 2, 2, 2, 3])), faults)
 
 
-def ask(sim: Path, verb: str, question: Question, *flags: str) -> Answer:
+def interrupt_after(pid: int, seconds: float) -> None:
+    """Interrupts a process once it has used this processor time. `--budget` counts wall time, which a busy machine cuts short."""
+    while True:
+        state, *fields = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
+        if state == "Z":
+            return
+        if int(fields[10]) + int(fields[11]) >= seconds * os.sysconf("SC_CLK_TCK"):
+            os.kill(pid, signal.SIGINT)
+            return
+        time.sleep(0.1)
+
+
+def ask(sim: Path, verb: str, question: Question, *flags: str, seconds: float | None = None) -> Answer:
     with tempfile.TemporaryDirectory() as folder, tempfile.TemporaryFile() as stdout:
         command = [str(sim), verb, *question.words(Path(folder)), *flags, "--jobs", "1", "--no-config", "--format", "json"]
         process = subprocess.Popen(command, cwd=folder, stdout=stdout, stderr=subprocess.DEVNULL)
+        if seconds:
+            interrupt_after(process.pid, seconds)
         _, status, used = os.wait4(process.pid, 0)
-        if os.waitstatus_to_exitcode(status) not in (0, 1, 3):
+        if os.waitstatus_to_exitcode(status) not in (0, 1, 3, 130):
             sys.exit(f"{' '.join(command)} has failed for {question}")
         stdout.seek(0)
         answer = json.load(stdout)
@@ -96,9 +112,9 @@ def refutation(sim: Path, question: Question, answers: list[Answer]) -> str | No
     """Returns the search that finds a loss, if one does. The first answer is that of `sim`."""
     if any(answer.is_lost for answer in answers):
         return "the other build"
-    if ask(sim, "check", question, "--budget", f"{SECONDS_OF_CHECK}s").is_lost:
+    if ask(sim, "check", question, seconds=SECONDS_OF_CHECK).is_lost:
         return "sim check"
-    if ask(sim, "explore", question, "--seed", "1", "--budget", f"{round(10_000 * answers[0].seconds)}ms").is_lost:
+    if ask(sim, "explore", question, "--seed", "1", "--budget", "600min", seconds=10 * answers[0].seconds).is_lost:
         return "ten times the budget"
     return None
 
@@ -121,13 +137,13 @@ def main() -> None:
         is_open = answers[-1][0].word == "none found" and not given.no_refute
         by = refutation(programs[0], question, answers[-1]) if is_open else None
         refuted += by is not None
-        results = "  ".join(f"{one.word} in {one.seconds:.1f} s, {one.megabytes} MB" for one in answers[-1])
+        results = "  ".join(f"{one.word} in {one.seconds:.2f} s, {one.megabytes} MB" for one in answers[-1])
         print(f"{' '.join(map(str, question))}: {results}{f'  REFUTED by {by}' if by else ''}", flush=True)
     if not given.no_refute:
         print(f"refuted: {refuted} of {sum(row[0].word == 'none found' for row in answers)} answers `none found`")
     for program, column in zip(programs, zip(*answers, strict=True), strict=True):
         median, most = statistics.median(one.seconds for one in column), max(one.megabytes for one in column)
-        print(f"{program}: {sum(one.is_lost for one in column)} losses, a median of {median:.1f} s, at most {most} MB")
+        print(f"{program}: {sum(one.is_lost for one in column)} losses, a median of {median:.2f} s, at most {most} MB")
 
 
 if __name__ == "__main__":
