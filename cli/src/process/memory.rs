@@ -7,7 +7,7 @@ use sysinfo::{ProcessRefreshKind, ProcessesToUpdate, System};
 /// The limit on a machine that does not report its memory.
 const FALLBACK_BYTES: u64 = 4 << 30;
 /// Memory of the program before it searches: its code, the scenario and the stacks of its threads.
-const PROGRAM_BYTES: u64 = 40 << 20;
+const PROGRAM_BYTES: u64 = 56 << 20;
 
 /// Returns half of the memory of the machine, or of its container.
 pub fn default_limit() -> u64 {
