@@ -52,7 +52,7 @@ impl ExploreReport<'_> {
                     row.answer.detail_lines(),
                 ]
                 .concat();
-                if row.set.question.expected.threshold.is_none() {
+                if !asks_for_new_bugs(self.args, row) {
                     lines.extend(row.answer.new_bugs_line());
                 }
                 lines
@@ -212,13 +212,20 @@ fn remarks(report: &ExploreReport<'_>, row: &Row) -> Vec<Line> {
     if question.expected.expects_violation() {
         lines.extend(unmet_claim(row).map(|text| Line::Prose("expected", text)));
     }
-    if let Some(threshold) = &question.expected.threshold {
+    if asks_for_new_bugs(args, row) {
         lines.extend(row.answer.new_bugs_line());
+    }
+    if let Some(threshold) = &question.expected.threshold {
         lines.extend(threshold.line(&row.answer));
     }
     lines.extend(question.expected.exit_line(&row.answer));
     lines.extend(suggest_exhaustive_search(args, row));
     lines
+}
+
+/// Whoever chooses a sampler or a threshold also wants to know what the search has found beside the known losses.
+fn asks_for_new_bugs(args: &Explore, row: &Row) -> bool {
+    args.sampler.is_some() || row.set.question.expected.threshold.is_some()
 }
 
 /// Warns that flags have turned off a part of the default search.
