@@ -143,7 +143,8 @@ fn each_seed_has_its_own_runs_and_the_same_bytes_with_any_number_of_threads() {
 #[test]
 #[ignore = "slow"]
 fn the_tour_finds_all_its_losses_by_searching() {
-    for seed in 0..4 {
+    // With seed 4, only the guided runs of the last row have a crash.
+    for seed in 0..=4 {
         let whole = answer(&folder(), &format!("explore --seed {seed}"), 0);
         let rows = whole["results"].as_array().unwrap();
         let (control, rows) = rows.split_last().unwrap();

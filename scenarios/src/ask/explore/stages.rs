@@ -136,7 +136,8 @@ fn search_briefly(search: &Search<'_>, survey: &mut Survey<'_>) -> Result<Explor
     seeds.run_all()?;
     Ok(survey.during(SearchStage::Seeds, |survey| {
         survey.count(seeds.events());
-        let explored = seeds.finish(None);
+        let mut explored = seeds.finish(None);
+        explored.include(survey.exercise);
         repeats::add_outcomes(search, survey, &explored, false);
         explored
     }))
