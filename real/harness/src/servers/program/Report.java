@@ -147,7 +147,7 @@ final class Report {
     }
 
     private String cluster() {
-        return "whole servers of Kafka " + order.get("version").asText() + ", "
+        return "real servers of Kafka " + order.get("version").asText() + ", "
                 + Words.counted(order.at("/scenario/brokers").size(), "broker") + ", "
                 + Words.counted(hasRunTwo ? 2 : 1, "instance") + " of " + program.launch().mainClass;
     }
