@@ -148,16 +148,16 @@ impl Model {
 
     /// Returns the harms that a script has done to this cluster, each with its cause.
     fn diagnose(&self, scenario: &Scenario, script: &Script, cluster: &Cluster<'_>) -> Vec<answer::Outcome> {
-        // The scenario of the cluster has grown by the clients of the script.
-        let with_rules_of = |other: &Scenario| Scenario {
-            preset: other.preset.clone(),
-            switches: other.switches.clone(),
-            ..with_writes(scenario)
-        };
+        // The scenario of the cluster has grown by the clients of the script, so a repetition takes only its release and settings.
         let repeat = |other: &Scenario| {
-            Some(timed::Run::of_cluster(
-                &self.play(&with_rules_of(other), script).ok()?.0,
-            ))
+            let changed = Scenario {
+                preset: other.preset.clone(),
+                switches: other.switches.clone(),
+                topics: other.topics.clone(),
+                settings: other.settings.clone(),
+                ..with_writes(scenario)
+            };
+            Some(timed::Run::of_cluster(&self.play(&changed, script).ok()?.0))
         };
         timed::Run::of_cluster(cluster).outcomes(Some(&repeat), scenarios::catalogued)
     }

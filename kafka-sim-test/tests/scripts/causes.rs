@@ -25,6 +25,14 @@ fn a_loss_that_the_settings_allow_names_the_setting() {
 }
 
 #[test]
+fn a_loss_has_a_cause_even_if_no_safer_setting_can_prevent_it() {
+    let script = Script::of([Action::Write, Action::LoseDisk(Role::Leader)].map(|action| (Moment::AtOnce, action)));
+    let alone = Model::newest().replicas(1).set("min.insync.replicas", "1");
+    let causes = alone.loss_causes(&script).unwrap();
+    assert_eq!(causes[0], Cause::Allowed("allowed: only one copy promised".to_owned()));
+}
+
+#[test]
 fn the_printed_test_has_the_release_and_an_unknown_one_is_refused() {
     let failure = Model::release("3.9").check(&Script::of([]), |_| false).unwrap_err();
     assert!(

@@ -30,6 +30,14 @@ pub use run::{Repeat, Run};
 /// A cluster that needs more steps to settle repeats itself.
 const SETTLING_STEPS_MAX: usize = 5_000;
 
+/// A reason why a loss is allowed, with the setting and the value that take this reason away.
+type SaferSetting = (Allowed, &'static str, &'static str);
+
+const SAFER_SETTINGS: [SaferSetting; 2] = [
+    (Allowed::OneCopyPromised, "min.insync.replicas", "2"),
+    (Allowed::UncleanElection, "unclean.leader.election.enable", "false"),
+];
+
 /// Returns what has happened in the play of a script, the worst first.
 pub fn outcomes(played: &Played, catalogue: Catalogue) -> Vec<Outcome> {
     let options = Options {
@@ -149,6 +157,16 @@ pub fn allowed(scenario: &Scenario, violation: &Violation, premise: Option<Premi
 impl Run {
     /// Returns its outcomes, the worst first. Without a script to `repeat`, a fix is tried with the same steps.
     pub fn outcomes(&self, repeat: Option<Repeat<'_>>, catalogue: Catalogue) -> Vec<Outcome> {
+        self.outcomes_trying(&SAFER_SETTINGS, repeat, catalogue)
+    }
+
+    /// `untried` has the settings that may still be changed. Each is changed only once, because a script can undo the change.
+    fn outcomes_trying(
+        &self,
+        untried: &[SaferSetting],
+        repeat: Option<Repeat<'_>>,
+        catalogue: Catalogue,
+    ) -> Vec<Outcome> {
         let repetitions = Repetitions::default();
         let mut all: Vec<Outcome> = Vec::new();
         for symptom in &self.symptoms() {
@@ -166,7 +184,7 @@ impl Run {
             } else if let Cause::Allowed { risk, .. } = &mut outcome.cause {
                 *risk = risk.or_else(|| causes.expected_risk());
             }
-            if let Some(cause) = self.cause_behind_setting(&outcome, repeat, catalogue) {
+            if let Some(cause) = self.cause_behind_setting(&outcome, untried, repeat, catalogue) {
                 outcome.cause = cause;
             }
             if outcome.cause == Cause::New {
@@ -194,16 +212,19 @@ impl Run {
     }
 
     /// A setting is not the cause of a loss if the same run also loses the record with its safer value. Returns the cause of that run.
-    fn cause_behind_setting(&self, loss: &Outcome, repeat: Option<Repeat<'_>>, catalogue: Catalogue) -> Option<Cause> {
+    fn cause_behind_setting(
+        &self,
+        loss: &Outcome,
+        untried: &[SaferSetting],
+        repeat: Option<Repeat<'_>>,
+        catalogue: Catalogue,
+    ) -> Option<Cause> {
         // A search has already judged an outcome with a case.
         let (Cause::Allowed { by, .. }, Harm::Lost, None) = (&loss.cause, loss.harm, &loss.case) else {
             return None;
         };
-        let (key, value) = match by {
-            Allowed::OneCopyPromised => ("min.insync.replicas", "2"),
-            Allowed::UncleanElection => ("unclean.leader.election.enable", "false"),
-            _ => return None,
-        };
+        let mut untried = untried.to_vec();
+        let (_, key, value) = untried.remove(untried.iter().position(|(allowed, ..)| allowed == by)?);
         let mut safer = self.scenario.clone();
         if !safer.set(key, value) || safer == self.scenario {
             return None;
@@ -213,7 +234,7 @@ impl Run {
             None => Run::of_steps(&safer, self.built.config.pace, &self.decisions, 0)?,
         };
         let same = run
-            .outcomes(repeat, catalogue)
+            .outcomes_trying(&untried, repeat, catalogue)
             .into_iter()
             .find(|other| other.is_loss() && other.subject == loss.subject)?;
         (same.cause != Cause::New && !same.cause.is_same_as(&loss.cause)).then_some(same.cause)
