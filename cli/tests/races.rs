@@ -205,13 +205,31 @@ fn a_proof_says_that_lagging_followers_would_lose_a_record() {
             text.contains("if the followers lag, these faults do lose a record"),
             "{text}"
         );
-        assert!(text.contains("add timeout=2 to --faults"), "{text}");
+        assert_eq!(text.matches("add timeout=2 to --faults").count(), 1, "{text}");
     }
     let checked = answer(&folder(), &format!("check {question}"), 0);
     assert_eq!(all(&checked["gaps"], "name"), ["lag"]);
     assert_eq!(all(&checked["assumes"], "name"), ["no-lag", "no-controller-failure"]);
     let lagging = answer(&folder(), &format!("explore {question},expiry=2 --fail-on new"), 0);
     assert_eq!(causes(&lagging["results"][0])[0], "lost: only one copy promised");
+}
+
+#[test]
+#[ignore = "slow"]
+fn race_does_not_hide_the_loss_by_lag() {
+    // With timeouts, the search meets `forgotten-proposal` before KIP-966, and before the loss that the last settings allow.
+    for question in [
+        "--release 3.9 --faults power=1",
+        "--release 3.9,4.1 --faults power=1",
+        "--release 4.4 --set min.insync.replicas=1 --faults stop=1,wipe=1",
+    ] {
+        let text = prose(&format!("explore {question}"), 0);
+        assert!(text.contains(" while all followers are in sync"), "{text}");
+        assert!(
+            text.contains("if the followers lag, these faults do lose a record"),
+            "{text}"
+        );
+    }
 }
 
 #[test]

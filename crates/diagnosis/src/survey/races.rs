@@ -35,6 +35,8 @@ const EVENTS_OF_ZOOKEEPER: u64 = 775_000;
 const EVENTS_OF_ZOOKEEPER_FLAW: u64 = 4_975_000;
 /// Naming a cause takes as long as thousands of runs, so a round ends once it has met so many losses with a known cause.
 const REPEATED_LOSSES_MAX: u32 = 5;
+/// The search for a loss by lag goes on past two races that do not need lag.
+const SEARCHES_FOR_LAG_MAX: usize = 3;
 
 /// The events after which the rounds give up, for each kind of [`Flaw`] that they have seen. Each number is a sum of whole rounds.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -312,14 +314,25 @@ impl<'s> Survey<'s> {
         let replicas = config.partitions.iter().map(|placed| placed.assignment.len()).max();
         let mut lagging = self.scenario().clone();
         lagging.faults.expiry = replicas.unwrap_or(1) as u8 - 1;
-        let mut survey = self.of(&lagging);
-        survey.search_for_narrow_loss(RaceLength::SHORT);
-        let is_fetch = |delay: &Delay| matches!(delay, Delay::Connection(Lane::Fetch(_), ..));
-        let loss = survey
-            .loss()
-            .filter(|loss| loss.cause.is_allowed() || loss.delays.iter().flatten().all(is_fetch));
-        let timeouts = loss.map(|loss| loss.faults.expiry).filter(|timeouts| *timeouts > 0);
+        let timeouts = self.timeouts_of_loss_by_lag(lagging).filter(|timeouts| *timeouts > 0);
         self.gaps.extend(timeouts.map(Gap::LossWithLag));
+    }
+
+    /// Returns the timeouts of a loss in which only fetches are late. A race that needs other late messages is often found first, and
+    /// would hide that loss, so the search then repeats with the fix for that race.
+    fn timeouts_of_loss_by_lag(&self, mut lagging: Scenario) -> Option<u8> {
+        let is_fetch = |delay: &Delay| matches!(delay, Delay::Connection(Lane::Fetch(_), ..));
+        for _ in 0..SEARCHES_FOR_LAG_MAX {
+            let mut survey = self.of(&lagging);
+            survey.search_for_narrow_loss(RaceLength::SHORT);
+            let loss = survey.loss()?;
+            if loss.cause.is_allowed() || loss.delays.iter().flatten().all(is_fetch) {
+                return Some(loss.faults.expiry);
+            }
+            let Cause::Bug { known, .. } = loss.cause else { break };
+            lagging = changed(&lagging, &known.fix());
+        }
+        None
     }
 }
 
