@@ -82,7 +82,7 @@ fn refuse_unknown_name(given: &str) -> Result<(), CallError> {
             format!("it is a scenario: `sim run {given} --save FILE` writes a trace")
         }
         (_, Some(name)) => format!("did you mean `{name}`? `sim list bugs` lists the bugs"),
-        (_, None) => "`sim list bugs` lists the bugs, which have a trace each".to_owned(),
+        (_, None) => "`sim list bugs` lists the bugs with a trace; to learn a concept, see `sim lab list`".to_owned(),
     };
     Err(refusal.help(help))
 }

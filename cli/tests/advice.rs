@@ -36,6 +36,58 @@ fn steps_without_an_expectation_begin_with_their_loss() {
 
 #[test]
 #[ignore = "slow"]
+fn loss_without_an_election_says_why_the_leader_has_stayed() {
+    let phrases = [
+        "is back before the controller has replaced it, so it still leads, without m1",
+        "exit code 0, because no checked property covers this loss",
+    ];
+    let line = "explore --release zk-3.9 --set min.insync.replicas=1 --faults power=1";
+    check(line, 0, &phrases, &[]);
+    check(&format!("{line} --fail-on bug"), 1, &phrases[..1], &["exit code"]);
+}
+
+#[test]
+#[ignore = "slow"]
+fn story_shows_the_steps_that_are_no_faults() {
+    let of_pause = [
+        "broker 1 is paused, and loses its session",
+        "still believes that it leads",
+    ];
+    check(
+        "explore --release zk-2.0 --set acks=1 --faults pause=1",
+        0,
+        &of_pause,
+        &[],
+    );
+    let of_race = [
+        "the leader asks to add broker",
+        "makes the leader forget that request",
+        "the controller adds broker",
+    ];
+    check("explore --release 4.4 --faults pause=1,dir-fail=1", 1, &of_race, &[]);
+}
+
+#[test]
+#[ignore = "slow"]
+fn race_names_its_late_messages_if_the_story_does_not() {
+    let phrases = ["if messages are late. These must be late: "];
+    check("explore --release zk-0.11 --faults crash=1,stop=1", 1, &phrases, &[]);
+}
+
+#[test]
+#[ignore = "slow"]
+fn advice_says_why_it_has_several_changes() {
+    let line = "explore --release 3.5 --set replication.factor=2 --set controllers=3 --faults crash=1,dir-fail=1";
+    let phrases = [
+        "3 controllers",
+        "try --release kraft-4.4 --set",
+        "The first change alone is not enough",
+    ];
+    check(line, 1, &phrases, &[]);
+}
+
+#[test]
+#[ignore = "slow"]
 fn blackout_is_not_blamed_on_min_insync_replicas() {
     for setting in ["min.insync.replicas=1", "acks=1"] {
         let line = format!("explore --release 4.4 --set {setting} --faults power-all=1");

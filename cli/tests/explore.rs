@@ -10,7 +10,7 @@ fn a_bug_that_the_runs_miss_is_searched_in_its_small_world() {
     let ran = folder.line("explore kafka-14292 --runs 10 -v");
     assert_eq!(ran.code, 0, "{}", ran.stderr);
     expect![[r#"
-        verdict    STUCK: one clean shutdown can keep a broker from shutting down
+        verdict    STUCK: one clean shutdown can keep a broker from shutting down.
                    Faults can also lose a record: see below.
         cluster    model of Kafka 4.4 (KRaft) without the fix of KAFKA-14292, 2 replicas, acks=all,
                    min.insync.replicas=1

@@ -28,7 +28,7 @@ fn the_search_itself_finds_a_narrow_race_in_an_old_release_and_with_four_replica
     ] {
         let phrases = [
             "forgotten-proposal",
-            "late metadata makes the leader forget",
+            "older metadata arrives late, and makes the leader forget",
             "lacks it",
             "if messages are late",
         ];
@@ -91,7 +91,7 @@ fn advice_says_what_remains() {
         "your settings allow this: with acks=1",
         "--set acks=all. That prevents this loss, but not another",
         "forgotten-proposal",
-        "Each write waits",
+        "The price is that each write waits",
     ];
     check(
         // The search also finds that bug with acks=1, which decides the exit code.

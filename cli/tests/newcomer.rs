@@ -154,12 +154,37 @@ fn check_without_a_scenario_keeps_the_replicas_that_were_asked_for() {
 }
 
 #[test]
+fn gate_without_a_producer_is_inconclusive_and_says_how_to_add_one() {
+    let folder = Folder::new();
+    let write = |clients: &str| {
+        let cluster = r#"control: Kraft(controllers: [101]), brokers: [1], topics: [(name: "t", assignment: [[1]])]"#;
+        folder.write("a.ron", format!("(name: \"a\", {cluster}, {clients})"));
+    };
+    let gate = |verb: &str| folder.line(&format!("{verb} a.ron --faults power=1 --fail-on any"));
+    write("");
+    let text = gate("explore").stdout;
+    assert_eq!((gate("explore").code, gate("check").code), (3, 3), "{text}");
+    write(text.split('`').find(|part| part.starts_with("clients:")).expect(&text));
+    assert_eq!((gate("explore").code, gate("check").code), (1, 1));
+}
+
+#[test]
+fn table_of_proofs_is_a_proof() {
+    let line = format!("explore --release 4.2,4.4 {SMALL} --faults reset=1");
+    check(&line, 0, &["verdict HOLDS"], &["needs", "cause"]);
+}
+
+#[test]
 fn compare_searches_a_fault_budget() {
     let line = format!("compare tour {SMALL} --vary acks=1,all --faults crash=1");
     check(
         &line,
         0,
-        &["acks=1 LOST 1 crash allowed: acks=1", "acks=all HOLDS"],
+        &[
+            "acks=1 LOST 1 crash allowed: acks=1",
+            "acks=all HOLDS",
+            "exit code 0, because",
+        ],
         &["No difference"],
     );
     assert_eq!(

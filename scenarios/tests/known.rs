@@ -183,7 +183,7 @@ fn a_story_does_not_depend_on_the_words_of_a_property() {
     };
     let mut case = stored("lossy-restart");
     let before = story(&case);
-    assert!(before.ends_with(", does not have m1\n"), "{before}");
+    assert!(before.ends_with(" without m1\n"), "{before}");
     case.found.violation.failure.reason = "the record is missing".to_owned();
     assert_eq!(story(&case), before);
 }

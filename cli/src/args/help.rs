@@ -86,7 +86,7 @@ pub fn overview(sim: &Command, extent: Extent, width: usize) -> String {
                 parts.push(table(&format!("{purpose}:"), &listed(names), width) + &format!("  $ sim {example}\n"));
             }
             let more = "`sim help explore` describes a command, and `sim list` has faults and bugs.\n\
-                        `sim help --all` lists all commands, the global flags and the exit codes.";
+                        `sim help --all` has all commands, such as `audit`, and the exit codes.";
             parts.push(paragraph(more, width));
         }
         Extent::All => {

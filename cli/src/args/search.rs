@@ -20,7 +20,7 @@ Examples:
   $ sim explore --seed 7
 
 The exit code is 1 if a checked property is violated, and the scenario does not expect that. A loss with acks=1 violates none. With \
---fail-on, the causes of the outcomes decide instead.
+--fail-on, the causes of the outcomes decide instead. In the JSON, the key `answer` has the verdict.
 
 By default, four stages take turns: all runs with few delays, all states if that is quick, runs that are guided towards a loss, \
 and up to 63 seeds, each of which starts many runs. With --runs, --sampler, --shard or --save, it only runs the seeds. Each is then a single run of the \

@@ -4,6 +4,7 @@ use std::fmt;
 
 use models::config::{Config, Control};
 use models::terms::Node;
+use sim_core::words::counted;
 use sim_formats::scenario::schema::Scenario;
 
 use crate::gaps::lacks_timeouts;
@@ -42,14 +43,21 @@ pub fn assumptions_of(scenario: &Scenario, config: &Config) -> Vec<Assumption> {
 }
 
 impl Assumption {
-    /// Returns what a user adds to the command to search without this assumption.
-    pub(crate) fn flag_to_drop(self) -> Option<&'static str> {
-        match self {
-            Self::FollowersKeepUp => Some("timeout=2 to --faults"),
-            Self::ControllersWork => Some("--set controllers=3"),
-            Self::ControllersKeepData => Some("wipe=1 to --faults"),
-            Self::ZooKeeperKeepsData => None,
-        }
+    /// Says how a user can search this scenario without the assumption.
+    pub(crate) fn how_to_drop(self, scenario: &Scenario) -> Option<String> {
+        Some(match self {
+            Self::FollowersKeepUp => {
+                let replicas = scenario.topics.iter().map(|topic| scenario.replication_of(topic)).max();
+                let followers = replicas.unwrap_or(0).max(2) - 1;
+                format!(
+                    "To let {} lag, add timeout={followers} to --faults",
+                    counted(followers, "follower")
+                )
+            }
+            Self::ControllersWork => "For a quorum that can fail, add --set controllers=3".to_owned(),
+            Self::ControllersKeepData => "To destroy one of those disks, add wipe=1 to --faults".to_owned(),
+            Self::ZooKeeperKeepsData => return None,
+        })
     }
 
     /// Returns its name in the JSON.

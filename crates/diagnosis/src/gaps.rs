@@ -299,7 +299,10 @@ impl fmt::Display for Gap {
             }
             Self::ClosedRace { bug, switch } => {
                 let (bug, race) = (bug_name(bug), race_behind(switch));
-                write!(f, "the search leaves out {race} (bug {bug}): add `--set {switch}=open`")
+                write!(
+                    f,
+                    "the search leaves out {race} (bug {bug}). To include that race, add `--set {switch}=open`"
+                )
             }
             Self::Unmodelled { bug, title } => {
                 write!(f, "this release has the bug {bug}, which the model lacks: {title}")

@@ -68,6 +68,11 @@ pub fn lines(args: &Compare, answers: &[(String, Answer)]) -> Vec<Line> {
         .iter()
         .filter_map(|(name, answer)| LaterRules::of(name, &answer.scenario));
     lines.splice(1..1, stand_ins.map(|rules| Line::Prose("", rules.to_string())));
+    let is_interrupted = answers.iter().any(|(_, answer)| answer.is_interrupted);
+    if !is_interrupted && answers.iter().any(|(_, answer)| answer.head().is_some()) {
+        let text = "0, because a comparison only reports. For a test, use `sim explore`";
+        lines.push(Line::Prose("exit code", text.to_owned()));
+    }
     lines
 }
 

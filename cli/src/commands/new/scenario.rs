@@ -95,6 +95,9 @@ impl Report for NewScenario {
         if !imported.without_effect.is_empty() {
             writeln!(out, "  no effect  {}", imported.without_effect.join(", "));
         }
+        if imported.scenario.clients.is_empty() && !imported.scenario.topics.is_empty() {
+            out.line("  missing    a producer, which a search for losses needs: add --from producer.properties");
+        }
         writeln!(out, "\n  see it      sim run {}", quoted(path));
     }
 

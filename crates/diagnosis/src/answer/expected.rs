@@ -233,7 +233,15 @@ impl Threshold {
             _ if self.failing(answer).is_some() => Exit::Unexpected,
             (Extent::AllStates(_), Some(_)) => Exit::Unexpected,
             (Extent::Inconclusive(..), _) | (_, Some(_)) => Exit::Inconclusive,
+            (_, None) if self.is_vacuous(answer) => Exit::Inconclusive,
             (_, None) => Exit::Expected,
         }
+    }
+
+    /// Whether a search could not have failed for a lost record, although the user has not limited it to other properties.
+    pub(super) fn is_vacuous(&self, answer: &Answer) -> bool {
+        let scenario = &answer.scenario;
+        let is_about_records = self.expected.is_none() && scenario.properties.is_empty() && !scenario.topics.is_empty();
+        matches!(answer.origin, Origin::Explore | Origin::Check) && is_about_records && answer.lacks_producer()
     }
 }

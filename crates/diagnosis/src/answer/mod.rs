@@ -135,6 +135,8 @@ pub struct Remedy {
     /// The flags, such as `--set acks=all`.
     pub flags: String,
     pub is_exhaustive: bool,
+    /// Whether its first change leaves the same harm by another cause, against which it has further changes.
+    pub has_several_steps: bool,
     /// The same harm by another cause.
     pub remaining: Option<Box<Outcome>>,
     /// The known bugs for which the faults still suffice.

@@ -161,6 +161,23 @@ pub fn budget(faults: &Faults) -> String {
     }
 }
 
+/// Describes the KRaft controllers, unless there is only one that never fails.
+pub(super) fn quorum(scenario: &Scenario) -> Option<String> {
+    match &scenario.control {
+        Control::Kraft { controllers } if controllers.len() > 1 => Some(counted(controllers.len(), "controller")),
+        Control::KraftCombined { nodes } => Some(counted(nodes.len(), "combined node")),
+        Control::Kraft { .. } | Control::ZooKeeper { .. } => None,
+    }
+}
+
+/// Says which field gives a scenario without clients a producer for its first topic.
+pub fn how_to_add_producer(scenario: &Scenario) -> Option<String> {
+    let topic = &scenario.topics.first()?.name;
+    Some(format!(
+        "To get one, add `clients: [Producer(id: \"p\", topic: {topic:?}, acks: All, records: 2)]` to the file."
+    ))
+}
+
 /// Returns `Kafka 4.3 (KRaft) without the fix of KIP-101`. A release with changed rules never has its plain name.
 pub fn release(scenario: &Scenario, catalogue: Catalogue) -> String {
     let control = match scenario.control {

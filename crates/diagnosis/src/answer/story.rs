@@ -2,7 +2,7 @@
 
 mod text;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use checker::losses::{Removal, can_read};
 use checker::properties::{self, Kept};
@@ -70,8 +70,14 @@ pub enum Event {
     Truncated(Node, RecordId),
     Emptied(Node, RecordId),
     Committed,
+    /// The leader asks the controller for an ISR with these new members. Only a request that it later forgets is told.
+    Proposed(Vec<BrokerId>),
     /// Metadata makes the leader forget its request for an ISR with these new members.
     ProposalDropped(Vec<BrokerId>),
+    /// The session of a leader ends while its process still runs.
+    SessionEnded(BrokerId),
+    /// A broker takes a write, although the controller has taken the leadership from it.
+    Deposed(BrokerId),
     ElectedWhileDown(BrokerId),
     Elected {
         broker: BrokerId,
@@ -80,6 +86,11 @@ pub enum Event {
     },
     NoLeader,
     Joined {
+        broker: BrokerId,
+        lacks: Option<RecordId>,
+    },
+    /// The controller accepts a request that was told as [`Proposed`](Self::Proposed).
+    Admitted {
         broker: BrokerId,
         lacks: Option<RecordId>,
     },
@@ -101,6 +112,10 @@ struct Narrator<'c> {
     last_sent: BTreeMap<Slot, usize>,
     /// After each step: the replicas with the record of the violation, and those without it.
     copies: Vec<(Vec<BrokerId>, Vec<BrokerId>)>,
+    /// The brokers that have been down at some time.
+    stopped: BTreeSet<BrokerId>,
+    /// The step in which a leader has last asked for a larger ISR.
+    last_proposal: usize,
 }
 
 impl Story {
@@ -121,6 +136,8 @@ impl Story {
             place: None,
             last_sent: BTreeMap::new(),
             copies: Vec::new(),
+            stopped: BTreeSet::new(),
+            last_proposal: 0,
         };
         let mut world = built.initial();
         let mut scratch = Scratch::default();
@@ -130,11 +147,22 @@ impl Story {
             let before = world.clone();
             perform(&mut world, decision, &mut scratch).expect("each step with a sentence has been taken before");
             narrator.step += 1;
+            narrator
+                .stopped
+                .extend(built.config.broker_ids().filter(|id| is_down(&world, *id)));
             if matches!(decision.action, Action::Environment(terms::Event::Stop(_))) {
                 is_early.push(!has_recovered(&before));
             }
             if let Some(sentence) = fault.or_else(|| of_rack(&built.config, &decision.action)) {
                 narrator.tell(None, narrator.fault(sentence, &before, &decision.action, &world));
+            } else if let Action::Fire(_, terms::Timer::Session(broker)) = decision.action
+                && !narrator.stopped.contains(&broker)
+                && built
+                    .config
+                    .hosted(broker)
+                    .any(|partition| is_leader(&before, broker, partition))
+            {
+                narrator.tell(None, Event::SessionEnded(broker));
             }
             narrator.tell_appends(&before, &decision.action, &world);
             narrator.copies.push(narrator.copies_in(&world));
@@ -142,9 +170,7 @@ impl Story {
             for partition in built.config.all_partitions() {
                 narrator.tell_decision(partition, &before, &scratch, &world);
             }
-            if drops_proposal(&before, &decision.action, &world) {
-                narrator.tell(None, Event::ProposalDropped(proposed_members(&before)));
-            }
+            narrator.tell_forgotten_proposal(&before, &decision.action, &world);
         }
         Self {
             has_overlapping_stops: is_early.into_iter().skip(1).any(|is_early| is_early),
@@ -167,6 +193,13 @@ impl Story {
 
     pub fn is_empty(&self) -> bool {
         self.steps.is_empty() && self.closing.is_empty()
+    }
+
+    /// Whether a step tells which message is late, and what that does.
+    pub(super) fn shows_late_message(&self) -> bool {
+        self.steps
+            .iter()
+            .any(|step| matches!(step.event, Event::ProposalDropped(_)))
     }
 
     /// Adds a sentence at the end.
@@ -239,6 +272,12 @@ fn has_recovered(world: &World<'_>) -> bool {
         .all_partitions()
         .filter_map(|partition| authority(world).partition(partition));
     world.config().broker_ids().all(serves) && states.all(|state| state.isr.len() == state.replicas.len())
+}
+
+fn is_leader(world: &World<'_>, broker: BrokerId, partition: Partition) -> bool {
+    authority(world)
+        .partition(partition)
+        .is_some_and(|state| state.leader == Some(broker))
 }
 
 fn is_down(world: &World<'_>, broker: BrokerId) -> bool {
@@ -319,12 +358,30 @@ impl Narrator<'_> {
                     } else {
                         Event::Appended
                     };
+                    if !is_leader(after, leader, partition) {
+                        self.tell(Some(partition), Event::Deposed(leader));
+                    }
                     self.tell(Some(partition), event(leader, record));
                 } else if Harm::of(self.property) == Harm::Reordered {
                     self.tell(Some(partition), Event::Appended(leader, record));
                 }
             }
         }
+    }
+
+    fn tell_forgotten_proposal(&mut self, before: &World<'_>, action: &Action<Kafka>, after: &World<'_>) {
+        let (earlier, proposed) = (proposed_members(before), proposed_members(after));
+        if proposed.iter().any(|id| !earlier.contains(id)) {
+            self.last_proposal = self.step;
+        }
+        if !drops_proposal(before, action, after) {
+            return;
+        }
+        if !earlier.is_empty() {
+            self.events
+                .push((self.last_proposal, None, Event::Proposed(earlier.clone())));
+        }
+        self.tell(None, Event::ProposalDropped(earlier));
     }
 
     fn tell_facts(&mut self, action: &Action<Kafka>, scratch: &Scratch<Kafka>, after: &World<'_>) {
@@ -447,7 +504,8 @@ impl Narrator<'_> {
         self.events.sort_by_key(|(step, ..)| *step);
         let mut story = Story::default();
         let mut last_named = None;
-        for (number, partition, event) in self.events {
+        let mut proposed = Vec::new();
+        for (number, partition, mut event) in self.events {
             let partition = match (partition, concerned) {
                 (Some(partition), Some(concerned)) if partition != concerned => continue,
                 (Some(partition), _)
@@ -457,6 +515,13 @@ impl Narrator<'_> {
                 }
                 _ => None,
             };
+            match event {
+                Event::Proposed(ref brokers) => proposed.clone_from(brokers),
+                Event::Joined { broker, lacks } if proposed.contains(&broker) => {
+                    event = Event::Admitted { broker, lacks };
+                }
+                _ => {}
+            }
             story.steps.push(StoryStep {
                 number,
                 event,
@@ -464,9 +529,16 @@ impl Narrator<'_> {
             });
         }
         let last = story.steps.last().map(|step| &step.event);
+        let is_election = |step: &StoryStep| matches!(step.event, Event::Elected { .. } | Event::ElectedWhileDown(_));
+        let has_returned_as_leader =
+            |leader| self.stopped.contains(&leader) && !is_down(world, leader) && !story.steps.iter().any(is_election);
         match (last, lacking_leader) {
             // An election of a broker without the record already tells the loss.
             (Some(Event::Elected { lacks: Some(_), .. }), _) => {}
+            (_, Some(leader)) if has_returned_as_leader(leader) => story.push(format!(
+                "broker {leader} is back before the controller has replaced it, so it still leads, without {}",
+                self.subject
+            )),
             (_, Some(leader)) => story.push(format!("the leader, broker {leader}, does not have {}", self.subject)),
             (_, None) => story.push(reason.to_owned()),
         }

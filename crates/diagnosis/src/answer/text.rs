@@ -19,6 +19,7 @@ pub use comparison::{Comparison, release_title};
 
 use super::{Answer, Claim, Exit, Expected, Extent, Harm, Origin, Outcome, Threshold, Verdict, phrases};
 use crate::catalogue::Catalogue;
+use crate::remaining::NO_PROMISED_LOSS;
 
 /// The size of an ordinary answer. Short steps of its story share a line to reach it.
 const USUAL_LINES: usize = 12;
@@ -90,13 +91,16 @@ impl Answer {
         let verdict = self.verdict();
         let mut top = match self.other_harms(head) {
             None => vec![Line::Verdict(verdict, sentence)],
-            Some(others) if LABEL_WIDTH + format!("{verdict}: {sentence}").len() > COLUMNS_MAX => {
+            Some(others) if LABEL_WIDTH + format!("{verdict}: {sentence}.").len() > COLUMNS_MAX => {
                 vec![Line::Verdict(
                     verdict,
                     format!("{}. {others}", sentence.trim_end_matches('.')),
                 )]
             }
-            Some(others) => vec![Line::Verdict(verdict, sentence), Line::Prose("", others)],
+            Some(others) => vec![
+                Line::Verdict(verdict, format!("{}.", sentence.trim_end_matches('.'))),
+                Line::Prose("", others),
+            ],
         };
         top.extend(self.interruption_line());
         top.push(Line::Prose("cluster", self.cluster(head, cluster)));
@@ -112,7 +116,7 @@ impl Answer {
         rest.extend(news.map(|outcome| also_line(outcome, head)));
         rest.extend(self.violation_line());
         rest.extend(self.searched_line(head));
-        rest.extend(under("however", self.warnings(), Line::Prose));
+        rest.extend(self.warnings().into_iter().map(|text| Line::Prose("however", text)));
         rest.extend(self.assumed(true).map(|text| Line::Prose("assumes", text)));
         rest.extend(head.and_then(|head| replay_line("replay", head)));
         rest.extend(closing);
@@ -174,6 +178,9 @@ impl Answer {
     fn cluster(&self, head: Option<&Outcome>, cluster: String) -> String {
         let scenario = &self.scenario;
         let mut parts = vec![cluster];
+        if matches!(self.origin, Origin::Explore | Origin::Check) {
+            parts.extend(phrases::quorum(scenario));
+        }
         // Every other verdict names its faults itself.
         if head.is_none() && matches!(self.extent, Extent::Inconclusive(..)) {
             parts.push(phrases::budget(&scenario.faults));
@@ -203,7 +210,13 @@ impl Answer {
         } else {
             Verdict::Violated
         };
-        (!is_loss || self.verdict().plain() != word).then(|| Line::Prose("property", format!("{word} {property}")))
+        let meaning = if property == NO_PROMISED_LOSS {
+            ": your settings do not allow the loss by a bug"
+        } else {
+            ""
+        };
+        (!is_loss || self.verdict().plain() != word)
+            .then(|| Line::Prose("property", format!("{word} {property}{meaning}")))
     }
 }
 
@@ -214,6 +227,9 @@ impl Threshold {
             (Some(outcome), Some(expected)) => format!("{expected}, and not: {}", outcome.summary()),
             (Some(outcome), None) if answer.head().is_none() => format!("no finding, and not: {}", outcome.summary()),
             (Some(_), None) => return None,
+            (None, _) if self.is_vacuous(answer) => {
+                "a test for lost records, but none was written. That is INCONCLUSIVE".to_owned()
+            }
             (None, _) => format!("{}, which was not found", self.missing(answer)?),
         };
         Some(Line::Prose("expected", text))
@@ -240,7 +256,12 @@ impl Expected {
                 _,
             ) => "--fail-on new accepts known bugs and allowed losses".to_owned(),
             (Some(_), _) => "--fail-on bug accepts what the settings allow".to_owned(),
-            (None, _) if answer.violations.is_empty() => return None,
+            (None, _) if answer.violations.is_empty() => {
+                answer
+                    .head()
+                    .filter(|head| head.is_loss() && !head.cause.is_allowed())?;
+                "no checked property covers this loss with these settings. With --fail-on bug, it is 1".to_owned()
+            }
             (None, Claim::Holds) => "the scenario expects this bug. With --fail-on bug, it is 1".to_owned(),
             (None, Claim::Any) => "the scenario or --expect accepts any result".to_owned(),
             (None, claim) => format!("the scenario or --expect expects {claim}"),
@@ -253,7 +274,7 @@ fn also_line(outcome: &Outcome, head: Option<&Outcome>) -> Line {
     let cause = outcome.short_cause_with_fix();
     let mut text = match head {
         Some(head) if head.headline() == outcome.headline() && !outcome.cause.is_allowed() => {
-            format!("the same by {cause}")
+            format!("the same faults also do that in another way ({cause})")
         }
         Some(_) | None => format!("{} ({cause})", outcome.headline()),
     };

@@ -103,7 +103,7 @@ fn price((key, value): &Change, scenario: &Scenario) -> Option<&'static str> {
     match *key {
         MIN_ISR if *value == replicas(scenario).to_string() => Some("Writes stop if a broker is down"),
         MIN_ISR if value == "2" => Some("Writes stop while only one replica is in sync"),
-        MIN_ISR => Some("Writes stop with fewer replicas in sync"),
+        MIN_ISR => Some("Writes stop while fewer than min.insync.replicas are in sync"),
         "replication.factor" if value == "4" => Some("Each record takes the space of four copies"),
         _ => price_of(key),
     }
@@ -146,11 +146,12 @@ impl Survey<'_> {
                 };
                 let mut prices: Vec<&str> = changes.iter().filter_map(|change| price(change, &scenario)).collect();
                 if scenario.control != self.scenario().control {
-                    prices.push("You must migrate to KRaft");
+                    prices.push("That release needs a migration to KRaft");
                 }
                 Some(Remedy {
                     flags: changes.iter().map(flag).collect::<Vec<String>>().join(" "),
                     prices,
+                    has_several_steps: earlier.iter().any(|change| changes.contains(change)),
                     ..remedy
                 })
             })

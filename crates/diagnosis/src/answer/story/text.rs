@@ -2,8 +2,7 @@
 
 use std::fmt;
 
-use models::terms::BrokerId;
-use models::terms::Choice;
+use models::terms::{BrokerId, Choice, RecordId};
 use serde::{Serialize, Serializer};
 use sim_core::words::{labelled_list, plural};
 
@@ -11,7 +10,6 @@ use super::{Event, Story, StoryStep};
 
 impl fmt::Display for StoryStep {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let without = |lacks: &Option<_>| lacks.map(|record| format!(", without {record}")).unwrap_or_default();
         match &self.event {
             Event::Fault(sentence) | Event::Repair(sentence) => f.write_str(sentence),
             Event::Sent(record) => write!(f, "the producer sends {record}, and waits for no response"),
@@ -24,12 +22,8 @@ impl fmt::Display for StoryStep {
                 others,
             } => write!(f, "{leader} acknowledges {record}{}", copies(holders, others)),
             Event::Blackout(brokers, record) => {
-                let verb = plural(brokers.len(), "loses", "lose");
-                write!(
-                    f,
-                    "all brokers lose power, and {} {verb} the unflushed {record}",
-                    labelled_list("broker", brokers)
-                )
+                let (losers, verb) = (labelled_list("broker", brokers), plural(brokers.len(), "loses", "lose"));
+                write!(f, "all brokers lose power, and {losers} {verb} the unflushed {record}")
             }
             Event::StoppedWhileStarting(broker) => {
                 write!(f, "broker {broker} is stopped before it has finished its start")
@@ -38,14 +32,21 @@ impl fmt::Display for StoryStep {
             Event::Truncated(node, record) => write!(f, "{node} truncates {record} from its log"),
             Event::Emptied(node, record) => write!(f, "{node} empties the segment with {record}"),
             Event::Committed => f.write_str("the producer's commit succeeds"),
+            Event::Proposed(added) => {
+                let added = labelled_list("broker", added);
+                write!(f, "the leader asks to add {added} to the ISR")
+            }
             Event::ProposalDropped(added) if added.is_empty() => {
                 f.write_str("late metadata makes the leader forget its request for a smaller ISR")
             }
-            Event::ProposalDropped(added) => write!(
-                f,
-                "late metadata makes the leader forget that it has asked to add {} to the ISR",
-                labelled_list("broker", added)
-            ),
+            Event::ProposalDropped(_) => {
+                f.write_str("older metadata arrives late, and makes the leader forget that request")
+            }
+            Event::Admitted { broker, lacks } => {
+                write!(f, "the controller adds broker {broker} to the ISR{}", without(*lacks))
+            }
+            Event::SessionEnded(broker) => write!(f, "broker {broker} loses its session"),
+            Event::Deposed(broker) => write!(f, "broker {broker} still believes that it leads"),
             Event::ElectedWhileDown(broker) => {
                 write!(
                     f,
@@ -53,16 +54,15 @@ impl fmt::Display for StoryStep {
                 )
             }
             Event::Elected { broker, choice, lacks } => {
-                let how = match choice {
-                    Choice::Clean => "",
-                    Choice::LastKnown => " again, as the last known one",
-                    Choice::Unclean => " in an unclean election",
-                    Choice::BestLog => " in an unclean recovery",
-                };
-                write!(f, "broker {broker} becomes the leader{how}{}", without(lacks))
+                write!(
+                    f,
+                    "broker {broker} becomes the leader{}{}",
+                    how(*choice),
+                    without(*lacks)
+                )
             }
             Event::NoLeader => f.write_str("the partition has no leader"),
-            Event::Joined { broker, lacks } => write!(f, "broker {broker} joins the ISR{}", without(lacks)),
+            Event::Joined { broker, lacks } => write!(f, "broker {broker} joins the ISR{}", without(*lacks)),
             Event::Ineligible(brokers) => {
                 let verb = plural(brokers.len(), "is", "are");
                 write!(
@@ -78,6 +78,20 @@ impl fmt::Display for StoryStep {
         }?;
         self.partition.iter().try_for_each(|name| write!(f, " ({name})"))
     }
+}
+
+/// Says what is special about an election.
+fn how(choice: Choice) -> &'static str {
+    match choice {
+        Choice::Clean => "",
+        Choice::LastKnown => " again, as the last known one",
+        Choice::Unclean => " in an unclean election",
+        Choice::BestLog => " in an unclean recovery",
+    }
+}
+
+fn without(lacks: Option<RecordId>) -> String {
+    lacks.map(|record| format!(", without {record}")).unwrap_or_default()
 }
 
 /// Says which followers have a record.

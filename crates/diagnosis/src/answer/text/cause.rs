@@ -4,7 +4,6 @@ use std::fmt;
 
 use super::Line;
 use crate::answer::phrases::bug_name;
-use crate::answer::story::Event;
 use crate::answer::{Allowed, Cause, Outcome};
 use crate::case::Case;
 
@@ -92,13 +91,8 @@ impl Cause {
 impl Outcome {
     /// Returns the row `cause`. Unlike [`Cause::lines`], it knows the faults and the settings of the run.
     pub fn cause_lines(&self) -> Vec<Line> {
-        let story_shows_bug = self
-            .story
-            .steps
-            .iter()
-            .any(|step| matches!(step.event, Event::ProposalDropped(_)));
         let sentence = match self.cause.name() {
-            Some("forgotten-proposal") if story_shows_bug => SUSPECTED.to_owned(),
+            Some("forgotten-proposal") if self.story.shows_late_message() => SUSPECTED.to_owned(),
             Some("lossy-restart") if !self.cause.is_allowed() => format!(
                 "{}: a broker stays in the ISR without its records if it returns within seconds, or as the last member",
                 self.cause
@@ -135,6 +129,14 @@ impl Outcome {
                 Some(setting),
             ) => format!("allowed: {setting}"),
             _ => self.cause.to_string(),
+        }
+    }
+
+    /// Returns the cause as the end of a sentence about the outcome.
+    pub(super) fn cause_clause(&self) -> String {
+        match self.setting_to_blame() {
+            Some(setting) if !self.is_lost_in_blackout() => format!(", which {setting} allows"),
+            Some(_) | None => format!(" ({})", self.short_cause()),
         }
     }
 

@@ -5,6 +5,7 @@ use sim_core::words::counted;
 use sim_formats::scenario::schema::{Control, Scenario};
 use sim_text::input::wrap;
 
+use super::coverage::IN_SYNC;
 use super::{COLUMNS_MAX, Line, STORY_LINES_MAX, replay_line, under};
 use crate::answer::{Answer, Cause, Extent, Outcome, Verdict, phrases};
 
@@ -109,9 +110,14 @@ impl Comparison<'_> {
                 "not every search has reached a result".to_owned(),
             );
         }
+        // The table with a story is that of the first command, for which scripts expect `none found`.
+        let is_proved = !self.has_story && self.answers().all(|answer| answer.verdict() == Verdict::Holds);
+        let verdict = if is_proved { Verdict::Holds } else { Verdict::NoneFound };
+        let has_condition = self.answers().any(Answer::has_loss_with_lag);
+        let condition = if has_condition { IN_SYNC } else { "" };
         Line::Verdict(
-            Verdict::NoneFound,
-            format!("{} in these {all} cases", self.rows[0].1.claim()),
+            verdict,
+            format!("{} in these {all} cases{condition}", self.rows[0].1.claim()),
         )
     }
 
@@ -157,6 +163,11 @@ impl Comparison<'_> {
                 None => [phrases::needs(&answer.scenario.faults, true), String::new()],
             };
             rows.push([(*title).to_owned(), answer.verdict().word(), needs, cause]);
+        }
+        for column in [2, 3] {
+            if rows[1..].iter().all(|row| row[column].is_empty()) {
+                rows[0][column].clear();
+            }
         }
         let [first, second, third, last] =
             [0, 1, 2, 3].map(|column| rows.iter().map(|row| row[column].len()).max().unwrap_or(0));

@@ -6,8 +6,12 @@ use sim_core::words::{counted, grouped, labelled_list, plural, prose_list};
 
 use super::Line;
 use crate::answer::{Answer, Cause, Extent, Harm, Origin, Outcome, SearchStage, phrases};
+use crate::assumptions::Assumption;
 use crate::gaps::Gap;
 use crate::small::fault_count;
+
+/// Limits a verdict if lagging followers would lose a record.
+pub(super) const IN_SYNC: &str = " while all followers are in sync";
 
 impl Answer {
     pub(super) fn asks_about_losses(&self) -> bool {
@@ -43,6 +47,10 @@ impl Answer {
         }
     }
 
+    pub(crate) fn lacks_producer(&self) -> bool {
+        self.scenario.clients.is_empty() && self.scenario.script.is_empty() && self.scenario.prelude.is_none()
+    }
+
     pub(super) fn records(&self) -> u64 {
         self.scenario
             .clients
@@ -70,14 +78,11 @@ impl Answer {
 
     /// Names the late messages of a loss, and the runs with better timing that lose nothing.
     pub(super) fn timing_lines(&self) -> Vec<Line> {
-        let mut lines = Vec::new();
         let head = self.head();
-        if let Some(delays @ [_, ..]) = head.and_then(|head| head.delays.as_deref()) {
-            lines.push(Line::Prose(
-                "late",
-                prose_list(delays.iter().copied().map(phrases::delay), "and"),
-            ));
-        }
+        let mut lines = Vec::from_iter(
+            head.and_then(Outcome::late_messages)
+                .map(|late| Line::Prose("late", late)),
+        );
         let faults = match head {
             Some(head) if head.is_narrow() && head.is_loss() => head.fault_count(),
             None if self.asks_about_losses() && matches!(self.extent, Extent::Sample(_)) => {
@@ -102,11 +107,7 @@ impl Answer {
             counted(self.records(), "record")
         };
         let faults = fault_count(&happened);
-        let condition = if self.gaps.iter().any(|gap| matches!(gap, Gap::LossWithLag(_))) {
-            " while all followers are in sync"
-        } else {
-            ""
-        };
+        let condition = if self.has_loss_with_lag() { IN_SYNC } else { "" };
         match &self.extent {
             Extent::AllStates(_) if self.asks_about_losses() && faults > 0 => format!(
                 "{} {} no acknowledged record{condition}, in any order of events with {records}",
@@ -126,20 +127,37 @@ impl Answer {
 
     /// Returns the assumptions, and on request the flags that drop them.
     pub(super) fn assumed(&self, has_flags: bool) -> Option<String> {
-        // `sim check` says in its row `unchecked` that it leaves out all other faults.
-        if self.assumptions.is_empty() || self.origin == Origin::Check {
+        let mut assumptions = self.assumptions.clone();
+        // The row `however` has already said more about lag, and `sim check` says in its row `unchecked` that it leaves out other faults.
+        assumptions.retain(|assumption| *assumption != Assumption::FollowersKeepUp || !self.has_loss_with_lag());
+        if assumptions.is_empty() || self.origin == Origin::Check {
             return None;
         }
-        let mut text = prose_list(self.assumptions.iter().map(ToString::to_string), "and");
-        let flags = Vec::from_iter(
-            self.assumptions
-                .iter()
-                .filter_map(|assumption| assumption.flag_to_drop()),
-        );
-        if has_flags && !flags.is_empty() {
-            text += &format!(". To test that too, add {}", flags.join(", and "));
+        let mut sentences = vec![prose_list(assumptions.iter().map(ToString::to_string), "and")];
+        if has_flags {
+            sentences.extend(
+                assumptions
+                    .iter()
+                    .filter_map(|assumption| assumption.how_to_drop(&self.scenario)),
+            );
         }
-        Some(text)
+        Some(sentences.join(". "))
+    }
+
+    pub(super) fn has_loss_with_lag(&self) -> bool {
+        self.gaps.iter().any(|gap| matches!(gap, Gap::LossWithLag(_)))
+    }
+
+    /// Says how to get more evidence than a random search gives. A check of many faults or of failing controllers hardly ever ends.
+    fn stronger_search(&self) -> &'static str {
+        if phrases::quorum(&self.scenario).is_some() || fault_count(&self.scenario.faults) > 2 {
+            return "`--budget 10min` searches longer";
+        }
+        // Without a name, `sim check` would take a smaller cluster than `sim explore` does.
+        if self.scenario.name == "tour" {
+            return "try `sim check tour` with these flags";
+        }
+        "try `sim check` in place of `explore`"
     }
 
     /// Returns the known bugs for which the faults suffice, although no search has found their loss.
@@ -161,7 +179,10 @@ impl Answer {
             // Nothing else can undo a loss that was found.
             _ => !has_loss,
         };
-        let mut warnings = Vec::from_iter(self.gaps.iter().filter(matters).map(Gap::to_string));
+        let mut gaps = Vec::from_iter(self.gaps.iter().filter(matters));
+        // A loss that is certain comes before those that are only possible.
+        gaps.sort_by_key(|gap| !matches!(gap, Gap::LossWithLag(_)));
+        let mut warnings = Vec::from_iter(gaps.into_iter().map(Gap::to_string));
         // Such a bug would fail a test that an allowed loss passes.
         let is_allowed = self
             .outcomes
@@ -170,8 +191,10 @@ impl Answer {
         if is_allowed && !self.open_bugs().is_empty() {
             let first = self.open_bugs()[0].to_lowercase();
             let bugs = labelled_list("bug", self.open_bugs());
+            let also = if has_loss { "also " } else { "" };
             warnings.push(format!(
-                "a loss by the {bugs} is not ruled out: `sim list bugs {first}`"
+                "the {bugs} may {also}lose a record with these faults, although this search has not seen that. Search \
+                 longer with `--budget 10min`, or see `sim list bugs {first}`"
             ));
         }
         warnings
@@ -201,7 +224,7 @@ impl Answer {
             }
             (Extent::Inconclusive(_, why), Some(_)) => format!("INCONCLUSIVE for anything else: {why}"),
             (Extent::Sample(_), None) if self.origin == Origin::Explore && self.scenario.script.is_empty() => {
-                format!("{}. That is not a proof; `sim check` can try for one", effort?)
+                format!("{}. That is not a proof; {}", effort?, self.stronger_search())
             }
             (Extent::Sample(_), None) => format!("{}. That is not a proof", effort?),
             _ => effort?,

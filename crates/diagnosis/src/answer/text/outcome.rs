@@ -1,6 +1,7 @@
 //! Words one outcome: what the faults can do, and the steps that lead there.
 
 use checker::properties::{self, Kept};
+use sim_core::words::prose_list;
 use sim_text::input::wrap;
 
 use super::{COLUMNS_MAX, Line};
@@ -40,6 +41,12 @@ impl Outcome {
     /// Returns the condition of a narrow race. A single late message is not worth a mention, because one is nearly always in flight.
     fn timing(&self) -> &'static str {
         if self.is_narrow() { " if messages are late" } else { "" }
+    }
+
+    /// Lists the messages and timers that its run needs to be late.
+    pub(super) fn late_messages(&self) -> Option<String> {
+        let delays = self.delays.as_deref().filter(|delays| !delays.is_empty())?;
+        Some(prose_list(delays.iter().copied().map(phrases::delay), "and"))
     }
 
     /// Words it as the result of a search: `one crash can lose an acknowledged record (allowed: acks=1)`.

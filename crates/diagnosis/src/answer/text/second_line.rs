@@ -31,11 +31,9 @@ impl Answer {
         if self.scenario.faults.restore > 0 && self.unused_faults().all(|fault| fault != Fault::Restore) {
             sentences.push("The search takes no backup of a running broker.".to_owned());
         }
-        if self.scenario.clients.is_empty() && self.scenario.script.is_empty() && self.scenario.prelude.is_none() {
-            sentences.push(
-                "The scenario has NO PRODUCER, so it has no record to lose. `sim list scenarios tour` shows one."
-                    .to_owned(),
-            );
+        if self.lacks_producer() {
+            sentences.push("The scenario has NO PRODUCER, so it has no record to lose.".to_owned());
+            sentences.extend(phrases::how_to_add_producer(&self.scenario));
         }
         if phrases::predates_minimum(&self.scenario) {
             sentences
@@ -58,6 +56,9 @@ impl Answer {
             sentences.push("It may also need several late messages, which this search does not count.".to_owned());
         } else if loss.story.has_overlapping_stops && beside.is_none() {
             beside = Some("The shutdowns overlap: wait for a complete ISR after each broker.".to_owned());
+        }
+        if loss.is_narrow() && !loss.story.shows_late_message() {
+            sentences.extend(loss.late_messages().map(|late| format!("These must be late: {late}.")));
         }
         sentences.extend(beside);
         (!sentences.is_empty()).then(|| sentences.join(" "))
@@ -149,10 +150,14 @@ impl Answer {
             Gap::NotRuledOut(_) => Some("A loss by a known bug is NOT RULED OUT."),
             Gap::Timeouts => Some("Timeouts are searched only in part."),
             Gap::PartialCommit => Some("The search can miss a transaction that commits in part."),
-            Gap::ClosedRace { .. } | Gap::Unmodelled { .. } => Some("The search leaves out a known bug."),
+            Gap::ClosedRace { .. } => Some("Some rare races are left out: see below."),
+            Gap::Unmodelled { .. } => Some("The model lacks a known bug of this release."),
             _ => None,
         };
         let warnings: BTreeSet<&str> = self.gaps.iter().filter_map(warning).collect();
-        warnings.into_iter().map(str::to_owned).collect()
+        let of_lag = self
+            .has_loss_with_lag()
+            .then_some("If the followers lag, these faults DO LOSE a record.");
+        of_lag.into_iter().chain(warnings).map(str::to_owned).collect()
     }
 }
