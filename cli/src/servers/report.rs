@@ -9,7 +9,7 @@ use real::servers::answer::{Criteria, summary, verdict_of_plan};
 use real::servers::{Journal, Outcome, PartitionState, Played};
 use serde_json::{Value, json};
 use sim_diagnosis::answer::text::Line;
-use sim_diagnosis::answer::{Answer, Verdict};
+use sim_diagnosis::answer::{Answer, Cause, Verdict};
 use sim_diagnosis::known;
 use sim_steps::Steps;
 use sim_steps::judge::OneOrder;
@@ -226,7 +226,7 @@ fn explain(plan: &Plan, confirmation: &Confirmation) -> Vec<(&'static str, Strin
 /// Returns `duplicated (allowed: enable.idempotence=false)`.
 pub fn kind(outcome: &Outcome) -> String {
     let allowed = outcome.allowed.as_ref().map(|reason| format!(" (allowed: {reason})"));
-    let bug = outcome.bug_name().map(|name| format!(" (known bug {name})"));
+    let bug = outcome.bug.map(|bug| format!(" ({})", Cause::of_known(Some(bug))));
     let alarm = outcome.alarm.as_ref().map(|alarm| format!(" ({alarm})"));
     outcome.harm.word().to_owned() + &allowed.or(bug).or(alarm).unwrap_or_default()
 }
