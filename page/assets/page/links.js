@@ -114,8 +114,8 @@ function waysOf(links, { reel, shot }) {
  * @param {import("../viewer/stage.js").Shot} shot
  */
 function deadEnds({ upper, lower }, { cuts = [] }) {
-  const own = cuts.filter(([pair]) => pair.every(({ top }) => top === upper.top || top === lower.top));
-  return own.flatMap(([[from, to], isMutual]) => (isMutual ? [from, to] : [to]));
+  const cutsOfWay = cuts.filter(([pair]) => pair.every(({ top }) => top === upper.top || top === lower.top));
+  return cutsOfWay.flatMap(([[from, to], isMutual]) => (isMutual ? [from, to] : [to]));
 }
 
 /**
