@@ -249,6 +249,44 @@ fn a_commit_after_the_election_of_the_last_known_leader_has_the_excuse_of_one_ju
     assert_eq!(premise(&not_lost.0, "m2"), None);
 }
 
+/// Broker 3 loses the only promised copy of `m1` and is elected, before the deposed broker 1 commits that record.
+#[test]
+fn a_late_commit_keeps_its_excuse_when_the_new_leader_commits_another_record() {
+    let config = fragile();
+    let led = Fact::Led {
+        partition: Partition(0),
+        topic: Default::default(),
+        epoch: models::terms::ids::LeaderEpoch(5),
+    };
+    let elected = |minimum, choice| {
+        let bench = Bench(World::new(&config)).electable(1, 0, &[1, 2, 3]);
+        let bench = bench.told(CONTROLLER, Fact::Limited(Partition(0), Limit::Minimum(minimum)));
+        let offline = bench
+            .electable(3, 1, &[3])
+            .loses_m1(3)
+            .electable(0, 2, &[3])
+            .registers(3);
+        offline
+            .told(CONTROLLER, decided(3, 5, &[3], choice))
+            .told(broker(3), led.clone())
+    };
+    let by_new_leader = || committed(5, &[3], 1, 2);
+    for choice in [Choice::LastKnown, Choice::Clean] {
+        let excuse = |minimum| {
+            let late = elected(minimum, choice).commits_first(1, 0, 1);
+            late.told(broker(3), by_new_leader()).excuse_of_m1()
+        };
+        assert!(excuse(1).is_some(), "{choice:?}");
+        assert_eq!(excuse(2), None, "{choice:?}");
+    }
+    let later = |minimum| {
+        let bench = elected(minimum, Choice::LastKnown).told(broker(3), by_new_leader());
+        bench.commits_first(1, 0, 1).excuse_of_m1()
+    };
+    assert!(later(1).is_some());
+    assert_eq!(later(2), None);
+}
+
 /// One copy is promised, but a higher minimum has kept broker 2 in the ELR after the last leader has left it.
 #[test]
 fn a_last_known_leader_without_a_promised_copy_is_an_excuse_only_if_that_copy_had_an_unclean_shutdown() {

@@ -335,6 +335,14 @@ impl Failures {
             self.release_spare(promises, promised, |id| quorum.contains(id));
         }
         promises.insert_commitment(stored, Copies { promised, lost_by });
+        // If the present leader has lost this record, it will never fetch it again.
+        if is_deposed
+            && let Some((latest, successor)) = promises.led
+            && promises.decided == Some((latest, Some(successor)))
+            && !self.restarting.contains(&successor)
+        {
+            self.lead(promises, successor);
+        }
     }
 
     /// Returns the excuse that an election has for a record which the leader of an earlier epoch commits after it. No other node can
@@ -451,8 +459,8 @@ impl Failures {
         lost.retain(|(offset, record, _)| promises.committed_at(*offset).is_none_or(|own| own.record != *record));
         let mut failed = self.crashed.clone();
         failed.extend(lost.iter().map(|(.., id)| *id));
-        // If one failure is enough, the lost copy is an excuse by itself.
-        let is_needed = failed.len() > 1 && lost.iter().any(|(.., id)| *id == leader);
+        // A lost copy counts by itself only until this leader's first commit, so even a single failure is kept.
+        let is_needed = lost.iter().any(|(.., id)| *id == leader);
         // A deposed leader is a broker whose process has not ended.
         failed.extend(self.restarting.iter().copied());
         if is_needed && failed.len() < usize::from(brokers) {
