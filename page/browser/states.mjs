@@ -85,7 +85,8 @@ const STATES = {
   },
   async lessons(tab) {
     await tab.click("#all-lessons");
-    await tab.locator(".labs.operations").waitFor();
+    await tab.fill("dialog input", "Why do I get the same message twice?");
+    await tab.locator(".labs.found button", { hasText: /18 ·/ }).waitFor();
   },
   async lesson(tab) {
     await tab.locator(".labs.operations button", { hasText: /^7 ·/ }).click();

@@ -13,6 +13,7 @@ use crate::remedies::remedies;
 use crate::search::search;
 use crate::session::Session;
 use crate::show::Show;
+use crate::subjects;
 use crate::viewer::Size;
 use crate::words::{Words, say, verbatim};
 
@@ -34,6 +35,8 @@ enum Request {
     /// Returns the title of each lesson, with the `question` that it answers.
     Path(()),
     Lesson(usize, Size),
+    /// Returns the lessons and labs for a word or a question.
+    Find(String),
     Bugs(()),
     /// Returns the text of a bug's page.
     Bug(String),
@@ -76,6 +79,7 @@ impl Simulator {
             }),
             Ok(Request::Path(())) => json(Ok(Vec::from_iter((1..).map_while(script).map(outline)))),
             Ok(Request::Lesson(number, size)) => json(PathLesson::of(number, size)),
+            Ok(Request::Find(question)) => json(Ok(subjects::find(&question))),
             Ok(Request::Bugs(())) => json(Ok(bugs::list())),
             Ok(Request::Bug(name)) => json(self.excerpts.bug(&name).map(|bug| &bug.story)),
             Ok(Request::Excerpt(request)) => json(self.excerpts.around(request)),

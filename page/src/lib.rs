@@ -16,6 +16,7 @@
 //! | `excerpts` | plays a session, a lab or a bug for the viewer |
 //! | `bugs` | the list of bugs and findings, and the page of each |
 //! | `path` | the lessons |
+//! | `subjects` | finds the lessons and labs for a question |
 //! | [`lesson`] | labs with their tables |
 //! | `words` | sentences in English and Korean |
 //! | [`document`], `html` | puts HTML files together |
@@ -43,6 +44,8 @@ mod run;
 mod search;
 mod session;
 mod show;
+#[doc(hidden)]
+pub mod subjects;
 mod verdict;
 mod viewer;
 #[cfg(target_arch = "wasm32")]

@@ -1,4 +1,4 @@
-// The dialogs: another cluster, the link of the session, and the list of labs.
+// The dialogs: another cluster, the link of the session, and the list of lessons and labs.
 import { element, show } from "../shared/dom.js";
 import { fragmentOf, withRevision } from "./address.js";
 import { ALL_BUGS, visitBug } from "./bugs.js";
@@ -9,6 +9,7 @@ import { simulator } from "./source.js";
 import { state } from "./state.js";
 import { label, worded } from "./texts.js";
 
+const TYPING_PAUSE_MS = 250;
 const dialog = document.getElementById("dialog");
 dialog.addEventListener("mousedown", ({ target, clientX, clientY }) => {
   const { left, right, top, bottom } = dialog.getBoundingClientRect();
@@ -70,9 +71,36 @@ export async function openShareDialog() {
     isLocal && element("p", { class: "faint" }, label("share-local")));
 }
 
+/** Returns a button that closes the dialog before it acts. */
+function choice(action, ...content) {
+  return element("button", { click: () => (dialog.close(), action()) }, ...content);
+}
+
+/** Returns a field for a question, and below it the lessons and labs that answer this question. */
+function lessonSearch() {
+  const results = element("div", { class: "labs found", "aria-live": "polite" });
+  const result = ({ kind, number, title, question }) => {
+    const [visit, name] = kind === "lesson" ? [visitLesson, "lab-lesson"] : [openLesson, "find-lab"];
+    return choice(() => visit(number), label(name, number, worded(title)), element("small", {}, worded(question)));
+  };
+  const search = async () => {
+    const question = field.value;
+    const found = await simulator.ask({ find: question }).catch(fail);
+    if (!found || question !== field.value) return;
+    const nothing = question.trim() && found.length === 0 ? [element("p", { class: "faint" }, label("find-nothing"))] : [];
+    results.replaceChildren(...found.map(result), ...nothing);
+  };
+  let pause = 0;
+  const input = () => {
+    clearTimeout(pause);
+    pause = setTimeout(search, TYPING_PAUSE_MS);
+  };
+  const field = element("input", { type: "search", placeholder: label("find-example"), maxlength: 300, autofocus: true, input });
+  return [element("label", {}, label("find-question"), field), results];
+}
+
 export async function openLessonsDialog() {
   const lists = await Promise.all(["path", "labs"].map((name) => simulator.ask({ [name]: null }))).catch(fail);
-  const choice = (action, ...content) => element("button", { click: () => (dialog.close(), action()) }, ...content);
   const lesson = (title, at) => choice(() => visitLesson(at + 1), `${at + 1} · ${worded(title)}`, element("small", {}, worded(title.question)));
   const lab = ({ number, title, level, minutes }) =>
     choice(() => openLesson(number), `${number} · ${worded(title)}`, element("small", {}, `${worded(level)} · ${label("minutes", minutes)}`));
@@ -80,6 +108,7 @@ export async function openLessonsDialog() {
     [element("h4", {}, label("lab-lesson", at + 1, worded(title))), ...lists[1].filter((one) => one.lesson === at + 1).map(lab)];
   if (!lists) return;
   open(label("all-lessons"),
+    lessonSearch(),
     element("h3", {}, label("first-path")), element("div", { class: "labs path" }, lists[0].map(lesson)),
     element("h3", {}, label("operations")), element("div", { class: "labs operations" }, lists[0].flatMap(labsOf)),
     element("h3", {}, label("bugs")), element("div", { class: "bugs" }, choice(() => visitBug(ALL_BUGS), label("bug-all"))));

@@ -3,7 +3,6 @@
 mod bugs;
 mod item;
 mod lessons;
-mod relevance;
 
 use checker::explore::SAMPLERS;
 use checker::{properties, witness};
