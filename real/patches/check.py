@@ -20,8 +20,14 @@ RELEASE = "4.4.0"
 # Maven had no sources of the release. README.md says how these differ from it.
 SOURCES = "4.3.1"
 # The Maven artifact of each folder of Kafka that has a patch.
-MODULES = {"core": "kafka_2.13", "metadata": "kafka-metadata", "raft": "kafka-raft", "storage": "kafka-storage"}
-FIXTURES = ("clients", "metadata", "raft", "server", "server-common", "storage", "storage-api")
+MODULES = {
+    "core": "kafka_2.13",
+    "group-coordinator": "kafka-group-coordinator",
+    "metadata": "kafka-metadata",
+    "raft": "kafka-raft",
+    "storage": "kafka-storage",
+}
+FIXTURES = ("clients", "coordinator-common", "metadata", "raft", "server", "server-common", "storage", "storage-api")
 TEST_TOOLS = (
     "org.apache.logging.log4j:log4j-core:2.24.3",
     "org.apache.logging.log4j:log4j-slf4j-impl:2.24.3",
@@ -39,6 +45,11 @@ DEPENDENCIES = (
 OLDER_RAFT = (
     f"org.apache.kafka:kafka-raft:{SOURCES}",
     *(f"org.apache.kafka:kafka-{name}:{SOURCES}:test" for name in ("clients", "raft", "server-common")),
+    *TEST_TOOLS,
+)
+OLDER_COORDINATOR = (
+    f"org.apache.kafka:kafka-group-coordinator:{SOURCES}",
+    *(f"org.apache.kafka:kafka-{name}:{SOURCES}:test" for name in ("clients", "coordinator-common", "group-coordinator", "server-common")),
     *TEST_TOOLS,
 )
 # These substitutions let the older sources compile against the release, in which some classes have moved, and `LogManager`
@@ -109,6 +120,9 @@ PATCHES = {
     ),
     "removed-voter-response": Patch(
         "raft/src/test/java", "org.apache.kafka.raft", ("KafkaRaftClientTest", "KafkaRaftClientReconfigTest"), older_jars=OLDER_RAFT
+    ),
+    "unreconciled-downgrade": Patch(
+        "group-coordinator/src/test/java", "org.apache.kafka.coordinator.group", ("GroupMetadataManagerTest",), older_jars=OLDER_COORDINATOR
     ),
 }
 

@@ -96,6 +96,7 @@ pub fn findings() -> impl Iterator<Item = (&'static str, &'static str)> {
         "unregistered-follower" ".plan.ron",
         "dead-cleaner" ".plan.ron",
         "stale-directory-index" ".plan.ron",
+        "unreconciled-downgrade" ".plan.ron",
     ])
 }
 

@@ -18,6 +18,7 @@ public final class Probes {
     public static final String OUT_OF_RANGE = "AbstractFetcherThread.fetchOffsetAndTruncate";
     public static final String FETCHED = "ReplicaFetcherThread.processPartitionData";
     public static final String UPGRADE = "GroupMetadataManager.convertToConsumerGroup";
+    public static final String DOWNGRADE = "GroupMetadataManager.convertToClassicGroup";
     public static final String FAULT = "LoggingFaultHandler.handleFault";
     public static final String FATAL_FAULT = "ProcessTerminatingFaultHandler.handleFault";
     /** The runtime reports this itself. The argument is the exception that has ended the thread, or null. */
@@ -37,6 +38,7 @@ public final class Probes {
             OUT_OF_RANGE,
             FETCHED,
             UPGRADE,
+            DOWNGRADE,
             FAULT,
             FATAL_FAULT);
 

@@ -85,6 +85,8 @@ final class KnownBugs implements Probes.Observer {
     private int checkedQuorumEpoch;
     /** The generation that a classic group had at its last upgrade. */
     private int upgradedGeneration = -1;
+    /** By topic id and partition, the generation of a downgrade during which a member waited for that partition. */
+    private final Map<List<Object>, Integer> awaitedAtDowngrade = new HashMap<>();
 
     /** The step of a known bug that has happened in this run, and the problems that it explains. */
     record Cause(String name, String text, Predicate<Problem> explains) {}
@@ -103,7 +105,8 @@ final class KnownBugs implements Probes.Observer {
                 .or(() -> ofSilentProducer(problem))
                 .or(() -> ofQuorum(problem))
                 .or(() -> ofGroup(problem))
-                .or(() -> ofUpgrade(problem));
+                .or(() -> ofUpgrade(problem))
+                .or(() -> ofDowngrade(problem));
     }
 
     /** Explains a broker in the ISR or the ELR that lacks committed records. */
@@ -245,6 +248,7 @@ final class KnownBugs implements Probes.Observer {
                 case Probes.LEADERSHIP -> onLeadership(receiver, arguments[0]);
                 case Probes.FENCING, Probes.COMPLETION -> onTransition(method, receiver);
                 case Probes.UPGRADE -> upgradedGeneration = Members.<Integer>call(arguments[0], "generationId");
+                case Probes.DOWNGRADE -> onDowngrade(arguments);
                 case Probes.MOVED_LOG -> onMovedLog(arguments);
                 case Probes.OUT_OF_RANGE -> outOfRangeMs.put((TopicPartition) arguments[0], context.nowMs());
                 case Probes.FETCHED ->
@@ -421,6 +425,47 @@ final class KnownBugs implements Probes.Observer {
     static boolean keepsEpochInUpgrade(int generation, List<Member.Generation> ofMember) {
         return !ofMember.isEmpty()
                 && ofMember.getLast().protocol().equals("consumer")
+                && ofMember.getLast().number() == generation;
+    }
+
+    /** Kafka: ClassicGroup.fromConsumerGroup makes the group stable, although a member still waits for a partition. */
+    private void onDowngrade(Object[] arguments) {
+        // The third argument is the static member that returns. Any other downgrade starts a rebalance.
+        if (context.scenario.isBefore(4, 0) || arguments[2] == null) {
+            return;
+        }
+        Object group = arguments[0];
+        int generation = Members.<Integer>call(group, "groupEpoch");
+        Map<String, Object> groupMembers = Members.call(group, "members");
+        groupMembers.forEach((memberId, member) -> {
+            if (Members.get(member, "state").toString().equals("UNRELEASED_PARTITIONS")) {
+                Map<Object, Set<Integer>> target =
+                        Members.call(Members.call(group, "targetAssignment", memberId), "partitions");
+                target.forEach((topicId, indexes) -> indexes.forEach(
+                        index -> awaitedAtDowngrade.put(List.of(topicId.toString(), index), generation)));
+            }
+        });
+    }
+
+    private Optional<Cause> ofDowngrade(Problem problem) {
+        if (problem.symptom() != Symptom.NO_OWNER) {
+            return Optional.empty();
+        }
+        TopicPartition id = problem.partition();
+        return context.state
+                .partition(id)
+                .map(partition -> awaitedAtDowngrade.get(List.of(partition.topicId(), id.partition())))
+                .filter(generation ->
+                        members.stream().anyMatch(member -> staysInClassicGeneration(generation, member.generations)))
+                .flatMap(generation -> only(
+                        problem,
+                        "unreconciled-downgrade",
+                        "a static member downgraded its group while another member waited for " + id));
+    }
+
+    static boolean staysInClassicGeneration(int generation, List<Member.Generation> ofMember) {
+        return !ofMember.isEmpty()
+                && ofMember.getLast().protocol().equals("classic")
                 && ofMember.getLast().number() == generation;
     }
 

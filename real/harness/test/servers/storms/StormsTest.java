@@ -220,6 +220,14 @@ class StormsTest {
     }
 
     @Test
+    void aDowngradeExplainsNothingAfterALaterRebalance() {
+        Member.Generation waiting = new Member.Generation(7, "classic", List.of("t"));
+        Member.Generation rebalanced = new Member.Generation(8, "classic", List.of("t"));
+        assertTrue(KnownBugs.staysInClassicGeneration(7, List.of(waiting)));
+        assertFalse(KnownBugs.staysInClassicGeneration(7, List.of(waiting, rebalanced)));
+    }
+
+    @Test
     void aClientIsRefusedUntilARequestOfThatKindSucceeds() {
         for (Errors error : List.of(Errors.UNKNOWN_MEMBER_ID, Errors.NONE)) {
             respond(error, 1);
