@@ -19,6 +19,7 @@ SAVED_RUNS = {
     "unattached-with-leader": (8, "unattached-with-leader"),
     "removed-voter-response": (1106, "removed-voter-response"),
     "deleted-divergence": (1220, "deleted-divergence"),
+    "interrupted-swap": (1583, "interrupted-swap"),
 }
 MUTANTS = {
     "ack-check-without-log": "calls a fault handler",

@@ -62,6 +62,15 @@ ADAPTATIONS = (
     (r"(logManager\.asyncDelete\(\w+).*", r"\1, true, true, false)"),
     (r"(logManager\.truncateTo\()Map\((\w+) -> (\w+)\)", r"\1Map(\2 -> Long.box(\3)).asJava"),
     (r"(logManager\.truncate.*)isFuture = ", r"\1"),
+    (r"kafka\.log\.LogManager\n", "org.apache.kafka.storage.internals.log.{LogManager, UnifiedLog}\n"),
+    (r"(getAllTopics\(\))\.asScala,\s+isStray = log", r"\1, (log: UnifiedLog)"),
+    (
+        r"(recoverAbandonedFutureLogs\(brokerId, )(newImage\.topics\(\))",
+        r"\1(id, index, broker) => \2.getPartition(id, index).directory(broker)",
+    ),
+    (r"(Option\(logManager\.cleaner\))\.foreach", r"\1.map(new org.apache.kafka.server.config.DynamicLogCleanerConfig(_)).foreach"),
+    (r"FinalizedFeatures\.fromKRaftVersion", "FinalizedFeatures.fromMetadataVersion"),
+    (r"new FinalizedFeatures\(newImage", "FinalizedFeatures.of(newImage"),
 )
 # Each JVM runs for seconds, so the optimising compiler would cost more than it saves.
 QUICK = ("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC")
@@ -124,6 +133,8 @@ PATCHES = {
     "unreconciled-downgrade": Patch(
         "group-coordinator/src/test/java", "org.apache.kafka.coordinator.group", ("GroupMetadataManagerTest",), older_jars=OLDER_COORDINATOR
     ),
+    # `BrokerMetadataPublisherTest` needs `KafkaClusterTestKit`, which these jars lack.
+    "interrupted-swap": Patch("core/src/test/scala/unit", "kafka.server.metadata", ()),
 }
 
 

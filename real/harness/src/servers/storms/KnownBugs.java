@@ -74,6 +74,10 @@ final class KnownBugs implements Probes.Observer {
 
     /** The partitions and brokers whose log has moved to another directory. */
     private final Set<List<String>> moved = new HashSet<>();
+    /** The moves between log directories that have reached their two renames. */
+    private final List<Swap> swaps = new ArrayList<>();
+    /** The alarms that an interrupted swap has explained when they were raised. */
+    private final Map<Alarms.Alarm, Cause> swapAlarms = new HashMap<>();
     /** When a follower of each partition was last out of range. */
     private final Map<TopicPartition, Long> outOfRangeMs = new HashMap<>();
     /** By partition and follower, the leader's log start offset if the follower got a batch that begins below it. */
@@ -91,6 +95,15 @@ final class KnownBugs implements Probes.Observer {
     /** The step of a known bug that has happened in this run, and the problems that it explains. */
     record Cause(String name, String text, Predicate<Problem> explains) {}
 
+    /** The source is Kafka's object for the old log, and the destination is the new log's folder after its rename. */
+    private record Swap(String host, Object source, File destination) {
+        /** Kafka gives the old log another name when it finishes the swap, so a later duplicate does not count. */
+        boolean isInterrupted() {
+            File folder = Members.call(source, "dir");
+            return folder.getName().equals(destination.getName()) && folder.exists() && destination.exists();
+        }
+    }
+
     KnownBugs(Context context, DiskFaults disks, Collection<Member> members) {
         this.members = members;
         this.context = context;
@@ -106,7 +119,12 @@ final class KnownBugs implements Probes.Observer {
                 .or(() -> ofQuorum(problem))
                 .or(() -> ofGroup(problem))
                 .or(() -> ofUpgrade(problem))
-                .or(() -> ofDowngrade(problem));
+                .or(() -> ofDowngrade(problem))
+                .or(() -> problem.symptom() == Symptom.SERVER_DOWN ? ofSwap(problem.server()) : Optional.empty());
+    }
+
+    Optional<Cause> ofAlarm(Alarms.Alarm alarm) {
+        return KnownAlarms.causeOf(alarm).or(() -> Optional.ofNullable(swapAlarms.get(alarm)));
     }
 
     /** Explains a broker in the ISR or the ELR that lacks committed records. */
@@ -145,6 +163,7 @@ final class KnownBugs implements Probes.Observer {
     /** The checks have passed, so nothing that has happened so far explains a later problem. */
     void forget() {
         causes.clear();
+        swaps.clear();
         loadedProducers.clear();
         checkedQuorumEpoch = context.state.quorumEpoch();
         emptied.clear();
@@ -262,6 +281,10 @@ final class KnownBugs implements Probes.Observer {
 
     void onAlarm(Alarms.Alarm alarm) {
         KnownAlarms.causeOf(alarm).ifPresent(causes::add);
+        if (alarm.reaction() != Alarms.Reaction.EXIT
+                && alarm.kind().matches("IllegalStateException in .*LogManager\\.loadLog")) {
+            ofSwap(SimulatedProcess.current().host).ifPresent(cause -> swapAlarms.put(alarm, cause));
+        }
     }
 
     void onShortenedSegment(String host, Path segment) {
@@ -363,10 +386,30 @@ final class KnownBugs implements Probes.Observer {
         TopicPartition id = Members.call(arguments[1], "topicPartition");
         String host = SimulatedProcess.current().host;
         moved.add(List.of(id.toString(), host));
+        Object source = Values.orNull(arguments[0]);
+        if (source != null) {
+            onSwap(host, source, new File(Members.<String>call(arguments[1], "parentDir"), id.toString()));
+        }
         if (isWithin("recoverAbandonedFutureLogs")) {
             String text = "broker " + host + " has restarted during a move of " + id + ", and kept only the copy";
             add("moved-directory", text, id, OF_LOSS);
         }
+    }
+
+    void onSwap(String host, Object source, File destination) {
+        swaps.add(new Swap(host, source, destination));
+    }
+
+    /** Kafka: LogManager.replaceCurrentWithFutureLog renames the new log first, and loadLog refuses two logs. */
+    private Optional<Cause> ofSwap(String host) {
+        return swaps.stream()
+                .filter(swap -> swap.host.equals(host) && swap.isInterrupted())
+                .findFirst()
+                .map(swap -> new Cause(
+                        "interrupted-swap",
+                        "broker " + host + " has stopped between the two renames of a move of "
+                                + swap.destination.getName(),
+                        problem -> false));
     }
 
     private static boolean isWithin(String method) {

@@ -301,7 +301,7 @@ public final class Storms {
     }
 
     private Stream<Outcome> alarms() {
-        return context.alarms.findings().stream().map(alarm -> Outcome.of(alarm, KnownAlarms.causeOf(alarm)));
+        return context.alarms.findings().stream().map(alarm -> Outcome.of(alarm, knownBugs.ofAlarm(alarm)));
     }
 
     private void storm(Fault period, List<Fault> faults) throws InterruptedException {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import harness.release.Unchecked;
+import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -196,6 +197,23 @@ class StormsTest {
         assertEquals(
                 "segment-gap",
                 Problem.serverDown("2", "").flatMap(bugs::causeOf).orElseThrow().name());
+        assertTrue(Problem.serverDown("3", "").flatMap(bugs::causeOf).isEmpty());
+    }
+
+    @Test
+    void twoFoldersAreExplainedOnlyByAnUnfinishedSwapOfTheirBroker(@TempDir Path folder) throws IOException {
+        /** It stands in for Kafka's log. */
+        record Log(File dir) {}
+        Path source = Files.createDirectories(folder.resolve("data/t-0"));
+        Path destination = folder.resolve("data2/t-0");
+        bugs.onSwap("2", new Log(source.toFile()), destination.toFile());
+        assertTrue(Problem.serverDown("2", "").flatMap(bugs::causeOf).isEmpty());
+        Files.createDirectories(destination);
+        assertEquals(
+                "interrupted-swap",
+                Problem.serverDown("2", "").flatMap(bugs::causeOf).orElseThrow().name());
+        Path renamed = Files.createDirectory(source.resolveSibling("t-0.1-delete"));
+        bugs.onSwap("3", new Log(renamed.toFile()), destination.toFile());
         assertTrue(Problem.serverDown("3", "").flatMap(bugs::causeOf).isEmpty());
     }
 
