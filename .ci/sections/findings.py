@@ -18,6 +18,7 @@ SAVED_RUNS = {
     "moved-elr": (10, "moved-elr"),
     "unattached-with-leader": (8, "unattached-with-leader"),
     "removed-voter-response": (1106, "removed-voter-response"),
+    "unresigned-leader": (1427, "unresigned-leader"),
     "deleted-divergence": (1220, "deleted-divergence"),
     "interrupted-swap": (1583, "interrupted-swap"),
 }

@@ -135,6 +135,9 @@ PATCHES = {
     ),
     # `BrokerMetadataPublisherTest` needs `KafkaClusterTestKit`, which these jars lack.
     "interrupted-swap": Patch("core/src/test/scala/unit", "kafka.server.metadata", ()),
+    "unresigned-leader": Patch(
+        "raft/src/test/java", "org.apache.kafka.raft", ("KafkaRaftClientTest", "KafkaRaftClientReconfigTest"), older_jars=OLDER_RAFT
+    ),
 }
 
 

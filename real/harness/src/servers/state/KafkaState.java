@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -88,6 +89,26 @@ public final class KafkaState implements Probes.Observer {
         Map<Integer, ?> registrations = Members.get(Members.get(image, "cluster"), "brokers");
         Object registration = registrations.get(Integer.valueOf(host));
         return runningBroker(host).isPresent() && registration != null && !Members.<Boolean>get(registration, "fenced");
+    }
+
+    /** Whether a broker follows a quorum leader that is not among its voters. This needs Kafka 3.9 or newer. */
+    public boolean followsNonVoter(String host) {
+        Object broker = runningBroker(host).orElse(null);
+        if (broker == null) {
+            return false;
+        }
+        Object client = Members.call(Members.call(Members.call(broker, "sharedServer"), "raftManager"), "client");
+        OptionalInt leader = Members.call(Members.call(client, "leaderAndEpoch"), "leaderId");
+        Object history = Members.get(Members.get(client, "partitionState"), "voterSetHistory");
+        Collection<Integer> voters = Members.call(Members.call(history, "lastValue"), "voterIds");
+        return leader.isPresent() && !voters.contains(leader.getAsInt());
+    }
+
+    /** Whether a leader waits for the controller's response to a change of the ISR. */
+    public boolean awaitsIsrChange(int broker, TopicPartition id) {
+        return onlinePartition(broker, id)
+                .map(partition -> Members.<Boolean>call(Members.get(partition, "partitionState"), "isInflight"))
+                .orElse(false);
     }
 
     public Optional<Replica> replica(int broker, TopicPartition id) {

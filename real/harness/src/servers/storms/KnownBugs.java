@@ -117,6 +117,7 @@ final class KnownBugs implements Probes.Observer {
                 .or(() -> ofState(problem))
                 .or(() -> ofSilentProducer(problem))
                 .or(() -> ofQuorum(problem))
+                .or(() -> ofUnresignedLeader(problem))
                 .or(() -> ofGroup(problem))
                 .or(() -> ofUpgrade(problem))
                 .or(() -> ofDowngrade(problem))
@@ -430,6 +431,29 @@ final class KnownBugs implements Probes.Observer {
                         problem,
                         "hung-leader",
                         client.host() + " has asked no other broker for metadata since its leader stopped responding"));
+    }
+
+    /** Kafka: RaftControllerNodeProvider finds the address of the active controller only among the voters. */
+    private Optional<Cause> ofUnresignedLeader(Problem problem) {
+        if (context.scenario.isBefore(3, 9)) {
+            return Optional.empty();
+        }
+        boolean isExplained =
+                switch (problem.symptom()) {
+                    case OUT_OF_SYNC, MOVING ->
+                        context.state
+                                .partition(problem.partition())
+                                .filter(state -> context.state.awaitsIsrChange(state.leader(), state.id())
+                                        && context.state.followsNonVoter(String.valueOf(state.leader())))
+                                .isPresent();
+                    case SERVER_DOWN ->
+                        context.scenario.brokers.contains(problem.server())
+                                && context.scenario.brokers.stream().anyMatch(context.state::followsNonVoter)
+                                && !context.state.serves(problem.server());
+                    default -> false;
+                };
+        String text = "the active controller has not resigned after its removal, so brokers do not find its address";
+        return isExplained ? only(problem, "unresigned-leader", text) : Optional.empty();
     }
 
     private Optional<Cause> ofQuorum(Problem problem) {
