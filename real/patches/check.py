@@ -28,6 +28,8 @@ MODULES = {
     "storage": "kafka-storage",
 }
 FIXTURES = ("clients", "coordinator-common", "metadata", "raft", "server", "server-common", "storage", "storage-api")
+MODULES = {"core": "kafka_2.13", "metadata": "kafka-metadata", "raft": "kafka-raft", "server": "kafka-server", "storage": "kafka-storage"}
+FIXTURES = ("clients", "metadata", "raft", "server", "server-common", "storage", "storage-api")
 TEST_TOOLS = (
     "org.apache.logging.log4j:log4j-core:2.24.3",
     "org.apache.logging.log4j:log4j-slf4j-impl:2.24.3",
@@ -71,6 +73,8 @@ ADAPTATIONS = (
     (r"(Option\(logManager\.cleaner\))\.foreach", r"\1.map(new org.apache.kafka.server.config.DynamicLogCleanerConfig(_)).foreach"),
     (r"FinalizedFeatures\.fromKRaftVersion", "FinalizedFeatures.fromMetadataVersion"),
     (r"new FinalizedFeatures\(newImage", "FinalizedFeatures.of(newImage"),
+    (r"AbstractConfig config,", "int controllerSocketTimeoutMs,"),
+    (r"config\.getInt\(ReplicationConfigs\.CONTROLLER_SOCKET_TIMEOUT_MS_CONFIG\)", "controllerSocketTimeoutMs"),
 )
 # Each JVM runs for seconds, so the optimising compiler would cost more than it saves.
 QUICK = ("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC")
@@ -138,6 +142,7 @@ PATCHES = {
     "unresigned-leader": Patch(
         "raft/src/test/java", "org.apache.kafka.raft", ("KafkaRaftClientTest", "KafkaRaftClientReconfigTest"), older_jars=OLDER_RAFT
     ),
+    "silent-controller": Patch("server/src/test/java", "org.apache.kafka.server", ("NodeToControllerRequestThreadTest",)),
 }
 
 

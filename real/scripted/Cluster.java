@@ -41,6 +41,8 @@ final class Cluster {
     boolean isRelayed = true;
     /** Set this before the start for a dynamic quorum, in which only the first controller begins as a voter. */
     boolean hasDynamicQuorum;
+    /** With this, all controllers of a dynamic quorum begin as voters, and all are bootstrap servers. */
+    boolean hasAllVoters;
 
     private final Map<Integer, Integer> directPorts = new HashMap<>();
     private final Map<Integer, Integer> relayedPorts = new HashMap<>();
@@ -78,8 +80,13 @@ final class Cluster {
         }
         String voters =
                 controllers.stream().map(node -> node + "@" + address(node)).collect(Collectors.joining(","));
+        List<Integer> initialVoters = hasAllVoters ? controllers : controllers.subList(0, 1);
+        String votersWithDirectories = initialVoters.stream()
+                .map(node -> node + "@" + address(node) + ":" + Uuid.randomUuid())
+                .collect(Collectors.joining(","));
         String quorum = hasDynamicQuorum
-                ? "controller.quorum.bootstrap.servers=" + address(controllers.get(0))
+                ? "controller.quorum.bootstrap.servers="
+                        + initialVoters.stream().map(this::address).collect(Collectors.joining(","))
                 : "controller.quorum.voters=" + voters;
         String clusterId = Uuid.randomUuid().toString();
         for (int node : nodes) {
@@ -100,7 +107,9 @@ final class Cluster {
                             isBroker ? "broker.rack=rack-" + node + "\n" + brokerSettings : ""));
             List<String> format = new ArrayList<>(List.of("format", "--cluster-id=" + clusterId));
             format.add("--config=" + node + ".properties");
-            if (hasDynamicQuorum && !isBroker) {
+            if (hasDynamicQuorum && hasAllVoters && !isBroker) {
+                format.add("--initial-controllers=" + votersWithDirectories);
+            } else if (hasDynamicQuorum && !isBroker) {
                 format.add(node == controllers.get(0) ? "--standalone" : "--no-initial-controllers");
             }
             StorageTool.execute(format.toArray(String[]::new), new PrintStream(OutputStream.nullOutputStream()));
