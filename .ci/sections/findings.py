@@ -21,6 +21,7 @@ SAVED_RUNS = {
     "unresigned-leader": (1427, "unresigned-leader"),
     "deleted-divergence": (1220, "deleted-divergence"),
     "interrupted-swap": (1583, "interrupted-swap"),
+    "silent-controller": (1389, "silent-controller"),
 }
 MUTANTS = {
     "ack-check-without-log": "calls a fault handler",

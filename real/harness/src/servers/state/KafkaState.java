@@ -10,6 +10,7 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import servers.runtime.Calls;
 import servers.runtime.Probes;
@@ -93,6 +94,8 @@ public final class KafkaState implements Probes.Observer {
 
     /** Whether a broker follows a quorum leader that is not among its voters. This needs Kafka 3.9 or newer. */
     public boolean followsNonVoter(String host) {
+    /** Whether a broker sends its heartbeats to one controller, although its Raft client knows that another leads. */
+    public boolean heartbeatsToFormerController(String host) {
         Object broker = runningBroker(host).orElse(null);
         if (broker == null) {
             return false;
@@ -109,6 +112,13 @@ public final class KafkaState implements Probes.Observer {
         return onlinePartition(broker, id)
                 .map(partition -> Members.<Boolean>call(Members.get(partition, "partitionState"), "isInflight"))
                 .orElse(false);
+        Object lifecycle = Members.get(broker, "lifecycleManager");
+        Object channel =
+                Members.get(lifecycle, Members.has(lifecycle, "channelManager") ? "channelManager" : "_channelManager");
+        Node cached = Values.orNull(Members.call(Members.get(channel, "requestThread"), "activeControllerAddress"));
+        Object raftClient = Members.call(Members.call(broker, "raftManager"), "client");
+        OptionalInt leader = Members.call(Members.call(raftClient, "leaderAndEpoch"), "leaderId");
+        return cached != null && leader.isPresent() && leader.getAsInt() != cached.id();
     }
 
     public Optional<Replica> replica(int broker, TopicPartition id) {

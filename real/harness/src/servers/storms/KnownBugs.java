@@ -182,6 +182,32 @@ final class KnownBugs implements Probes.Observer {
             withNewLeader.add(after.id());
         }
         onEligibility(before, after);
+        try {
+            before.isr().stream()
+                    .filter(broker -> !after.isr().contains(broker))
+                    .forEach(broker -> onLeavingIsr(after.id(), broker));
+        } catch (Misfit | ClassCastException e) {
+            context.remarks.add("the heartbeat channel has changed, so a known bug in it would be reported as new");
+        }
+    }
+
+    /** Kafka: NodeToControllerRequestThread keeps the address of a controller until a request to it fails. */
+    private void onLeavingIsr(TopicPartition id, int broker) {
+        String host = String.valueOf(broker);
+        if (context.state.heartbeatsToFormerController(host) && !context.state.serves(host)) {
+            causes.add(new Cause(
+                    "silent-controller",
+                    "broker " + broker
+                            + " was fenced while it sent its heartbeats to a former controller, although it knew the"
+                            + " new one",
+                    problem -> problem.symptom() == Symptom.NO_MAJORITY_WRITES
+                            && id.equals(problem.partition())
+                            && context.state
+                                    .partition(id)
+                                    .filter(now ->
+                                            now.leader() < 0 && !now.isr().contains(broker))
+                                    .isPresent()));
+        }
     }
 
     private void onEligibility(PartitionState before, PartitionState after) {
