@@ -25,11 +25,10 @@ MODULES = {
     "group-coordinator": "kafka-group-coordinator",
     "metadata": "kafka-metadata",
     "raft": "kafka-raft",
+    "server": "kafka-server",
     "storage": "kafka-storage",
 }
 FIXTURES = ("clients", "coordinator-common", "metadata", "raft", "server", "server-common", "storage", "storage-api")
-MODULES = {"core": "kafka_2.13", "metadata": "kafka-metadata", "raft": "kafka-raft", "server": "kafka-server", "storage": "kafka-storage"}
-FIXTURES = ("clients", "metadata", "raft", "server", "server-common", "storage", "storage-api")
 TEST_TOOLS = (
     "org.apache.logging.log4j:log4j-core:2.24.3",
     "org.apache.logging.log4j:log4j-slf4j-impl:2.24.3",

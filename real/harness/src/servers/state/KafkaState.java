@@ -94,8 +94,6 @@ public final class KafkaState implements Probes.Observer {
 
     /** Whether a broker follows a quorum leader that is not among its voters. This needs Kafka 3.9 or newer. */
     public boolean followsNonVoter(String host) {
-    /** Whether a broker sends its heartbeats to one controller, although its Raft client knows that another leads. */
-    public boolean heartbeatsToFormerController(String host) {
         Object broker = runningBroker(host).orElse(null);
         if (broker == null) {
             return false;
@@ -112,6 +110,14 @@ public final class KafkaState implements Probes.Observer {
         return onlinePartition(broker, id)
                 .map(partition -> Members.<Boolean>call(Members.get(partition, "partitionState"), "isInflight"))
                 .orElse(false);
+    }
+
+    /** Whether a broker sends its heartbeats to one controller, although its Raft client knows that another leads. */
+    public boolean heartbeatsToFormerController(String host) {
+        Object broker = runningBroker(host).orElse(null);
+        if (broker == null) {
+            return false;
+        }
         Object lifecycle = Members.get(broker, "lifecycleManager");
         Object channel =
                 Members.get(lifecycle, Members.has(lifecycle, "channelManager") ? "channelManager" : "_channelManager");

@@ -28,7 +28,7 @@ import servers.state.Replica;
 import servers.storms.Problem.Symptom;
 
 /**
- * Recognises known bugs, with {@link KnownAlarms}. Neither takes part in the faults or in the checks.
+ * Recognises known bugs, with the other classes named {@code Known}. None takes part in the faults or in the checks.
  *
  * <p>A problem gets the name of a bug if that bug's cause was seen in Kafka's objects or requests since the last clean
  * check, for the same partition or transaction. That is evidence, and no proof that a fix would prevent the problem.
@@ -40,15 +40,13 @@ final class KnownBugs implements Probes.Observer {
     private static final List<Symptom> OF_LOSS =
             List.of(Symptom.LOST, Symptom.READ_THEN_GONE, Symptom.DIVERGED, Symptom.INCOMPLETE);
 
-    /** With a pre-vote, one faulty controller causes only a few elections. */
-    private static final int ELECTIONS_MAX = 10;
-
     /** A producer that reaches any broker gets a response many times as often. */
     private static final int SILENCE_MS = 30_000;
 
     private final Context context;
     private final DiskFaults disks;
-    private final Collection<Member> members;
+    private final KnownGroupBugs groupBugs;
+    private final KnownQuorumBugs quorumBugs;
     private final List<Cause> causes = new ArrayList<>();
     /** The brokers that have stayed in the ELR of a partition after they had lost its replica. */
     private final Map<TopicPartition, Set<Integer>> removedButEligible = new HashMap<>();
@@ -86,14 +84,13 @@ final class KnownBugs implements Probes.Observer {
     /** Why a leader has last refused a batch whose sequence number is too low, or null. */
     private Cause ofLowSequence;
 
-    private int checkedQuorumEpoch;
-    /** The generation that a classic group had at its last upgrade. */
-    private int upgradedGeneration = -1;
-    /** By topic id and partition, the generation of a downgrade during which a member waited for that partition. */
-    private final Map<List<Object>, Integer> awaitedAtDowngrade = new HashMap<>();
-
     /** The step of a known bug that has happened in this run, and the problems that it explains. */
-    record Cause(String name, String text, Predicate<Problem> explains) {}
+    record Cause(String name, String text, Predicate<Problem> explains) {
+        /** Returns a cause that explains just this problem. */
+        static Optional<Cause> only(Problem problem, String name, String text) {
+            return Optional.of(new Cause(name, text, problem::equals));
+        }
+    }
 
     /** The source is Kafka's object for the old log, and the destination is the new log's folder after its rename. */
     private record Swap(String host, Object source, File destination) {
@@ -105,9 +102,10 @@ final class KnownBugs implements Probes.Observer {
     }
 
     KnownBugs(Context context, DiskFaults disks, Collection<Member> members) {
-        this.members = members;
         this.context = context;
         this.disks = disks;
+        groupBugs = new KnownGroupBugs(context, members);
+        quorumBugs = new KnownQuorumBugs(context);
     }
 
     Optional<Cause> causeOf(Problem problem) {
@@ -116,11 +114,8 @@ final class KnownBugs implements Probes.Observer {
                 .findFirst()
                 .or(() -> ofState(problem))
                 .or(() -> ofSilentProducer(problem))
-                .or(() -> ofQuorum(problem))
-                .or(() -> ofUnresignedLeader(problem))
-                .or(() -> ofGroup(problem))
-                .or(() -> ofUpgrade(problem))
-                .or(() -> ofDowngrade(problem))
+                .or(() -> quorumBugs.causeOf(problem))
+                .or(() -> groupBugs.causeOf(problem))
                 .or(() -> problem.symptom() == Symptom.SERVER_DOWN ? ofSwap(problem.server()) : Optional.empty());
     }
 
@@ -133,10 +128,11 @@ final class KnownBugs implements Probes.Observer {
         TopicPartition id = problem.partition();
         List<String> replica = List.of(id.toString(), String.valueOf(broker));
         if (removedButEligible.getOrDefault(id, Set.of()).contains(broker)) {
-            return only(problem, "moved-elr", "a reassignment removed broker " + broker + ", but not from the ELR");
+            return Cause.only(
+                    problem, "moved-elr", "a reassignment removed broker " + broker + ", but not from the ELR");
         }
         if (emptied.contains(replica)) {
-            return only(problem, "full-disk", "broker " + broker + " emptied a segment after a failed write");
+            return Cause.only(problem, "full-disk", "broker " + broker + " emptied a segment after a failed write");
         }
         if (forgotten.contains(replica)) {
             String text = "the leader of " + id + " forgot that it had asked to add broker " + broker + " to the ISR";
@@ -147,7 +143,8 @@ final class KnownBugs implements Probes.Observer {
 
     Optional<Cause> ofFailedAbort(Problem problem, String transactionalId) {
         return raisedTwice.contains(transactionalId)
-                ? only(problem, "kafka-19367", "the coordinator raised the producer's epoch twice for one timeout")
+                ? Cause.only(
+                        problem, "kafka-19367", "the coordinator raised the producer's epoch twice for one timeout")
                 : Optional.empty();
     }
 
@@ -157,7 +154,7 @@ final class KnownBugs implements Probes.Observer {
             return Optional.ofNullable(ofLowSequence);
         }
         return error.equals("FENCED_MEMBER_EPOCH") && context.scenario.isBefore(4, 2)
-                ? only(problem, "kafka-19233", "a member is fenced each time that it joins")
+                ? Cause.only(problem, "kafka-19233", "a member is fenced each time that it joins")
                 : Optional.empty();
     }
 
@@ -166,7 +163,7 @@ final class KnownBugs implements Probes.Observer {
         causes.clear();
         swaps.clear();
         loadedProducers.clear();
-        checkedQuorumEpoch = context.state.quorumEpoch();
+        quorumBugs.forget();
         emptied.clear();
         forgotten.clear();
         firstSequences.clear();
@@ -185,28 +182,9 @@ final class KnownBugs implements Probes.Observer {
         try {
             before.isr().stream()
                     .filter(broker -> !after.isr().contains(broker))
-                    .forEach(broker -> onLeavingIsr(after.id(), broker));
+                    .forEach(broker -> quorumBugs.onLeavingIsr(after.id(), broker));
         } catch (Misfit | ClassCastException e) {
             context.remarks.add("the heartbeat channel has changed, so a known bug in it would be reported as new");
-        }
-    }
-
-    /** Kafka: NodeToControllerRequestThread keeps the address of a controller until a request to it fails. */
-    private void onLeavingIsr(TopicPartition id, int broker) {
-        String host = String.valueOf(broker);
-        if (context.state.heartbeatsToFormerController(host) && !context.state.serves(host)) {
-            causes.add(new Cause(
-                    "silent-controller",
-                    "broker " + broker
-                            + " was fenced while it sent its heartbeats to a former controller, although it knew the"
-                            + " new one",
-                    problem -> problem.symptom() == Symptom.NO_MAJORITY_WRITES
-                            && id.equals(problem.partition())
-                            && context.state
-                                    .partition(id)
-                                    .filter(now ->
-                                            now.leader() < 0 && !now.isr().contains(broker))
-                                    .isPresent()));
         }
     }
 
@@ -291,10 +269,13 @@ final class KnownBugs implements Probes.Observer {
                     loadedProducers.put(arguments[0], Members.get(receiver, "topicPartition"));
                 case Probes.DUPLICATE -> onBatchOfLoadedProducer(receiver, arguments[0]);
                 case Probes.APPEND -> onAppend(receiver, arguments[0]);
-                case Probes.LEADERSHIP -> onLeadership(receiver, arguments[0]);
+                case Probes.LEADERSHIP -> {
+                    onLeadership(receiver, arguments[0]);
+                    onEmptiedLeader(Members.get(receiver, "topicPartition"));
+                }
                 case Probes.FENCING, Probes.COMPLETION -> onTransition(method, receiver);
-                case Probes.UPGRADE -> upgradedGeneration = Members.<Integer>call(arguments[0], "generationId");
-                case Probes.DOWNGRADE -> onDowngrade(arguments);
+                case Probes.UPGRADE -> groupBugs.onUpgrade(arguments[0]);
+                case Probes.DOWNGRADE -> groupBugs.onDowngrade(arguments);
                 case Probes.MOVED_LOG -> onMovedLog(arguments);
                 case Probes.OUT_OF_RANGE -> outOfRangeMs.put((TopicPartition) arguments[0], context.nowMs());
                 case Probes.FETCHED ->
@@ -347,12 +328,13 @@ final class KnownBugs implements Probes.Observer {
         if (problem.symptom() == Symptom.MOVING
                 && !context.scenario.isBefore(4, 3)
                 && !Collections.disjoint(state.adding(), state.removing())) {
-            return only(problem, "replaced-target", "a second reassignment removes a broker that the first still adds");
+            return Cause.only(
+                    problem, "replaced-target", "a second reassignment removes a broker that the first still adds");
         }
         if (problem.symptom() == Symptom.NO_LEADER
                 && !state.elr().isEmpty()
                 && Collections.disjoint(state.elr(), state.replicas())) {
-            return only(problem, "moved-elr", "the ELR only has brokers that a reassignment has removed");
+            return Cause.only(problem, "moved-elr", "the ELR only has brokers that a reassignment has removed");
         }
         return ofSplitBatch(problem, state, broker -> context.state.replica(broker, state.id()))
                 .or(() -> ofMovedLeader(problem, state));
@@ -387,7 +369,7 @@ final class KnownBugs implements Probes.Observer {
                 return Optional.empty();
             }
         }
-        return only(
+        return Cause.only(
                 problem,
                 "deleted-divergence",
                 "the log of broker " + missing.getFirst() + " ends at the leader's log start offset, inside a batch");
@@ -398,7 +380,7 @@ final class KnownBugs implements Probes.Observer {
                 && moved.contains(List.of(state.id().toString(), String.valueOf(state.leader())))
                 && context.nowMs() - outOfRangeMs.getOrDefault(state.id(), 0L) < Timeouts.SESSION_MS;
         return isLockedOut
-                ? only(
+                ? Cause.only(
                         problem,
                         "kafka-20961",
                         "the leader has moved to another directory, and finds its follower out of range")
@@ -453,134 +435,10 @@ final class KnownBugs implements Probes.Observer {
                 .filter(client -> client.topic().equals(problem.partition().topic()))
                 .filter(client -> context.nowMs() - respondedMs.getOrDefault(client.host(), 0L) > SILENCE_MS)
                 .findFirst()
-                .flatMap(client -> only(
+                .flatMap(client -> Cause.only(
                         problem,
                         "hung-leader",
                         client.host() + " has asked no other broker for metadata since its leader stopped responding"));
-    }
-
-    /** Kafka: RaftControllerNodeProvider finds the address of the active controller only among the voters. */
-    private Optional<Cause> ofUnresignedLeader(Problem problem) {
-        if (context.scenario.isBefore(3, 9)) {
-            return Optional.empty();
-        }
-        boolean isExplained =
-                switch (problem.symptom()) {
-                    case OUT_OF_SYNC, MOVING ->
-                        context.state
-                                .partition(problem.partition())
-                                .filter(state -> context.state.awaitsIsrChange(state.leader(), state.id())
-                                        && context.state.followsNonVoter(String.valueOf(state.leader())))
-                                .isPresent();
-                    case SERVER_DOWN ->
-                        context.scenario.brokers.contains(problem.server())
-                                && context.scenario.brokers.stream().anyMatch(context.state::followsNonVoter)
-                                && !context.state.serves(problem.server());
-                    default -> false;
-                };
-        String text = "the active controller has not resigned after its removal, so brokers do not find its address";
-        return isExplained ? only(problem, "unresigned-leader", text) : Optional.empty();
-    }
-
-    private Optional<Cause> ofQuorum(Problem problem) {
-        if (problem.symptom() != Symptom.NO_MAJORITY_WRITES || !context.scenario.isBefore(4, 0)) {
-            return Optional.empty();
-        }
-        int elections = context.state.quorumEpoch() - checkedQuorumEpoch;
-        if (elections > ELECTIONS_MAX) {
-            return only(problem, "kafka-16164", "without a pre-vote, the epoch of the quorum rose by " + elections);
-        }
-        return Optional.empty();
-    }
-
-    private Optional<Cause> ofGroup(Problem problem) {
-        if (problem.symptom() == Symptom.NEEDLESS_MOVE && context.scenario.isBefore(4, 1)) {
-            return only(problem, "kafka-18688", "the uniform assignor gave the spare partitions to other members");
-        }
-        return members.stream()
-                .filter(member -> problem.symptom() == Symptom.NO_OWNER
-                        && member.isStaticReaderOf(problem.partition().topic()))
-                .flatMap(member -> ofStaticMember(problem, member.generations.reversed()).stream())
-                .findFirst();
-    }
-
-    /** Kafka: ConsumerGroup.fromClassicGroup takes the old assignment as the target, and relies on a new epoch. */
-    private Optional<Cause> ofUpgrade(Problem problem) {
-        boolean isDropped = problem.symptom() == Symptom.NO_OWNER
-                && members.stream()
-                        .anyMatch(member ->
-                                member.isStatic() && keepsEpochInUpgrade(upgradedGeneration, member.generations));
-        return isDropped
-                ? only(problem, "dropped-rebalance", "a static member upgraded its group, and no rebalance followed")
-                : Optional.empty();
-    }
-
-    static boolean keepsEpochInUpgrade(int generation, List<Member.Generation> ofMember) {
-        return !ofMember.isEmpty()
-                && ofMember.getLast().protocol().equals("consumer")
-                && ofMember.getLast().number() == generation;
-    }
-
-    /** Kafka: ClassicGroup.fromConsumerGroup makes the group stable, although a member still waits for a partition. */
-    private void onDowngrade(Object[] arguments) {
-        // The third argument is the static member that returns. Any other downgrade starts a rebalance.
-        if (context.scenario.isBefore(4, 0) || arguments[2] == null) {
-            return;
-        }
-        Object group = arguments[0];
-        int generation = Members.<Integer>call(group, "groupEpoch");
-        Map<String, Object> groupMembers = Members.call(group, "members");
-        groupMembers.forEach((memberId, member) -> {
-            if (Members.get(member, "state").toString().equals("UNRELEASED_PARTITIONS")) {
-                Map<Object, Set<Integer>> target =
-                        Members.call(Members.call(group, "targetAssignment", memberId), "partitions");
-                target.forEach((topicId, indexes) -> indexes.forEach(
-                        index -> awaitedAtDowngrade.put(List.of(topicId.toString(), index), generation)));
-            }
-        });
-    }
-
-    private Optional<Cause> ofDowngrade(Problem problem) {
-        if (problem.symptom() != Symptom.NO_OWNER) {
-            return Optional.empty();
-        }
-        TopicPartition id = problem.partition();
-        return context.state
-                .partition(id)
-                .map(partition -> awaitedAtDowngrade.get(List.of(partition.topicId(), id.partition())))
-                .filter(generation ->
-                        members.stream().anyMatch(member -> staysInClassicGeneration(generation, member.generations)))
-                .flatMap(generation -> only(
-                        problem,
-                        "unreconciled-downgrade",
-                        "a static member downgraded its group while another member waited for " + id));
-    }
-
-    static boolean staysInClassicGeneration(int generation, List<Member.Generation> ofMember) {
-        return !ofMember.isEmpty()
-                && ofMember.getLast().protocol().equals("classic")
-                && ofMember.getLast().number() == generation;
-    }
-
-    private Optional<Cause> ofStaticMember(Problem problem, List<Member.Generation> newestFirst) {
-        String topic = problem.partition().topic();
-        if (newestFirst.isEmpty() || !newestFirst.getFirst().protocol().equals("classic")) {
-            return Optional.empty();
-        }
-        String text = "a static member returned with the new topic " + topic + ", and no rebalance followed";
-        if (!newestFirst.getFirst().topics().contains(topic)) {
-            return only(problem, "kafka-12759", text);
-        }
-        boolean isDowngrade = newestFirst.size() > 1
-                && newestFirst.get(1).protocol().equals("consumer")
-                && !newestFirst.get(1).topics().contains(topic);
-        return isDowngrade && context.scenario.isBefore(4, 2)
-                ? only(problem, "kafka-19546", text + " its change to the classic protocol")
-                : Optional.empty();
-    }
-
-    private static Optional<Cause> only(Problem problem, String name, String text) {
-        return Optional.of(new Cause(name, text, problem::equals));
     }
 
     private void onLossyLeader(PartitionState before, int leader) {
@@ -664,6 +522,15 @@ final class KnownBugs implements Probes.Observer {
             added.removeAll(Values.collection(Members.call(isr, "isr")));
             String id = Members.<TopicPartition>get(partition, "topicPartition").toString();
             added.forEach(broker -> forgotten.add(List.of(id, broker.toString())));
+        }
+    }
+
+    /** A restarted broker leads by its old metadata until it registers, so it needs no election to diverge. */
+    private void onEmptiedLeader(TopicPartition id) {
+        String host = SimulatedProcess.current().host;
+        if (emptied.contains(List.of(id.toString(), host))) {
+            String text = "broker " + host + " emptied a segment of " + id + " after a failed write, and led it again";
+            add("full-disk", text, id, OF_LOSS);
         }
     }
 

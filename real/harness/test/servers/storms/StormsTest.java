@@ -233,7 +233,7 @@ class StormsTest {
         Member.Generation classic = new Member.Generation(7, "classic", List.of("t"));
         for (int epoch : List.of(7, 8)) {
             Member.Generation upgraded = new Member.Generation(epoch, "consumer", List.of("t"));
-            assertEquals(epoch == 7, KnownBugs.keepsEpochInUpgrade(7, List.of(classic, upgraded)));
+            assertEquals(epoch == 7, KnownGroupBugs.keepsEpochInUpgrade(7, List.of(classic, upgraded)));
         }
     }
 
@@ -241,8 +241,8 @@ class StormsTest {
     void aDowngradeExplainsNothingAfterALaterRebalance() {
         Member.Generation waiting = new Member.Generation(7, "classic", List.of("t"));
         Member.Generation rebalanced = new Member.Generation(8, "classic", List.of("t"));
-        assertTrue(KnownBugs.staysInClassicGeneration(7, List.of(waiting)));
-        assertFalse(KnownBugs.staysInClassicGeneration(7, List.of(waiting, rebalanced)));
+        assertTrue(KnownGroupBugs.staysInClassicGeneration(7, List.of(waiting)));
+        assertFalse(KnownGroupBugs.staysInClassicGeneration(7, List.of(waiting, rebalanced)));
     }
 
     @Test

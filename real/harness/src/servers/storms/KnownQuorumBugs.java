@@ -1,0 +1,89 @@
+package servers.storms;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.common.TopicPartition;
+import servers.storms.KnownBugs.Cause;
+import servers.storms.Problem.Symptom;
+
+/** Recognises the known bugs that keep brokers from reaching an active controller, for {@link KnownBugs}. */
+final class KnownQuorumBugs {
+    /** With a pre-vote, one faulty controller causes only a few elections. */
+    private static final int ELECTIONS_MAX = 10;
+
+    private final Context context;
+    private final List<Cause> causes = new ArrayList<>();
+    private int checkedQuorumEpoch;
+
+    KnownQuorumBugs(Context context) {
+        this.context = context;
+    }
+
+    Optional<Cause> causeOf(Problem problem) {
+        return causes.stream()
+                .filter(cause -> cause.explains().test(problem))
+                .findFirst()
+                .or(() -> ofQuorum(problem))
+                .or(() -> ofUnresignedLeader(problem));
+    }
+
+    void forget() {
+        causes.clear();
+        checkedQuorumEpoch = context.state.quorumEpoch();
+    }
+
+    /** Kafka: NodeToControllerRequestThread keeps the address of a controller until a request to it fails. */
+    void onLeavingIsr(TopicPartition id, int broker) {
+        String host = String.valueOf(broker);
+        if (context.state.heartbeatsToFormerController(host) && !context.state.serves(host)) {
+            causes.add(new Cause(
+                    "silent-controller",
+                    "broker " + broker
+                            + " was fenced while it sent its heartbeats to a former controller, although it knew the"
+                            + " new one",
+                    problem -> problem.symptom() == Symptom.NO_MAJORITY_WRITES
+                            && id.equals(problem.partition())
+                            && context.state
+                                    .partition(id)
+                                    .filter(now ->
+                                            now.leader() < 0 && !now.isr().contains(broker))
+                                    .isPresent()));
+        }
+    }
+
+    /** Kafka: RaftControllerNodeProvider finds the address of the active controller only among the voters. */
+    private Optional<Cause> ofUnresignedLeader(Problem problem) {
+        if (context.scenario.isBefore(3, 9)) {
+            return Optional.empty();
+        }
+        boolean isExplained =
+                switch (problem.symptom()) {
+                    case OUT_OF_SYNC, MOVING ->
+                        context.state
+                                .partition(problem.partition())
+                                .filter(state -> context.state.awaitsIsrChange(state.leader(), state.id())
+                                        && context.state.followsNonVoter(String.valueOf(state.leader())))
+                                .isPresent();
+                    case SERVER_DOWN ->
+                        context.scenario.brokers.contains(problem.server())
+                                && context.scenario.brokers.stream().anyMatch(context.state::followsNonVoter)
+                                && !context.state.serves(problem.server());
+                    default -> false;
+                };
+        String text = "the active controller has not resigned after its removal, so brokers do not find its address";
+        return isExplained ? Cause.only(problem, "unresigned-leader", text) : Optional.empty();
+    }
+
+    private Optional<Cause> ofQuorum(Problem problem) {
+        if (problem.symptom() != Symptom.NO_MAJORITY_WRITES || !context.scenario.isBefore(4, 0)) {
+            return Optional.empty();
+        }
+        int elections = context.state.quorumEpoch() - checkedQuorumEpoch;
+        if (elections > ELECTIONS_MAX) {
+            return Cause.only(
+                    problem, "kafka-16164", "without a pre-vote, the epoch of the quorum rose by " + elections);
+        }
+        return Optional.empty();
+    }
+}
