@@ -56,7 +56,9 @@ impl SavedStorms {
     /// Returns how a replay with the same release, seed and scenario differs from the header.
     pub fn misfit(&self, replay: &Played) -> Option<String> {
         let digest = self.digest.as_ref()?;
-        let is_missing = |finding: &&String| replay.outcomes.iter().all(|outcome| outcome.identity() != **finding);
+        // A finding that was new when it was saved may have got the name of a bug since.
+        let names = |outcome: &Outcome| [outcome.identity(), outcome.harm.word().to_owned()];
+        let is_missing = |finding: &&String| !replay.outcomes.iter().flat_map(names).any(|name| name == **finding);
         let missing = self.finding.as_ref().filter(is_missing);
         let missing = missing.map(|finding| format!("this run lacks the saved finding: {finding}"));
         if *digest == replay.journal.digest {
@@ -121,6 +123,10 @@ mod tests {
             saved.misfit(&run("aa", "Stuck")).unwrap(),
             "this run lacks the saved finding: lost"
         );
+        let mut recognised = run("aa", "Lost");
+        recognised.outcomes[0].bug = sim_diagnosis::known::named("full-disk");
+        assert_eq!(recognised.outcomes[0].identity(), "lost: full-disk");
+        assert_eq!(saved.misfit(&recognised), None);
         saved.digest = None;
         assert_eq!(saved.misfit(&run("bb", "Stuck")), None);
     }
