@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import servers.runtime.Probes;
@@ -31,6 +32,8 @@ public final class Alarms {
     public Predicate<String> hasDiskErrors = host -> false;
     /** It sees each alarm, and returns whether that is a finding. */
     public Predicate<Alarm> judge = alarm -> true;
+    /** It gets the host and the root cause of each logged error, even if a fault of the disk excuses that error. */
+    public BiConsumer<String, Throwable> onError = (host, root) -> {};
 
     private final Consumer<String> notes;
     /** The findings by their kinds. One exception often raises several alarms, of which the gravest stays. */
@@ -88,6 +91,7 @@ public final class Alarms {
         Throwable root = rootOf(thrown);
         if (isError) {
             lastErrors.put(List.of(process.host, Thread.currentThread().getName()), root);
+            onError.accept(process.host, root);
         }
         // Kafka has classes of its own for the failures that it expects.
         boolean isOfJdk = root instanceof RuntimeException

@@ -18,6 +18,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import servers.runtime.Probes;
@@ -43,6 +45,10 @@ final class KnownBugs implements Probes.Observer {
     /** A producer that reaches any broker gets a response many times as often. */
     private static final int SILENCE_MS = 30_000;
 
+    /** Kafka: TransactionIndex.append. The group is the folder of the partition. */
+    private static final Pattern REFUSED_ABORT =
+            Pattern.compile("must increase sequentially, .*/([^/]+)/\\d+\\.txnindex$");
+
     private final Context context;
     private final DiskFaults disks;
     private final KnownGroupBugs groupBugs;
@@ -52,6 +58,8 @@ final class KnownBugs implements Probes.Observer {
     private final Map<TopicPartition, Set<Integer>> removedButEligible = new HashMap<>();
     /** The partitions and brokers whose recovery has emptied a segment after an error of the disk. */
     private final Set<List<String>> emptied = new HashSet<>();
+    /** The emptied replicas whose transaction index has then refused an aborted transaction. */
+    private final Set<List<String>> refusedAborts = new HashSet<>();
     /** The partition of each producer's entry that a broker has read from a snapshot. */
     private final Map<Object, TopicPartition> loadedProducers = new HashMap<>();
 
@@ -165,6 +173,7 @@ final class KnownBugs implements Probes.Observer {
         loadedProducers.clear();
         quorumBugs.forget();
         emptied.clear();
+        refusedAborts.clear();
         forgotten.clear();
         firstSequences.clear();
         ofLowSequence = null;
@@ -337,7 +346,39 @@ final class KnownBugs implements Probes.Observer {
             return Cause.only(problem, "moved-elr", "the ELR only has brokers that a reassignment has removed");
         }
         return ofSplitBatch(problem, state, broker -> context.state.replica(broker, state.id()))
+                .or(() -> ofRefusedAbort(problem, state))
                 .or(() -> ofMovedLeader(problem, state));
+    }
+
+    /** Kafka: TransactionIndex.append keeps the offset of an entry that the recovery has failed to write. */
+    void onError(String host, Throwable root) {
+        Matcher message = REFUSED_ABORT.matcher(String.valueOf(root.getMessage()));
+        if (message.find() && emptied.contains(List.of(message.group(1), host))) {
+            refusedAborts.add(List.of(message.group(1), host));
+        }
+    }
+
+    /** Each replica outside the ISR must have refused an aborted transaction, which stops its fetcher. */
+    Optional<Cause> ofRefusedAbort(Problem problem, PartitionState state) {
+        List<Integer> missing = outsideIsr(state);
+        if (problem.symptom() != Symptom.OUT_OF_SYNC
+                || missing.isEmpty()
+                || !missing.stream()
+                        .allMatch(broker ->
+                                refusedAborts.contains(List.of(state.id().toString(), broker.toString())))) {
+            return Optional.empty();
+        }
+        return Cause.only(
+                problem,
+                "full-disk",
+                "broker " + missing.getFirst()
+                        + " emptied a segment after a failed write, and its transaction index refuses an abort marker");
+    }
+
+    private static List<Integer> outsideIsr(PartitionState state) {
+        return state.replicas().stream()
+                .filter(broker -> !state.isr().contains(broker))
+                .toList();
     }
 
     /** Kafka: Partition.appendRecordsToFollowerOrFutureReplica accepts such a batch only if the log is empty. */
@@ -356,9 +397,7 @@ final class KnownBugs implements Probes.Observer {
 
     /** The log of each replica outside the ISR must still end inside the batch that it has refused. */
     Optional<Cause> ofSplitBatch(Problem problem, PartitionState state, IntFunction<Optional<Replica>> replicas) {
-        List<Integer> missing = state.replicas().stream()
-                .filter(broker -> !state.isr().contains(broker))
-                .toList();
+        List<Integer> missing = outsideIsr(state);
         if (problem.symptom() != Symptom.OUT_OF_SYNC || missing.isEmpty()) {
             return Optional.empty();
         }
@@ -550,8 +589,12 @@ final class KnownBugs implements Probes.Observer {
             String folder = Members.<File>call(Members.call(segment, "log"), "file")
                     .getParentFile()
                     .getName();
-            emptied.add(List.of(folder, host));
+            onEmptiedSegment(host, folder);
         }
+    }
+
+    void onEmptiedSegment(String host, String folder) {
+        emptied.add(List.of(folder, host));
     }
 
     private void add(String name, String text, TopicPartition id, List<Symptom> symptoms) {

@@ -107,6 +107,7 @@ public final class Storms {
         sideClients = new SideClients(context, compacted, offsets);
         administrator = new Administrator(context, servers);
         alarms.hasDiskErrors = context.withDiskErrors::contains;
+        alarms.onError = knownBugs::onError;
         alarms.judge = this::isFinding;
     }
 

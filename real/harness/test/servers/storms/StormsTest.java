@@ -283,6 +283,27 @@ class StormsTest {
     }
 
     @Test
+    void aRefusedAbortMarkerIsKnownOnlyInAnEmptiedReplica() {
+        Throwable refusal = new IllegalArgumentException("The last offset of appended transactions must increase"
+                + " sequentially, but 13 is not greater than current last offset 13 of index"
+                + " n2/data/t-0/00000000000000000013.txnindex");
+        bugs.onEmptiedSegment("2", "t-1");
+        bugs.onEmptiedSegment("3", "t-0");
+        bugs.onError("2", refusal);
+        assertEquals("", refusedAbort(Symptom.OUT_OF_SYNC, List.of(1, 2)));
+
+        bugs.onEmptiedSegment("2", "t-0");
+        bugs.onError("2", new IllegalArgumentException());
+        assertEquals("", refusedAbort(Symptom.OUT_OF_SYNC, List.of(1, 2)));
+
+        bugs.onError("2", refusal);
+        assertEquals("full-disk", refusedAbort(Symptom.OUT_OF_SYNC, List.of(1, 2)));
+        assertEquals("", refusedAbort(Symptom.OUT_OF_SYNC, List.of(1, 2, 3)));
+        assertEquals("", refusedAbort(Symptom.OUT_OF_SYNC, List.of(1)));
+        assertEquals("", refusedAbort(Symptom.NO_WRITES, List.of(1, 2)));
+    }
+
+    @Test
     void aScenarioChoosesTheNumberOfStorms() throws IOException {
         String order = ORDER.replace("\"settings\"", "\"faults\": {\"storm\": 2}, \"settings\"");
         assertEquals(2, new Scenario(new ObjectMapper().readTree(order)).storms);
@@ -317,6 +338,14 @@ class StormsTest {
         PartitionState state = state(1, replicas, List.of());
         return symptom.of("", T0)
                 .flatMap(problem -> bugs.ofSplitBatch(problem, state, broker -> Optional.of(replica(false, endOffset))))
+                .map(KnownBugs.Cause::name)
+                .orElse("");
+    }
+
+    /** Only broker 1 is in the ISR. Returns the name of the bug, or an empty text. */
+    private String refusedAbort(Symptom symptom, List<Integer> replicas) {
+        return symptom.of("", T0)
+                .flatMap(problem -> bugs.ofRefusedAbort(problem, state(1, replicas, List.of())))
                 .map(KnownBugs.Cause::name)
                 .orElse("");
     }
