@@ -14,6 +14,7 @@ public final class Probes {
     public static final String LEADERSHIP = "Partition.makeLeader";
     public static final String FENCING = "TransactionMetadata.prepareFenceProducerEpoch";
     public static final String COMPLETION = "TransactionMetadata.prepareAbortOrCommit";
+    public static final String LOADED_TRANSACTIONS = "TransactionStateManager.addLoadedTransactionsToCache";
     public static final String MOVED_LOG = "LogManager.replaceCurrentWithFutureLog";
     public static final String OUT_OF_RANGE = "AbstractFetcherThread.fetchOffsetAndTruncate";
     public static final String FETCHED = "ReplicaFetcherThread.processPartitionData";
@@ -34,6 +35,7 @@ public final class Probes {
             LEADERSHIP,
             FENCING,
             COMPLETION,
+            LOADED_TRANSACTIONS,
             MOVED_LOG,
             OUT_OF_RANGE,
             FETCHED,

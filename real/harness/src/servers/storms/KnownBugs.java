@@ -53,6 +53,7 @@ final class KnownBugs implements Probes.Observer {
     private final DiskFaults disks;
     private final KnownGroupBugs groupBugs;
     private final KnownQuorumBugs quorumBugs;
+    private final KnownTransactionBugs transactionBugs;
     private final List<Cause> causes = new ArrayList<>();
     /** The brokers that have stayed in the ELR of a partition after they had lost its replica. */
     private final Map<TopicPartition, Set<Integer>> removedButEligible = new HashMap<>();
@@ -114,6 +115,7 @@ final class KnownBugs implements Probes.Observer {
         this.disks = disks;
         groupBugs = new KnownGroupBugs(context, members);
         quorumBugs = new KnownQuorumBugs(context);
+        transactionBugs = new KnownTransactionBugs(context);
     }
 
     Optional<Cause> causeOf(Problem problem) {
@@ -124,6 +126,7 @@ final class KnownBugs implements Probes.Observer {
                 .or(() -> ofSilentProducer(problem))
                 .or(() -> quorumBugs.causeOf(problem))
                 .or(() -> groupBugs.causeOf(problem))
+                .or(() -> transactionBugs.causeOf(problem))
                 .or(() -> problem.symptom() == Symptom.SERVER_DOWN ? ofSwap(problem.server()) : Optional.empty());
     }
 
@@ -172,6 +175,7 @@ final class KnownBugs implements Probes.Observer {
         swaps.clear();
         loadedProducers.clear();
         quorumBugs.forget();
+        transactionBugs.forget();
         emptied.clear();
         refusedAborts.clear();
         forgotten.clear();
@@ -283,6 +287,7 @@ final class KnownBugs implements Probes.Observer {
                     onEmptiedLeader(Members.get(receiver, "topicPartition"));
                 }
                 case Probes.FENCING, Probes.COMPLETION -> onTransition(method, receiver);
+                case Probes.LOADED_TRANSACTIONS -> transactionBugs.onLoadedTransactions(receiver, arguments[2]);
                 case Probes.UPGRADE -> groupBugs.onUpgrade(arguments[0]);
                 case Probes.DOWNGRADE -> groupBugs.onDowngrade(arguments);
                 case Probes.MOVED_LOG -> onMovedLog(arguments);
