@@ -20,6 +20,7 @@ public final class Probes {
     public static final String FETCHED = "ReplicaFetcherThread.processPartitionData";
     public static final String UPGRADE = "GroupMetadataManager.convertToConsumerGroup";
     public static final String DOWNGRADE = "GroupMetadataManager.convertToClassicGroup";
+    public static final String CONTROLLER_RESPONSE = "NodeToControllerRequestThread.handleResponse";
     public static final String FAULT = "LoggingFaultHandler.handleFault";
     public static final String FATAL_FAULT = "ProcessTerminatingFaultHandler.handleFault";
     /** The runtime reports this itself. The argument is the exception that has ended the thread, or null. */
@@ -41,6 +42,7 @@ public final class Probes {
             FETCHED,
             UPGRADE,
             DOWNGRADE,
+            CONTROLLER_RESPONSE,
             FAULT,
             FATAL_FAULT);
 

@@ -1,9 +1,17 @@
 package servers.storms;
 
+import harness.release.Members;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import org.apache.kafka.clients.ClientResponse;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.protocol.ApiKeys;
+import servers.runtime.SimulatedProcess;
 import servers.storms.KnownBugs.Cause;
 import servers.storms.Problem.Symptom;
 
@@ -14,6 +22,11 @@ final class KnownQuorumBugs {
 
     private final Context context;
     private final List<Cause> causes = new ArrayList<>();
+    /** The brokers whose latest heartbeat has timed out. */
+    private final Set<String> withTimedOutHeartbeat = new HashSet<>();
+    /** When a broker last lost a second heartbeat in a row to a former controller, although it knew the new one. */
+    private final Map<String, Long> misdirectedMs = new HashMap<>();
+
     private int checkedQuorumEpoch;
 
     KnownQuorumBugs(Context context) {
@@ -30,13 +43,48 @@ final class KnownQuorumBugs {
 
     void forget() {
         causes.clear();
+        withTimedOutHeartbeat.clear();
+        misdirectedMs.clear();
         checkedQuorumEpoch = context.state.quorumEpoch();
+    }
+
+    /** Follows the heartbeats among the requests that a NodeToControllerRequestThread has completed. */
+    void onResponse(Object thread, Object queueItem, Object result) {
+        ClientResponse response = (ClientResponse) result;
+        if (response.requestHeader().apiKey() != ApiKeys.BROKER_HEARTBEAT) {
+            return;
+        }
+        String host = SimulatedProcess.current().host;
+        long waitedMs = response.receivedTimeMs() - Members.<Long>get(queueItem, "createdTimeMs");
+        if (!response.wasDisconnected()) {
+            onHeartbeatResponse(host);
+        } else if (waitedMs >= Members.<Long>get(thread, "retryTimeoutMs")) {
+            onHeartbeatTimeout(host, context.state.heartbeatsToFormerController(host));
+        }
+    }
+
+    void onHeartbeatResponse(String host) {
+        withTimedOutHeartbeat.remove(host);
+    }
+
+    /** A broker loses one heartbeat even with the fix, so only a further one counts. */
+    void onHeartbeatTimeout(String host, boolean knowsNewController) {
+        if (withTimedOutHeartbeat.contains(host) && knowsNewController) {
+            misdirectedMs.put(host, context.nowMs());
+        }
+        withTimedOutHeartbeat.add(host);
+    }
+
+    /** Such a broker may have switched to the new controller, or be unfenced again, when its fencing commits. */
+    boolean hasJustMisdirectedHeartbeat(String host) {
+        return misdirectedMs.containsKey(host) && context.nowMs() - misdirectedMs.get(host) < Timeouts.SESSION_MS;
     }
 
     /** Kafka: NodeToControllerRequestThread keeps the address of a controller until a request to it fails. */
     void onLeavingIsr(TopicPartition id, int broker) {
         String host = String.valueOf(broker);
-        if (context.state.heartbeatsToFormerController(host) && !context.state.serves(host)) {
+        if (hasJustMisdirectedHeartbeat(host)
+                || context.state.heartbeatsToFormerController(host) && !context.state.serves(host)) {
             causes.add(new Cause(
                     "silent-controller",
                     "broker " + broker

@@ -229,6 +229,19 @@ class StormsTest {
     }
 
     @Test
+    void onlyASecondTimeoutInARowIsAMisdirectedHeartbeat() {
+        KnownQuorumBugs quorumBugs = new KnownQuorumBugs(context);
+        quorumBugs.onHeartbeatTimeout("1", true);
+        quorumBugs.onHeartbeatResponse("1");
+        quorumBugs.onHeartbeatTimeout("1", true);
+        quorumBugs.onHeartbeatTimeout("1", false);
+        assertFalse(quorumBugs.hasJustMisdirectedHeartbeat("1"));
+        quorumBugs.onHeartbeatTimeout("1", true);
+        assertTrue(quorumBugs.hasJustMisdirectedHeartbeat("1"));
+        assertFalse(quorumBugs.hasJustMisdirectedHeartbeat("2"));
+    }
+
+    @Test
     void anUpgradeHasDroppedARebalanceOnlyIfTheEpochHasStayed() {
         Member.Generation classic = new Member.Generation(7, "classic", List.of("t"));
         for (int epoch : List.of(7, 8)) {
