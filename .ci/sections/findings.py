@@ -22,6 +22,7 @@ SAVED_RUNS = {
     "deleted-divergence": (1220, "deleted-divergence"),
     "interrupted-swap": (1583, "interrupted-swap"),
     "silent-controller": (1389, "silent-controller"),
+    "untimed-member": (1967, "untimed-member"),
 }
 MUTANTS = {
     "ack-check-without-log": "calls a fault handler",

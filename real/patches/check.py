@@ -136,6 +136,9 @@ PATCHES = {
     "unreconciled-downgrade": Patch(
         "group-coordinator/src/test/java", "org.apache.kafka.coordinator.group", ("GroupMetadataManagerTest",), older_jars=OLDER_COORDINATOR
     ),
+    "untimed-member": Patch(
+        "group-coordinator/src/test/java", "org.apache.kafka.coordinator.group", ("GroupMetadataManagerTest",), older_jars=OLDER_COORDINATOR
+    ),
     # `BrokerMetadataPublisherTest` needs `KafkaClusterTestKit`, which these jars lack.
     "interrupted-swap": Patch("core/src/test/scala/unit", "kafka.server.metadata", ()),
     "unresigned-leader": Patch(

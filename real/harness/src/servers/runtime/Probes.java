@@ -21,6 +21,7 @@ public final class Probes {
     public static final String UPGRADE = "GroupMetadataManager.convertToConsumerGroup";
     public static final String DOWNGRADE = "GroupMetadataManager.convertToClassicGroup";
     public static final String CONTROLLER_RESPONSE = "NodeToControllerRequestThread.handleResponse";
+    public static final String SESSION = "GroupMetadataManager.scheduleConsumerGroupSessionTimeout";
     public static final String FAULT = "LoggingFaultHandler.handleFault";
     public static final String FATAL_FAULT = "ProcessTerminatingFaultHandler.handleFault";
     /** The runtime reports this itself. The argument is the exception that has ended the thread, or null. */
@@ -43,6 +44,7 @@ public final class Probes {
             UPGRADE,
             DOWNGRADE,
             CONTROLLER_RESPONSE,
+            SESSION,
             FAULT,
             FATAL_FAULT);
 

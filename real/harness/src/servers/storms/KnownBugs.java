@@ -291,6 +291,7 @@ final class KnownBugs implements Probes.Observer {
                 case Probes.UPGRADE -> groupBugs.onUpgrade(arguments[0]);
                 case Probes.DOWNGRADE -> groupBugs.onDowngrade(arguments);
                 case Probes.CONTROLLER_RESPONSE -> quorumBugs.onResponse(receiver, arguments[0], arguments[1]);
+                case Probes.SESSION -> groupBugs.onSessionTimer(receiver, arguments);
                 case Probes.MOVED_LOG -> onMovedLog(arguments);
                 case Probes.OUT_OF_RANGE -> outOfRangeMs.put((TopicPartition) arguments[0], context.nowMs());
                 case Probes.FETCHED ->

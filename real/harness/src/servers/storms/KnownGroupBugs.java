@@ -1,13 +1,16 @@
 package servers.storms;
 
 import harness.release.Members;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
+import servers.runtime.Calls;
 import servers.storms.KnownBugs.Cause;
 import servers.storms.Problem.Symptom;
 
@@ -17,6 +20,10 @@ final class KnownGroupBugs {
     private final Collection<Member> members;
     /** By topic id and partition, the generation of a downgrade during which a member waited for that partition. */
     private final Map<List<Object>, Integer> awaitedAtDowngrade = new HashMap<>();
+    /** By group id, the `GroupMetadataManager` that has last started a session timer in that consumer group. */
+    private final Map<String, Object> coordinators = new HashMap<>();
+    /** The ids of the members of consumer groups for which any coordinator has started a session timer. */
+    private final Set<String> timedMembers = new HashSet<>();
     /** The generation that a classic group had at its last upgrade. */
     private int upgradedGeneration = -1;
 
@@ -26,11 +33,65 @@ final class KnownGroupBugs {
     }
 
     Optional<Cause> causeOf(Problem problem) {
-        return ofGroup(problem).or(() -> ofUpgrade(problem)).or(() -> ofDowngrade(problem));
+        return ofUntimedMember(problem)
+                .or(() -> ofGroup(problem))
+                .or(() -> ofUpgrade(problem))
+                .or(() -> ofDowngrade(problem));
     }
 
     void onUpgrade(Object classicGroup) {
         upgradedGeneration = Members.<Integer>call(classicGroup, "generationId");
+    }
+
+    void onSessionTimer(Object coordinator, Object[] arguments) {
+        coordinators.put((String) arguments[0], coordinator);
+        timedMembers.add((String) arguments[1]);
+    }
+
+    /** Kafka: classicGroupJoinToConsumerGroup starts no session timer if its write times out, but keeps the member. */
+    private Optional<Cause> ofUntimedMember(Problem problem) {
+        if (problem.symptom() != Symptom.NO_OWNER || context.scenario.isBefore(4, 0)) {
+            return Optional.empty();
+        }
+        TopicPartition id = problem.partition();
+        // Reading the coordinator's state must not change the run.
+        Calls.beginUnobserved();
+        try {
+            return context.state
+                    .partition(id)
+                    .filter(partition -> untimedTargets().stream()
+                            .anyMatch(target -> includes(target, partition.topicId(), id.partition())))
+                    .flatMap(partition -> Cause.only(
+                            problem,
+                            "untimed-member",
+                            id + " is assigned to a classic member that has no session timer"));
+        } finally {
+            Calls.endUnobserved();
+        }
+    }
+
+    /** Returns the target assignments of the classic members of consumer groups that never had a session timer. */
+    private List<Map<Object, Set<Integer>>> untimedTargets() {
+        List<Map<Object, Set<Integer>>> targets = new ArrayList<>();
+        coordinators.forEach((groupId, coordinator) -> {
+            Object group =
+                    Members.<Map<String, Object>>get(coordinator, "groups").get(groupId);
+            if (group == null || !group.getClass().getSimpleName().equals("ConsumerGroup")) {
+                return;
+            }
+            Members.<Map<String, Object>>call(group, "members").forEach((memberId, member) -> {
+                if (!timedMembers.contains(memberId) && Members.<Boolean>call(member, "useClassicProtocol")) {
+                    targets.add(Members.call(Members.call(group, "targetAssignment", memberId), "partitions"));
+                }
+            });
+        });
+        return targets;
+    }
+
+    static boolean includes(Map<Object, Set<Integer>> target, String topicId, int index) {
+        return target.entrySet().stream()
+                .anyMatch(topic -> topic.getKey().toString().equals(topicId)
+                        && topic.getValue().contains(index));
     }
 
     private Optional<Cause> ofGroup(Problem problem) {

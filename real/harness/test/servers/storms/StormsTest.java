@@ -17,9 +17,11 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
@@ -248,6 +250,15 @@ class StormsTest {
             Member.Generation upgraded = new Member.Generation(epoch, "consumer", List.of("t"));
             assertEquals(epoch == 7, KnownGroupBugs.keepsEpochInUpgrade(7, List.of(classic, upgraded)));
         }
+    }
+
+    @Test
+    void anUntimedMemberExplainsOnlyThePartitionsOfItsTarget() {
+        Uuid topicId = new Uuid(1, 2);
+        Map<Object, Set<Integer>> target = Map.of(topicId, Set.of(1));
+        assertTrue(KnownGroupBugs.includes(target, topicId.toString(), 1));
+        assertFalse(KnownGroupBugs.includes(target, topicId.toString(), 0));
+        assertFalse(KnownGroupBugs.includes(target, new Uuid(1, 3).toString(), 1));
     }
 
     @Test
