@@ -93,7 +93,7 @@ final class CommittedOffsets {
         }
         String text = "group " + commit.group() + " has committed offset " + commit.offset + " of " + commit.partition()
                 + ", but its coordinator has " + (stored == null ? "none" : stored.offset());
-        return Symptom.LOST.of(text, storeOf(commit));
+        return Problem.lostCommit(commit, text, storeOf(commit));
     }
 
     /** Kafka: GroupCoordinatorService.partitionFor. */

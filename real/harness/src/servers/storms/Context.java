@@ -26,6 +26,8 @@ final class Context {
     final Set<String> withDiskErrors = new TreeSet<>();
 
     String bootstrap;
+    /** The offset that a group coordinator has last accepted in a transaction of {@link SideClients}, or null. */
+    CommittedOffsets.Commit lastTransactionalCommit;
 
     private final Consumer<String> notes;
 

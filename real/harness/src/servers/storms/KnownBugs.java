@@ -22,6 +22,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.requests.TransactionResult;
 import servers.runtime.Probes;
 import servers.runtime.SimulatedProcess;
 import servers.state.Alarms;
@@ -276,7 +277,7 @@ final class KnownBugs implements Probes.Observer {
     public void onCall(String method, Object receiver, Object[] arguments) {
         try {
             switch (method) {
-                case Probes.MARKERS -> onMarkers(receiver, arguments[arguments.length - 1]);
+                case Probes.MARKERS -> onMarkers(receiver, arguments);
                 case Probes.TRUNCATION -> onTruncation(receiver);
                 case Probes.LOADED_PRODUCER ->
                     loadedProducers.put(arguments[0], Members.get(receiver, "topicPartition"));
@@ -498,13 +499,13 @@ final class KnownBugs implements Probes.Observer {
         }
     }
 
-    private void onMarkers(Object manager, Object partitions) {
+    private void onMarkers(Object manager, Object[] arguments) {
         if (context.scenario.isBefore(4, 3)) {
             return;
         }
         Object cache = Members.get(manager, "metadataCache");
         Object listener = Members.get(manager, "interBrokerListenerName");
-        for (Object each : Values.collection(partitions)) {
+        for (Object each : Values.collection(arguments[arguments.length - 1])) {
             TopicPartition id = (TopicPartition) each;
             if (Values.orNull(Members.call(cache, "getPartitionLeaderEndpoint", id.topic(), id.partition(), listener))
                     == null) {
@@ -513,6 +514,8 @@ final class KnownBugs implements Probes.Observer {
                         "the coordinator dropped a marker for " + id + ", because it knew no leader",
                         id,
                         List.of(Symptom.BROKEN_TRANSACTION, Symptom.UNREADABLE));
+                transactionBugs.onSkippedMarker(
+                        Members.get(arguments[3], "transactionalId"), (TransactionResult) arguments[2], id);
             }
         }
     }

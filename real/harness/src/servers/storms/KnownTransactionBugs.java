@@ -10,11 +10,12 @@ import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.requests.TransactionResult;
 import servers.runtime.SimulatedProcess;
 import servers.storms.KnownBugs.Cause;
 import servers.storms.Problem.Symptom;
 
-/** Recognises the known bugs in the load of a transaction coordinator, for {@link KnownBugs}. */
+/** Recognises the known bugs of a transaction coordinator, for {@link KnownBugs}. */
 final class KnownTransactionBugs {
     private final Context context;
     private final List<Cause> causes = new ArrayList<>();
@@ -38,6 +39,20 @@ final class KnownTransactionBugs {
     void forget() {
         causes.clear();
         loads.clear();
+    }
+
+    /** Without its commit marker, an offset stays pending, and the producer's next abort marker discards it. */
+    void onSkippedMarker(String transactionalId, TransactionResult result, TopicPartition partition) {
+        // The offset of the next transaction is not accepted until the coordinator has completed this one.
+        CommittedOffsets.Commit commit = context.lastTransactionalCommit;
+        if (commit != null
+                && result == TransactionResult.COMMIT
+                && transactionalId.equals(SideClients.TRANSACTIONAL_ID)) {
+            causes.add(new Cause(
+                    "skipped-marker",
+                    "the coordinator dropped the commit marker for " + partition + ", because it knew no leader",
+                    problem -> commit.equals(problem.commit()) && partition.equals(problem.partition())));
+        }
     }
 
     void onLoadedTransactions(Object manager, Object transactions) {

@@ -3,10 +3,16 @@ package servers.storms;
 import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
 
-/** A failed check. The partition, the record and the server are null unless it is about one. */
-record Problem(Symptom symptom, String text, TopicPartition partition, Ledger.Write write, String server) {
+/** A failed check. The partition, the record, the server and the offset commit are null unless it is about one. */
+record Problem(
+        Symptom symptom,
+        String text,
+        TopicPartition partition,
+        Ledger.Write write,
+        String server,
+        CommittedOffsets.Commit commit) {
     Problem(Symptom symptom, String text, TopicPartition partition, Ledger.Write write) {
-        this(symptom, text, partition, write, null);
+        this(symptom, text, partition, write, null, null);
     }
 
     /** What a check has seen, with the harm under which the simulator reports it. */
@@ -46,10 +52,15 @@ record Problem(Symptom symptom, String text, TopicPartition partition, Ledger.Wr
     }
 
     static Optional<Problem> serverDown(String host, String words) {
-        return Optional.of(new Problem(Symptom.SERVER_DOWN, "node " + host + " " + words, null, null, host));
+        return Optional.of(new Problem(Symptom.SERVER_DOWN, "node " + host + " " + words, null, null, host, null));
+    }
+
+    /** The partition is the one of {@code __consumer_offsets} that should store the commit. */
+    static Optional<Problem> lostCommit(CommittedOffsets.Commit commit, String text, TopicPartition partition) {
+        return Optional.of(new Problem(Symptom.LOST, text, partition, null, null, commit));
     }
 
     Problem withSuffix(String words) {
-        return new Problem(symptom, text + words, partition, write, server);
+        return new Problem(symptom, text + words, partition, write, server, commit);
     }
 }

@@ -156,6 +156,7 @@ final class SideClients {
             producer.beginTransaction();
             send(producer, draws.pick(SideTopic.of(context.features)), draws, false);
             producer.sendOffsetsToTransaction(commit.offsets(), new ConsumerGroupMetadata(commit.group()));
+            context.lastTransactionalCommit = commit;
             Thread.sleep(draws.span(10, 640));
             if (draws.below(3) == 0) {
                 producer.abortTransaction();

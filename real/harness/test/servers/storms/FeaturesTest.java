@@ -91,6 +91,7 @@ class FeaturesTest {
         assertEquals(Optional.empty(), offsets.judge(commit, new OffsetAndMetadata(9)));
         assertEquals(Symptom.LOST, symptom(offsets.judge(commit, new OffsetAndMetadata(4))));
         assertEquals(Symptom.LOST, symptom(offsets.judge(commit, null)));
+        assertEquals(commit, offsets.judge(commit, null).orElseThrow().commit());
     }
 
     @Test

@@ -10,9 +10,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.requests.TransactionResult;
 import org.junit.jupiter.api.Test;
 import servers.runtime.Scheduler;
 import servers.state.KafkaState;
+import servers.storms.CommittedOffsets.Commit;
 import servers.storms.KnownTransactionBugs.Entry;
 import servers.storms.KnownTransactionBugs.Load;
 import servers.storms.Problem.Symptom;
@@ -28,8 +30,8 @@ class KnownTransactionBugsTest {
         """;
 
     private final Scenario scenario = new Scenario(Unchecked.get(() -> new ObjectMapper().readTree(ORDER)));
-    private final KnownTransactionBugs bugs =
-            new KnownTransactionBugs(new Context(new Scheduler(0), scenario, new KafkaState(), note -> {}));
+    private final Context context = new Context(new Scheduler(0), scenario, new KafkaState(), note -> {});
+    private final KnownTransactionBugs bugs = new KnownTransactionBugs(context);
 
     KnownTransactionBugsTest() {
         scenario.clients.add(new Scenario.Client(
@@ -65,6 +67,25 @@ class KnownTransactionBugsTest {
     void aNewerEntryExplainsNothing() {
         bugs.onLoad("z", new Load("1", 200, 330, 333, new Entry((short) 36, "ONGOING", Set.of(T0))));
         assertTrue(bugOf("client z", T1, 50, 300).isEmpty());
+    }
+
+    @Test
+    void aSkippedCommitMarkerExplainsOnlyTheOffsetOfItsOwnTransaction() {
+        TopicPartition store = new TopicPartition(CommittedOffsets.TOPIC, 0);
+        context.lastTransactionalCommit = new Commit(3, 4);
+        Optional<Problem> loss = Problem.lostCommit(new Commit(3, 4), "", store);
+        bugs.onSkippedMarker(SideClients.TRANSACTIONAL_ID, TransactionResult.ABORT, store);
+        bugs.onSkippedMarker(SideClients.TRANSACTIONAL_ID, TransactionResult.COMMIT, T0);
+        bugs.onSkippedMarker("z", TransactionResult.COMMIT, store);
+        assertTrue(loss.flatMap(bugs::causeOf).isEmpty());
+
+        bugs.onSkippedMarker(SideClients.TRANSACTIONAL_ID, TransactionResult.COMMIT, store);
+        context.lastTransactionalCommit = new Commit(4, 5);
+        assertEquals("skipped-marker", loss.flatMap(bugs::causeOf).orElseThrow().name());
+        assertTrue(Problem.lostCommit(new Commit(4, 5), "", store)
+                .flatMap(bugs::causeOf)
+                .isEmpty());
+        assertTrue(Symptom.LOST.of("", store).flatMap(bugs::causeOf).isEmpty());
     }
 
     private Optional<String> bugOf(String host, TopicPartition partition, long beganMs, long endedMs) {
