@@ -41,6 +41,8 @@ pub struct SubjectMatch {
 struct Subject {
     kind: SubjectKind,
     number: usize,
+    /// The lesson to which a lab belongs. A lesson has its own number here.
+    lesson: Option<usize>,
     title: Words,
     /// Each question with its stems.
     questions: Vec<(&'static str, String)>,
@@ -48,25 +50,36 @@ struct Subject {
     body: String,
 }
 
-/// Returns up to two lessons and three labs, the best first.
+/// Returns up to two lessons and three labs, the best first. A lab comes after its own lesson if that fits, too.
 pub fn find(question: &str) -> Vec<SubjectMatch> {
-    let mut terms = Vec::from_iter(terms(&format!("{question:.QUESTION_CHARS_MAX$}")));
-    for (term, weight) in &mut terms {
-        // A term that few subjects have says more about the question.
-        let subject_count = SUBJECTS.iter().filter(|it| it.questions_with(term) > 0).count();
-        *weight *= (10_000 / (subject_count + 2)).isqrt();
-    }
+    let terms = weighted_terms(&format!("{question:.QUESTION_CHARS_MAX$}"));
     let mut scored = Vec::from_iter(SUBJECTS.iter().map(|subject| (subject.score(&terms), subject)));
     scored.sort_by_key(|(score, _)| Reverse(*score));
-    let close = SCORE_MIN.max(scored[0].0 * 6 / 10);
+    let (top, best) = scored[0];
+    scored.retain(|(score, subject)| {
+        let is_lab_of_best = subject.kind == SubjectKind::Lab && subject.lesson == best.lesson;
+        let percent_min = if is_lab_of_best { 40 } else { 60 };
+        *score >= SCORE_MIN && 100 * score >= percent_min * top
+    });
+    scored.sort_by_key(|(_, subject)| subject.kind == SubjectKind::Lab || subject.lesson != best.lesson);
     let mut found = Vec::<SubjectMatch>::new();
-    for (_, subject) in scored.iter().take_while(|(score, _)| *score >= close) {
+    for (_, subject) in scored {
         let count_max = if subject.kind == SubjectKind::Lesson { 2 } else { 3 };
         if found.iter().filter(|it| it.kind == subject.kind).count() < count_max {
             found.push(subject.matched(&terms));
         }
     }
     found
+}
+
+/// A term that few subjects have says more about the question. An unknown word lowers all scores, but an unknown pair does not.
+fn weighted_terms(question: &str) -> Vec<(String, usize)> {
+    let weighted = |(term, weight): (String, usize)| {
+        let subject_count = SUBJECTS.iter().filter(|it| it.questions_with(&term) > 0).count();
+        let is_word = term.split_whitespace().count() == 1;
+        (is_word || subject_count > 0).then(|| (term, weight * (10_000 / (subject_count + 2)).isqrt()))
+    };
+    terms(question).into_iter().filter_map(weighted).collect()
 }
 
 impl Subject {
@@ -81,6 +94,7 @@ impl Subject {
         Self {
             kind,
             number,
+            lesson: Some(number),
             title: title.clone(),
             questions: lines.map(|line| (line, stems(line))).collect(),
             heading: both(title),
@@ -102,7 +116,7 @@ impl Subject {
         let sum: usize = terms.iter().map(|(term, weight)| weight * fit(term)).sum();
         let score = sum / terms.iter().map(|(_, weight)| weight).sum::<usize>().max(1);
         if self.kind == SubjectKind::Lab {
-            score * 85 / 100
+            score * 80 / 100
         } else {
             score
         }
@@ -143,7 +157,10 @@ fn subjects() -> Vec<Subject> {
     });
     let labs = ALL.iter().map(LabFiles::lab).map(|lab| {
         let body = lab.steps.iter().map(|step| &step.why).chain([&lab.story]);
-        Subject::new(SubjectKind::Lab, lab.number.into(), &lab.title, body)
+        Subject {
+            lesson: lab.lesson.map(usize::from),
+            ..Subject::new(SubjectKind::Lab, lab.number.into(), &lab.title, body)
+        }
     });
     lessons.chain(labs).collect()
 }
