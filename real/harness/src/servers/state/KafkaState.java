@@ -112,7 +112,7 @@ public final class KafkaState implements Probes.Observer {
                 .orElse(false);
     }
 
-    /** Whether a broker sends its heartbeats to one controller, although its Raft client knows that another leads. */
+    /** Whether a broker sends its heartbeats to a former controller. Its Raft client may not know the new one yet. */
     public boolean heartbeatsToFormerController(String host) {
         Object broker = runningBroker(host).orElse(null);
         if (broker == null) {
@@ -123,8 +123,11 @@ public final class KafkaState implements Probes.Observer {
                 Members.get(lifecycle, Members.has(lifecycle, "channelManager") ? "channelManager" : "_channelManager");
         Node cached = Values.orNull(Members.call(Members.get(channel, "requestThread"), "activeControllerAddress"));
         Object raftClient = Members.call(Members.call(broker, "raftManager"), "client");
-        OptionalInt leader = Members.call(Members.call(raftClient, "leaderAndEpoch"), "leaderId");
-        return cached != null && leader.isPresent() && leader.getAsInt() != cached.id();
+        Object known = Members.call(raftClient, "leaderAndEpoch");
+        OptionalInt leader = Members.call(known, "leaderId");
+        return cached != null
+                && leader.isPresent()
+                && (leader.getAsInt() != cached.id() || Members.<Integer>call(known, "epoch") < quorumEpoch());
     }
 
     public Optional<Replica> replica(int broker, TopicPartition id) {

@@ -24,7 +24,7 @@ final class KnownQuorumBugs {
     private final List<Cause> causes = new ArrayList<>();
     /** The brokers whose latest heartbeat has timed out. */
     private final Set<String> withTimedOutHeartbeat = new HashSet<>();
-    /** When a broker last lost a second heartbeat in a row to a former controller, although it knew the new one. */
+    /** When a broker last lost a second heartbeat in a row to a former controller. */
     private final Map<String, Long> misdirectedMs = new HashMap<>();
 
     private int checkedQuorumEpoch;
@@ -68,8 +68,8 @@ final class KnownQuorumBugs {
     }
 
     /** A broker loses one heartbeat even with the fix, so only a further one counts. */
-    void onHeartbeatTimeout(String host, boolean knowsNewController) {
-        if (withTimedOutHeartbeat.contains(host) && knowsNewController) {
+    void onHeartbeatTimeout(String host, boolean wentToFormerController) {
+        if (withTimedOutHeartbeat.contains(host) && wentToFormerController) {
             misdirectedMs.put(host, context.nowMs());
         }
         withTimedOutHeartbeat.add(host);
@@ -87,11 +87,11 @@ final class KnownQuorumBugs {
                 || context.state.heartbeatsToFormerController(host) && !context.state.serves(host)) {
             causes.add(new Cause(
                     "silent-controller",
-                    "broker " + broker
-                            + " was fenced while it sent its heartbeats to a former controller, although it knew the"
-                            + " new one",
+                    "broker " + broker + " was fenced while it sent its heartbeats to a former controller",
+                    // A broker that is cut off also misses the election, but it stays fenced.
                     problem -> problem.symptom() == Symptom.NO_MAJORITY_WRITES
                             && id.equals(problem.partition())
+                            && context.state.serves(host)
                             && context.state
                                     .partition(id)
                                     .filter(now ->
