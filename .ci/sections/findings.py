@@ -23,6 +23,7 @@ SAVED_RUNS = {
     "interrupted-swap": (1583, "interrupted-swap"),
     "silent-controller": (1389, "silent-controller"),
     "untimed-member": (1967, "untimed-member"),
+    "late-heartbeat": (0, "late-heartbeat"),
 }
 MUTANTS = {
     "ack-check-without-log": "calls a fault handler",

@@ -22,6 +22,7 @@ public final class Probes {
     public static final String DOWNGRADE = "GroupMetadataManager.convertToClassicGroup";
     public static final String CONTROLLER_RESPONSE = "NodeToControllerRequestThread.handleResponse";
     public static final String SESSION = "GroupMetadataManager.scheduleConsumerGroupSessionTimeout";
+    public static final String GROUP_HEARTBEAT = "GroupMetadataManager.consumerGroupHeartbeat";
     public static final String FAULT = "LoggingFaultHandler.handleFault";
     public static final String FATAL_FAULT = "ProcessTerminatingFaultHandler.handleFault";
     /** The runtime reports this itself. The argument is the exception that has ended the thread, or null. */
@@ -45,6 +46,7 @@ public final class Probes {
             DOWNGRADE,
             CONTROLLER_RESPONSE,
             SESSION,
+            GROUP_HEARTBEAT,
             FAULT,
             FATAL_FAULT);
 

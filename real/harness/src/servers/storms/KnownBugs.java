@@ -293,6 +293,7 @@ final class KnownBugs implements Probes.Observer {
                 case Probes.DOWNGRADE -> groupBugs.onDowngrade(arguments);
                 case Probes.CONTROLLER_RESPONSE -> quorumBugs.onResponse(receiver, arguments[0], arguments[1]);
                 case Probes.SESSION -> groupBugs.onSessionTimer(receiver, arguments);
+                case Probes.GROUP_HEARTBEAT -> groupBugs.onHeartbeat(arguments);
                 case Probes.MOVED_LOG -> onMovedLog(arguments);
                 case Probes.OUT_OF_RANGE -> outOfRangeMs.put((TopicPartition) arguments[0], context.nowMs());
                 case Probes.FETCHED ->

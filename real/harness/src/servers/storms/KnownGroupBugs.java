@@ -24,6 +24,8 @@ final class KnownGroupBugs {
     private final Map<String, Object> coordinators = new HashMap<>();
     /** The ids of the members of consumer groups for which any coordinator has started a session timer. */
     private final Set<String> timedMembers = new HashSet<>();
+    /** By member id, the subscriptions that the coordinators have received with the consumer protocol. */
+    private final Map<String, ReceivedSubscriptions> subscriptions = new HashMap<>();
     /** The generation that a classic group had at its last upgrade. */
     private int upgradedGeneration = -1;
 
@@ -34,6 +36,7 @@ final class KnownGroupBugs {
 
     Optional<Cause> causeOf(Problem problem) {
         return ofUntimedMember(problem)
+                .or(() -> ofLateJoin(problem))
                 .or(() -> ofGroup(problem))
                 .or(() -> ofUpgrade(problem))
                 .or(() -> ofDowngrade(problem));
@@ -46,6 +49,37 @@ final class KnownGroupBugs {
     void onSessionTimer(Object coordinator, Object[] arguments) {
         coordinators.put((String) arguments[0], coordinator);
         timedMembers.add((String) arguments[1]);
+    }
+
+    void onHeartbeat(Object[] arguments) {
+        // The public method takes a context and the request. It calls a private method with the same name.
+        if (arguments.length != 2) {
+            return;
+        }
+        Object request = arguments[1];
+        subscriptions
+                .computeIfAbsent(Members.<String>call(request, "memberId"), absent -> new ReceivedSubscriptions())
+                .onHeartbeat(
+                        Members.<Integer>call(request, "memberEpoch"),
+                        Members.<List<String>>call(request, "subscribedTopicNames"));
+    }
+
+    /** Kafka: throwIfConsumerGroupMemberEpochIsInvalid accepts epoch 0, even from a heartbeat that was overtaken. */
+    private Optional<Cause> ofLateJoin(Problem problem) {
+        if (problem.symptom() != Symptom.NO_OWNER) {
+            return Optional.empty();
+        }
+        String topic = problem.partition().topic();
+        for (Member member : members) {
+            ReceivedSubscriptions received = subscriptions.get(member.memberId());
+            if (received != null && received.isRevertedFor(topic, member.topics())) {
+                return Cause.only(
+                        problem,
+                        "late-heartbeat",
+                        "a late heartbeat with epoch 0 restored a member's old subscription");
+            }
+        }
+        return Optional.empty();
     }
 
     /** Kafka: classicGroupJoinToConsumerGroup starts no session timer if its write times out, but keeps the member. */

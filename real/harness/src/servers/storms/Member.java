@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.KafkaException;
@@ -31,6 +32,8 @@ final class Member {
     private List<String> polledTopics;
 
     private Set<TopicPartition> owned;
+    /** The member id that its consumer had after its last poll. */
+    private String memberId = "";
 
     /** The generations or member epochs that it has seen, each with the settings that it had at first. */
     final List<Generation> generations = new ArrayList<>();
@@ -65,6 +68,14 @@ final class Member {
             process.kill();
         });
         return process;
+    }
+
+    String memberId() {
+        return memberId;
+    }
+
+    List<String> topics() {
+        return topics;
     }
 
     boolean isStatic() {
@@ -166,7 +177,9 @@ final class Member {
                 consumer.commitAsync((offsets, error) -> {});
             }
             polledTopics = wanted;
-            int number = consumer.groupMetadata().generationId();
+            ConsumerGroupMetadata metadata = consumer.groupMetadata();
+            memberId = metadata.memberId();
+            int number = metadata.generationId();
             Generation last = generations.isEmpty() ? null : generations.getLast();
             if (number > 0 && (last == null || last.number != number || !last.protocol.equals(startedWith))) {
                 generations.add(new Generation(number, startedWith, wanted));
