@@ -74,6 +74,8 @@ final class KnownBugs implements Probes.Observer {
 
     /** The sequence number that a leader has taken as the first, by partition, producer id and epoch. */
     private final Map<List<Object>, Integer> firstSequences = new HashMap<>();
+    /** The records without an acknowledgement when a leader last refused an evicted batch, by the same key. */
+    private final Map<List<Object>, List<Ledger.Write>> pendingAtEviction = new HashMap<>();
 
     /** The partitions that have got another leader. */
     private final Set<TopicPartition> withNewLeader = new HashSet<>();
@@ -181,6 +183,7 @@ final class KnownBugs implements Probes.Observer {
         refusedAborts.clear();
         forgotten.clear();
         firstSequences.clear();
+        pendingAtEviction.clear();
         ofLowSequence = null;
         raisedTwice.clear();
         splitOffsets.clear();
@@ -537,7 +540,7 @@ final class KnownBugs implements Probes.Observer {
     }
 
     /** Kafka: ProducerAppendInfo.checkSequence takes any first sequence number, and then refuses each lower one. */
-    private void onAppend(Object append, Object batch) {
+    void onAppend(Object append, Object batch) {
         if (!Members.get(append, "origin").toString().equals("CLIENT")) {
             return;
         }
@@ -555,7 +558,22 @@ final class KnownBugs implements Probes.Observer {
                 noteLowSequence("forgotten-batch", id, "has restarted, and no longer recognises a retry");
             } else {
                 noteLowSequence("evicted-batch", id, "got a retry from before the five batches that it remembers");
+                pendingAtEviction.put(key, context.ledger.unacknowledged(id));
             }
+        } else if (sequence == 0 && epoch < (Short) key.getLast()) {
+            onEpochBump(id, List.of(id, Members.call(batch, "producerId"), epoch));
+        }
+    }
+
+    /** Kafka: TransactionManager.bumpIdempotentProducerEpoch renumbers all batches in flight, even stored ones. */
+    private void onEpochBump(TopicPartition id, List<Object> oldKey) {
+        List<Ledger.Write> pending = pendingAtEviction.remove(oldKey);
+        if (pending != null) {
+            causes.add(new Cause(
+                    "evicted-batch",
+                    "the leader of " + id + " refused a retry from before the five batches that it remembers,"
+                            + " and the producer sent its batches again in a new epoch",
+                    problem -> problem.symptom() == Symptom.DUPLICATED && pending.contains(problem.write())));
         }
     }
 

@@ -76,6 +76,12 @@ final class Ledger {
         write.offset = offset;
     }
 
+    List<Write> unacknowledged(TopicPartition partition) {
+        return writes.values().stream()
+                .filter(write -> !write.isAcknowledged && write.partition.equals(partition))
+                .toList();
+    }
+
     void noteRead(String value, String group, boolean readsCommitted) {
         read++;
         Write write = writes.get(value);
