@@ -90,6 +90,9 @@ final class Traffic implements Network.Observer {
             program.onRequest(sender, request, api(request));
             return;
         }
+        if (storms != null) {
+            storms.onSend(sender, request);
+        }
         // A tool whose request is late would report a failure, although its command has an effect.
         if (isNode(sender.peer()) && (isNode(sender) || sender.host().startsWith("client "))) {
             lateRequests.offer(sender, api(request));

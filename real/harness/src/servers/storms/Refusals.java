@@ -24,6 +24,9 @@ final class Refusals {
     /** A client recovers from an error that is not retriable by another request, and not by so many repetitions. */
     private static final int REPEATS_MAX = 20;
 
+    /** In a request, the correlation id follows the length, the API key and the version. */
+    private static final int CORRELATION_ID_POSITION = 8;
+
     private final Context context;
     private final BiConsumer<Problem, Errors> onLivelock;
     /** The requests without a response, by their connections and correlation ids. */
@@ -32,6 +35,8 @@ final class Refusals {
     private final Map<String, Refusal> refusals = new TreeMap<>();
     /** The last responses on each connection that were all alike. */
     private final Map<Long, Streak> streaks = new HashMap<>();
+    /** The correlation id of the last request that a client has sent on each connection. */
+    private final Map<Long, Integer> lastSent = new HashMap<>();
     /** Old releases lack this method, and the sources have to compile with them. */
     private final Method parser = Unchecked.get(
             () -> AbstractResponse.class.getMethod("parseResponse", ByteBuffer.class, RequestHeader.class));
@@ -40,7 +45,8 @@ final class Refusals {
 
     private record Refusal(String host, ApiKeys api, Errors error, long atMs) {}
 
-    private record Streak(ApiKeys api, Errors error, int count) {}
+    /** The client had sent the requests up to the correlation id {@code sentUpTo} when the count last rose. */
+    private record Streak(ApiKeys api, Errors error, int count, int sentUpTo) {}
 
     Refusals(Context context, BiConsumer<Problem, Errors> onLivelock) {
         this.context = context;
@@ -51,6 +57,12 @@ final class Refusals {
     boolean hasUnanswered(String host, ApiKeys api) {
         return requests.values().stream()
                 .anyMatch(request -> request.host.equals(host) && request.header.apiKey() == api);
+    }
+
+    void onSend(Endpoint sender, byte[] request) {
+        if (Context.isClient(sender.host())) {
+            lastSent.put(sender.id, ByteBuffer.wrap(request).getInt(CORRELATION_ID_POSITION));
+        }
     }
 
     void onArrival(Endpoint sender, byte[] message) {
@@ -77,13 +89,20 @@ final class Refusals {
         } else {
             refusals.put(key, new Refusal(host, header.apiKey(), error, context.nowMs()));
         }
-        count(sender.id, host, header.apiKey(), error);
+        count(sender.id, host, header, error);
     }
 
-    private void count(long connection, String host, ApiKeys api, Errors error) {
+    private void count(long connection, String host, RequestHeader header, Errors error) {
+        ApiKeys api = header.apiKey();
         Streak last = streaks.get(connection);
-        int count = last != null && last.api == api && last.error == error ? last.count + 1 : 1;
-        streaks.put(connection, new Streak(api, error, count));
+        boolean isAlike = last != null && last.api == api && last.error == error;
+        // A consumer queues each commitAsync() while it has no coordinator, and later sends the whole queue at once.
+        // A commit that was sent before the error arrived does not show that the consumer ignores the error.
+        if (isAlike && api == ApiKeys.OFFSET_COMMIT && header.correlationId() <= last.sentUpTo) {
+            return;
+        }
+        int count = isAlike ? last.count + 1 : 1;
+        streaks.put(connection, new Streak(api, error, count, lastSent.getOrDefault(connection, -1)));
         if (count == REPEATS_MAX && error != Errors.NONE && !(error.exception() instanceof RetriableException)) {
             String text = host + " sends " + api + " " + count + " times in a row, and each time gets " + error
                     + ", which is not retriable";

@@ -134,6 +134,10 @@ public final class Storms {
                 process.host, folders.length > 1 ? Path.of(folders[0]).getParent() : Path.of(folders[0]));
     }
 
+    public void onSend(Endpoint sender, byte[] request) {
+        refusals.onSend(sender, request);
+    }
+
     public void onRequest(Endpoint sender, String api) {
         messages.offer(sender, api);
     }

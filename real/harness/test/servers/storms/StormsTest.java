@@ -289,6 +289,17 @@ class StormsTest {
     }
 
     @Test
+    void commitsThatAreInFlightTogetherCountAsOneRequest() {
+        refuseCommits(0, 50);
+        for (int id = 50; id < 68; id++) {
+            refuseCommits(id, id + 1);
+        }
+        assertEquals(List.of(), seen);
+        refuseCommits(68, 70);
+        assertEquals(List.of(Errors.UNKNOWN_MEMBER_ID), seen);
+    }
+
+    @Test
     void eachBrokerInTheElrNeedsItsReplicaAndTheCommittedRecords() {
         Replica leader = replica(true, 5);
         candidates.check(state(1, List.of(1, 2, 3), List.of(2)), 7, Map.of(1, leader, 2, replica(false, 5)));
@@ -343,6 +354,25 @@ class StormsTest {
             refusals.onArrival(
                     client.peer(),
                     ByteBuffer.allocate(10).putShort(8, error.code()).array());
+        }
+    }
+
+    /** Sends version 2 of an offset commit with each of these correlation ids, and then refuses them one by one. */
+    private void refuseCommits(int firstId, int endId) {
+        List<byte[]> commits = new ArrayList<>();
+        for (int id = firstId; id < endId; id++) {
+            ByteBuffer commit = ByteBuffer.allocate(14).putShort(4, ApiKeys.OFFSET_COMMIT.id);
+            commits.add(commit.putShort(6, (short) 2).putInt(8, id).array());
+            refusals.onSend(client, commits.getLast());
+        }
+        for (int id = firstId; id < endId; id++) {
+            refusals.onArrival(client, commits.get(id - firstId));
+            // The response contains one topic with an empty name and one partition.
+            ByteBuffer response =
+                    ByteBuffer.allocate(24).putInt(4, id).putInt(8, 1).putInt(14, 1);
+            refusals.onArrival(
+                    client.peer(),
+                    response.putShort(22, Errors.UNKNOWN_MEMBER_ID.code()).array());
         }
     }
 
