@@ -50,14 +50,16 @@ fn a_concept_has_its_lesson_its_manual_and_its_labs() {
     expect![[r#"
         lesson 5  Leader epochs: two histories
         open      sim serve --lesson 5
-        question  What is a leader epoch for, and how can replicas diverge after a power loss?
+        question  What is a leader epoch for?
         manual    docs/replication.md#why-leader-epochs-exist
 
         lab 16    Leader epochs: two elections in quick succession
         open      sim lab play 16
+        question  Why does the leader's truncation answer include an epoch?
 
         lab 15    Leader epochs: a power loss and two histories
         open      sim lab play 15
+        question  How do the logs differ with and without leader epochs?
     "#]]
     .assert_eq(&ran.stdout);
     for same in ["help EPOCH", "help epoch --all", "list lessons epoch"] {
