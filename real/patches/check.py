@@ -144,6 +144,9 @@ PATCHES = {
     "unresigned-leader": Patch(
         "raft/src/test/java", "org.apache.kafka.raft", ("KafkaRaftClientTest", "KafkaRaftClientReconfigTest"), older_jars=OLDER_RAFT
     ),
+    "lost-snapshot-error": Patch(
+        "raft/src/test/java", "org.apache.kafka.raft", ("KafkaRaftClientSnapshotTest", "RaftUtilTest"), older_jars=OLDER_RAFT
+    ),
     "silent-controller": Patch("server/src/test/java", "org.apache.kafka.server", ("NodeToControllerRequestThreadTest",)),
 }
 

@@ -29,6 +29,9 @@ final class KnownAlarms {
                 && isWithin(alarm, "KafkaRaftClient.handleBeginQuorumEpochResponse")) {
             return onlyAlarm("removed-voter-response", "the leader gets a response from a voter that it has removed");
         }
+        if (alarm.kind().matches("NullPointerException in .*FetchSnapshotResponseData\\$PartitionSnapshot\\.addSize")) {
+            return onlyAlarm("lost-snapshot-error", "a controller cannot serialise a FetchSnapshot error response");
+        }
         if (alarm.kind().matches("RuntimeException in .*ReplicationControlManager\\.generateLeaderAndIsrUpdates")) {
             return ofDeletedTopic(alarm);
         }

@@ -148,6 +148,17 @@ class StormsTest {
     }
 
     @Test
+    void aNullFieldIsKnownOnlyInAFetchSnapshotResponse() {
+        String prefix = "NullPointerException in org.apache.kafka.common.message.";
+        for (String type : List.of("FetchSnapshotResponseData$PartitionSnapshot", "FetchResponseData$PartitionData")) {
+            Alarms.Alarm alarm = new Alarms.Alarm(Alarms.Reaction.LOG, prefix + type + ".addSize", "", List.of());
+            assertEquals(
+                    type.startsWith("FetchSnapshot") ? "lost-snapshot-error" : "",
+                    KnownAlarms.causeOf(alarm).map(KnownBugs.Cause::name).orElse(""));
+        }
+    }
+
+    @Test
     void theCallerTellsWhichIndexHasADeletedTopic() {
         String innermost = "ReplicationControlManager.generateLeaderAndIsrUpdates";
         Alarms.Alarm alarm = fault(innermost, "ReplicationControlManager.handleDirectoriesOffline");
