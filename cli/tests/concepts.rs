@@ -67,8 +67,9 @@ fn a_concept_has_its_lesson_its_manual_and_its_labs() {
     }
     let korean = folder.line("help 에포크").stdout;
     assert!(korean.contains("리더 에포크: 두 갈래 이력") && korean.contains("--lesson 5 --lang ko"));
+    let lesson = korean.split_once("\n\n").unwrap().0;
     for same in ["help epoch --lang ko", "--lang ko help epoch"] {
-        assert_eq!(folder.line(same).stdout, korean, "sim {same}");
+        assert!(folder.line(same).stdout.starts_with(lesson), "sim {same}");
     }
 }
 

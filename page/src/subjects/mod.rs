@@ -46,7 +46,8 @@ struct Subject {
     title: Words,
     /// Each question with its stems.
     questions: Vec<(&'static str, String)>,
-    heading: String,
+    /// The title up to its colon.
+    concept: String,
     body: String,
 }
 
@@ -90,6 +91,7 @@ impl Subject {
         );
         let listed = QUESTIONS.split("\n\n").find_map(|block| block.strip_prefix(&name));
         let lines = listed.expect("questions.txt has each lesson and each lab").lines();
+        let concept = |title: &str| stems(title.split(':').next().unwrap_or(title));
         let both = |Words { en, ko }: &Words| stems(en) + &stems(ko);
         Self {
             kind,
@@ -97,8 +99,8 @@ impl Subject {
             lesson: Some(number),
             title: title.clone(),
             questions: lines.map(|line| (line, stems(line))).collect(),
-            heading: both(title),
-            body: body.map(both).collect(),
+            concept: concept(&title.en) + &concept(&title.ko),
+            body: both(title) + &String::from_iter(body.map(both)),
         }
     }
 
@@ -110,8 +112,8 @@ impl Subject {
     fn score(&self, terms: &[(String, usize)]) -> usize {
         let fit = |term: &str| {
             let (asked, mentioned) = (self.questions_with(term), self.body.matches(term).count());
-            let in_title = usize::from(self.heading.contains(term));
-            2_000 * asked / (2 * asked + 3) + 400 * in_title + 300 * mentioned / (mentioned + 3)
+            let in_concept = usize::from(self.concept.contains(term));
+            2_000 * asked / (2 * asked + 3) + 400 * in_concept + 300 * mentioned / (mentioned + 3)
         };
         let sum: usize = terms.iter().map(|(term, weight)| weight * fit(term)).sum();
         let score = sum / terms.iter().map(|(_, weight)| weight).sum::<usize>().max(1);
