@@ -28,6 +28,8 @@ final class Context {
     String bootstrap;
     /** The offset that a group coordinator has last accepted in a transaction of {@link SideClients}, or null. */
     CommittedOffsets.Commit lastTransactionalCommit;
+    /** The offset of the transaction that {@link SideClients} has last begun, accepted or not, or null. */
+    CommittedOffsets.Commit begunTransactionalCommit;
 
     private final Consumer<String> notes;
 

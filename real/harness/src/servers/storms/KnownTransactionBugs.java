@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.requests.TransactionResult;
@@ -21,9 +22,15 @@ final class KnownTransactionBugs {
     private final List<Cause> causes = new ArrayList<>();
     /** The latest load of each transactional id. */
     private final Map<String, Load> loads = new HashMap<>();
+    /** The offset that {@link SideClients} was committing at the latest load of its transactional id, or null. */
+    private CommittedOffsets.Commit commitAtLoad;
 
     /** The last entry of a transactional id in {@code __transaction_state}. */
-    record Entry(short producerEpoch, String state, Set<Object> partitions) {}
+    record Entry(short producerEpoch, String state, Set<Object> partitions) {
+        boolean isOngoingIn(TopicPartition partition) {
+            return state.equals("ONGOING") && partitions.contains(partition);
+        }
+    }
 
     /** An entry that a new coordinator has loaded, with the offsets that its log had at that time. */
     record Load(String broker, long timeMs, long highWatermark, long endOffset, Entry entry) {}
@@ -39,6 +46,7 @@ final class KnownTransactionBugs {
     void forget() {
         causes.clear();
         loads.clear();
+        commitAtLoad = null;
     }
 
     /** Without its commit marker, an offset stays pending, and the producer's next abort marker discards it. */
@@ -77,6 +85,7 @@ final class KnownTransactionBugs {
     /** Kafka: TransactionStateManager acts on the entries above the high watermark as soon as it has loaded them. */
     void onLoad(String transactionalId, Load load) {
         Load previous = loads.put(transactionalId, load);
+        CommittedOffsets.Commit commit = swapCommitAtLoad(transactionalId);
         if (previous == null || load.endOffset >= previous.endOffset || load.entry.equals(previous.entry)) {
             return;
         }
@@ -88,14 +97,30 @@ final class KnownTransactionBugs {
                 .filter(client -> transactionalId.equals(client.properties().get("transactional.id")))
                 .map(Scenario.Client::host)
                 .toList();
+        Predicate<Problem> breaksTransaction = problem -> problem.symptom() == Symptom.BROKEN_TRANSACTION
+                && hosts.contains(problem.write().host)
+                && previous.entry.partitions.contains(problem.partition())
+                && problem.write().transaction.beganMs <= previous.timeMs
+                && previous.timeMs <= problem.write().transaction.endedMs;
+        // The next coordinator sends no marker to a partition of __consumer_offsets that only the lost entry added.
+        Predicate<Problem> losesOffset = problem -> commit != null
+                && commit.equals(problem.commit())
+                && previous.entry.isOngoingIn(problem.partition())
+                && !load.entry.isOngoingIn(problem.partition());
         causes.add(new Cause(
                 "half-commit",
                 "broker " + previous.broker + " loaded an unreplicated entry of the transactional id " + transactionalId
                         + ", and the next coordinator, broker " + load.broker + ", did not have that entry",
-                problem -> problem.symptom() == Symptom.BROKEN_TRANSACTION
-                        && hosts.contains(problem.write().host)
-                        && previous.entry.partitions.contains(problem.partition())
-                        && problem.write().transaction.beganMs <= previous.timeMs
-                        && previous.timeMs <= problem.write().transaction.endedMs));
+                breaksTransaction.or(losesOffset)));
+    }
+
+    /** Remembers the offset that this transactional id is committing, and returns the one from the previous load. */
+    private CommittedOffsets.Commit swapCommitAtLoad(String transactionalId) {
+        if (!transactionalId.equals(SideClients.TRANSACTIONAL_ID)) {
+            return null;
+        }
+        CommittedOffsets.Commit previous = commitAtLoad;
+        commitAtLoad = context.begunTransactionalCommit;
+        return previous;
     }
 }

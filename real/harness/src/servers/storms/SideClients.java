@@ -154,6 +154,7 @@ final class SideClients {
             }
             CommittedOffsets.Commit commit = offsets.next();
             producer.beginTransaction();
+            context.begunTransactionalCommit = commit;
             send(producer, draws.pick(SideTopic.of(context.features)), draws, false);
             producer.sendOffsetsToTransaction(commit.offsets(), new ConsumerGroupMetadata(commit.group()));
             context.lastTransactionalCommit = commit;

@@ -23,6 +23,7 @@ import servers.storms.Problem.Symptom;
 class KnownTransactionBugsTest {
     private static final TopicPartition T0 = new TopicPartition("t", 0);
     private static final TopicPartition T1 = new TopicPartition("t", 1);
+    private static final TopicPartition STORE = new TopicPartition(CommittedOffsets.TOPIC, 0);
     private static final Entry BOTH = new Entry((short) 35, "ONGOING", Set.of(T0, T1));
     private static final Entry FIRST = new Entry((short) 35, "ONGOING", Set.of(T0));
     private static final String ORDER = """
@@ -86,6 +87,34 @@ class KnownTransactionBugsTest {
                 .flatMap(bugs::causeOf)
                 .isEmpty());
         assertTrue(Symptom.LOST.of("", store).flatMap(bugs::causeOf).isEmpty());
+    }
+
+    @Test
+    void aLostEntryExplainsOnlyTheOffsetOfItsOwnTransaction() {
+        loseEntryWithOffset(new Entry((short) 8, "COMPLETE_ABORT", Set.of()));
+        assertEquals(Optional.of("half-commit"), bugOf(new Commit(1, 6)));
+        assertTrue(bugOf(new Commit(0, 5)).isEmpty());
+        assertTrue(bugOf(new Commit(2, 7)).isEmpty());
+        assertTrue(Symptom.LOST.of("", STORE).flatMap(bugs::causeOf).isEmpty());
+    }
+
+    @Test
+    void aLostEntryExplainsNoOffsetWhosePartitionIsStillInTheTransaction() {
+        loseEntryWithOffset(new Entry((short) 8, "ONGOING", Set.of(STORE)));
+        assertTrue(bugOf(new Commit(1, 6)).isEmpty());
+    }
+
+    /** Broker 4 loads the transaction that commits offset 6, and broker 1 then loads an older entry. */
+    private void loseEntryWithOffset(Entry older) {
+        Entry lost = new Entry((short) 8, "ONGOING", Set.of(STORE, T0));
+        context.begunTransactionalCommit = new Commit(1, 6);
+        bugs.onLoad(SideClients.TRANSACTIONAL_ID, new Load("4", 100, 415, 421, lost));
+        context.begunTransactionalCommit = new Commit(2, 7);
+        bugs.onLoad(SideClients.TRANSACTIONAL_ID, new Load("1", 200, 417, 418, older));
+    }
+
+    private Optional<String> bugOf(Commit commit) {
+        return Problem.lostCommit(commit, "", STORE).flatMap(bugs::causeOf).map(KnownBugs.Cause::name);
     }
 
     private Optional<String> bugOf(String host, TopicPartition partition, long beganMs, long endedMs) {
