@@ -25,7 +25,7 @@ use crate::header::log_dirs;
 use crate::pattern::listed;
 use crate::reader::Scenarios;
 use crate::roles::first_partition;
-use crate::search::{Leeway, Stage, walk};
+use crate::search::{Leeway, Searcher, Stage, decide, find, walk};
 
 /// The numbers of steps that the search may try for the first lines, at first and if that fails. They are well below the limit of a
 /// play, so that the file survives a change of the model.
@@ -67,7 +67,10 @@ pub fn steps_of(trace: &TraceFile, scenarios: Scenarios<'_>) -> Result<String, B
         let message = format!("a trace for a steps file can have at most {TRACE_STEPS_MAX} steps");
         return Err(refuse(&message, "`sim shrink` makes it shorter"));
     }
-    for (header, has_client_names) in headers(&trace.scenario, scenarios) {
+    // The plain search is quicker. The search of a play is the last resort, because it also finds long races.
+    let headers = headers(&trace.scenario, scenarios);
+    let attempts = [find as Searcher, decide].map(|search| headers.iter().cloned().map(move |it| (search, it)));
+    for (search, (header, has_client_names)) in attempts.into_iter().flatten() {
         let describer = Describer {
             scenario: &trace.scenario,
             has_client_names,
@@ -96,6 +99,7 @@ pub fn steps_of(trace: &TraceFile, scenarios: Scenarios<'_>) -> Result<String, B
                 lines: weighted(&lines, kept),
                 expectations: expectations.clone(),
                 leeway,
+                search,
                 scenarios,
             };
             if draft.reduce().is_some() {
@@ -184,6 +188,7 @@ fn telling_steps(lines: &[Option<(Weight, String)>], record: &str, violating: Op
 #[derive(Clone)]
 struct Draft<'d> {
     leeway: Leeway,
+    search: Searcher,
     header: String,
     lines: Vec<(Weight, String)>,
     expectations: Vec<String>,
@@ -297,7 +302,7 @@ impl Draft<'_> {
     fn effort(&self, steps_max: u64) -> Option<u64> {
         Steps::parse("-", &self.text(), self.scenarios)
             .ok()?
-            .effort(self.leeway, steps_max)
+            .effort(self.search, self.leeway, steps_max)
     }
 
     fn text(&self) -> String {

@@ -16,7 +16,7 @@ use crate::orders::Player;
 use crate::pattern::{Clause, Condition, Event, Needs, Pattern};
 use crate::played::{Certainty, Mark, Obstacle, Played, Verdict};
 use crate::read_lines::Line;
-use crate::search::{Goal, Leeway, Matching, Stage, decide, find, missing_read, search_sets, way_to_rest};
+use crate::search::{Goal, Leeway, Matching, Searcher, Stage, decide, missing_read, search_sets, way_to_rest};
 use crate::shown::{election_of, record};
 use crate::timers::needs_a_record;
 
@@ -160,10 +160,10 @@ impl Steps {
     }
 
     /// Returns the number of steps that a search tries until it has found a run of all lines, unless that exceeds a limit.
-    pub(crate) fn effort(&self, leeway: Leeway, steps_max: u64) -> Option<u64> {
+    pub(crate) fn effort(&self, search: Searcher, leeway: Leeway, steps_max: u64) -> Option<u64> {
         let built = self.built(&self.with_budget(&self.scenario)).ok()?;
         let question = self.question(&built, &self.plain_clauses()).with(leeway);
-        let searched = find(&Stage::new(&built), &question, steps_max);
+        let searched = search(&Stage::new(&built), &question, steps_max);
         (searched.reached == question.len()).then_some(searched.steps)
     }
 

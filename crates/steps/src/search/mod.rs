@@ -70,6 +70,9 @@ const TURNS: [(Engine, u64); 10] = [
 /// A turn with this limit can take seconds.
 const LONG_TURN: u64 = 50_000;
 
+/// A search for a run that answers a question, within a number of steps.
+pub(crate) type Searcher = fn(&Stage<'_>, &Question<'_>, u64) -> Searched;
+
 /// Searches only single states, and tries this number of steps.
 pub(crate) fn find(stage: &Stage<'_>, question: &Question<'_>, steps_max: u64) -> Searched {
     Search::new(&Goal::new(stage, question, Matching::Earliest), Scope::All).run(steps_max)
