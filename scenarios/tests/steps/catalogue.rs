@@ -57,13 +57,18 @@ fn the_steps_in_each_story_violate_the_property_of_its_bug() {
 fn with_the_safeguard_the_steps_of_a_bug_do_not_violate_it() {
     // An accepted risk may have no safeguard.
     let curable = bugs().into_iter().filter(|bug| !bug.card.safeguard.is_empty());
-    for bug in sample(curable, 30) {
-        let steps = parse(&shown_steps(&bug));
-        let fixed = steps
-            .play(&changed(&steps.scenario, &bug.card.safeguard), STEPS_MAX)
-            .unwrap();
-        assert!(fixed.obstacle.is_some(), "{}", bug.name);
-    }
+    let can_still_happen = |bug: &Bug| {
+        let steps = parse(&shown_steps(bug));
+        let fixed = steps.play(&changed(&steps.scenario, &bug.card.safeguard), STEPS_MAX);
+        fixed.unwrap().obstacle.is_none()
+    };
+    let uncured = Vec::from_iter(
+        sample(curable, 30)
+            .into_iter()
+            .filter(can_still_happen)
+            .map(|bug| bug.name),
+    );
+    assert!(uncured.is_empty(), "{uncured:?}");
 }
 
 #[test]
