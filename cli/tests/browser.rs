@@ -133,6 +133,7 @@ fn each_lab_is_played_to_its_end() {
 
 /// Walks through all steps and tabs of all traces by keyboard, and writes down the traces that do not end at their last step.
 const WALKER: &str = include_str!("browser/walker.js");
+const TRACES_PER_PAGE: usize = 12;
 
 #[test]
 #[ignore = "slow"]
@@ -140,7 +141,6 @@ fn each_trace_of_the_catalogue_is_walked_by_keyboard() {
     if !has_browser() {
         return;
     }
-    let folder = Folder::new();
     let bugs = Path::new(env!("CARGO_MANIFEST_DIR")).join("../scenarios/bugs");
     let bugs = fs::read_dir(bugs).expect("the catalogue is there");
     let traces = bugs.map(|bug| bug.expect("the folder can be read").path().join("regression.trace.ron"));
@@ -149,7 +149,15 @@ fn each_trace_of_the_catalogue_is_walked_by_keyboard() {
         .map(|trace| format!("\"{}\"", trace.display()))
         .collect();
     traces.sort();
+    // One page with all traces would need gigabytes of memory. A page needs two, so that one can be shown beside the other.
     let traces = sample(traces, 15);
+    for first in (0..traces.len() - 1).step_by(TRACES_PER_PAGE - 1) {
+        walk(&traces[first..traces.len().min(first + TRACES_PER_PAGE)]);
+    }
+}
+
+fn walk(traces: &[String]) {
+    let folder = Folder::new();
     let ran = folder.line(&format!("report {} --out all.html", traces.join(" ")));
     let steps = ran
         .stdout
