@@ -274,6 +274,13 @@ fn an_earlier_name_opens_and_an_unknown_one_is_refused() {
 }
 
 #[test]
+fn a_run_with_its_bug_is_violated_even_if_a_copy_of_the_record_remains() {
+    for name in ["shadowed-segment", "kafka-13773", "kafka-15375"] {
+        assert_eq!(open(name).1[0].verdict, "Violated", "{name}");
+    }
+}
+
+#[test]
 fn no_page_names_a_release_or_a_fix_wrongly() {
     let rows = ask(&mut Simulator::default(), &json!({"bugs": null}));
     let is_full = std::env::var_os("FULL_TESTS").is_some_and(|value| value == "1");

@@ -122,6 +122,9 @@ impl BugPage {
             traced.preset.clone_from(&tour.preset);
         }
         let (title, subtitle) = heading(&entry, &comparison);
+        // The picture can end with a copy of the lost record, such as an unreadable one. The run has still violated its property.
+        let end = comparison.broken.scene(comparison.broken.steps().len());
+        let looks_healthy = comparison.lost.is_some() && end.lost().next().is_none();
         let mut runs = vec![TitledRun {
             title,
             subtitle,
@@ -129,7 +132,7 @@ impl BugPage {
         }];
         let mut conclusions = vec![Conclusion {
             followed: comparison.lost.clone(),
-            verdict: None,
+            verdict: looks_healthy.then(|| (Mood::Bad, say!("Violated", "속성 위반"))),
         }];
         if let Some(fixed) = comparison.fixed {
             conclusions.push(conclusion(&fixed, comparison.lost));
