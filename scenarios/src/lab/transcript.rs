@@ -29,6 +29,9 @@ const TOLERANCE_WITH_TOOLS_US: u64 = 1_000_000;
 /// The number of seeds to try for a script with a power loss, in which the seed decides which records survive.
 const POWER_LOSS_SEEDS: u64 = 8;
 
+/// With another seed, messages have other latencies, so the same events can take this much longer.
+const LATENCY_MARGIN_US: u64 = 5_000;
+
 /// The resolution of the sleeps of [`Manner::Plain`].
 const PLAIN_SLEEP_US: u64 = 100_000;
 
@@ -253,9 +256,10 @@ impl<'p> Typist<'p> {
             Entry::Line { .. } => None,
         });
         let wait_us = self.played.time.as_us().saturating_sub(last_event.unwrap_or(0));
+        let margin_us = if self.transcript.seed > 0 { LATENCY_MARGIN_US } else { 0 };
         match self.manner {
             Manner::Plain => self.settle(),
-            Manner::Exact | Manner::NamedProducers => self.sleep_until(self.console.now_us() + wait_us),
+            Manner::Exact | Manner::NamedProducers => self.sleep_until(self.console.now_us() + wait_us + margin_us),
         }
     }
 
