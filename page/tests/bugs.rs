@@ -280,6 +280,13 @@ fn a_run_with_its_bug_is_violated_even_if_a_copy_of_the_record_remains() {
     }
 }
 
+/// The story ends with a follower's retries, which also repeat with the fix until the controller's request has arrived.
+#[test]
+fn a_fix_is_shown_although_the_last_steps_of_the_trace_still_form_a_cycle() {
+    let (_, sides) = open("kafka-16463");
+    assert_eq!([&*sides[1].title, &sides[1].mood], ["Kafka's fix", "good"]);
+}
+
 #[test]
 fn no_page_names_a_release_or_a_fix_wrongly() {
     let rows = ask(&mut Simulator::default(), &json!({"bugs": null}));

@@ -10,7 +10,7 @@ use models::settle::settled;
 use models::state::slots::{Slot, Value};
 use models::{Kafka, World};
 use sim_core::trace::Decision;
-use sim_core::{Action, Recorded, Scratch};
+use sim_core::{Action, Enabled, Recorded, Scratch};
 
 use super::cause::{connection, step_words};
 use super::judge::Judge;
@@ -221,7 +221,9 @@ impl<'c> Rerun<'c> {
         }
         // The trace ends in a cycle that can repeat forever. Liveness is judged there as in a quiescent world.
         // A cycle that only the change has made may be unfair, such as one retry of a request.
-        if self.skipped.is_empty() && passed.contains(&self.world.fingerprint()) && ends_in_a_cycle(replayed) {
+        let has_same_cycle =
+            self.skipped.is_empty() && passed.contains(&self.world.fingerprint()) && ends_in_a_cycle(replayed);
+        if has_same_cycle && !has_further_delivery(&self.world, &replayed.world_after(replayed.decisions().len())) {
             return ReplayResult::ToEnd(Ending::Rest);
         }
         self.let_alone(Order::Canonical)
@@ -276,6 +278,13 @@ fn ends_in_a_cycle(replayed: &ReplayedTrace<'_>) -> bool {
     (0..steps)
         .rev()
         .any(|after| replayed.world_after(after).fingerprint() == last)
+}
+
+/// Whether a change has left a message to deliver that the trace does not have. A cycle that ignores it is unfair.
+fn has_further_delivery(changed: &World<'_>, original: &World<'_>) -> bool {
+    let enabled = Enabled::new(changed);
+    let mut actions = enabled.candidates().map(|candidate| &candidate.action);
+    actions.any(|action| matches!(action, Action::Deliver(_)) && original.find(action).is_none())
 }
 
 fn is_promised(world: &World<'_>, loss: &Loss) -> bool {
