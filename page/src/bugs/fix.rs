@@ -59,7 +59,8 @@ impl Fix {
             };
             let later = releases()
                 .map(|preset| preset.name)
-                .skip_while(|name| *name != broken.preset);
+                .skip_while(|name| *name != broken.preset)
+                .filter(|name| !record.presets().contains(name));
             let (origin, preset) = match record.status {
                 _ if !changes.keys().all(|key| is_switch(key)) => (Origin::Setting, None),
                 Status::SafeguardRemoved | Status::Withdrawn => (Origin::Rule, Some(newest)),
