@@ -4,14 +4,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeMetadataQuorumOptions;
 import org.apache.kafka.clients.admin.QuorumInfo;
-import org.apache.kafka.clients.admin.RaftVoterEndpoint;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.utils.Utils;
 
 /** Removes a paused controller from the voters: see docs/findings/removed-voter-response.md. */
 public final class RemovedVoterResponse {
@@ -64,21 +61,9 @@ public final class RemovedVoterResponse {
 
     /** Returns the directory id of the new voter. */
     private Uuid addVoter(Admin admin, int node) throws Exception {
-        Cluster.await(
-                "controller " + node + " has caught up",
-                () -> quorum(admin).stream()
-                        .flatMap(quorum -> quorum.observers().stream())
-                        .anyMatch(observer -> observer.replicaId() == node
-                                && observer.lastCaughtUpTimestamp().isPresent()));
-        Uuid directory = Uuid.fromString(
-                Utils.loadProps(cluster.data(node).resolve("meta.properties").toString())
-                        .getProperty("directory.id"));
-        String address = cluster.address(node);
-        RaftVoterEndpoint endpoint =
-                new RaftVoterEndpoint("CONTROLLER", Utils.getHost(address), Utils.getPort(address));
-        admin.addRaftVoter(node, directory, Set.of(endpoint)).all().get();
-        Cluster.say("controller " + node + " is a voter");
-        return directory;
+        DynamicQuorum quorum = new DynamicQuorum(cluster);
+        quorum.addVoter(admin, node);
+        return quorum.directoryId(node);
     }
 
     private void remove(Admin admin, Uuid directory, Variant variant) throws Exception {
