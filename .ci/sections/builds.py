@@ -10,15 +10,6 @@ from run import ROOT, SKIPPED, Run
 # Optimising the crates would take longer than the tests take without it.
 UNOPTIMISED = ("--config", 'profile.dev.package."*".opt-level=0', "--config", "profile.dev.debug=false")
 
-# ---- Earlier releases
-
-
-def api_user(run: Run) -> None:
-    run.need("need_toolchain")
-    flags = [] if run.has_size(10, "a second run of its tests, which the workspace has, too") else ["--no-run"]
-    run.check(ROOT / "compat" / "api-user" / "run.sh", ".", "path", "--quiet", *UNOPTIMISED, *flags)
-
-
 # ---- Documentation
 
 

@@ -31,7 +31,7 @@ import release
 import shares
 from outcome import LIMIT_MINUTES, Outcome, exit_code, heading, row, rows_with_notes, run_part
 from run import ROOT, SHARES, Settings
-from table import OLD_NAMES, PARTS, SECTIONS, Part, Section
+from table import PARTS, SECTIONS, Part, Section
 
 RUNS = 100_000
 
@@ -133,7 +133,7 @@ def number(text: str) -> int:
 
 def choices(parser: argparse.ArgumentParser, names: list[str]) -> list[Choice]:
     """Returns the sections that have one of these names, or a part with one. Without names, returns all."""
-    names = [OLD_NAMES.get(name, name) for name in names] or [section.name for section in SECTIONS]
+    names = names or [section.name for section in SECTIONS]
     known = {section.name for section in SECTIONS} | set(PARTS)
     for name in names:
         if name not in known:

@@ -115,12 +115,6 @@ def classes(run: Run) -> None:
         answer.expect(gap["kind"] != "exception", gap["text"])
 
 
-def stored_steps(run: Run) -> None:
-    need_java(run)
-    for file in sorted(ROOT.glob("compat/*/stored/classes/*.steps")):
-        run.check(run.sim(), "run", file, folder=run.work)
-
-
 def responses(run: Run) -> None:
     need_java(run)
     need_tests(run, "wire", "responses::")

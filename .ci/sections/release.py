@@ -56,16 +56,15 @@ JOBS = [
     whole("fixed-steps"),
     whole("stored-steps"),
     whole("stored-scripts", "stored-steps"),
-    whole("stored-java", "stored-scripts"),
+    whole("stored-faults", "stored-scripts"),
     # Each bug must be found and its control must be clean, as in a share. The daily run has longer controls.
     whole("mutants", size=1),
     whole("manual"),
     *pieces(8, whole("slow-tests")),
-    whole("fixed-bugs", "stored-java"),
-    whole("fixed-stories", "stored-java", "fixed-bugs"),
-    *pieces(6, whole("findings", "stored-java")),
+    whole("fixed-bugs", "stored-faults"),
+    whole("fixed-stories", "stored-faults", "fixed-bugs"),
+    *pieces(6, whole("findings", "stored-faults")),
     whole("gate", "stored-steps"),
-    whole("slow-lines"),
     whole("whole-catalogues"),
 ]
 

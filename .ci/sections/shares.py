@@ -10,7 +10,6 @@ IN_EACH = {"manual": 100}
 
 # These parts walk through a list, whose items go to the `SHARES_WITH_LISTS` in turn.
 DIVIDED = {
-    "slow-lines": 100,
     "slow-tests": 100,
     "explore": 1,
     "mutants": 1,
@@ -24,7 +23,7 @@ IN_ONE = {
     2: {"packages": 1},
     3: {"damaged-files": 1, "subsets": 1, "scripts": 1, "whole-catalogues": 100, "whole-graphs": 1, "random-worlds": 1},
     4: {"hunt": 1, "mechanism-sweeps": 1, "generated-worlds": 1},
-    5: {"every-fault": 1, "presets": 1, "survives": 1, "determinism": 1, "specs": 1, "plain-search": 1, "api-user": 1},
+    5: {"every-fault": 1, "presets": 1, "survives": 1, "determinism": 1, "specs": 1, "plain-search": 1},
     6: {"releases": 1, "quorum-rules": 1},
     7: {"control-plane": 1, "classes": 1, "stored-steps": 1, "installed": 1, "rustdoc": 1},
     # The slowest bugs of the catalogue fall to this share.
@@ -51,7 +50,7 @@ IN_NONE = {
     "java-program": "the step `servers` runs it at size 1",
     "junit-on-kafka": "it starts whole servers three times and builds a Java program, for which no share has time left",
     "stored-scripts": "it fetches and prepares a second release of Kafka as whole servers",
-    "stored-java": "it starts whole servers three times and builds a Java program, for which no share has time left",
+    "stored-faults": "it starts whole servers once for each file, for which no share has time left",
     "fixed-bugs": "it fetches and prepares five releases of Kafka",
     "fixed-stories": "it fetches and prepares 15 releases of Kafka",
     "effective-settings": "it fetches three releases of Kafka, and starts their servers in real time",

@@ -6,7 +6,6 @@ from dataclasses import dataclass
 import builds
 import catalogue
 import committer
-import compat
 import effective_settings
 import engines
 import findings
@@ -14,6 +13,7 @@ import java_program
 import larger_tests
 import real
 import searches
+import stored
 import worlds
 from run import Run
 
@@ -48,20 +48,15 @@ class Section:
     fault: Fault
 
 
-# Names that are no part any more, with the part that has their checks.
-OLD_NAMES = {"rust-version": "packages", "flags": "slow-lines", "full-tests": "overflow-checks"}
-
 SECTIONS = [
     Section(
-        "compat",
+        "stored",
         [
-            Part("slow-lines", "the slow lines of the tables of all releases hold", compat.slow_lines),
-            Part("stored-steps", "the stored steps for Kafka's classes run on them", real.stored_steps),
-            Part("stored-scripts", "the stored script of whole servers shows its loss on them", compat.stored_script),
-            Part("stored-java", "saved storms show their loss, and the JSON answers of whole servers keep their keys", compat.stored_java),
-            Part("api-user", "a program outside the workspace compiles against the crates, and passes its tests", builds.api_user),
+            Part("stored-steps", "the stored steps for Kafka's classes run on them", stored.steps),
+            Part("stored-scripts", "the stored scripts of whole servers show their loss on them", stored.scripts),
+            Part("stored-faults", "the stored random faults of whole servers show their loss on them", stored.random_faults),
         ],
-        Fault("the program has renamed `--keep-going`", compat.renamed_flag, "exit code 2, expected 0"),
+        Fault("stored steps have a sentence that the program does not know", stored.steps_with_an_unknown_sentence, "exit 4"),
     ),
     Section(
         "builds",

@@ -21,15 +21,6 @@ ROOT = HERE.parent.parent
 NODE_PROGRAMS = HERE / "node_modules" / ".bin"
 # Only the files of this release can be exempt.
 RELEASE = "a4a986d4"
-# The helpers among the stored files of a release are frozen with them, although its commit does not have them.
-FROZEN = (
-    "compat/a4a986d4/stored/",
-    "compat/fddcc47c/stored/",
-    "compat/faf5ab7e/stored/",
-    "compat/0b83e2bf/stored/",
-    "compat/0bef119c/stored/",
-    "compat/0bef119c/java/stored/",
-)
 JAVASCRIPT = (".js", ".mjs", ".cjs")
 PYTHON = (".py",)
 
@@ -64,7 +55,7 @@ def check_exempt() -> list[str]:
     release = subprocess.run(["git", "ls-tree", "-r", "--name-only", RELEASE], cwd=ROOT, capture_output=True, text=True, check=False)
     if release.returncode == 0:
         released = set(release.stdout.splitlines())
-        new = [old for old in exempt.values() if old not in released and not old.startswith(FROZEN)]
+        new = [old for old in exempt.values() if old not in released]
         problems += [f"exempt.txt: {RELEASE} has no {old}, and a new file cannot be exempt" for old in new]
     else:
         print(f"skipped: this clone lacks the commit {RELEASE}, so exempt.txt is not compared with it")

@@ -79,7 +79,7 @@ fn the_json_of_a_search_has_the_word_of_its_text() {
 #[test]
 fn a_check_names_the_harm_of_a_violated_property_as_explore_does() {
     let folder = Folder::new();
-    let pair = std::fs::read(root().join("compat/0bef119c/stored/scenarios/pair.ron")).unwrap();
+    let pair = std::fs::read(root().join("stored/scenarios/0b83e2bf/pair.ron")).unwrap();
     folder.write("pair.ron", pair);
     for (flags, word, property) in [
         ("--set acks=1", "LOST", "no-acked-loss"),

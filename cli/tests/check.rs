@@ -105,7 +105,7 @@ fn a_checkpoint_of_another_search_or_a_damaged_one_is_refused() {
 fn a_search_begins_anew_where_another_build_kept_it() {
     let folder = Folder::new();
     let whole = check(&folder, "--checkpoint other", 0);
-    let old = include_bytes!("../../compat/stored/checkpoint/smallest-check.checkpoint");
+    let old = include_bytes!("../../stored/checkpoints/d99ada6/smallest-check.checkpoint");
     folder.write("kept/smallest-check.checkpoint", old);
     let anew = check(&folder, "--checkpoint kept --resume", 0);
     assert_eq!(anew.stdout, whole.stdout);

@@ -7,8 +7,7 @@ const FILLERS: &str = "a an the of its it this their is are returns";
 
 #[test]
 fn no_comment_only_repeats_the_name_below_it() {
-    let sources = SOURCES.iter().filter(|(path, _)| !path.starts_with("compat/"));
-    let echoes = sources.flat_map(|(path, text)| {
+    let echoes = SOURCES.iter().flat_map(|(path, text)| {
         let lines = echoes(text).into_iter();
         lines.map(move |line| format!("{path}:{line}"))
     });

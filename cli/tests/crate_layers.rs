@@ -41,7 +41,7 @@ const SINGLE_IMPORTER: &[(&str, &str)] = &[
 fn each_crate_has_a_layer() {
     let manifests = files("toml");
     let folders = manifests.iter().filter_map(|path| path.strip_suffix("/Cargo.toml"));
-    for folder in folders.filter(|folder| !folder.starts_with("compat/")) {
+    for folder in folders {
         assert!(LAYERS.concat().contains(&folder), "{folder} has no layer");
     }
 }

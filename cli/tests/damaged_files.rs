@@ -61,10 +61,10 @@ fn each_damaged_file_gets_an_answer() {
     let input = "scenarios/tests/cases/input";
     let valid = [
         ("x.ron", read(&format!("{input}/scenario.ron"))),
-        ("x.trace.ron", read("compat/stored/traces/tour-294.trace.ron")),
+        ("x.trace.ron", read("stored/traces/d99ada6/tour-294.trace.ron")),
         (
             "recording.txt",
-            read("compat/stored/recordings/placement-kraft-4.3.txt"),
+            read("stored/recordings/d99ada6/placement-kraft-4.3.txt"),
         ),
         ("table.txt", read(&format!("{input}/table.txt"))),
         ("sim.ron", "(jobs: 2, color: \"never\", max_mem: \"1GiB\")".to_owned()),

@@ -29,7 +29,7 @@ struct Documented {
 fn every_console_block_prints_what_it_says() {
     let mut wrong = Vec::new();
     // The notes that users of earlier releases have stored are inputs of `sim`, not documents.
-    let is_stored = |path: &String| path.starts_with("compat/") && path.contains("/stored/");
+    let is_stored = |path: &String| path.starts_with("stored/");
     for path in repository::files("md").into_iter().filter(|path| !is_stored(path)) {
         let text = std::fs::read_to_string(root().join(&path)).expect("it was listed just now");
         let commands = commands(&text);

@@ -104,7 +104,7 @@ fn a_property_that_is_omitted_without_a_known_defect_is_a_gap() {
 #[test]
 fn each_scenario_of_the_repository_omits_a_property_only_for_a_known_defect() {
     // These are files of earlier releases, and samples of the syntax.
-    let is_input_of_a_test = |path: &String| path.starts_with("compat/") || path.starts_with("scenarios/tests/");
+    let is_input_of_a_test = |path: &String| path.starts_with("stored/") || path.starts_with("scenarios/tests/");
     let mut omissions = 0;
     for path in files("ron").iter().filter(|path| !is_input_of_a_test(path)) {
         let text = read(path);

@@ -116,7 +116,7 @@ fn a_script_refuses_the_explorer_by_name() {
     let folder = Folder::new();
     folder.write(
         "play.ron",
-        std::fs::read(root().join("compat/75492f9/stored/scenarios/orders.ron")).unwrap(),
+        std::fs::read(root().join("stored/scenarios/75492f9/orders.ron")).unwrap(),
     );
     let refused = folder.line("explore play.ron --sampler explorer");
     assert_eq!(refused.code, 2);

@@ -11,7 +11,7 @@ const TRACE: &str = "tour-294.trace.ron";
 
 fn folder() -> Folder {
     let folder = Folder::new();
-    let stored = root().join("compat/stored/traces").join(TRACE);
+    let stored = root().join("stored/traces/d99ada6").join(TRACE);
     folder.write(TRACE, std::fs::read(stored).expect("the trace is stored there"));
     folder
 }

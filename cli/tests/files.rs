@@ -16,7 +16,7 @@ fn folder() -> Folder {
     ] {
         copy(&format!("scenarios/tests/cases/{name}"), name);
     }
-    let bugs = "compat/stored/bugs";
+    let bugs = "stored/bugs/d99ada6";
     copy(&format!("{bugs}/budgets.ron"), "bugs/budgets.ron");
     for name in ["bug.ron", "scenario.ron"] {
         copy(

@@ -7,7 +7,7 @@ const TRACE: &str = "tour-294.trace.ron";
 /// Returns a folder with a trace that was recorded under `hw-truncation`.
 fn folder() -> Folder {
     let folder = Folder::with_scenarios();
-    let stored = root().join("compat/stored/traces").join(TRACE);
+    let stored = root().join("stored/traces/d99ada6").join(TRACE);
     folder.write(TRACE, std::fs::read(stored).expect("the trace is stored there"));
     folder
 }

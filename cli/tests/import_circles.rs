@@ -59,7 +59,7 @@ fn layers_have_no_import_circles() {
 fn crates() -> Vec<String> {
     let manifests = files("toml");
     let folders = manifests.iter().filter_map(|path| path.strip_suffix("/Cargo.toml"));
-    let product = folders.filter(|folder| !folder.starts_with("compat/") && root().join(folder).join("src").is_dir());
+    let product = folders.filter(|folder| root().join(folder).join("src").is_dir());
     product.map(String::from).collect()
 }
 

@@ -6,7 +6,7 @@ use crate::folder::{Folder, root};
 
 /// Returns a folder with a trace whose step 8 kills another broker. The later steps do not replay under today's rules.
 fn folder() -> Folder {
-    let stored = root().join("compat/stored/traces/tour-294.trace.ron");
+    let stored = root().join("stored/traces/d99ada6/tour-294.trace.ron");
     let text = std::fs::read_to_string(stored).expect("the trace is stored there");
     let changed = text.replacen("(8,Environment(Kill((1)))", "(8,Environment(Kill((2)))", 1);
     assert_ne!(text, changed);

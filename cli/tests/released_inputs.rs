@@ -37,10 +37,11 @@ fn assert_contains(text: &str, part: &str) {
 
 /// Returns each `SWITCH=VALUE` that a release has listed.
 fn released_values() -> Vec<String> {
-    let lists =
-        ["75492f9", "a4a986d4", "fddcc47c"].map(|release| read(&format!("compat/{release}/stored/names/switches.txt")));
-    let words = lists.iter().flat_map(|list| list.split_whitespace());
-    words.filter(|word| word.contains('=')).map(str::to_owned).collect()
+    let lines = include_str!("stored/switches.txt").lines();
+    let switches = lines.map(|line| line.split_once('=').unwrap());
+    switches
+        .flat_map(|(name, values)| values.split('|').map(move |value| format!("{name}={value}")))
+        .collect()
 }
 
 #[test]
@@ -428,7 +429,7 @@ fn the_page_says_that_a_session_has_other_rules() {
         let response = page::Simulator::default().answer(&json!({"paste": session}).to_string());
         serde_json::from_str::<Value>(&response).unwrap()["ok"]["notes"].take()
     };
-    let old = read("compat/a4a986d4/stored/links/session.json");
+    let old = read("stored/links/a4a986d4/session.json");
     assert_contains(notes(&old)[0]["en"].as_str().unwrap(), "an earlier revision");
     let current = old.replacen('{', &format!("{{\"rulesRevision\": {RULES_REVISION},"), 1);
     assert_eq!(notes(&current), json!([]));

@@ -13,7 +13,7 @@ const DATA: &str = r#"<script type="application/json" id="data">"#;
 /// Returns a folder with a stored trace of 12 steps, in which a record is lost.
 fn folder() -> Folder {
     let folder = Folder::new();
-    let stored = root().join("compat/stored/traces").join(TRACE);
+    let stored = root().join("stored/traces/d99ada6").join(TRACE);
     folder.write(TRACE, std::fs::read(stored).expect("the trace is stored there"));
     folder
 }

@@ -264,7 +264,7 @@ fn signs_of_a_word_processor_and_control_characters_are_named() {
 #[ignore = "slow"]
 fn each_kind_of_file_has_the_same_size_limit_in_all_commands() {
     let folder = Folder::new();
-    let stored = root().join("compat/stored/traces/tour-294.trace.ron");
+    let stored = root().join("stored/traces/d99ada6/tour-294.trace.ron");
     let trace = std::fs::read_to_string(stored).expect("the trace is stored there");
     let padding = format!("// {}\n", "x".repeat(1_000)).repeat(17_000);
     folder.write("large.trace.ron", trace + &padding);

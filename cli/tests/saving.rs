@@ -16,10 +16,10 @@ const ALLOWED_LOSS: &str = "explore pair.ron --set acks=1";
 fn folder() -> Folder {
     let folder = Folder::new();
     for (name, source) in [
-        ("pair.ron", "compat/0bef119c/stored/scenarios/pair.ron"),
-        ("loss.trace.ron", "compat/stored/traces/tour-294.trace.ron"),
-        ("acks-1.session", "compat/fddcc47c/stored/sessions/acks-1.session"),
-        ("orders.txt", "compat/0bef119c/stored/tables/orders.txt"),
+        ("pair.ron", "stored/scenarios/0b83e2bf/pair.ron"),
+        ("loss.trace.ron", "stored/traces/d99ada6/tour-294.trace.ron"),
+        ("acks-1.session", "stored/sessions/fddcc47c/acks-1.session"),
+        ("orders.txt", "stored/tables/0bef119c/orders.txt"),
     ] {
         folder.write(name, std::fs::read(root().join(source)).unwrap());
     }

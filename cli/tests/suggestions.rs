@@ -74,12 +74,12 @@ fn check(folder: &Folder, lines: &[&str]) {
 fn folder() -> Folder {
     let folder = Folder::with_scenarios();
     let copy = |from: &str, to: &str| folder.write(to, std::fs::read(root().join(from)).expect("the file exists"));
-    copy("compat/stored/traces/tour-294.trace.ron", "my traces/loss.trace.ron");
-    copy("compat/stored/traces/clock-kraft.trace.ron", "play.trace.ron");
-    copy("compat/stored/bugs/budgets.ron", "my bugs/budgets.ron");
+    copy("stored/traces/d99ada6/tour-294.trace.ron", "my traces/loss.trace.ron");
+    copy("stored/traces/d99ada6/clock-kraft.trace.ron", "play.trace.ron");
+    copy("stored/bugs/d99ada6/budgets.ron", "my bugs/budgets.ron");
     for name in ["bug.ron", "scenario.ron", "regression.trace.ron"] {
         let bug = format!("cut-to-high-watermark/{name}");
-        copy(&format!("compat/stored/bugs/{bug}"), &format!("my bugs/{bug}"));
+        copy(&format!("stored/bugs/d99ada6/{bug}"), &format!("my bugs/{bug}"));
     }
     folder
 }

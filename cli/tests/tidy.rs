@@ -92,7 +92,7 @@ fn sources_keep_the_style() {
 fn the_workspace_uses_the_paths_of_the_folders_of_models() {
     const SHORT: &str = "actions cluster controller faults features ids kafka_controller kraft ledger log quorum raft slots zab zookeeper";
     let mut violations = Vec::new();
-    for (path, text) in SOURCES.iter().filter(|(path, _)| !path.starts_with("compat/")) {
+    for (path, text) in SOURCES.iter() {
         let used = positions(text, "models::")
             .into_iter()
             .filter_map(|at| text[at..].split("::").nth(1))
@@ -334,8 +334,7 @@ fn bans_to_check(path: &str, text: &str) -> Vec<(Reach, &'static str, &'static s
 fn test_lines(path: &str, lines: &[Line]) -> Vec<bool> {
     let is_test_file = path
         .split('/')
-        .any(|part| ["tests", "benches", "examples"].contains(&part))
-        || path.starts_with("compat/") && path.ends_with("/library.rs");
+        .any(|part| ["tests", "benches", "examples"].contains(&part));
     let mut tests = vec![is_test_file; lines.len()];
     for at in 0..lines.len() {
         if lines[at].code.trim_ascii() == "#[cfg(test)]" {

@@ -89,7 +89,7 @@ fn a_command_can_be_undone_and_the_others_saved() {
 
 #[test]
 fn the_script_of_a_scenario_plays_first_unless_a_flag_leaves_it_out() {
-    let (folder, stored) = (Folder::new(), root().join("compat/75492f9/stored/scenarios/voters.ron"));
+    let (folder, stored) = (Folder::new(), root().join("stored/scenarios/75492f9/voters.ron"));
     let scenario = stored.to_str().expect("the path is UTF-8");
     for (args, leader) in [(&[scenario][..], 103), (&[scenario, "--no-script"], 101)] {
         let ran = shell(&folder, args, "kafka-metadata-quorum describe --status\n");

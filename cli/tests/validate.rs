@@ -13,14 +13,11 @@ const SHIPPED: [(&str, &str); 12] = [
     ("real/findings/plain-move.steps", "steps"),
     ("real/findings/moved-elr.trace.ron", "trace"),
     ("real/findings/plain-move-kraft-4.4.txt", "recording"),
-    ("compat/75492f9/stored/labs/my-lab/lab.ron", "lab"),
-    ("compat/75492f9/stored/parts/tour0", "part"),
-    (
-        "compat/75492f9/stored/checkpoint/any-order-check.checkpoint",
-        "checkpoint",
-    ),
-    ("compat/75492f9/stored/labs/my-lab/tables.txt", "tables of a lab"),
-    ("compat/75492f9/stored/notes/notes.bat", "notes"),
+    ("stored/labs/75492f9/my-lab/lab.ron", "lab"),
+    ("stored/parts/75492f9/tour0", "part"),
+    ("stored/checkpoints/75492f9/any-order-check.checkpoint", "checkpoint"),
+    ("stored/labs/75492f9/my-lab/tables.txt", "tables of a lab"),
+    ("stored/notes/75492f9/notes.bat", "notes"),
     ("cli/example-outage", "incident"),
 ];
 
@@ -45,7 +42,7 @@ fn written_files_are_valid() {
     let folder = Folder::new();
     folder.write(
         "one-broker.ron",
-        include_str!("../../compat/75492f9/stored/scenarios/one-broker.ron"),
+        include_str!("../../stored/scenarios/75492f9/one-broker.ron"),
     );
     for (line, file, kind) in [
         ("lab new mine", "mine/lab.ron", "lab"),
@@ -75,8 +72,8 @@ fn a_mistake_in_such_a_file_is_an_error() {
         ("cli/tests/notes/shop-0.ron", "[[1, 2]]", "[[1, 9]]"),
         ("real/tests/real/full-disk.storms.ron", "[[3, 4, 1]]", "[[3, 4, 9]]"),
         ("real/findings/full-disk.plan.ron", "steps:", "stops:"),
-        ("compat/75492f9/stored/parts/tour0", "end\n", ""),
-        ("compat/75492f9/stored/labs/my-lab/lab.ron", "title:", "title: 1, x:"),
+        ("stored/parts/75492f9/tour0", "end\n", ""),
+        ("stored/labs/75492f9/my-lab/lab.ron", "title:", "title: 1, x:"),
     ] {
         let folder = Folder::new();
         let name = file.rsplit('/').next().unwrap();

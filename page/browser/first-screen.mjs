@@ -8,7 +8,7 @@ const WINDOWS = { desktop: { width: 1280, height: 800 }, phone: { width: 390, he
 const CONTROLS_MAX = 17;
 const CLICKS_MAX = 10;
 const CONTROLS = ":is(button, select, input, textarea, summary, a[href], [role=slider]):visible";
-const RELEASED_LINK = new URL("../../compat/a4a986d4/stored/links/link.txt", import.meta.url);
+const RELEASED_LINK = new URL("../../stored/links/a4a986d4/link.txt", import.meta.url);
 const WORDS = {
   en: { cut: (link) => `cut ${link}`, crash: "crash broker 1", why: /only broker 1 has m1.+broker 1 crashes.+does not have m1/s, remedy: "acks=all: nothing is lost" },
   ko: { cut: (link) => `끊기 ${link}`, crash: "강제 종료 브로커 1", why: /m1: 브로커 1에만.+비정상 종료.+m1 레코드가 없는/s, remedy: "acks=all: 유실 없음" },

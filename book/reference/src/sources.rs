@@ -5,7 +5,7 @@ use std::path::Path;
 use std::{fs, io};
 
 /// Folders without code of the product. Hidden folders are also skipped.
-const SKIPPED: [&str; 6] = ["target", "out", "tests", "benches", "compat", "book"];
+const SKIPPED: [&str; 5] = ["target", "out", "tests", "benches", "book"];
 
 /// The text of each file by its path, which is relative to the root of the repository.
 pub type Sources = BTreeMap<String, String>;
