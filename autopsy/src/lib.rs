@@ -51,7 +51,3 @@ pub use fact::Basis;
 pub use history::History;
 pub use read::{DecodedBatch, Error, Options, contradiction, decode_batches, decode_record, is_history};
 pub use time::Time;
-
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::LostRecords as Lost;

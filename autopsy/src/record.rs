@@ -72,7 +72,6 @@ pub struct PartitionRecord {
 
 /// A record of the metadata log. Later releases may add kinds.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub enum Record {
     Register(RegisterBrokerRecord),
     Unregister(BrokerId),

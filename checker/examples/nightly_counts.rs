@@ -4,10 +4,10 @@
 use std::process::ExitCode;
 use std::time::Instant;
 
-use checker::spec::Symmetry;
-use checker::spec::replication::{Bounds, Replication, Variant};
-use checker::spec::two_phase_commit::TwoPhaseCommit;
 use checker::{Search, System};
+use sim_specs::Symmetry;
+use sim_specs::replication::{Bounds, Replication, Variant};
+use sim_specs::two_phase_commit::TwoPhaseCommit;
 
 /// Whether the system has the expected number of states.
 fn counts<S: System>(name: &str, system: &S, expected: u64) -> bool {

@@ -8,7 +8,6 @@ use std::ops::ControlFlow;
 use std::sync::Arc;
 
 use models::config::Config;
-use models::fact::Fact;
 use models::message::Msg;
 use models::settle::{goes_on, settled};
 use models::state::slots::{Slot, Value};
@@ -18,7 +17,7 @@ use sim_core::chooser::ChoiceEnumerator;
 use sim_core::trace::Decision;
 use sim_core::{Action, Input, Instance, Offer, Registered, Scratch, StepProperty, content, slot_mix};
 use sim_search::engine::{self, BfsOptions, SearchError, SearchReport};
-use sim_search::interned::{AtRest, Graph, Interned, InternedSystem, Lasso, Observed, TooLarge};
+use sim_search::interned::{AtRest, Graph, Interned, InternedSystem, Lasso, TooLarge};
 use sim_search::search::drawing::Drawing;
 use sim_search::search::{Progress, Report, Search};
 use sim_search::system::{Findings, Steps, System};
@@ -175,11 +174,6 @@ pub fn search(
     watch: &mut dyn FnMut(Progress) -> ControlFlow<()>,
 ) -> Result<SearchReport<Decision<Kafka>>, SearchError> {
     engine::search(bounds, space, watch)
-}
-
-/// Returns the inputs of all properties in a search of a cluster. `None` if it stores more than `max_states` states.
-pub fn observe(space: &Interned<'_, Kafka>, max_states: u64) -> Option<Observed> {
-    space.observe(max_states, |fact| !matches!(fact, Fact::GaveUp { .. }))
 }
 
 /// Searches a cluster in any order, on one thread, with the optimization level of this crate.

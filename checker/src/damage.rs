@@ -16,7 +16,6 @@ use sim_core::words::labelled_list;
 
 /// The damaged batches and the missing offsets of a log.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
-#[non_exhaustive]
 pub struct Flaws {
     /// The offsets of each damaged batch, and what is wrong with it.
     pub damaged: Vec<(Range<Offset>, Damage)>,
@@ -89,7 +88,6 @@ pub(crate) fn destroys_records(effect: DiskEffect) -> bool {
 
 /// An event in the files of some replicas that has harmed a record.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
-#[non_exhaustive]
 pub struct Harm {
     pub brokers: Brokers,
     pub effect: DiskEffect,
@@ -200,7 +198,6 @@ pub fn effect_clause(effect: DiskEffect) -> String {
         DiskEffect::Recreated => "created an empty log for a replica in an offline directory",
         DiskEffect::Offline => "took the replica offline with its log directory",
         DiskEffect::Overlapped => "appended a batch over offsets that the log already had",
-        _ => "changed the files of the replica",
     };
     text.to_owned()
 }

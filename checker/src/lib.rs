@@ -5,7 +5,7 @@
 //! | [`sample`] | random runs of clusters, quorums and any system, with one file per sampling strategy |
 //! | [`exact`] | the default search of a cluster: symbolic, with breadth-first searches beside it |
 //! | [`reduction`] | steps of a cluster that a search takes at once |
-//! | [`spec`] | small models of single mechanisms, and the published specifications of `sim-specs` |
+//! | [`spec`] | small models of single mechanisms |
 //! | [`cluster`] | the cluster world as a searchable system |
 //! | [`clients`] | consumer groups and transactions, for the properties of clients |
 //! | [`properties`] | properties of a cluster, one file each |
@@ -21,7 +21,7 @@
 //! | [`losses`], `copies` | all acknowledged records that are gone, with the reason and the fate of each copy |
 //! | [`damage`], `spread` | what faults of files have done to a log, and how that reaches the other replicas |
 //!
-//! The exhaustive search is the crate `sim-search`. This crate re-exports it: [`system`], [`search`], [`engine`] and [`interned`].
+//! The exhaustive search is the crate `sim-search`. This crate re-exports what the manual uses: [`System`], [`Search`] and [`engine`].
 
 pub mod causality;
 pub mod clients;
@@ -46,18 +46,4 @@ pub mod watch;
 pub mod witness;
 
 pub use sample::cluster as explore;
-pub use sample::system as sampling;
-pub use sample::system::{Sampled, Sampling, Violating};
-pub use sim_search::{Findings, Report, Search, Steps, System, Verdict, engine, interned, search, system};
-
-// Other names of the same modules, for existing users.
-#[doc(hidden)]
-pub use engine as compact;
-#[doc(hidden)]
-pub use quiescence as rest;
-
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::reduction as at_once;
-#[doc(hidden)]
-pub use self::settling as stillness;
+pub use sim_search::{Findings, Report, Search, Steps, System, Verdict, engine};

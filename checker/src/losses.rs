@@ -564,7 +564,6 @@ fn leads(world: &World<'_>, id: BrokerId, partition: Partition) -> bool {
 
 /// The premise under which Kafka may lose an acknowledged record.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-#[non_exhaustive]
 pub enum Premise {
     /// The producer used `acks=1`, and the record was never committed.
     NotCommitted,

@@ -15,10 +15,6 @@ use models::terms::migration::MigrationTimer;
 use models::terms::tiered::TierTimer;
 use sim_core::{Action, Digest, Instant, Span, Timed, content};
 
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::SettleDetector as Stillness;
-
 /// Longest time span, used for Kafka's `Long.MAX_VALUE`: never. The sum of several such spans fits into 64 bits.
 pub const NEVER: Span = Span::from_s(1_000_000_000_000);
 

@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 use std::fs;
 
-use checker::spec::violations;
 use checker::{Findings, Steps, System};
 use models::World;
 use models::config::Config;
@@ -15,6 +14,7 @@ use models::terms::disks::Position::{First, Last, Middle};
 use models::terms::disks::{BackupId, CheckpointFile, Cut, Damage, FileFault, IndexEntry, TextFault};
 use models::terms::{BrokerId, ClientId, Event, Node};
 use sim_core::Action;
+use sim_specs::violations;
 
 use crate::disks::{config, directory, file, state, violated, with_three_segments};
 use crate::manual_run::{ENDLESS, Run};

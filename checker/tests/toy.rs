@@ -1,6 +1,6 @@
 //! Tests the template for new users: every search and the sampling find its planted bug, and no other.
 
-use checker::Sampling;
+use checker::sample::system::Sampling;
 use sim_search::{Search, Verdict};
 
 #[path = "../examples/primary_backup.rs"]

@@ -43,7 +43,7 @@ pub fn add_with_neighbours(files: &mut Files, form: Form, file: &str, text: &str
     let folder = Path::new(file).parent().unwrap_or(Path::new(""));
     let neighbour = |name: &str| text_near(folder, &folder.join(name));
     let env_file = |name: &str| crate::confinement::env_file(&folder.join(name));
-    Ok(files.add_with_env_files(form, file, text, &neighbour, &env_file)?)
+    Ok(files.add(form, file, text, &neighbour, &env_file)?)
 }
 
 /// Reads a file that an input in `folder` has named, and not the user.

@@ -29,7 +29,7 @@ pub use crate::exit::{known, reason};
 use crate::file_kind::{self, File};
 use crate::process::output::Output;
 use crate::settings::Settings;
-use crate::{evidence, named_runs, overrides, placement, racks};
+use crate::{evidence, named_runs, overrides, racks};
 
 /// The default scenario.
 pub const TOUR: &str = "tour";
@@ -73,7 +73,6 @@ pub fn scenario(
     if scenario == loaded.scenario {
         out.new_problems(&loaded.warnings);
     }
-    out.new_problems(placement_warning(given, &scenario).as_slice());
     Ok(scenario)
 }
 
@@ -273,7 +272,9 @@ fn under_release(given: &str, settings: &Settings) -> Option<load::Loaded> {
         return None;
     }
     let text = text(given, Kind::Scenario, load::FILE_BYTES_MAX as u64).ok()?;
-    load::load_with(given, text.as_bytes(), &names(), Some(release)).ok()
+    let mut names = names();
+    names.default_release = Some(release);
+    load::load(given, text.as_bytes(), &names).ok()
 }
 
 fn read(given: &str) -> Result<load::Loaded, CallError> {
@@ -437,16 +438,6 @@ pub fn tables(given: &str) -> Result<Option<String>, CallError> {
 pub fn text(given: &str, kind: Kind, bytes_max: u64) -> Result<String, CallError> {
     let bytes = bytes(given, kind, bytes_max)?;
     encoding::decode(given, kind, &bytes).map_err(CallError::from)
-}
-
-/// Reads a scenario file again, and returns its [`placement::warning`].
-pub fn placement_warning(file: &str, scenario: &Scenario) -> Option<Diagnostic> {
-    // A pipe cannot be read a second time.
-    if !Path::new(file).is_file() {
-        return None;
-    }
-    let text = text(file, Kind::Scenario, load::FILE_BYTES_MAX as u64).ok()?;
-    placement::warning(file, &text, scenario)
 }
 
 /// Returns the built-in scenario with this name, unless a file has the name, or a folder has that of an example.

@@ -29,7 +29,6 @@ mod overview;
 mod pages;
 mod parts;
 mod pasted;
-mod placement;
 mod plans;
 mod process;
 mod racks;

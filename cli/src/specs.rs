@@ -1,7 +1,7 @@
 //! The specifications that `sim spec` searches, and that `sim list` shows.
 
-use checker::spec::replication::Variant;
 use scenarios::small_models;
+use sim_specs::replication::Variant;
 
 /// Name of the specification that is not a variant of replication.
 pub const NEGOTIATION: &str = "isr-negotiation";

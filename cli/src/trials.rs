@@ -62,9 +62,11 @@ pub fn select_bugs<'c>(
 
 /// Returns the layer with this name.
 pub fn layer(word: &str) -> Result<Layer, CallError> {
-    let found = Layer::all().find(|layer| layer.name().eq_ignore_ascii_case(word));
+    let found = Layer::ALL
+        .into_iter()
+        .find(|layer| layer.name().eq_ignore_ascii_case(word));
     found.ok_or_else(|| {
-        let names: Vec<&str> = Layer::all().map(|layer| layer.name()).collect();
+        let names: Vec<&str> = Layer::ALL.into_iter().map(|layer| layer.name()).collect();
         CallError::usage(format!("there is no layer `{word}`")).help(format!("layers: {}", names.join(", ")))
     })
 }

@@ -5,7 +5,7 @@ use std::net::TcpListener;
 use std::process::Stdio;
 
 use sim_formats::scenario::schema::{Control, Scenario};
-use sim_tools::command::{Command, Contained, Context, Nodes};
+use sim_tools::command::{Command, Contained, Context};
 use sim_tools::deployment::{Instance, Process};
 use sim_tools::ids::NodeId;
 
@@ -325,7 +325,7 @@ fn a_stored_command_means_the_same_nodes_without_the_deployment() {
     };
     let node = |id| Some(Process::Node(NodeId(id)));
     scenario.deployment = vec![row(node(0), "kafka1"), row(node(1), "north"), row(None, "ui")];
-    let nodes = Nodes::of(&scenario);
+    let nodes = scenario.nodes();
     assert_eq!(nodes.container("kafka1"), Some(Contained::Node(NodeId(0))));
     assert_eq!(nodes.container("ui"), Some(Contained::Other("ui".to_owned())));
     for (typed, stored) in [

@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 use sim_advisor::import::{Files, Fit, Form};
 use sim_cluster::TIMED_SWITCHES;
 use sim_formats::trace::RULES_REVISION;
-use sim_tools::command::{Command, Context, Nodes};
+use sim_tools::command::{Command, Context};
 use sim_tools::ids::NodeId;
 
 use crate::folder::{Folder, Ran};
@@ -214,7 +214,7 @@ fn a_default_address_reaches_its_broker_unless_the_deployment_gives_it_to_someth
         succeeds(&folder, &format!("new scenario {name} --from compose.yaml"));
         let path = folder.path().join(format!("{name}.ron"));
         let loaded = sim_formats::scenario::load::load_file(&path, &sim_formats::build::names());
-        Nodes::of(&loaded.unwrap().scenario)
+        loaded.unwrap().scenario.nodes()
     };
     let (named, shop) = (nodes("named", NAMED), nodes("shop", SHOP));
     for (nodes, address, broker) in [
@@ -317,56 +317,12 @@ fn the_names_in_the_commands_choose_between_a_compose_file_and_the_default_clust
         (NAMED, "docker logs -f lab-south-1; docker stop kafka2", None),
     ] {
         let mut files = Files::default();
-        files.add(Form::Yaml, "compose.yaml", compose, &|_| None).unwrap();
+        files
+            .add(Form::Yaml, "compose.yaml", compose, &|_| None, &|_| None)
+            .unwrap();
         let fit = Fit::of([commands], &files.scenario("x").unwrap().scenario);
         assert_eq!(fit.other_name(), other_name, "{commands}");
     }
-}
-
-const RACKS: &str =
-    "control: Kraft(controllers: [101]), brokers: [1, 2, 3, 4], racks: {1: \"a\", 2: \"a\", 3: \"b\", 4: \"b\"}";
-const ZOOKEEPER: &str = "preset: \"zk-3.9\", control: ZooKeeper(ensemble: 1), brokers: [1, 2, 3]";
-const OTHER_REPLICAS: &str = "topic `t` gets other replicas than in release a4a986d4";
-
-#[test]
-fn a_scenario_says_that_it_gets_other_replicas_until_it_names_its_placement() {
-    let folder = Folder::new();
-    let topic = |partitions: u32| format!("topics: [(name: \"t\", partitions: {partitions}, replication: 2)]");
-    for (cluster, fields, advice) in [
-        (RACKS, topic(1), Some("`placement: IgnoreRacks`")),
-        (RACKS, topic(1) + ", placement: IgnoreRacks", None),
-        (RACKS, topic(1) + ", placement: ByRacks", None),
-        (RACKS, "topics: [(name: \"t\", assignment: [[1, 2]])]".to_owned(), None),
-        (
-            RACKS,
-            "script: [CreateTopic(topic: (name: \"t\", replication: 2))]".to_owned(),
-            Some("`placement: ByRacks`"),
-        ),
-        (ZOOKEEPER, topic(6), Some("`placement_order: Fixed`")),
-        (ZOOKEEPER, topic(6) + ", placement_order: Kafka", None),
-        // Both orders begin alike.
-        (ZOOKEEPER, topic(3), None),
-    ] {
-        folder.write("x.ron", format!("(name: \"x\", {cluster}, {fields})"));
-        let stderr = succeeds(&folder, "run x.ron --until 1").stderr;
-        assert_eq!(stderr.contains(OTHER_REPLICAS), advice.is_some(), "{fields}\n{stderr}");
-        assert_contains(&stderr, advice.unwrap_or_default());
-    }
-}
-
-#[test]
-fn a_topic_that_a_command_creates_in_a_scenario_says_so_too() {
-    let folder = Folder::new();
-    folder.write("x.ron", format!("(name: \"x\", {RACKS})"));
-    let create = |flags: &str| {
-        succeeds(
-            &folder,
-            &format!("run x.ron --then 'kafka-topics --create --topic t {flags}'"),
-        )
-        .stderr
-    };
-    assert_contains(&create("--replication-factor 2"), OTHER_REPLICAS);
-    assert_eq!(create("--replica-assignment 1:2"), "");
 }
 
 /// Returns the link of a short session with these further fields.

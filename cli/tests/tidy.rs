@@ -89,20 +89,6 @@ fn sources_keep_the_style() {
 }
 
 #[test]
-fn the_workspace_uses_the_paths_of_the_folders_of_models() {
-    const SHORT: &str = "actions cluster controller faults features ids kafka_controller kraft ledger log quorum raft slots zab zookeeper";
-    let mut violations = Vec::new();
-    for (path, text) in SOURCES.iter() {
-        let used = positions(text, "models::")
-            .into_iter()
-            .filter_map(|at| text[at..].split("::").nth(1))
-            .filter(|name| SHORT.split(' ').any(|short| short == *name));
-        violations.extend(used.map(|name| format!("{path}:1: `models::{name}` is for users: see models/src/lib.rs")));
-    }
-    check(&violations);
-}
-
-#[test]
 fn documents_mention_only_paths_that_exist() {
     let mut violations = Vec::new();
     // The change log may mention files that no longer exist.

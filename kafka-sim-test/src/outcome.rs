@@ -43,7 +43,7 @@ pub enum Cause {
 impl Cause {
     pub(crate) fn of(cause: &answer::Cause) -> Self {
         if cause.is_allowed() {
-            return Self::Allowed(cause.label());
+            return Self::Allowed(cause.to_string());
         }
         cause.name().map_or(Self::New, Self::Bug)
     }

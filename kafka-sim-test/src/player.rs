@@ -2,7 +2,6 @@
 
 use sim_core::Span;
 use sim_formats::scenario::schema::{Control, Scenario};
-use sim_tools::command::Nodes;
 use sim_tools::deployment::Process;
 use sim_tools::ids::NodeId;
 
@@ -158,7 +157,7 @@ fn run(driver: &mut impl Driver, commands: &[String]) -> Result<String, String> 
 
 /// Returns the shell commands of an action. There are none if it does not apply in this state.
 fn commands(action: Action, snapshot: &Snapshot, scenario: &Scenario, last_crash: &LastCrash) -> Vec<String> {
-    let nodes = Nodes::of(scenario);
+    let nodes = scenario.nodes();
     let name = |id: u32| nodes.name(Process::Node(NodeId(id)));
     let each = |verb: &str, brokers: &[u32]| Vec::from_iter(brokers.iter().map(|id| format!("{verb} {}", name(*id))));
     let cut = |from: Option<u32>, mut to: Vec<u32>| {

@@ -32,12 +32,6 @@ pub use sender::SenderConfig;
 
 pub use crate::terms::{Control, TopicSettings, UncleanElection};
 
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::Creation as Birth;
-#[doc(hidden)]
-pub use self::TimeModel as Pace;
-
 /// Whether the simulation has a clock.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum TimeModel {
@@ -384,7 +378,6 @@ pub enum Flush {
 
 /// The disks of each broker.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Disks {
     /// The number of directories in `log.dirs`, at least 1.
     pub directories: u8,
@@ -466,7 +459,6 @@ pub struct Config {
 
 /// The first steps of each run of a search. They do not count against its fault budget.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Prelude {
     pub decisions: Vec<Decision<Kafka>>,
     /// The kinds of their faults, whose effects can last.

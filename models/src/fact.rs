@@ -274,7 +274,6 @@ pub enum Fact {
 
 /// What has happened to the files of a replica.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct DiskFact {
     pub effect: DiskEffect,
     /// The records that the replica has lost by it, or whose epoch or high watermark it has changed.
@@ -289,7 +288,6 @@ impl DiskFact {
 
 /// The copies that an operator asks for.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Limit {
     /// A new `min.insync.replicas`.
     Minimum(u8),

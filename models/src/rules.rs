@@ -20,7 +20,6 @@ pub use release_table::{
     ControlPlane, FeatureRelease, NEWEST, NEWEST_WITH_ZOOKEEPER, PRESETS, RELEASES, plane, preset, release_named,
     releases,
 };
-#[doc(hidden)]
 pub use values::RecoveryStrategy;
 pub use values::{
     AbandonedCopy, BounceDetection, ExpiredController, FollowerEnds, FollowerState, HwRecheck, IsrAuthority,
@@ -30,10 +29,6 @@ pub use values::{
 };
 pub(crate) use values::{meanings_of, put, switch_values, word};
 
-// Names of earlier releases.
-#[doc(hidden)]
-pub use crate::levels::gates;
-
 /// The switches that handlers have read: one bit each, in the order of [`Features::TABLE`]. It also notes what else a search
 /// has [exercised](Exercised). No run depends on either.
 #[derive(Debug, Default)]
@@ -41,7 +36,6 @@ pub struct Reads([AtomicU64; 2], AtomicU32);
 
 /// Something that a search has met, and that neither a state nor a fact shows.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Exercised {
     /// Liveness was not judged in a state, because no controller was active.
     NoController,
@@ -67,8 +61,7 @@ impl Exercised {
 }
 
 impl Reads {
-    /// The switches from this position on share the last bit, because programs get the bits as a `u128`.
-    #[doc(hidden)]
+    /// The switches from this position on share the last bit, because [`Self::bits`] returns a `u128`.
     pub const LAST_BIT: usize = 127;
 
     fn note(&self, switch: usize) {

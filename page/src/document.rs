@@ -25,11 +25,6 @@ pub const SERVED: &str = "script-src 'unsafe-inline'; connect-src 'self'; form-a
 pub const THEME: &str = include_str!("../assets/shared/theme.css");
 /// The module that creates elements.
 pub const DOM: &str = include_str!("../assets/shared/dom.js");
-/// The style and the module of brokers as cards, for a [`Document`] of your own. The pages of `sim` draw pictures.
-pub const CARDS: [&str; 2] = [
-    include_str!("../assets/shared/cards.css"),
-    include_str!("../assets/shared/cards.js"),
-];
 /// The style and the module of a lab.
 pub const LAB: [&str; 2] = [
     include_str!("../assets/shared/lab.css"),

@@ -44,7 +44,6 @@ mod run;
 mod search;
 mod session;
 mod show;
-#[doc(hidden)]
 pub mod subjects;
 mod verdict;
 mod viewer;
@@ -55,7 +54,6 @@ mod words;
 pub use api::Simulator;
 pub use excerpts::live_excerpt;
 pub use path::PathLesson;
-#[doc(hidden)]
 pub use path::{LESSON_COUNT, Script, script};
 pub use run::StepResult;
 pub use session::{Session, Step, orders_topic};

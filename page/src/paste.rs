@@ -47,7 +47,7 @@ pub fn paste(text: &str) -> Result<PasteResult, Words> {
     if topics.is_empty() {
         let form = Form::of("pasted", text).ok_or_else(|| unknown_format(text))?;
         files
-            .add(form, "pasted", text, &|_| None)
+            .add(form, "pasted", text, &|_| None, &|_| None)
             .map_err(|problem| refusal(&[*problem]))?;
     }
     let mut imported = files.scenario("pasted").map_err(|_| unknown_format(text))?;

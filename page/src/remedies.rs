@@ -119,7 +119,7 @@ fn latest(session: &Session, nodes: &Nodes, time: u64, kinds: &[ProcessChange]) 
 fn of_steps(session: &Session, time: u64) -> Vec<Change> {
     let nodes = session
         .changed_scenario()
-        .map(|scenario| Nodes::of(&scenario))
+        .map(|scenario| scenario.nodes())
         .unwrap_or_default();
     let mut all = Vec::new();
     for (place, id) in latest(session, &nodes, time, &[ProcessChange::Kill, ProcessChange::PowerLoss]) {

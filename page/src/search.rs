@@ -9,7 +9,6 @@ use sim_advisor::survival::{Cluster, Loss, losses};
 use sim_cluster::view::{Seen, dialect};
 use sim_formats::build::Refusal;
 use sim_formats::scenario::schema::NodeId;
-use sim_tools::command::Nodes;
 use sim_tools::deployment::Process;
 use sim_tools::tools::TopicPartition;
 
@@ -151,7 +150,7 @@ impl Trial {
 
     /// Returns the name by which commands call a node.
     fn name(&self, id: NodeId) -> String {
-        Nodes::of(self.run.stage.cluster().scenario()).name(Process::Node(id))
+        self.run.stage.cluster().scenario().nodes().name(Process::Node(id))
     }
 
     fn wait(&mut self, seconds: u64) {

@@ -21,7 +21,6 @@ const BROKERS: Program = Program {
     deadline: std::time::Duration::from_secs(20),
 };
 /// The first release that has the classes which the harness connects.
-#[doc(hidden)]
 pub const OLDEST: (u32, u32) = (4, 0);
 const ASM_VERSION: &str = "9.9.1";
 const ASM: [Artifact<'_>; 3] = [
@@ -34,7 +33,6 @@ pub(crate) const MEMORY_FOLDER: &str = "/dev/shm";
 
 /// How long the JVMs are going to run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Duration {
     /// Up to a minute and a half. The optimising compiler would cost more than it saves.
     Seconds,

@@ -25,7 +25,6 @@ pub mod plane;
 mod programs;
 pub mod record;
 pub mod script;
-#[doc(hidden)]
 pub mod servers;
 mod supervisor;
 mod wait;
@@ -33,7 +32,3 @@ mod wait;
 pub use error::Error;
 pub use kafka::Kafka;
 pub use wait::WaitLimit;
-
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::WaitLimit as Patience;

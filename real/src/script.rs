@@ -102,7 +102,7 @@ pub fn of_trace(name: &str, scenario: &Scenario, replayed: &ReplayedTrace<'_>) -
 /// Returns the commands that create the topics with the replicas and settings of the scenario.
 fn topics(config: &Config, scenario: &Scenario) -> String {
     let topics = scenario.topics.iter();
-    let created = topics.filter_map(|topic| Command::creating(config, topic));
+    let created = topics.filter_map(|topic| topic.creation(config));
     let lines: String = created.map(|command| command.script(SERVERS) + "\n").collect();
     format!("\n# the topics of the scenario\n{lines}")
 }

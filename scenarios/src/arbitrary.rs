@@ -226,7 +226,7 @@ mod tests {
     use sim_text::input::diagnostic::Severity;
 
     use super::{Size, presets, scenarios};
-    use crate::testing::{Subject, Why, try_seeds};
+    use crate::testing::{FailureReason, Subject, try_seeds};
 
     fn any_size() -> Size {
         Size {
@@ -287,7 +287,7 @@ mod tests {
         let violated = (0..100).any(|_| {
             let scenario = strategy.new_tree(&mut runner).expect("nothing is filtered").current();
             let failed = try_seeds(&Subject::from(&scenario), 0..30, &out).err();
-            failed.is_some_and(|failed| matches!(failed.why, Why::Violated(_)))
+            failed.is_some_and(|failed| matches!(failed.why, FailureReason::Violated(_)))
         });
         assert!(
             violated,

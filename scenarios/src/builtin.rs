@@ -155,9 +155,7 @@ impl Builtin {
 }
 
 /// The text of a finding in one language.
-#[doc(hidden)]
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct Account {
     pub title: &'static str,
     pub summary: &'static str,
@@ -245,7 +243,6 @@ impl Recorded {
 }
 
 /// Returns [`RECORDINGS`]. Each other use of that constant can add a copy of all texts to the program.
-#[doc(hidden)]
 pub fn recordings() -> &'static [Recorded] {
     RECORDINGS
 }

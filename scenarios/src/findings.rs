@@ -4,11 +4,9 @@ use std::sync::LazyLock;
 
 use sim_diagnosis::known::Status;
 
-#[doc(hidden)]
 pub use crate::bugs::evidence::{Control, OnServers, Translation};
 pub use crate::bugs::evidence::{Finding, Harm, Needs, Unlisted};
 use crate::bugs::record::Record;
-#[doc(hidden)]
 pub use crate::builtin::Account;
 
 static FINDINGS: LazyLock<Vec<Finding>> = LazyLock::new(|| {
@@ -30,7 +28,6 @@ static FINDINGS: LazyLock<Vec<Finding>> = LazyLock::new(|| {
 });
 
 /// Whether a finding counts as ours, or why it does not.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Standing {
     Ours,
@@ -40,7 +37,6 @@ pub enum Standing {
 }
 
 /// The trace in which `forgotten-proposal` loses a record in a reassignment without a fault. The web UI draws it.
-#[doc(hidden)]
 pub const PLAIN_MOVE_TRACE: &str = include_str!("../bugs/forgotten-proposal/variants/plain-move.trace.ron");
 
 /// Returns all findings, the most important one first.
@@ -57,24 +53,12 @@ impl Finding {
         Record::named(&self.name).expect("each finding has a folder")
     }
 
-    /// Returns its title, and the path of its description in the repository.
-    pub fn title_and_page(&self) -> Option<(&str, &str)> {
-        Some((&Record::named(&self.name)?.title, &self.page))
-    }
-
-    /// Returns the ticket in Kafka's tracker that is about this very bug.
-    pub fn own_ticket(&self) -> Option<&str> {
-        self.reported_in().filter(|ticket| ticket.starts_with("KAFKA-"))
-    }
-
     /// Returns the ticket, the KIP or the pull request in which others have described it.
-    #[doc(hidden)]
     pub fn reported_in(&self) -> Option<&str> {
         let ticket = self.record().tickets.first()?;
         (self.standing() == Standing::ReportedByOthers).then_some(ticket)
     }
 
-    #[doc(hidden)]
     pub fn standing(&self) -> Standing {
         match self.record().status {
             Status::Unreported => Standing::Ours,
@@ -85,29 +69,24 @@ impl Finding {
     }
 
     /// Returns the path of its generated page in the repository.
-    #[doc(hidden)]
     pub fn page(&self) -> String {
         self.page.clone()
     }
 
-    #[doc(hidden)]
     pub fn account(&self) -> &'static Account {
         &self.record().folder().accounts[0]
     }
 
-    #[doc(hidden)]
     pub fn korean_account(&self) -> Option<&'static Account> {
         self.record().folder().accounts.get(1)
     }
 
     /// Returns the scenario that plays its numbered steps.
-    #[doc(hidden)]
     pub fn script(&self) -> Option<&'static str> {
         self.record().folder().pictures
     }
 
     /// Returns its evidence with a label for each part, as its page in the manual and `sim list` show it.
-    #[doc(hidden)]
     pub fn facts(&self) -> Vec<(&'static str, String)> {
         vec![
             ("Status", self.standing().text().to_owned()),
@@ -122,7 +101,6 @@ impl Finding {
     }
 
     /// Returns the command that plays it on whole servers, if they can.
-    #[doc(hidden)]
     pub fn servers_command(&self) -> Option<String> {
         match &self.servers {
             OnServers::Reproduced { kafka, seed, .. } | OnServers::Withdrawn { kafka, seed } => {
@@ -162,11 +140,6 @@ impl Finding {
     /// Returns the presets of the releases that are known to have it.
     pub fn presets(&self) -> Vec<&'static str> {
         self.record().presets()
-    }
-
-    /// Whether the releases that it does not affect are known to be free of it.
-    pub fn has_all_releases(&self) -> bool {
-        !self.record().others_unchecked && self.record().client.is_none()
     }
 }
 

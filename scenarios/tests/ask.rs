@@ -121,8 +121,10 @@ impl Host for Impatient {
         ControlFlow::Break(Stop::Interrupt)
     }
 
-    fn found_loss(&self, loss: &Outcome) {
-        self.losses.lock().unwrap().push(loss.clone());
+    fn found(&self, outcome: &Outcome) {
+        if outcome.is_loss() {
+            self.losses.lock().unwrap().push(outcome.clone());
+        }
     }
 }
 

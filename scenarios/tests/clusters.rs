@@ -22,7 +22,7 @@ fn becomes(names_of_files: &str, expected: Expect) {
     for name in names_of_files.split_whitespace() {
         let text = read(name).expect("the file exists");
         let form = Form::of(name, &text).expect("the form is known");
-        let added = files.add(form, name, &text, &read);
+        let added = files.add(form, name, &text, &read, &read);
         added.unwrap_or_else(|problem| panic!("{name}: {problem:?}"));
     }
     let mut imported = files.scenario("mine").expect("a file names a broker");
@@ -104,7 +104,7 @@ fn damaged_files_are_read_or_refused() {
             let text = damaged(&text, &mut state);
             let Some(form) = Form::of(name, &text) else { continue };
             let mut files = Files::default();
-            match files.add(form, name, &text, &read) {
+            match files.add(form, name, &text, &read, &read) {
                 Ok(()) => drop(files.scenario("mine")),
                 Err(_) => refused += 1,
             }

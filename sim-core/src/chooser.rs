@@ -6,10 +6,6 @@ use serde::Serialize;
 
 use crate::rng::Stream;
 
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::ChoiceEnumerator as Odometer;
-
 /// A choice with its answer.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize)]
 pub struct Choice {

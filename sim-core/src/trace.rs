@@ -14,12 +14,6 @@ use crate::offer::{Action, Op};
 use crate::offers::Offers;
 use crate::world::{Scratch, World};
 
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::ReplayMismatch as Misfit;
-#[doc(hidden)]
-pub use self::StepEffects as Deed;
-
 /// One decision of a run.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(bound = "")]

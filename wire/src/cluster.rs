@@ -194,11 +194,6 @@ impl Cluster {
         self.call(move |server| server.feed(&topic, choice, payload).is_some())
     }
 
-    /// Notes that all later requests come from a new process, so that the judges take none of them for a retry.
-    pub fn note_restart(&self) -> Result<(), Error> {
-        self.call(|server| *server.observer().restarts.get_or_insert(0) += 1)
-    }
-
     /// Calls a function on the server's thread.
     pub(crate) fn call<T: Send + 'static>(
         &self,

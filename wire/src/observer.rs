@@ -77,8 +77,6 @@ pub(crate) struct Observer {
     pub(crate) processes: Processes,
     /// The topics that a client has asked for in vain.
     pub(crate) missing_topics: BTreeSet<String>,
-    /// The restarts of the whole program, if its supervisor reports them.
-    pub(crate) restarts: Option<u32>,
     /// Otherwise the number of times that each client has closed its last connection.
     lives: BTreeMap<String, u32>,
     heartbeats: BTreeMap<(String, String), u64>,
@@ -111,7 +109,6 @@ impl Observer {
             calm_since_ms: BTreeMap::new(),
             processes: Processes::default(),
             missing_topics: BTreeSet::new(),
-            restarts: None,
             lives: BTreeMap::new(),
             heartbeats: BTreeMap::new(),
             positions: BTreeMap::new(),
@@ -176,7 +173,7 @@ impl Observer {
         if self.is_full() || !self.follow(peer.connection, &action) {
             return;
         }
-        let life = peer.life.or(self.restarts).or(self.lives.get(peer.client).copied());
+        let life = peer.life.or(self.lives.get(peer.client).copied());
         let event = Event {
             time_ms: self.now_ms(),
             client: peer.client.to_owned(),

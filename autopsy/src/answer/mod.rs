@@ -108,6 +108,9 @@ pub struct Answer {
     pub cluster: Vec<String>,
     /// Whether the metadata log has begun anew.
     pub has_lost_metadata: bool,
+    /// Whether a broker has not answered in time what it reads from ZooKeeper.
+    #[serde(skip)]
+    pub is_zookeeper_silent: bool,
     /// The quorum, or `None` for a cluster with ZooKeeper.
     pub quorum: Option<Quorum>,
     /// The brokers and controllers.
@@ -206,6 +209,7 @@ impl Answer {
                 .cloned()
                 .collect(),
             cluster,
+            is_zookeeper_silent: history.control.is_zookeeper_silent,
             has_lost_metadata: overview.removed.trouble.is_some(),
             preset: history.preset(),
             time: Some(history.end()).filter(|time| *time > Time(0)),
@@ -228,11 +232,6 @@ impl Answer {
             quorum: overview.quorum,
             nodes: overview.nodes,
         }
-    }
-
-    /// Reads the sentence, because programs match on all fields of this type, so it can gain none.
-    fn is_zookeeper_silent(&self) -> bool {
-        self.cluster.iter().any(|sentence| sentence == SILENT_ZOOKEEPER)
     }
 }
 

@@ -15,7 +15,6 @@ use crate::time::Time;
 /// The state of a process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
-#[non_exhaustive]
 pub enum NodeState {
     Running,
     /// It runs, but its heartbeats reach no controller.
@@ -32,7 +31,6 @@ pub enum NodeState {
 
 /// The verdict on a broker or a controller.
 #[derive(Clone, Debug, Serialize)]
-#[non_exhaustive]
 pub struct Node {
     pub id: BrokerId,
     /// Whether the files show it as a voter of the quorum.

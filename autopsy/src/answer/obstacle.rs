@@ -37,7 +37,7 @@ impl Answer {
     pub fn obstacle_to_starts(&self) -> Option<&'static str> {
         if self.quorum.as_ref().is_some_and(Quorum::is_down) {
             Some("the quorum has to be back first")
-        } else if self.is_zookeeper_silent() {
+        } else if self.is_zookeeper_silent {
             Some("ZooKeeper may be down")
         } else if self.has_stopped_leader() {
             Some("a leader is down, and no controller has replaced it")

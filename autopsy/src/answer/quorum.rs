@@ -20,7 +20,6 @@ const ELECTION_TIME: i64 = 10 * SECOND;
 /// Whether the quorum can elect leaders and register brokers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
-#[non_exhaustive]
 pub enum QuorumState {
     /// There is an active controller, and all voters follow it.
     Working,
@@ -36,7 +35,6 @@ pub enum QuorumState {
 
 /// The verdict on the quorum of a KRaft cluster.
 #[derive(Clone, Debug, Serialize)]
-#[non_exhaustive]
 pub struct Quorum {
     pub state: QuorumState,
     pub basis: Basis,

@@ -100,7 +100,7 @@ impl Answer {
                 "Get the files and outputs that the last part names, and ask again. Restart no broker and force no election before."
                     .to_owned(),
             );
-        } else if !self.quorum.as_ref().is_some_and(super::Quorum::is_down) && !self.is_zookeeper_silent() {
+        } else if !self.quorum.as_ref().is_some_and(super::Quorum::is_down) && !self.is_zookeeper_silent {
             advice.extend(self.restarts.iter().filter(is_new).map(Restart::sentence));
         }
         let voters = self.quorum.as_ref().and_then(|quorum| quorum.voters.as_deref());

@@ -11,7 +11,7 @@ use sim_core::words::plural;
 use super::cause::{in_brackets, step_words};
 use super::disks;
 use super::loss::{Committed, CopyLossCause, Gone, LastElectableCopy, Loss, loss_of};
-use super::text::{Paragraph, brokers};
+use super::text::{Paragraph, brokers, paragraph};
 use super::{Causality, Cause, LostMessage};
 use crate::damage::effect_clause;
 use crate::narrate::{Names, ReplayedTrace, partition_state};
@@ -97,21 +97,19 @@ pub fn explain(replayed: &ReplayedTrace<'_>, causality: &Causality, finding: &Fi
 }
 
 impl Explanation {
-    /// Returns the explanation as text for one screen. Unlike [`headline`](Self::headline), it calls the record "promised", because
-    /// released programs search for that word.
+    /// Returns the explanation as text for one screen.
     pub fn text(&self, replayed: &ReplayedTrace<'_>) -> String {
-        let paragraphs = self.paragraphs(replayed);
-        let paragraphs: String = paragraphs.iter().map(ToString::to_string).collect();
-        format!("{}\n\n{paragraphs}", self.headline_with("promised"))
+        let paragraphs: String = self.paragraphs(replayed).iter().map(ToString::to_string).collect();
+        // Without a lost record, the headline has only the name of a property.
+        let property = find(&self.finding.property).filter(|_| self.loss.is_none());
+        let claim = property.map_or_else(String::new, |entry| paragraph("must hold", None, entry.about.claim));
+        format!("{}\n\n{claim}{paragraphs}", self.headline())
     }
 
     /// Returns one sentence about what has gone wrong.
     pub fn headline(&self) -> String {
         let is_acknowledged = self.loss.iter().any(|loss| loss.acked.is_some());
-        self.headline_with(if is_acknowledged { "acknowledged" } else { "committed" })
-    }
-
-    fn headline_with(&self, guarantee: &str) -> String {
+        let guarantee = if is_acknowledged { "acknowledged" } else { "committed" };
         match &self.loss {
             Some(loss) if !loss.harms.is_empty() => headline_of_harm(loss, guarantee),
             Some(loss) if loss.gone.is_empty() && loss.passed_by.is_none() && loss.sealed.is_none() => {

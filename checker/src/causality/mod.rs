@@ -35,19 +35,3 @@ pub use loss::{
 };
 pub use text::{Paragraph, paragraph};
 pub use why::{Branch, PathError, Why, why};
-
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::AlternativeRules as Rival;
-#[doc(hidden)]
-pub use self::CopyLossCause as Vanished;
-#[doc(hidden)]
-pub use self::FinalElection as Sealed;
-#[doc(hidden)]
-pub use self::LaggingFollower as Unaware;
-#[doc(hidden)]
-pub use self::LastElectableCopy as PassedBy;
-#[doc(hidden)]
-pub use self::UnelectableCopy as Stranded;
-#[doc(hidden)]
-pub use self::ViolationCauses as Unfolding;

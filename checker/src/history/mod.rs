@@ -14,7 +14,3 @@ mod judge;
 pub use events::{Anomaly, ClientEvent, Kind, What};
 pub use gather::history_of;
 pub use judge::judge;
-
-#[deprecated(note = "renamed to `ClientEvent`")]
-#[allow(missing_docs)]
-pub type Event = ClientEvent;

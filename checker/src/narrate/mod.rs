@@ -22,9 +22,6 @@ pub use changes::{Line, Subject, changes, decision, decisions, messages, metadat
 pub use logs::{LogsView, Mark, PartitionLogs, ReplicaLog};
 pub use notes::{Note, notes};
 pub use page::{Diff, Entry, Glyphs, Layout, Messages, entry, page, violated};
-#[allow(deprecated)]
-#[doc(hidden)]
-pub use replayed::Change;
 pub use replayed::{ReplayedTrace, SlotChange, Step, Stuck};
 pub use sentence::{sentence, short};
 
@@ -32,7 +29,3 @@ pub(crate) use changes::{in_flight, work};
 pub(crate) use names::{Names, is_up, listed, log_of, or_none};
 pub(crate) use notes::{holders, promises};
 pub(crate) use sentence::partition_state;
-
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::ReplayedTrace as Tale;

@@ -14,10 +14,6 @@ use models::{Kafka, World};
 use sim_core::trace::{Decision, ReplayMismatch, deed, perform};
 use sim_core::{Action, Choice, Digest, Input, Op, Scratch};
 
-#[deprecated(note = "renamed to `SlotChange`")]
-#[allow(missing_docs)]
-pub type Change = SlotChange;
-
 /// Value of a slot before and after a step that changed it. In an [outline](ReplayedTrace::outline), both are placeholders.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct SlotChange {

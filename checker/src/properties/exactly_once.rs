@@ -75,7 +75,6 @@ fn judge(record: impl Display, partition: impl Display, wrong: Option<&str>) -> 
 
 sim_core::view! { Kafka, Slot, Value;
     /// The logs of two replicas of any partitions, which may be the same replica, and the ledger.
-    #[doc(hidden)]
     pub struct TwoLogs(broker: BrokerId, partition: Partition, other_broker: BrokerId, other_partition: Partition) {
         ledger: Ledger(),
         log: Log(broker, partition),

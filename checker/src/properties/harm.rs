@@ -3,7 +3,6 @@
 use serde::{Deserialize, Serialize};
 
 /// What happens, the worst first.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all(serialize = "kebab-case"))]
 pub enum Harm {
@@ -21,7 +20,6 @@ pub enum Harm {
 }
 
 /// The records that a property wants the leader to have.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kept {
     Sent,

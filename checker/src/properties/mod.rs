@@ -96,7 +96,6 @@ use table::{checks, clients, ends, states, steps};
 use tiered::{epochs_complete, remote_cleaned, replica_rebuilds, retention_kept, tiered_readable, unclean_bounded};
 use upgrade::{level_is_quiet, levels_supported, minimum_kept, upgrade_ends, voter_stays_removed};
 
-#[doc(hidden)]
 pub use harm::{Harm, Kept};
 pub use table::{About, Checked, Entry, Hosted, Liveness, Losses};
 
@@ -232,31 +231,6 @@ pub fn find(name: &str) -> Option<&'static Entry> {
 pub fn about(name: &str) -> Option<&'static About> {
     find(name).map(|entry| &entry.about)
 }
-
-/// State properties that are checked only if a scenario names them.
-#[deprecated(note = "filter `PROPERTIES` by `checked`")]
-pub const UNPROMISED: &[Registered<Kafka>] = checks!(IfNamed, states: Registered<Kafka>);
-
-/// Step properties that are checked only if a scenario names them.
-#[deprecated(note = "filter `PROPERTIES` by `checked`")]
-pub const UNPROMISED_STEP: &[StepProperty<Kafka>] = checks!(IfNamed, steps: StepProperty<Kafka>);
-
-/// Liveness properties that are checked only if a scenario names them.
-#[deprecated(note = "filter `PROPERTIES` by `checked`")]
-pub const UNPROMISED_ENDS: &[Liveness] = checks!(IfNamed, end: Liveness);
-
-/// Properties that need a quorum of controllers.
-#[deprecated(note = "filter `PROPERTIES` by `needs`")]
-pub const OF_A_QUORUM: [&str; 4] = [
-    one_controller_per_epoch::ABOUT.name,
-    metadata_agreement::ABOUT.name,
-    metadata_complete::ABOUT.name,
-    controller_agreement::ABOUT.name,
-];
-
-/// Properties that need an ensemble of ZooKeeper servers.
-#[deprecated(note = "filter `PROPERTIES` by `needs`")]
-pub const OF_AN_ENSEMBLE: [&str; 1] = [ensemble_agreement::ABOUT.name];
 
 impl Harm {
     /// Returns what a violation of a property means for a user. The checks of Kafka's own classes have no row.

@@ -76,16 +76,12 @@ pub struct Entry {
     /// Losses that it covers.
     pub losses: Losses,
     /// What a violation means for a user.
-    #[doc(hidden)]
     pub harm: Harm,
     /// The records that the leader must have. A violation is about one of them.
-    #[doc(hidden)]
     pub kept: Option<Kept>,
     /// What faults can do if the cluster is stuck, in the words of a verdict.
-    #[doc(hidden)]
     pub outage: &'static str,
     /// What a verdict says if only this property is checked, and holds. By default, it names the property.
-    #[doc(hidden)]
     pub promise: Option<&'static str>,
 }
 

@@ -14,9 +14,6 @@ use super::answer::Answer;
 
 /// Name of the liveness property.
 pub const LEADER_RETURNS: &str = "leader-returns";
-/// Claim of the liveness property.
-pub const LEADER_RETURNS_CLAIM: &str =
-    "where a majority can talk, there is a leader again and again, and whoever leads can talk to a majority";
 
 /// Runs that reach this epoch are not followed any further and count as successful.
 const EPOCH_MAX: Epoch = Epoch(3);

@@ -21,14 +21,6 @@ pub mod zab;
 pub use model::{QuorumModel, Searched, Step};
 pub use sampling::{Draw, Sampled};
 
-// Other names of the same items, for existing users.
-#[doc(hidden)]
-pub use {model as subject, model::QuorumModel as Subject, rule_tests as needs};
-
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::Granularity as Grain;
-
 /// Granularity of the steps of a search.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Granularity {

@@ -21,9 +21,6 @@ pub enum QuorumModel {
     Zab(models::consensus::zab::Config),
 }
 
-#[doc(hidden)]
-pub use QuorumModel as Subject;
-
 /// Result of a search.
 pub struct Searched {
     /// Verdict and counts, with the trace in words.

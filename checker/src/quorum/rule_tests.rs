@@ -29,8 +29,6 @@ pub struct RuleTest {
 }
 
 pub use super::answer::Answer;
-#[doc(hidden)]
-pub use RuleTest as Need;
 
 /// World that shows the failure.
 #[derive(Clone, Copy)]

@@ -5,7 +5,6 @@
 //! | `class` | classes of such steps, the reason why each commutes, and the scenarios in which it does |
 //! | `metadata` | metadata that leaves the role of a broker as it is |
 //! | `responses` | responses that a broker or a client ignores |
-//! | `retired` | items of an earlier release, without effect |
 //! | `trace` | shorter traces of violations |
 //!
 //! `checker/tests/steps_at_once.rs` compares the reduced states with the whole graphs of small worlds.
@@ -13,7 +12,6 @@
 mod class;
 mod metadata;
 mod responses;
-mod retired;
 mod trace;
 
 use std::fmt;
@@ -29,8 +27,6 @@ use models::terms::ids::Node;
 use sim_core::{Action, Input, Offer, Registered};
 use sim_search::interned::reduction::{AtOnce, READS_MAX};
 
-#[doc(hidden)]
-pub use retired::{FirstSteps, Leftovers, Uncovered};
 pub use trace::shortened;
 
 /// The steps of one scenario that a search takes at once.

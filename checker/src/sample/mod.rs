@@ -4,7 +4,6 @@
 //! |---|---|
 //! | [`strategy`] | selection of the next action, one file per strategy |
 //! | [`cluster`] | many runs of a cluster on several threads; results in the order of the seeds |
-//! | [`quorum`] | runs of a metadata quorum or a ZooKeeper ensemble |
 //! | [`system`] | runs of any [`System`](sim_search::System), and shrinking of their violations |
 
 pub mod cluster;
@@ -13,7 +12,6 @@ pub mod system;
 
 use std::ops::ControlFlow;
 
-pub use crate::quorum::sampling as quorum;
 use sim_core::{Candidate, Enabled, Model, Offer, Purpose, Sampler, Scratch, Seeded, StepProperty, Stream, World};
 
 /// A run in progress.

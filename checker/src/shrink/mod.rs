@@ -54,7 +54,6 @@ impl<'c> Shrinker<'c> {
     }
 
     /// Gives up as soon as `is_stopped` returns true.
-    #[doc(hidden)]
     #[must_use]
     pub fn until(self, is_stopped: &'c (dyn Fn() -> bool + Sync)) -> Self {
         Self { is_stopped, ..self }

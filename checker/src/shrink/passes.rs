@@ -13,7 +13,6 @@ pub trait Experiment {
     fn attempt(&self, inputs: &[Self::Input], wanted: &Self::Failing) -> Option<Self::Failing>;
 
     /// Like [`attempt`](Self::attempt), but may give up a run that uses `limit` inputs or more.
-    #[doc(hidden)]
     fn attempt_below(&self, _limit: usize, inputs: &[Self::Input], wanted: &Self::Failing) -> Option<Self::Failing> {
         self.attempt(inputs, wanted)
     }

@@ -12,8 +12,8 @@ use models::state::slots::Slot;
 use models::terms::ids::{Node, Offset, Partition};
 use models::terms::{CoordinatorTimer, Lane, Timer};
 use models::{Kafka, World};
+use sim_specs::Guard;
 
-use super::Guard;
 use super::hosted::{self, ExtraStep, Hosted, ledger, switch};
 pub use super::hosted::{State, Step as Action};
 use sim_search::system::Findings;
@@ -46,7 +46,7 @@ pub enum Delivery {
 /// A group with its bounds.
 ///
 /// ```
-/// use checker::spec::Guard;
+/// use sim_specs::Guard;
 /// use checker::spec::groups::{Delivery, Groups};
 /// use checker::{Search, Verdict};
 ///
@@ -231,7 +231,7 @@ hosted::system!(Groups as Failover);
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::spec::violations;
+    use sim_specs::violations;
 
     /// Returns the violated properties, and whether all witnesses were reached.
     fn search(expiries: u8, fencing: Guard, delivery: Delivery) -> (Vec<&'static str>, bool) {

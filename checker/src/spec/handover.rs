@@ -4,8 +4,8 @@ use models::config::Config;
 use models::coordinator::group::member::Strategy;
 use models::rules::coordination::Rules;
 use models::{Kafka, World};
+use sim_specs::Guard;
 
-use super::Guard;
 pub use super::groups::OWNS_ONCE;
 use super::hosted::{self, ExtraStep, Hosted, switch};
 pub use super::hosted::{State, Step as Action};
@@ -25,7 +25,7 @@ const SHARED: &str = "all-members-own-partitions";
 /// A group with its bounds and rules.
 ///
 /// ```
-/// use checker::spec::Guard;
+/// use sim_specs::Guard;
 /// use checker::spec::handover::Handover;
 /// use checker::{Search, Verdict};
 ///
@@ -130,7 +130,7 @@ hosted::system!(Handover as Handover);
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::spec::violations;
+    use sim_specs::violations;
 
     #[test]
     fn a_partition_has_one_owner_while_members_join() {

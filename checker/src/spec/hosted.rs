@@ -23,8 +23,8 @@ use models::{Kafka, World};
 use sim_core::chooser::ChoiceEnumerator;
 use sim_core::{Action, Enabled, Offer, Property, Scratch, Shared, register};
 use sim_search::system::{Findings, Steps, System};
+use sim_specs::Guard;
 
-use super::Guard;
 use crate::properties::shared;
 use crate::watch::Watch;
 

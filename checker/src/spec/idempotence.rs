@@ -7,8 +7,8 @@ use models::rules::coordination::{Rules, UnknownProducer};
 use models::terms::ids::{Node, RecordId, TopicIndex};
 use models::terms::{Event, Lane};
 use models::{Kafka, World};
+use sim_specs::Guard;
 
-use super::Guard;
 use super::hosted::{self, DATA, ExtraStep, Hosted, LEADER, PRODUCER, ledger};
 pub use super::hosted::{State, Step as Action};
 use sim_search::system::Findings;
@@ -26,7 +26,7 @@ const IN_FLIGHT: u8 = 2;
 /// A producer and the rules of its partition.
 ///
 /// ```
-/// use checker::spec::Guard;
+/// use sim_specs::Guard;
 /// use checker::spec::idempotence::Idempotence;
 /// use checker::{Search, Verdict};
 ///
@@ -136,7 +136,7 @@ hosted::system!(Idempotence as Idempotence);
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::spec::violations;
+    use sim_specs::violations;
 
     /// Returns the violated properties.
     fn violated(idempotence: Idempotence) -> Vec<&'static str> {

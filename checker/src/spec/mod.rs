@@ -1,4 +1,4 @@
-//! Small models of single mechanisms, each with the guards that it needs. Re-exports the published specifications of `sim-specs`.
+//! Small models of single mechanisms, each with the guards that it needs. The crates `sim-specs` and `sim-storage` have further ones.
 
 pub mod groups;
 pub mod handover;
@@ -9,6 +9,3 @@ pub mod moves;
 pub mod small;
 pub mod tiered;
 pub mod transactions;
-
-pub use sim_specs::*;
-pub use sim_storage::{cleaner, directories, recovery, timestamps};

@@ -14,8 +14,8 @@ use models::terms::{BrokerId, Event, Node, Timer};
 use models::{Kafka, World};
 use sim_core::Action;
 use sim_search::system::Findings;
+use sim_specs::Guard;
 
-use super::Guard;
 use super::hosted::{DATA, ExtraStep, Hosted, system, violates};
 use crate::properties::no_committed_loss::NoCommittedLoss;
 use crate::properties::shared::life;
@@ -40,7 +40,7 @@ const ABSENCE: usize = 3;
 /// A partition on two brokers. Broker 1 moves its replica once, and broker 2 may be away once.
 ///
 /// ```
-/// use checker::spec::Guard;
+/// use sim_specs::Guard;
 /// use checker::spec::moves::Moves;
 /// use checker::{Search, Verdict};
 ///

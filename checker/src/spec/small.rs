@@ -1,14 +1,13 @@
 //! All small models as one [`System`], so that the search is compiled once, with the optimization level of this crate.
 
-#![allow(deprecated, reason = "the variant `Directories` is released")]
-
 use std::fmt::{self, Display, Formatter};
 use std::ops::ControlFlow;
 
 use sim_search::search::{Progress, Report, Search};
 use sim_search::system::{Findings, Steps, System};
+use sim_storage::{cleaner, recovery, timestamps};
 
-use super::{cleaner, directories, groups, handover, idempotence, moves, recovery, tiered, timestamps, transactions};
+use super::{groups, handover, idempotence, moves, tiered, transactions};
 
 const FOREIGN_STATE: &str = "a search passes only states of the system that it searches";
 
@@ -73,7 +72,6 @@ macro_rules! small_systems {
 // These models have no symmetry, final states or kinds of actions, so the other methods of `System` keep their defaults.
 small_systems! {
     Cleaner(cleaner::Cleaner),
-    Directories(directories::Directories),
     Groups(groups::Failover),
     Handover(handover::Handover),
     Idempotence(idempotence::Idempotence),

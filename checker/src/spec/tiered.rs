@@ -20,8 +20,8 @@ use models::terms::{BrokerId, ClientId, Event, Fault, Node, Partition, RecordId,
 use models::{Kafka, World};
 use sim_core::{Action as Step, Budget, Scratch, register};
 use sim_search::system::{Findings, Steps, System};
+use sim_specs::Guard;
 
-use super::Guard;
 use super::hosted::switch;
 use crate::properties::tiered::tiered_readable::TieredReadable;
 use crate::properties::tiered::unclean_bounded::UncleanBounded;
@@ -42,7 +42,7 @@ const ACTIONS_MAX: usize = 80;
 /// A partition with two replicas and the remote storage.
 ///
 /// ```
-/// use checker::spec::Guard;
+/// use sim_specs::Guard;
 /// use checker::spec::tiered::Tiered;
 /// use checker::{Search, Verdict};
 ///

@@ -10,8 +10,8 @@ use models::state::slots::{Slot, Value};
 use models::terms::ids::{Node, TransactionIndex};
 use models::terms::{CoordinatorTimer, Event, Lane, Timer};
 use models::{Kafka, World};
+use sim_specs::Guard;
 
-use super::Guard;
 use super::hosted::{self, DATA, ExtraStep, Hosted, LEADER, PRODUCER, ledger, switch};
 pub use super::hosted::{State, Step as Action};
 use sim_search::system::Findings;
@@ -29,7 +29,7 @@ const REFUSED_LATE: &str = "late-request-refused";
 /// A producer with its transactions, and the rules of its brokers.
 ///
 /// ```
-/// use checker::spec::Guard;
+/// use sim_specs::Guard;
 /// use checker::spec::transactions::{Faults, Transactions};
 /// use checker::{Search, Verdict};
 ///
@@ -212,7 +212,7 @@ hosted::system!(Transactions as Transactions);
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::spec::violations;
+    use sim_specs::violations;
 
     #[test]
     fn with_all_rules_late_requests_break_no_transaction() {

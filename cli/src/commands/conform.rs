@@ -3,7 +3,7 @@
 use std::sync::Mutex;
 
 use serde_json::Value;
-use sim_conform::{Blueprint, FileReport, Kinds, NotModelled, Report, SimulatedCluster, conform, not_modelled};
+use sim_conform::{Blueprint, FileReport, Kinds, NotModelled, Report, conform, not_modelled};
 
 use super::Call;
 use crate::args::Conform;
@@ -87,7 +87,7 @@ fn reports(call: &Call<'_>, read: &[ParsedRecording<'_>], only: &Kinds) -> Vec<F
 fn report(read: &ParsedRecording<'_>, only: &Kinds) -> FileReport {
     match Blueprint::of(&read.recording) {
         Ok(blueprint) => {
-            let mut cluster = SimulatedCluster::new(&blueprint);
+            let mut cluster = blueprint.cluster();
             conform(read.file, &read.recording, only, &mut cluster)
         }
         Err(NotModelled(why)) => not_modelled(read.file, &read.recording, only, &why),

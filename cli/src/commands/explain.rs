@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 
 use checker::causality::{AlternativeRules, Causality, Explanation, Judge, counterfactuals, paragraph, table, why};
 use checker::narrate::{Layout, ReplayedTrace, Step, entry, short};
-use checker::properties;
 use models::terms::ids::{Node, RecordId};
 use serde_json::{Value, json};
 use sim_core::Action;
@@ -59,7 +58,7 @@ pub fn run(call: &mut Call<'_>, args: &Explain) -> CommandResult {
         sections.push(("story", story(&replayed_trace, &explanation)));
         if explanation.loss.is_none() {
             let loss = opened.explained_loss(&replayed_trace, &causality);
-            sections.extend(loss.map(|loss| ("lost", text_of(&loss, &replayed_trace))));
+            sections.extend(loss.map(|loss| ("lost", loss.text(&replayed_trace))));
         }
         printed = print_before_searches(call.out, args, &sections);
         diagnosis = diagnose(&opened.trace, &replayed_trace, &explanation, Effort::USUAL);
@@ -112,18 +111,6 @@ fn print_before_searches(out: &mut Output, args: &Explain, sections: &[(&str, St
     sections.len()
 }
 
-fn text_of(explanation: &Explanation, replayed_trace: &ReplayedTrace<'_>) -> String {
-    let paragraphs: String = explanation
-        .paragraphs(replayed_trace)
-        .iter()
-        .map(ToString::to_string)
-        .collect();
-    // Without a lost record, the headline has only the name of a property.
-    let about = properties::about(&explanation.finding.property).filter(|_| explanation.loss.is_none());
-    let claim = about.map_or_else(String::new, |about| paragraph("must hold", None, about.claim));
-    format!("{}\n\n{claim}{paragraphs}", explanation.headline())
-}
-
 /// Returns the text of an explanation. The history of a lost record has no commands of an operator, so they follow it.
 fn story(replayed_trace: &ReplayedTrace<'_>, explanation: &Explanation) -> String {
     let is_command = |step: &&Step| matches!(step.action, Action::Command(Node::Controller | Node::Broker(_), _));
@@ -132,7 +119,7 @@ fn story(replayed_trace: &ReplayedTrace<'_>, explanation: &Explanation) -> Strin
         .filter(is_command)
         .filter(|step| explanation.slice.contains(&step.number));
     let commands = commands.map(|step| paragraph("command", Some(step.number), &short(replayed_trace, step)));
-    text_of(explanation, replayed_trace) + &commands.collect::<String>()
+    explanation.text(replayed_trace) + &commands.collect::<String>()
 }
 
 /// Returns the sections that `--dot`, `--why`, `--message` and `--step` ask for.
@@ -266,7 +253,7 @@ fn of_record(
     followed: (RecordId, RecordId),
 ) -> Vec<(&'static str, String)> {
     let story = match opened.explanation(replayed_trace, causality) {
-        Some(explanation) => text_of(&explanation, replayed_trace),
+        Some(explanation) => explanation.text(replayed_trace),
         None => {
             let steps = steps_about(opened, replayed_trace, &StepFilter::following(followed));
             format!("{} was neither acknowledged nor committed.\n\n{steps}", followed.0)

@@ -4,9 +4,7 @@ use std::path::Path;
 
 use checker::causality::Causality;
 use models::config::{Config, TimeModel};
-use page::report::{
-    Analysis, CounterfactualInput, ObservedInput, data, explained_trace, observed_trace, traces_html_in,
-};
+use page::report::{Analysis, CounterfactualInput, ObservedInput, data, explained_trace, observed_trace, traces_html};
 use scenarios::bugs::record::Record;
 use serde_json::{Value, json};
 use sim_core::words::joined;
@@ -97,7 +95,7 @@ pub fn run(call: &mut Call<'_>, args: &crate::args::Report) -> CommandResult {
     };
     // Without Korean, the page follows the browser of its reader.
     let lang = (call.settings.lang() == crate::args::Lang::Ko).then_some("ko");
-    write(call, &page, traces_html_in(lang, title, all), exit)
+    write(call, &page, traces_html(lang, title, all), exit)
 }
 
 /// Takes steps without gaps on Kafka's classes, and returns their data for the page.

@@ -26,7 +26,5 @@ pub fn run(call: &mut Call<'_>, args: &Shell) -> CommandResult {
         Source::Notes(notes.commands.into())
     };
     let session = Session::new(scenario, args.seed, pause(args.no_wait))?;
-    session
-        .of_file(args.from.first().or(args.scenario.as_ref()))
-        .run(call.out, source, ".")
+    session.run(call.out, source, ".")
 }

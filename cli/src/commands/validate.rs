@@ -269,10 +269,7 @@ fn validate_file(file: &str, lines: &mut Vec<Reading>) -> (&'static str, Vec<Dia
 fn scenario(file: &str, bytes: &[u8]) -> (&'static str, Vec<Diagnostic>) {
     match load::load(file, bytes, &names()) {
         Ok(loaded) => match scenarios::expected_bug(&loaded.scenario).and_then(|_| build(&loaded.scenario, None)) {
-            Ok(_) => {
-                let moved = input::placement_warning(file, &loaded.scenario);
-                ("scenario", loaded.warnings.into_iter().chain(moved).collect())
-            }
+            Ok(_) => ("scenario", loaded.warnings),
             Err(problem) => (
                 "scenario",
                 [loaded.warnings, input::with_position(*problem, file).0].concat(),

@@ -13,7 +13,6 @@ use sim_shell::terminal::Pause;
 use super::history::{History, Undo};
 use super::lines::Source;
 use crate::exit::{CallError, CommandResult, Exit};
-use crate::input;
 use crate::process::interrupt;
 use crate::process::output::{Output, counted};
 
@@ -24,8 +23,6 @@ pub struct Session {
     exit: Exit,
     /// The output of the last command.
     last_lines: Vec<String>,
-    /// The file of the scenario, if the user has named one.
-    scenario_file: Option<String>,
     start: Start,
 }
 
@@ -45,7 +42,6 @@ impl Session {
             history: History::open(scenario.clone(), seed, pause)?,
             exit: Exit::Expected,
             last_lines: Vec::new(),
-            scenario_file: None,
             start: Start {
                 scenario,
                 seed,
@@ -59,12 +55,6 @@ impl Session {
     pub fn look_in(mut self, folder: &str) -> Self {
         self.history.look_in(folder);
         self.start.folder = Some(folder.to_owned());
-        self
-    }
-
-    /// Names the file of the scenario, for a warning about the topics that commands create.
-    pub fn of_file(mut self, file: Option<&String>) -> Self {
-        self.scenario_file = file.cloned();
         self
     }
 
@@ -94,9 +84,6 @@ impl Session {
             out.name_gaps("# ");
         }
         let exit = exit?;
-        if let Some(file) = &self.scenario_file {
-            out.new_problems(input::placement_warning(file, self.scenario()).as_slice());
-        }
         let terminal = &self.history.terminal;
         let mut records = terminal.losses();
         for irregularity in terminal.cluster().irregularities().iter() {

@@ -14,9 +14,6 @@ use sim_formats::scenario::event::Event;
 use sim_formats::scenario::schema::Scenario;
 use sim_tools::tools::view::TopicView;
 
-#[doc(hidden)]
-pub use self::Inference as Explained;
-
 /// Number of partitions with which a search begins.
 const FIRST_SAMPLE: usize = 4;
 /// Maximum number of events that lead to the state of the first table, after the brokers have stopped that are down there.

@@ -77,7 +77,6 @@ pub fn untried_mechanisms(base: &Scenario, topics: &[TopicView]) -> Vec<Gap> {
 }
 
 /// Removes `unclean.leader.election.enable=true` from the topics if the release ignores it, and says so.
-#[doc(hidden)]
 pub fn take_ignored_unclean(base: &Scenario, topics: &mut [TopicView]) -> Option<String> {
     if matches!(base.control, Control::ZooKeeper { .. }) || base.rules_in_force().ok()?.features.unclean_setting.is_on()
     {
@@ -107,7 +106,6 @@ pub fn ephemeral(base: &Scenario) -> Vec<String> {
 }
 
 /// Returns the `log.dirs` of the first image whose logs are outside all volumes.
-#[doc(hidden)]
 pub fn unmounted_log_dirs(base: &Scenario) -> Option<String> {
     let is_unmounted =
         |row: &&Instance| row.image.is_some() && row.storage == Storage::Container && !row.log_dirs.is_empty();

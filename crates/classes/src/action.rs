@@ -12,7 +12,6 @@ use sim_formats::scenario::event::AdminCommand;
 
 /// A kind of request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Api {
     Produce,
     Fetch,
@@ -117,7 +116,6 @@ impl Setting {
 
 /// A timeout or a task of a broker.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Timer {
     /// The lifecycle manager sends its next heartbeat or registration.
     Heartbeat,
@@ -131,7 +129,6 @@ pub enum Timer {
 
 /// A periodic task of the controller.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum ControllerTask {
     ElectPreferred,
     ElectUnclean,
@@ -147,7 +144,6 @@ pub enum Batches {
 
 /// One step. If several messages or timers fit, it is about the oldest.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Action {
     /// A request arrives.
     Request(Link),

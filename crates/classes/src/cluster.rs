@@ -17,7 +17,6 @@ pub struct PendingId(pub u32);
 
 /// All that is known of a run's processes.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Cluster {
     pub brokers: BTreeMap<BrokerId, Broker>,
     /// The controller's state of each partition. That of a deleted topic has no replicas.
@@ -39,7 +38,6 @@ pub struct Cluster {
 
 /// A broker with its disk, and with the controller's view of it.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Broker {
     pub stage: Stage,
     /// How its last process has ended.

@@ -9,7 +9,6 @@ use crate::action::Action;
 
 /// Why there is no result.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Error {
     /// The scenario has these things, which this mode lacks.
     Unsupported(Vec<String>),

@@ -20,7 +20,6 @@ use crate::disks::Segment;
 
 /// One change in the JVM. A list has commas between its items, and is `-` if it has none.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Event {
     /// `call ID STAGE FROM TO API FIELD=VALUE...`: a call has begun, or has reached another stage.
     Call(PendingId, Call),

@@ -15,7 +15,6 @@ use crate::setup::Setup;
 
 /// What a run has done so far.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct History {
     /// The steps. Those of [`Action::Settle`] are not listed one by one.
     pub actions: Vec<Action>,

@@ -58,7 +58,6 @@ struct Budget {
 
 /// The effects of one step.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Step {
     pub events: Vec<Event>,
     pub facts: Vec<(Node, Fact)>,

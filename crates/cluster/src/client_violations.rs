@@ -12,7 +12,6 @@ use crate::losses::{Loss, losses};
 use crate::records::Mark;
 
 /// The violation of one group or transaction.
-#[doc(hidden)]
 #[derive(Clone, Debug)]
 pub struct ClientViolation {
     pub step: usize,

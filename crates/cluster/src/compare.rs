@@ -236,7 +236,6 @@ pub fn played(name: &str, scenario: &Scenario, options: &Options) -> Result<Side
 }
 
 /// Returns a play as a side.
-#[doc(hidden)]
 pub fn side_of(name: &str, played: &Played) -> Side {
     let rows = played.entries.iter().filter_map(|entry| match entry {
         Entry::Line {

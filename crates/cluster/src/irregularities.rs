@@ -9,7 +9,6 @@ const NAMES_MAX: usize = 5;
 /// The way in which records are irregular.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
 #[serde(rename_all = "kebab-case")]
-#[non_exhaustive]
 pub enum IrregularityKind {
     /// The leader has them at several offsets.
     Duplicate,
@@ -21,7 +20,6 @@ pub enum IrregularityKind {
 
 /// A record with each offset at which it is stored.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[non_exhaustive]
 pub struct IrregularRecord {
     pub value: String,
     pub offsets: Vec<u32>,
@@ -29,7 +27,6 @@ pub struct IrregularRecord {
 
 /// Committed records of one replica that are irregular for the same reason.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[non_exhaustive]
 pub struct Irregularity {
     pub kind: IrregularityKind,
     pub partition: String,

@@ -71,9 +71,7 @@ pub mod view;
 pub use sim_tools::command::files::LogFile;
 pub use sim_tools::command::process::ProcessChange;
 
-#[doc(hidden)]
-pub use applications as groups;
-pub use cluster::{Cluster, ClusterTemplate, Saved};
+pub use cluster::{Cluster, Saved};
 pub use coordinators::MemberTimeout;
 pub use exchanges::{Exchange, Moment, RequestKind, Responded};
 pub use execution::NotModelled;
@@ -82,7 +80,6 @@ pub use intervention::{Intervention, InterventionKind};
 pub use journal::{
     About, After, AfterFault, AfterViolation, Effect, Ended, Entry, Journal, LostMajority, Outage, Watched, sentences,
 };
-#[doc(hidden)]
 pub use journal::{VIOLATED, without_client};
 pub use operator::timed_out;
 pub use processes::ProcessState;
@@ -98,9 +95,3 @@ pub use processes::{events_of, link_end};
 pub use replies::{Reply, Ticket};
 pub use settings::ClusterSettings;
 pub use switches::{TIMED_SWITCHES, switch_gaps};
-
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::external as outside;
-#[doc(hidden)]
-pub use self::timeline as film;

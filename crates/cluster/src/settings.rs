@@ -87,7 +87,7 @@ impl ClusterSettings {
         Self {
             version,
             coordination: Coordination::new(rules),
-            nodes: Arc::new(Nodes::of(scenario)),
+            nodes: Arc::new(scenario.nodes()),
             ..self
         }
     }

@@ -32,7 +32,3 @@ pub use sim_formats::preset::{DisabledRule, Preset};
 pub use simulated::{Blueprint, RecordingGuide, SimulatedCluster, StateChange};
 
 pub use sim_cluster::NotModelled;
-
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::DisabledRule as TurnedBack;

@@ -33,7 +33,6 @@ pub struct NotUnderstood {
 
 /// A line or a field of the recording that was not compared with the model.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct NotCompared {
     /// Line of the recording.
     pub line: usize,
@@ -43,7 +42,6 @@ pub struct NotCompared {
 
 /// Acknowledged records that no replica has in the recording.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct Loss {
     /// Line of the recording.
     pub line: usize,

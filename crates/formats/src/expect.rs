@@ -2,10 +2,6 @@
 
 use crate::scenario::schema::Expectation;
 
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::ExpectationResult as Meeting;
-
 /// Result of a run or a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Verdict<'v> {

@@ -8,10 +8,6 @@ use sim_tools::tools::{ControlPlane, KafkaRelease};
 use crate::recording::{Head, Mode};
 use crate::scenario::schema::Control;
 
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::DisabledRule as TurnedBack;
-
 /// The setting by which a broker speaks to others as an older release did.
 pub const INTER_BROKER_PROTOCOL: &str = "inter.broker.protocol.version";
 

@@ -57,7 +57,7 @@ pub(crate) fn read(client: &mut Client<'_>, cluster_id: &str) -> Result<QuorumTa
     Ok(QuorumTables {
         leader: state.leader_id.0,
         status: quorum.status_at(edition, &times).stdout_text(),
-        replication: quorum.replication_at(&times).stdout_text(),
+        replication: quorum.replication_at(&times, &times).stdout_text(),
     })
 }
 

@@ -15,7 +15,6 @@ use crate::quorum::QuorumTables;
 
 /// A part of the state of a cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum Part {
     /// The metadata quorum, or the controller of a cluster with ZooKeeper.
     Quorum,
@@ -165,7 +164,7 @@ impl Snapshot {
         files.add_views(topics);
         self.quorum.iter().for_each(|tables| files.add_quorum(&tables.status));
         for text in [&self.registrations(), &self.broker_settings] {
-            let added = files.add(Form::Configs, "the settings of the brokers", text, &|_| None);
+            let added = files.add(Form::Configs, "the settings of the brokers", text, &|_| None, &|_| None);
             added.map_err(|problem| refuse(problem.message.to_string()))?;
         }
         let mut imported = files.scenario("live").map_err(refuse)?;

@@ -57,7 +57,6 @@ mod stdin;
 mod store;
 pub mod terminal;
 mod text_tool;
-#[doc(hidden)]
 pub mod verify;
 mod volumes;
 mod wait_reasons;
@@ -71,12 +70,6 @@ pub use notes::{EnteredCommand, Lines, commands};
 pub use save::save;
 use state::{Container, Variables};
 pub use state::{Machine, Shell};
-
-#[doc(hidden)]
-pub use self::ShellOutput as Shown;
-
-#[doc(hidden)]
-pub use self::EnteredCommand as Entered;
 
 /// Maximum bytes of all output of a shell, which its owner may keep.
 pub const OUTPUT_BYTES_MAX: usize = 64 << 20;

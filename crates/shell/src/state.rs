@@ -154,7 +154,7 @@ impl Shell {
     /// Returns a shell for the nodes of a scenario. `read_file` returns files that no line has written.
     pub fn new(scenario: &Scenario, read_file: fn(&str) -> Option<String>) -> Self {
         Self {
-            nodes: Nodes::of(scenario),
+            nodes: scenario.nodes(),
             containers: Containers::default(),
             notes_folder: None,
             read_file,

@@ -20,9 +20,6 @@ use crate::processes::{self, Manager, Processes};
 use crate::state::Machine;
 use crate::waits::{PendingWait, is_producer_tool};
 
-#[doc(hidden)]
-pub use self::TerminalSnapshot as Saved;
-
 /// The time that a producer takes to close. Consumers poll once in it, so they print its records below the command.
 const PRODUCER_CLOSE: Span = Span::from_ms(600);
 

@@ -10,7 +10,6 @@ use sim_cluster::state::{controlled, quorum_leader, tree};
 use sim_cluster::{Cluster, Entry, MemberTimeout, ProcessState};
 use sim_core::words::prose_list;
 use sim_core::{Action, Instant};
-use sim_tools::command::Nodes;
 use sim_tools::ids::NodeId;
 use sim_tools::tools::groups::GroupView;
 
@@ -50,7 +49,7 @@ pub(super) struct Observation {
 
 impl Observation {
     pub(super) fn of(cluster: &Cluster<'_>) -> Self {
-        let (world, nodes) = (cluster.world(), Nodes::of(cluster.scenario()));
+        let (world, nodes) = (cluster.world(), cluster.scenario().nodes());
         let controller = tree(world).map_or_else(|| quorum_leader(world), |tree| tree.controller);
         let balance = |id| world.find(&Action::Fire(Node::Broker(id), Timer::FirstBalance));
         Self {

@@ -4,7 +4,6 @@
 
 mod bounds;
 pub mod isr_negotiation;
-pub mod packed;
 mod replicas;
 pub mod replication;
 mod report;

@@ -28,7 +28,6 @@ const START_BYTES: usize = 4096;
 
 /// A file of steps.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Steps {
     /// The cluster of the header. Its fault budget is for a search that continues the steps, and does not limit them.
     pub scenario: Scenario,

@@ -12,7 +12,6 @@ use crate::disks::{budget_of_directory, budget_of_file};
 
 /// One thing that has to happen or to hold. A line has one or more clauses.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Clause {
     pub pattern: Pattern,
     /// The faults that the sentence implies, and that may therefore be inserted before it.
@@ -97,7 +96,6 @@ pub enum Pattern {
 
 /// A node, as a sentence names it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Who {
     #[default]
     Anyone,
@@ -122,7 +120,6 @@ pub enum Who {
 
 /// Something that one step does.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub enum Event {
     Process(Who, Happening),
     /// A power loss of one node, or of all brokers.
@@ -200,7 +197,6 @@ pub enum Event {
 
 /// A change of the controller's state of a partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Change {
     LeaderEpoch,
     IsrShrinks,
@@ -211,7 +207,6 @@ pub enum Change {
 
 /// A size with which that of the ISR is compared.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum IsrSize {
     Replicas,
     Minimum,
@@ -247,7 +242,6 @@ pub enum ClassesEvent {
 
 /// An event of a process or of its disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Happening {
     Start,
     Stop,
@@ -276,7 +270,6 @@ pub enum Damage {
 
 /// A step of tiered storage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum TierStep {
     Rolls,
     Uploads,
@@ -287,7 +280,6 @@ pub enum TierStep {
 
 /// Something that holds in a state.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub enum Condition {
     IsDown(Who),
     IsConnected(Who, Who),
@@ -374,7 +366,6 @@ pub enum Position {
 
 /// The known parts of a request or a response.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct MessagePattern {
     pub api: Api,
     pub is_response: Option<bool>,
@@ -389,7 +380,6 @@ pub struct MessagePattern {
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Api {
     #[default]
     Any,

@@ -135,7 +135,6 @@ impl Steps {
     }
 
     /// Returns whether the judge finds a run that confirms or refutes the first expectation. Tests enumerate the runs.
-    #[doc(hidden)]
     pub fn is_decided_by(&self, built: &ClusterSetup, runs: &[Vec<Decision<Kafka>>]) -> bool {
         let stage = Stage::new(built);
         let claim = &self.claims()[0];
@@ -177,7 +176,6 @@ impl Steps {
     }
 
     /// Returns whether the search of sets alone finds a run, or `None` at its limit. Tests hold it against the other searches.
-    #[doc(hidden)]
     pub fn is_possible_in_sets(&self, steps_max: u64) -> Option<bool> {
         let built = self.built(&self.with_budget(&self.scenario)).ok()?;
         let question = self.question(&built, &self.plain_clauses());
@@ -191,7 +189,6 @@ impl Steps {
     ///
     /// # Errors
     /// Fails if the cluster cannot be simulated.
-    #[doc(hidden)]
     pub fn line_with_missing_read(
         &self,
         runs: usize,

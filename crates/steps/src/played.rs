@@ -4,7 +4,6 @@ use sim_formats::trace::TraceFile;
 
 /// A file of steps under one set of rules.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Played {
     /// The run. With an obstacle, it ends with what Kafka does in place of that line, or else before it. If one order
     /// fails the file, it is that one.
@@ -36,7 +35,6 @@ pub struct Played {
 
 /// The place of a line in a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Mark {
     /// The index of the line.
     pub line: usize,
@@ -49,7 +47,6 @@ pub struct Mark {
 
 /// The first line that no run has reached.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Obstacle {
     /// The index of the line.
     pub line: usize,
@@ -65,7 +62,6 @@ pub struct Obstacle {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Certainty {
     /// The search has tried each order of the steps that it may insert.
     Impossible,
@@ -75,7 +71,6 @@ pub enum Certainty {
 
 /// Whether the run is what the file expects. Without an expectation, that is a run of all lines without a violation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Verdict {
     AsExpected,
     Unexpected,
@@ -91,7 +86,6 @@ impl Verdict {
 
 /// The answer to one expectation, or to all plain ones together.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Expected {
     /// Its words.
     pub text: String,
@@ -104,7 +98,6 @@ pub struct Expected {
 
 /// The orders in which an expectation holds as it is written. So "m1 is not lost" holds `Always` if no order loses m1.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Orders {
     Always,
     Sometimes,
@@ -120,7 +113,6 @@ pub enum Orders {
 
 /// One order of the steps.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct ShownRun {
     pub trace: TraceFile,
     pub marks: Vec<Mark>,
@@ -129,7 +121,6 @@ pub struct ShownRun {
 
 /// What a run has beside its lines.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct RunNotes {
     /// The restarts and faults that its harm needs, although no numbered line names them.
     pub unnamed: Vec<String>,

@@ -4,7 +4,6 @@ use crate::grammar::Story;
 
 /// A step or an expectation.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Line {
     /// Its number in the list, or its place if the list has no numbers. An expectation has none.
     pub number: Option<u32>,

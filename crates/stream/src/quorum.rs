@@ -8,7 +8,6 @@ use serde::{Deserialize, Serialize};
 /// What a controller does in its epoch. A number is the id of a candidate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all(serialize = "snake_case"))]
-#[non_exhaustive]
 pub enum QuorumRole {
     Down,
     Leader,
@@ -22,7 +21,6 @@ pub enum QuorumRole {
 
 /// A controller with its metadata log, whose offsets count batches.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct QuorumReplica {
     pub id: u32,
     pub role: QuorumRole,

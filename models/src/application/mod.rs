@@ -21,7 +21,3 @@ mod producer;
 
 pub use dispatch::{next_command, on_input, timers};
 pub use network::on_leader_lookup;
-
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::on_leader_lookup as on_lookup;

@@ -21,16 +21,6 @@ pub use zookeeper::{
 pub use crate::state::broker::{Life, Stage};
 pub use crate::terms::Disk;
 
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::on_controlled_shutdown_response as on_let_go;
-#[doc(hidden)]
-pub use self::on_heartbeat_response as on_heartbeat_answer;
-#[doc(hidden)]
-pub use self::on_metadata_request as on_who;
-#[doc(hidden)]
-pub use self::on_zk_response as on_zk_answer;
-
 sim_core::footprint! { crate::Kafka, Slot, Value;
     /// The state of a broker's process and disk.
     pub struct LifeSide(me: BrokerId) {

@@ -21,18 +21,6 @@ pub use response::on_response;
 
 pub use crate::state::client::{Client, Consuming, InFlight, Relay, Sending, Work};
 
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::on_fetch_response as on_read_answer;
-#[doc(hidden)]
-pub use self::on_list_offsets_response as on_end;
-#[doc(hidden)]
-pub use self::on_metadata_response as on_leader;
-#[doc(hidden)]
-pub use self::on_produce_response as on_produced;
-#[doc(hidden)]
-pub use self::on_validation_response as on_validated;
-
 sim_core::footprint! { crate::Kafka, Slot, Value;
     /// The state of a client.
     pub struct ClientSide(me: ClientId) {

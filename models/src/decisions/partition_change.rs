@@ -7,10 +7,6 @@ use crate::terms::{BrokerId, Brokers, Election, UncleanElection};
 
 pub use crate::terms::Choice;
 
-#[deprecated(note = "renamed to `PartitionChangeBuilder`")]
-#[allow(missing_docs)]
-pub type Change<'a> = PartitionChangeBuilder<'a>;
-
 /// Input for a partition change: the current state, and the targets.
 pub struct PartitionChangeBuilder<'a> {
     /// Current state of the partition.

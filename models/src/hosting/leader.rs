@@ -24,10 +24,6 @@ use crate::state::replica::Replica;
 use crate::state::{Slot, Value};
 use crate::terms::{BrokerId, ClientId, Code, Header, Node, Partition, RecordId, Stamp};
 
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::on_request_failed as on_unanswered;
-
 sim_core::footprint! { crate::Kafka, Slot, Value;
     /// A partition with transactions on one broker, with the requests that wait there.
     pub struct PurgatorySide(me: BrokerId, partition: Partition) {

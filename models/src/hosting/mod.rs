@@ -29,7 +29,3 @@ pub mod unloading;
 pub use coordinator::{on_call, on_replica_changed, on_request_failed, on_storage_failed, on_timer, timers};
 pub use groups::stored_group;
 pub use side::{CoordinatorSide, Cost};
-
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::on_request_failed as on_unanswered;

@@ -18,10 +18,6 @@ use crate::message::coordination::{Call, Marking, Turn, Verification};
 use crate::state::coordinator::HeldCommit;
 use crate::terms::{BrokerId, ClientId, Code, GroupIndex, Node, RecordId, Stamp};
 
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::on_request_failed as on_unanswered;
-
 /// Handles `TxnOffsetCommit`. Without an open transaction in the log, the transaction coordinator is asked first (KIP-890).
 pub(super) fn on_commit(
     own: &mut InSlots<'_, '_>,

@@ -10,10 +10,6 @@ use crate::message::EpochEnd;
 use crate::state::application::Position;
 use crate::terms::{Code, LeaderEpoch, Offset};
 
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::FetchErrorAction as Remedy;
-
 /// The result of a position's validation (KIP-320).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Validation {

@@ -17,10 +17,6 @@ use crate::terms::{
     TopicSettings,
 };
 
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::InitialMetadata as Knowledge;
-
 /// Commands of clients and operators.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub enum Command {

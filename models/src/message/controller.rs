@@ -8,10 +8,6 @@ use sim_core::SmallVec;
 use crate::metadata::Recovery;
 use crate::terms::{BrokerEpoch, BrokerId, Brokers, Code, LeaderEpoch, Listed, Partition, PartitionEpoch, TopicId};
 
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::RequestedState as Wish;
-
 /// The state that a broker requests in a heartbeat (`BrokerHeartbeatRequest`: wantFence, wantShutDown).
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub enum RequestedState {

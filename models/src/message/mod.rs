@@ -24,7 +24,6 @@
 pub mod command;
 pub mod controller;
 pub mod coordination;
-#[doc(hidden)]
 pub mod log_info;
 pub mod migration;
 pub mod producing;
@@ -53,12 +52,6 @@ pub use relayed::{Relayed, Sequence};
 pub use replication::{EpochEnd, Fetch, FetchResult, Fetched, LeaderOffsets, Visible};
 
 pub use crate::terms::{Acks, Code, Election, Lane, Records};
-
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::InitialMetadata as Knowledge;
-#[doc(hidden)]
-pub use self::RequestedState as Wish;
 
 /// A message between two nodes. Each is cloned into its queue and out of it, so the frequent large ones share their contents.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]

@@ -65,7 +65,6 @@ pub struct Fetched {
 
 /// The offsets that each fetch response has, and that a fetch session compares with those of its last response (KIP-227).
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct LeaderOffsets {
     pub high_watermark: Offset,
     /// The log start offset.

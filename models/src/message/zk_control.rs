@@ -10,10 +10,6 @@ use crate::terms::{
     BrokerEpoch, BrokerId, Brokers, ControllerEpoch, LeaderEpoch, Listed, Partition, TopicId, TopicIndex, TopicSettings,
 };
 
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::MetadataReason as Occasion;
-
 /// Identifies the sending controller and the intended receiver.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub struct Sender {
@@ -83,8 +79,6 @@ pub enum Fate {
 
 /// A `LeaderAndIsrResponse` with `KAFKA_STORAGE_ERROR`: the replica is in an offline log directory. The controller needs no other response.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
-#[doc(hidden)]
 pub struct StorageError {
     pub partition: Partition,
     /// With these two, the controller ignores a response whose connection it has closed since.

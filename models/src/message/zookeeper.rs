@@ -89,10 +89,6 @@ pub enum Watch {
     LogDirEvents,
 }
 
-#[deprecated(note = "renamed to `ZkResponse`")]
-#[allow(missing_docs)]
-pub type Answer = ZkResponse;
-
 /// A response or notification from ZooKeeper to a session.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub enum ZkResponse {

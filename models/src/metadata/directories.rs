@@ -13,7 +13,6 @@ pub type DirectoryIds = SmallVec<[Directory; 4]>;
 
 /// The directories of one broker.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct BrokerDirectories {
     /// `BrokerRegistration.directories`
     pub online: DirectoryIds,
@@ -23,7 +22,6 @@ pub struct BrokerDirectories {
 
 /// A change of the directories of a broker that has several.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum DirectoryRecord {
     /// The directories that are online.
     Online(DirectoryIds),

@@ -50,32 +50,6 @@ pub use truncation::{on_offsets_for_leader_epoch, on_offsets_for_leader_epoch_re
 
 pub use crate::state::replica::{FetchState, Following, Leading, Peer, Proposal, Replica, Role, Slice, Waiting};
 
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::on_alter_partition_response as on_altered;
-#[doc(hidden)]
-pub use self::on_consumer_fetch as on_read;
-#[doc(hidden)]
-pub use self::on_delayed_read as on_slice;
-#[doc(hidden)]
-pub use self::on_fetch_response as on_fetched;
-#[doc(hidden)]
-pub use self::on_fetch_response_lost as on_fetch_answer_lost;
-#[doc(hidden)]
-pub use self::on_idempotent_produce as on_numbered;
-#[doc(hidden)]
-pub use self::on_isr_retry as on_look_again;
-#[doc(hidden)]
-pub use self::on_list_offsets as on_ask_end;
-#[doc(hidden)]
-pub use self::on_metadata_updated as on_told;
-#[doc(hidden)]
-pub use self::on_offsets_for_leader_epoch as on_ask_epoch_end;
-#[doc(hidden)]
-pub use self::on_offsets_for_leader_epoch_response as on_epoch_ended;
-#[doc(hidden)]
-pub use self::on_resend_isr_change as on_ask_again;
-
 sim_core::footprint! { crate::Kafka, Slot, Value;
     /// A partition on one broker, with the metadata that the broker has applied.
     pub struct PartitionSide(me: BrokerId, partition: Partition) {

@@ -6,7 +6,6 @@ use super::{Features, coordination};
 
 /// The rules of a cluster. They differ from those of its preset after `--set`, or if it has kept the levels of an older release.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct RulesInForce {
     pub control_plane: ControlPlane,
     /// The switches of the controller, and of the brokers that run its release.

@@ -16,7 +16,6 @@ pub enum ControlPlane {
 
 /// A feature release of Kafka with one control plane.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct FeatureRelease {
     pub control_plane: ControlPlane,
     /// The major and the minor number.

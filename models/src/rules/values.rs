@@ -37,7 +37,6 @@ switch_values! {
 
 switch_values! {
     /// How a start reacts to an I/O error in the recovery of a log (KAFKA-13773).
-    #[non_exhaustive]
     pub enum RecoveryErrors {
         /// The broker shuts down, and writes a clean shutdown marker for the logs that it has not recovered (up to 3.2.0).
         MarkClean = "mark-clean",
@@ -50,7 +49,6 @@ switch_values! {
 
 switch_values! {
     /// What a broker does with a replica in an offline log directory (KAFKA-16157, KAFKA-16234).
-    #[non_exhaustive]
     pub enum OfflineReplicas {
         /// It stays offline even if its topic is deleted and created again, and the controller never learns that (3.7.0).
         BlockNewTopic = "block-new-topic",
@@ -63,7 +61,6 @@ switch_values! {
 
 switch_values! {
     /// What a start does with the copy of a moving replica if the metadata already has the new directory (KAFKA-16082).
-    #[non_exhaustive]
     pub enum AbandonedCopy {
         /// Nothing. If the old directory has failed, the replica begins empty (3.7.0).
         Ignored = "ignored",

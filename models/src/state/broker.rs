@@ -12,10 +12,6 @@ use crate::metadata::Cluster;
 use crate::rules::Rules;
 use crate::terms::{BrokerEpoch, ControllerEpoch, Directory, Disk, Timer};
 
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::ControllerFence as Allegiance;
-
 /// The state of a broker's process and disk, without its logs.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
 pub struct Life {

@@ -5,10 +5,6 @@ use sim_core::SmallVec;
 
 use crate::terms::{BrokerId, Brokers, Offset};
 
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::ControlledShutdowns as Departures;
-
 /// Outstanding confirmations of controlled shutdowns.
 ///
 /// Kafka compares offsets of the metadata log: the offset of the shutdown (`BrokerHeartbeatState.controlledShutdownOffset`), and the last

@@ -12,10 +12,6 @@ use crate::coordinator::{RequestId, group, txn};
 use crate::message::coordination::{Marking, Turn, Verification};
 use crate::terms::{BrokerId, ClientId, GroupIndex, LeaderEpoch, Mark, Offset, Partition, TransactionIndex};
 
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::ClockedTimer as Alarm;
-
 /// The coordinator on a replica. It has a state only while the replica has the role of a leader.
 ///
 /// `G` and `T` identify groups and transactional ids: indexes in a slot, and names elsewhere.

@@ -12,7 +12,6 @@ use crate::terms::{BrokerEpoch, Directory, Partition};
 
 /// The directories of `log.dirs`. A broker has this state only if it has several, or since a fault has hit its only one.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct LogDirectories {
     /// The directories by their index, including dropped ones.
     pub all: Vec<LogDirectory>,
@@ -36,7 +35,6 @@ pub struct LogDirectories {
 
 /// One directory.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct LogDirectory {
     /// `directory.id` in `meta.properties`. `None` if it is not formatted.
     pub id: Option<Directory>,
@@ -57,7 +55,6 @@ pub struct LogDirectory {
 
 /// Whether a directory can be used.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Condition {
     Working,
     /// No file of it can be opened.
@@ -68,7 +65,6 @@ pub enum Condition {
 
 /// The move of a replica to another directory. Kafka: `Partition.futureLog`.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Move {
     pub target: DirectoryIndex,
     /// The log in the `-future` folder.
@@ -79,7 +75,6 @@ pub struct Move {
 
 /// A copy of a directory.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Backup {
     /// The directory of which it is a copy.
     pub source: DirectoryIndex,

@@ -17,7 +17,6 @@ use crate::terms::{BrokerId, Brokers, Choice, LeaderEpoch, Offset, RecordId};
 
 /// The premise under which Kafka may lose a committed record.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Excuse {
     /// Disks have lost at least as many copies as were promised.
     CopiesDestroyed { destroyed: u8, promised: u8 },

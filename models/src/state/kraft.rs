@@ -38,7 +38,6 @@ pub struct Controller {
 }
 
 /// A `GetReplicaLogInfo` request, with the epochs at the time when it was sent.
-#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub struct LogQuery {
     pub(crate) partition: Partition,

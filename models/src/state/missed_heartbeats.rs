@@ -6,10 +6,6 @@ use sim_core::SmallVec;
 
 use crate::terms::{BrokerId, Silence};
 
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::MissedHeartbeats as Silences;
-
 /// Brokers whose heartbeats are blocked, or have not arrived again since.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
 pub struct MissedHeartbeats(SmallVec<[(BrokerId, Silence); 2]>);

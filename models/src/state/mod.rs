@@ -28,11 +28,3 @@ pub mod zk;
 pub mod zookeeper;
 
 pub use slots::{Links, Slot, Value};
-
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::cluster_ledger as remarks;
-#[doc(hidden)]
-pub use self::controlled_shutdowns as departures;
-#[doc(hidden)]
-pub use self::missed_heartbeats as silences;

@@ -91,7 +91,6 @@ pub struct Promises {
     /// The offset below which an operator has deleted records. Promises about them have ended, but not about those that replace them.
     pub purged: Offset,
     /// A shortcut for [`Self::are_all_in`]. It is public only because a literal with `..Default::default()` needs that.
-    #[doc(hidden)]
     #[serde(skip)]
     pub sum: Derived<CommittedSum>,
 }

@@ -179,7 +179,6 @@ pub struct Following {
 
 /// What a follower's fetch session (KIP-227) has sent in vain. It is empty as long as the follower applies each response.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct FetchSession {
     /// The offsets of the last response, if the follower has ignored them and they would have changed its log.
     pub ignored: Option<LeaderOffsets>,

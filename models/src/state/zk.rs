@@ -14,10 +14,6 @@ use crate::message::{AlterPartition, Command, ProposalId};
 use crate::metadata::{Assignment, Cluster, PartitionState, Record};
 use crate::terms::{BrokerEpoch, BrokerId, Brokers, ControllerEpoch, LeaderEpoch, Partition, Timer, TopicIndex};
 
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::RequestPurpose as Doing;
-
 /// The controller component of a broker. It is active while the broker owns `/controller`.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
 pub struct KafkaController {
@@ -68,10 +64,6 @@ pub enum RequestPurpose {
     /// Reads an ISR that its leader may have expanded.
     ReadingIsr(Partition),
 }
-
-#[deprecated(note = "renamed to `ControllerEvent`")]
-#[allow(missing_docs)]
-pub type Event = ControllerEvent;
 
 /// An event in the controller's queue. Kafka: `ControllerEvent`.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]

@@ -196,7 +196,6 @@ pub enum LogCommand {
 
 /// What has happened to the files of a replica.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum DiskEffect {
     /// A fault has hit the folder.
     Fault(FileFault),

@@ -7,7 +7,6 @@ use sim_core::Budget;
 
 /// The part of a cluster that a kind of fault affects.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum FaultTarget {
     /// A process, but not the data on its disk.
     Process,

@@ -1,7 +1,6 @@
 //! Words of all protocols: ids, error codes, settings, and names of inputs. Batches also carry the entries of coordinators.
 
 pub mod actions;
-#[doc(hidden)]
 pub mod choices;
 pub mod codes;
 pub mod disks;

@@ -20,14 +20,8 @@ const MODULES: [&str; 10] = [
     include_str!("../../assets/report/main.js"),
 ];
 
-/// Returns the page of some traces.
-pub fn traces_html(title: String, traces: Vec<Trace>) -> String {
-    traces_html_in(None, title, traces)
-}
-
 /// Returns the page of some traces, which opens in this language, or else in that of the browser.
-#[doc(hidden)]
-pub fn traces_html_in(lang: Option<&str>, title: String, traces: Vec<Trace>) -> String {
+pub fn traces_html(lang: Option<&str>, title: String, traces: Vec<Trace>) -> String {
     #[derive(Serialize)]
     struct Data<'d> {
         #[serde(flatten)]

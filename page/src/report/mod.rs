@@ -25,7 +25,7 @@ mod pictures;
 mod trace;
 
 pub use crate::viewer::footage::trace_stream;
-pub use html::{lab_html, traces_html, traces_html_in};
+pub use html::{lab_html, traces_html};
 pub use input::{Analysis, CounterfactualInput, StepFilters, TraceInput};
 pub use observed::{ObservedInput, observed_trace};
 pub use pictures::animated_svg;

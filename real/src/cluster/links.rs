@@ -14,7 +14,6 @@ use crate::Error;
 
 /// Something that happens to the connections that are open. Later ones work.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum ConnectionChange {
     /// What the first host sends stays in the network, even after that host has closed its end.
     Stall,

@@ -66,7 +66,6 @@ pub(crate) use self::jvm::agent_sources;
 use self::layout::Layout;
 pub use self::layout::Listener;
 pub(crate) use self::layout::reserved_setting;
-#[doc(hidden)]
 pub use self::links::ConnectionChange;
 pub use self::metadata::{Metadata, Placement};
 use self::poller::MetadataPoller;

@@ -40,19 +40,27 @@ use self::plan::{Act, Step, Subject, Symptom};
 use crate::cluster::host::Host;
 use crate::{Error, WaitLimit};
 
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::LiveCluster as Live;
-#[doc(hidden)]
-pub use self::TestCluster as Stage;
-
 macro_rules! findings {
     ($($name:literal $kind:literal,)*) => { [$(($name, include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/findings/", $name, $kind)))),*] };
 }
 
 /// Returns the findings of `docs/findings.md`, each with the text of its trace or plan.
 pub fn findings() -> impl Iterator<Item = (&'static str, &'static str)> {
-    FINDINGS.into_iter().chain(findings![
+    findings![
+        "moved-elr" ".trace.ron",
+        "min-isr" ".trace.ron",
+        "missed-deposition" ".trace.ron",
+        "recreated-topic" ".trace.ron",
+        "replaced-target" ".trace.ron",
+        "moved-directory" ".plan.ron",
+        "half-commit" ".plan.ron",
+        "skipped-marker" ".plan.ron",
+        "empty-subscription" ".plan.ron",
+        "early-upgrade" ".plan.ron",
+        "downgrade-timer" ".plan.ron",
+        "replaced-member" ".plan.ron",
+        "aborted-commit" ".plan.ron",
+        "late-commit" ".plan.ron",
         "raised-min-isr" ".trace.ron",
         "late-proposal" ".plan.ron",
         "unfinished-removal" ".trace.ron",
@@ -97,18 +105,17 @@ pub fn findings() -> impl Iterator<Item = (&'static str, &'static str)> {
         "dead-cleaner" ".plan.ron",
         "stale-directory-index" ".plan.ron",
         "unreconciled-downgrade" ".plan.ron",
-    ])
+    ]
+    .into_iter()
 }
 
 /// Returns the plans of further findings, each with its text. Only whole servers play them by name, because many need
 /// exact times, or faults of single connections.
-#[doc(hidden)]
 pub fn findings_for_servers() -> impl Iterator<Item = (&'static str, &'static str)> {
     include!(concat!(env!("OUT_DIR"), "/for_servers.rs")).into_iter()
 }
 
 /// Returns the plans without the trigger of their finding, each with a name such as `moved-elr-control` and its text.
-#[doc(hidden)]
 pub fn controls() -> impl Iterator<Item = (&'static str, &'static str)> {
     include!(concat!(env!("OUT_DIR"), "/controls.rs")).into_iter()
 }
@@ -117,24 +124,6 @@ pub fn controls() -> impl Iterator<Item = (&'static str, &'static str)> {
 pub fn limits() -> impl Iterator<Item = (&'static str, &'static str)> {
     findings!["lost-first-segment" ".plan.ron", "lost-topic-id" ".plan.ron",].into_iter()
 }
-
-/// The [`findings`] of the release 0.2. Their number is a part of this type, so it gets no further one.
-pub const FINDINGS: [(&str, &str); 14] = findings![
-    "moved-elr" ".trace.ron",
-    "min-isr" ".trace.ron",
-    "missed-deposition" ".trace.ron",
-    "recreated-topic" ".trace.ron",
-    "replaced-target" ".trace.ron",
-    "moved-directory" ".plan.ron",
-    "half-commit" ".plan.ron",
-    "skipped-marker" ".plan.ron",
-    "empty-subscription" ".plan.ron",
-    "early-upgrade" ".plan.ron",
-    "downgrade-timer" ".plan.ron",
-    "replaced-member" ".plan.ron",
-    "aborted-commit" ".plan.ron",
-    "late-commit" ".plan.ron",
-];
 
 /// A step that was not forced.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

@@ -107,7 +107,6 @@ impl Plan {
     }
 
     /// Like [`Plan::of`], but also for a trace with ZooKeeper. Its plan holds only fetches and ISR proposals, so it often fails.
-    #[doc(hidden)]
     pub fn with_zookeeper(trace: &TraceFile, replayed: &ReplayedTrace<'_>) -> Result<Self, Obstacle> {
         let violated = trace.header.violated.as_ref();
         let violated = violated.ok_or_else(|| Obstacle::before("the trace has no violation"))?;

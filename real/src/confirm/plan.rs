@@ -23,12 +23,6 @@ use crate::cluster::relay::{Admission, Reply};
 use crate::cluster::{ConnectionChange, DiskFault, Observable, check_mode, guard};
 use crate::{Error, Kafka};
 
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::AdminRequest as Order;
-#[doc(hidden)]
-pub use self::FetchPosition as Place;
-
 const BROKERS_MAX: usize = 12;
 const DIRECTORIES_MAX: u8 = 8;
 const QUORUM_MAX: usize = 5;

@@ -36,12 +36,6 @@ use serde::de::DeserializeOwned;
 use crate::Error;
 pub use process::Processes;
 
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::ControlPlane as Plane;
-#[doc(hidden)]
-pub use self::RunComparison as Compared;
-
 /// A part of Kafka that decides.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "kebab-case")]

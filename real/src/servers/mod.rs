@@ -74,7 +74,6 @@ pub struct Journal {
 
 impl Servers {
     /// Checks for JDK 25. Call it before [`Kafka::find`], which asks for any JDK, and may download a release.
-    #[doc(hidden)]
     pub fn check_jdk() -> Result<(), Error> {
         jvm::find_jdk().map(drop)
     }

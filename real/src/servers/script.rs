@@ -60,7 +60,6 @@ pub struct Played {
 
 /// The storms of one run.
 #[derive(Clone, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Storms {
     pub workload: String,
     /// The parts of Kafka that the seed has turned on.

@@ -11,7 +11,6 @@ use serde_json::{Value, json};
 use sim_core::rng::{Purpose, Stream};
 use sim_formats::scenario::event::{AdminCommand, Event};
 use sim_text::input::time_span::TimeSpan;
-use sim_tools::command::Nodes;
 
 use super::script::{Played, Player};
 use super::setup::refuse;
@@ -135,7 +134,7 @@ fn budget_order(player: &Player<'_>, seed: u64) -> Value {
         "scenario": scenario,
         "faults": faults,
         "applications": player.setup.applications,
-        "servers": Vec::from_iter(servers.map(|server| [server.to_string(), Nodes::of(scenario).name(server)])),
+        "servers": Vec::from_iter(servers.map(|server| [server.to_string(), scenario.nodes().name(server)])),
         "voters": player.cluster.head().controllers.len().max(player.cluster.head().zookeepers as usize),
         "numbers": Vec::from_iter((0..draws * NUMBERS_PER_DRAW).map(|_| random.word())),
     })

@@ -13,7 +13,7 @@ use sim_formats::scenario::load::event_to_ron;
 use sim_formats::scenario::schema::{Control, Expectation, Scenario, Start};
 use sim_tools::command::client::{ClientCommand, Produce};
 use sim_tools::command::process::{ProcessChange, ProcessCommand};
-use sim_tools::command::{Command, Nodes, Words};
+use sim_tools::command::{Command, Words};
 
 use super::clients::{Application, applications, assignor_class};
 use super::outcome::{Happened, allowed_loss};
@@ -176,7 +176,7 @@ impl Setup {
             } => return None,
             Event::StopZooKeeper { .. } => ensemble(ProcessChange::Kill)?,
             Event::StartZooKeeper { .. } => ensemble(ProcessChange::Start)?,
-            Event::Run { command, .. } => Command::in_script(command, &Nodes::of(&self.scenario)).ok()?,
+            Event::Run { command, .. } => Command::in_script(command, &self.scenario.nodes()).ok()?,
             Event::AlterConfig { topic, key, value, .. } => {
                 let words = Words::new("kafka-configs", ["--alter", "--topic", topic]);
                 let text = value.to_string();
@@ -326,7 +326,8 @@ fn first_controller(built: &ClusterSetup) -> Option<NodeId> {
 
 fn creations(scenario: &Scenario, built: &ClusterSetup) -> Result<Vec<Command>, Error> {
     let commands = scenario.topics.iter().map(|topic| {
-        Command::creating(&built.config, topic)
+        topic
+            .creation(&built.config)
             .ok_or_else(|| Error::new(format!("`kafka-topics` cannot create {}", topic.name)))
     });
     commands.collect()

@@ -19,7 +19,6 @@ use crate::confirm::{Plan, TestCluster};
 
 impl Servers {
     /// Delivers the messages in the order of the run, and then lets the cluster settle. Returns `None` if no plan can do that.
-    #[doc(hidden)]
     pub fn force_steps(
         &self,
         steps: &Steps,
@@ -66,7 +65,6 @@ impl Servers {
     }
 
     /// Plays the writes, commands and faults of the run, and leaves the order of the messages to Kafka.
-    #[doc(hidden)]
     pub fn play_steps(
         &self,
         steps: &Steps,

@@ -32,15 +32,7 @@ pub trait Host: Sync {
 
     /// Receives each outcome that counts as soon as it is found, while the search goes on.
     #[doc(hidden)]
-    fn found(&self, outcome: &Outcome) {
-        if outcome.is_loss() {
-            self.found_loss(outcome);
-        }
-    }
-
-    /// Like [`found`](Self::found), for a host that wants only the losses.
-    #[doc(hidden)]
-    fn found_loss(&self, _loss: &Outcome) {}
+    fn found(&self, _outcome: &Outcome) {}
 }
 
 impl Host for () {}

@@ -11,7 +11,6 @@ use sim_formats::scenario::config_value::ConfigValue;
 /// A range of Kafka's releases.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Affected {
     /// Without one, both control planes have the bug.
     pub control: Option<Control>,
@@ -28,7 +27,6 @@ pub struct Affected {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
-#[non_exhaustive]
 pub enum Control {
     ZooKeeper,
     Kraft,

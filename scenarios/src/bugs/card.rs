@@ -115,15 +115,7 @@ pub enum Layer {
 }
 
 impl Layer {
-    /// Returns all layers.
-    pub fn all() -> impl Iterator<Item = Layer> + Clone {
-        Self::ALL
-            .into_iter()
-            .chain([Layer::Tiered, Layer::Upgrade, Layer::Migration])
-    }
-
-    /// The layers of release 0.2.0, whose number is part of the type. [`Layer::all`] has the later ones too.
-    pub const ALL: [Layer; 9] = [
+    pub const ALL: [Layer; 12] = [
         Layer::Replication,
         Layer::Disk,
         Layer::Controller,
@@ -133,6 +125,9 @@ impl Layer {
         Layer::ZooKeeper,
         Layer::Reassign,
         Layer::Coordinator,
+        Layer::Tiered,
+        Layer::Upgrade,
+        Layer::Migration,
     ];
 
     /// Returns the name used on cards.
@@ -223,7 +218,7 @@ mod tests {
 
     #[test]
     fn a_layer_is_written_as_it_is_named() {
-        for layer in Layer::all() {
+        for layer in Layer::ALL {
             assert_eq!(ron_options().from_str(layer.name()), Ok(layer));
         }
     }

@@ -31,10 +31,6 @@ use sim_text::input::diagnostic::{Diagnostic, Kind};
 use super::card::{Budgets, Layer};
 use super::validate::{ineffective, with_beyond};
 
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::DraftInput as Given;
-
 /// The draft of `story.md`, below its title.
 const STORY: &str = "Say in a few sentences what Kafka does wrong, and what a user suffers. `sim list bugs` shows this paragraph.\n\n\
                      Then describe the fix, and the release that brought it.\n";
@@ -63,20 +59,12 @@ pub struct Draft {
     pub guesses: Vec<String>,
 }
 
-/// Creates the files of an entry from a trace that shows the bug, with a guessed layer and safeguard.
-///
-/// # Errors
-/// Fails as [`draft_with`] does.
-pub fn draft(name: &str, trace: &TraceFile, budgets: &Budgets, tries_max: u64) -> Result<Draft, Refusal> {
-    draft_with(name, trace, budgets, &DraftInput::default(), tries_max)
-}
-
 /// Creates the files of an entry from a trace that shows the bug.
 ///
 /// # Errors
 /// Fails if the trace violates no property, was played with a clock or a script, or does not reach its violation within
 /// the budget. Also fails if the given safeguard changes nothing.
-pub fn draft_with(
+pub fn draft(
     name: &str,
     trace: &TraceFile,
     budgets: &Budgets,

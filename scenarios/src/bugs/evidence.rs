@@ -3,10 +3,8 @@
 use serde::Deserialize;
 
 /// The conditions and the evidence of a finding in another language.
-#[doc(hidden)]
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Translation {
     pub conditions: String,
     pub seen: String,
@@ -15,7 +13,6 @@ pub struct Translation {
 /// What is known about a finding beyond its title, its page and its fix in the model.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Finding {
     #[serde(default)]
     pub name: String,
@@ -29,9 +26,7 @@ pub struct Finding {
     pub conditions: String,
     /// How often and how it was seen on real Kafka, or else where it was seen.
     pub seen: String,
-    #[doc(hidden)]
     pub servers: OnServers,
-    #[doc(hidden)]
     pub korean: Option<Translation>,
     pub found_by: String,
     /// Where a fix was tried.
@@ -42,7 +37,6 @@ pub struct Finding {
 }
 
 /// The result of a finding on whole Kafka servers. The part `findings` of `.ci/nightly` repeats each run.
-#[doc(hidden)]
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub enum OnServers {
@@ -57,7 +51,6 @@ pub enum OnServers {
 }
 
 /// The place of a finding's control, which is a run without the trigger, and is clean.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 pub enum Control {
     /// `real/findings/NAME-control.plan.ron`
@@ -69,7 +62,6 @@ pub enum Control {
 /// The title and the page of a finding that `sim list bugs` does not have.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Unlisted {
     pub because: String,
     pub title: String,
@@ -78,7 +70,6 @@ pub struct Unlisted {
 
 /// What a finding costs, the worst first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
-#[non_exhaustive]
 pub enum Harm {
     Stored,
     Newest,
@@ -88,7 +79,6 @@ pub enum Harm {
 
 /// How ordinary its conditions are, the most ordinary first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
-#[non_exhaustive]
 pub enum Needs {
     Ordinary,
     Feature,

@@ -16,7 +16,6 @@
 //! | [`saved`] | the results of a trial as JSON |
 //! | [`draft`] | the files of a new entry, made from a trace |
 
-#[doc(hidden)]
 pub mod affected;
 mod bug;
 pub mod card;
@@ -27,13 +26,11 @@ mod limits;
 mod presets;
 pub mod quorum_trials;
 mod read;
-#[doc(hidden)]
 pub mod record;
 pub mod releases;
 pub mod saved;
 pub mod search;
 pub mod small;
-#[doc(hidden)]
 pub mod story;
 pub mod trial;
 mod validate;
@@ -85,16 +82,6 @@ pub fn embedded_bug(name: &str) -> Option<Bug> {
     let current = crate::builtin::current_name(name);
     let catalogue = Catalogue::embedded_where(|folder| folder == name || folder == current).ok()?;
     catalogue.find(name).cloned()
-}
-
-/// Returns the opening of an embedded bug's story, in Markdown.
-pub fn embedded_opening(name: &str) -> Option<&'static str> {
-    Some(Record::named(name)?.opening())
-}
-
-/// Returns the text of a trace that shows a bug on a release that had it. That is the trace of its story.
-pub fn embedded_release_trace(name: &str) -> Option<&'static str> {
-    Record::named(name)?.story().map(|(_, trace)| trace)
 }
 
 /// The files of one folder, not parsed yet.

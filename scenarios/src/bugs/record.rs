@@ -35,7 +35,6 @@ static RECORDS: LazyLock<Vec<Record>> = LazyLock::new(|| {
 /// The content of a `bug.ron` file. `docs/changing-the-protocol.md` has an example.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Record {
     /// The name of its folder.
     #[serde(skip)]
@@ -108,7 +107,6 @@ pub struct Record {
 /// The details of a row in `models::rules::defects`.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(deny_unknown_fields, default)]
-#[non_exhaustive]
 pub struct InRules {
     pub needs: Option<Feature>,
     /// Another value of the first switch that removes the bug.
@@ -117,7 +115,6 @@ pub struct InRules {
 
 /// What a cluster must have for a bug to occur.
 #[derive(Clone, Copy, Debug, Deserialize)]
-#[non_exhaustive]
 pub enum Feature {
     Elr,
     OfflineDirectories,

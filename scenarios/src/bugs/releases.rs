@@ -16,10 +16,6 @@ use super::trial::{
 
 pub use models::rules::{plane, releases as presets};
 
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::ReleaseResult as Under;
-
 /// Returns the range on the card that contains this release, if there is one.
 pub fn named<'b>(bug: &'b Bug, preset: &str) -> Option<&'b Releases> {
     bug.card.releases.iter().find(|releases| releases.contains(preset))

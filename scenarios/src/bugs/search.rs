@@ -4,7 +4,7 @@ use std::ops::ControlFlow;
 
 use checker::cluster::{self, in_a_circle};
 use checker::exact::{self, ExactOptions, ExactProgress};
-use checker::reduction::{FirstSteps, Steps, Uncovered};
+use checker::reduction::Steps;
 use models::Kafka;
 use sim_core::trace::Decision;
 use sim_diagnosis::case::shortened;
@@ -21,12 +21,6 @@ const WORK_OF_A_STATE: u64 = 100;
 
 /// Receives a number of states or nodes. The search ends if it breaks.
 type Watcher<'w> = dyn FnMut(u64) -> ControlFlow<()> + 'w;
-
-/// Returns a rule without effect, for programs that were written for release 0.2.0.
-#[doc(hidden)]
-pub fn first_steps(built: &ClusterSetup) -> Result<FirstSteps<'_>, Uncovered> {
-    FirstSteps::new(&built.config, [])
-}
 
 /// Searches a world within these limits. `what` is the name of this phase for the progress callback. The verdict is inconclusive if the
 /// graph for the cycles does not fit into memory.

@@ -17,10 +17,6 @@ use super::Bug;
 use super::card::Layer;
 use super::validate::fault;
 
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::SmallWorld as Small;
-
 /// The parts of a scenario that stay in its small world.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct SmallWorld {

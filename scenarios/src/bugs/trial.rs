@@ -19,22 +19,6 @@ use super::search::search;
 use super::small::SmallWorld;
 use super::validate::control;
 
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::ControlResult as Controlled;
-#[doc(hidden)]
-pub use self::ProgressCallback as Watching;
-#[doc(hidden)]
-pub use self::SamplingResult as Explored;
-#[doc(hidden)]
-pub use self::SearchResult as Checked;
-#[doc(hidden)]
-pub use self::TrialError as Unfinished;
-#[doc(hidden)]
-pub use self::TrialLimits as Effort;
-#[doc(hidden)]
-pub use self::TrialResult as Tried;
-
 /// Number of series in the control runs, so that several threads can share the work.
 const CONTROL_SERIES: u64 = 16;
 

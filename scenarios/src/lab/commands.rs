@@ -1,7 +1,6 @@
 //! The parts of a script that the steps of a lab show, and their events as lines of a shell.
 
 use std::collections::BTreeMap;
-use std::ops::Range;
 
 use sim_core::Span;
 use sim_formats::build::model_acks;
@@ -79,14 +78,6 @@ impl Lab {
         }
         all
     }
-}
-
-/// Returns some events of a script as lines of `sim shell`. Labels, and waits for a settled cluster, have none.
-pub fn script_lines(scenario: &Scenario, events: Range<usize>) -> Vec<String> {
-    scenario.script[events]
-        .iter()
-        .flat_map(|event| event_lines(scenario, event))
-        .collect()
 }
 
 pub(super) fn event_lines(scenario: &Scenario, event: &Event) -> Vec<String> {

@@ -16,7 +16,7 @@ mod transcript;
 mod views;
 
 pub use check::{LabReport, check};
-pub use commands::{Passage, script_lines};
+pub use commands::Passage;
 pub use embedded::{ALL, LabFiles, find};
 pub use folder::begin;
 pub use grading::{Grade, grade, items_as_shown};
@@ -24,9 +24,3 @@ pub use language::Language;
 pub use schema::{Choosable, Claim, Found, Lab, Level, Playing, Question, See, Step, Words};
 pub use sim_tools::tools::pasted::named_cells::{Cell, CellDifference, Style, cells, differences};
 pub use views::{LabError, Plays};
-
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::LabError as Unplayable;
-#[doc(hidden)]
-pub use self::LabFiles as OnShelf;

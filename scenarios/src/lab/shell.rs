@@ -68,15 +68,6 @@ impl Lab {
         self
     }
 
-    /// Like [`with_shell_commands`](Self::with_shell_commands), for a caller that has not run the plays.
-    #[must_use]
-    pub fn with_script_commands(self, scenarios: &BTreeMap<String, Scenario>) -> Self {
-        match Plays::of_scenarios(scenarios) {
-            Ok(plays) => self.with_shell_commands(&plays),
-            Err(_) => self,
-        }
-    }
-
     /// Returns `None` if no flags of `sim shell` give the cluster of the play.
     fn commands_of(&self, playing: &Playing, plays: &Plays) -> Option<PlayCommands> {
         let folder = plays.folder.as_deref();

@@ -2,17 +2,17 @@
 
 mod model;
 
-use checker::spec::Guard;
-use checker::spec::cleaner::{Cleaner, Policy};
 use checker::spec::groups::{Delivery, Failover, Groups};
 use checker::spec::handover::Handover;
 use checker::spec::idempotence::Idempotence;
 use checker::spec::moves::Moves;
-use checker::spec::recovery::Recovery;
 use checker::spec::small::SmallSystem;
 use checker::spec::tiered::Tiered;
-use checker::spec::timestamps::Timestamps;
 use checker::spec::transactions::{Faults, Transactions};
+use sim_specs::Guard;
+use sim_storage::cleaner::{Cleaner, Policy};
+use sim_storage::recovery::Recovery;
+use sim_storage::timestamps::Timestamps;
 
 use model::Wording;
 pub use model::{Bound, BoundKind, Parameters, SmallModel};

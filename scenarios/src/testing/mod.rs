@@ -27,14 +27,6 @@ pub use seeds::{Failed, FailureReason, Finding, Passed, Shrinking, try_seeds};
 use subject::package;
 pub use subject::{ScenarioErrors, Subject};
 
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::FailedTrace as Unfit;
-#[doc(hidden)]
-pub use self::FailureReason as Why;
-#[doc(hidden)]
-pub use self::ScenarioErrors as Unusable;
-
 /// Runs these seeds of a scenario, and fails unless they meet its expectation.
 ///
 /// A scenario with a script or a cold start runs with the virtual clock. Any other scenario is sampled from the settled

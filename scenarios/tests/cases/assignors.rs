@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Deserialize;
 use sim_cluster::Cluster;
-use sim_cluster::groups::{ConsumerChange, ConsumerSettings};
+use sim_cluster::applications::{ConsumerChange, ConsumerSettings};
 use sim_core::Span;
 use sim_formats::build::build_session;
 use sim_tools::groups::Assignor;

@@ -105,7 +105,7 @@ fn recorded_features_are_described_with_the_same_lines() {
     assert_eq!(recorded.len(), 1);
     for command in recorded {
         let epoch = number(&command.stdout[0], "Epoch: ", "").expect("an epoch");
-        check(&command, &features::describe(command.edition, epoch));
+        check(&command, &features::describe(command.edition, epoch, 0));
     }
 }
 

@@ -1,6 +1,6 @@
 //! A changed recording differs from the simulated cluster exactly in that change.
 
-use sim_conform::{Blueprint, Difference, FileReport, Kinds, SimulatedCluster, conform, not_modelled};
+use sim_conform::{Blueprint, Difference, FileReport, Kinds, conform, not_modelled};
 use sim_core::Instant;
 use sim_formats::recording::Recording;
 
@@ -12,7 +12,7 @@ fn run_until_end(name: &str, changed: &str, only: &Kinds) -> (FileReport, Instan
     let original = Recording::parse(&text(name)).unwrap();
     let changed = Recording::parse(changed).unwrap_or_else(|e| panic!("{}", e.render(name)));
     let blueprint = Blueprint::of(&original).expect("it is modelled");
-    let mut cluster = SimulatedCluster::new(&blueprint);
+    let mut cluster = blueprint.cluster();
     let report = conform(name, &changed, only, &mut cluster);
     (report, cluster.now())
 }

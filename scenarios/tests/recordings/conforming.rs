@@ -2,7 +2,7 @@
 
 use std::fmt::Write;
 
-use sim_conform::{Blueprint, FileReport, Kinds, NotModelled, SimulatedCluster, conform, not_modelled};
+use sim_conform::{Blueprint, FileReport, Kinds, NotModelled, conform, not_modelled};
 use sim_formats::recording::Recording;
 
 use super::{names, text};
@@ -71,7 +71,7 @@ const EQUAL: [&str; 57] = [
 fn report(name: &str) -> FileReport {
     let recording = Recording::parse(&text(name)).unwrap_or_else(|error| panic!("{}", error.render(name)));
     match Blueprint::of(&recording) {
-        Ok(blueprint) => conform(name, &recording, &Kinds::all(), &mut SimulatedCluster::new(&blueprint)),
+        Ok(blueprint) => conform(name, &recording, &Kinds::all(), &mut blueprint.cluster()),
         Err(NotModelled(why)) => not_modelled(name, &recording, &Kinds::all(), &why),
     }
 }

@@ -2,7 +2,7 @@
 
 use std::fmt::Write;
 
-use sim_conform::{Blueprint, FileReport, Kinds, Report, SimulatedCluster, conform};
+use sim_conform::{Blueprint, FileReport, Kinds, Report, conform};
 use sim_core::{Purpose, Stream};
 use sim_formats::recording::{Content, Recording};
 
@@ -19,7 +19,7 @@ fn disk_text(experiment: &str) -> String {
 fn report(name: &str, text: &str) -> FileReport {
     let recording = Recording::parse(text).unwrap_or_else(|error| panic!("{}", error.render(name)));
     let blueprint = Blueprint::of(&recording).expect("its cluster is modelled");
-    conform(name, &recording, &Kinds::all(), &mut SimulatedCluster::new(&blueprint))
+    conform(name, &recording, &Kinds::all(), &mut blueprint.cluster())
 }
 
 /// Checks the differences after the first occurrence of a text in a recording is replaced.

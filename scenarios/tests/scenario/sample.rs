@@ -18,6 +18,7 @@ pub const NAMES: Names<'static> = Names {
         "kip-279",
         "kip-320",
     ],
+    default_release: None,
     properties: &["no-committed-loss", "leader-in-isr", "log-agreement"],
     witnesses: &["leader-changed", "follower-truncated"],
     switches: &[

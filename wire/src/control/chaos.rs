@@ -4,7 +4,6 @@ use std::ops::RangeInclusive;
 
 use sim_core::{Purpose, Span, Stream};
 use sim_formats::scenario::schema::{Control, Scenario};
-use sim_tools::command::Nodes;
 use sim_tools::deployment::Process;
 
 /// The pause between two faults, and the duration of a fault, in milliseconds. A broker's session lasts 9 s.
@@ -31,7 +30,7 @@ const FAULTS: [(&str, &str); 11] = [
 
 /// Returns commands with their virtual times, without an end. Faults and repairs alternate; a repair may be empty.
 pub(crate) fn faults(seed: u64, scenario: &Scenario) -> impl Iterator<Item = (Span, String)> + Send + use<> {
-    let nodes = Nodes::of(scenario);
+    let nodes = scenario.nodes();
     let brokers: Vec<String> = scenario
         .brokers
         .iter()

@@ -83,7 +83,7 @@ impl Control {
         Self {
             events,
             shell,
-            nodes: Arc::new(Nodes::of(scenario)),
+            nodes: Arc::new(scenario.nodes()),
             chaos: Arc::default(),
         }
     }

@@ -1,7 +1,6 @@
 //! Roles in place of the names of brokers, such as `leader of orders-0`.
 
 use sim_cluster::external::OFFSETS_TOPIC;
-use sim_tools::command::Nodes;
 use sim_tools::deployment::Process;
 
 use crate::simulation::Simulation;
@@ -37,7 +36,7 @@ pub(super) fn resolve(simulation: &Simulation, mut words: Vec<String>) -> Result
         let broker = broker.ok_or_else(|| format!("there is no {role} of {subject} now"))?;
         words.splice(
             at..at + 3,
-            [Nodes::of(simulation.cluster().scenario()).name(Process::Node(broker))],
+            [simulation.cluster().scenario().nodes().name(Process::Node(broker))],
         );
     }
     Ok(words)

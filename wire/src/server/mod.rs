@@ -26,8 +26,8 @@ use std::time::{Duration, Instant};
 use models::terms::ids::{BrokerId, Partition};
 use sim_cluster::timeline::Timeline;
 use sim_core::Span;
+use sim_tools::command::Command;
 use sim_tools::command::process::{Process, ProcessChange, ProcessCommand};
-use sim_tools::command::{Command, Nodes};
 use sim_tools::tools::ToolOutput;
 
 use crate::clock::{Clock, SystemClock};
@@ -116,7 +116,7 @@ impl Server {
         brokers.sort_unstable();
         let (mut endpoints, mut ports) = (Vec::new(), Vec::new());
         for listener in &options.listeners {
-            let declared = Nodes::of(&options.scenario).host_ports(listener.port);
+            let declared = options.scenario.nodes().host_ports(listener.port);
             for (place, broker) in brokers.iter().copied().enumerate() {
                 let wanted = u16::try_from(usize::from(listener.port) + place).map_err(|_| "a port is above 65535")?;
                 let wanted = declared.as_ref().map_or(wanted, |ports| ports[place]);

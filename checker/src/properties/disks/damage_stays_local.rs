@@ -22,7 +22,6 @@ pub const ABOUT: About = About {
 };
 
 /// See [`ABOUT`].
-#[non_exhaustive]
 pub struct DamageStaysLocal;
 
 impl Property<Kafka> for DamageStaysLocal {

@@ -21,7 +21,6 @@ pub const ABOUT: About = About {
 };
 
 /// See [`ABOUT`].
-#[non_exhaustive]
 pub struct GapStaysLocal;
 
 impl Property<Kafka> for GapStaysLocal {

@@ -16,12 +16,6 @@ use models::state::slots::Value;
 pub use aggregate::{Coverage, Part, Run, Tried};
 pub use run::{Found, RunOutcome, Runner, seed_under_way};
 
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::Coverage as Thoroughness;
-
-/// The name of [`RunOutcome`] in earlier releases.
-pub type Outcome = RunOutcome;
 pub use super::strategy::kind::{SAMPLERS, SamplerKind};
 pub use plan::{OnViolation, Plan, Watching};
 pub use series::{Series, median, series};

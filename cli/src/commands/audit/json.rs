@@ -166,7 +166,7 @@ fn table(table: &Table) -> Value {
             "wait_after_crash_s": parts(row.effect.writes_after_crash).1,
             "records": row.effect.fate(row.failure, &table.condition),
             "lost_by": records.lost_by.map(|kind| kind.name()),
-            "cause": row.effect.cause().map(|cause| cause.label()),
+            "cause": row.effect.cause().map(|cause| cause.to_string()),
             "only_there": records.are_only_there,
             "unavailable": records.are_unavailable,
             "partitions": row.partitions,

@@ -8,7 +8,7 @@ mod results;
 
 use serde_json::Value;
 use sim_advisor::audit::{
-    Answer, Change, Condition, Effects, Group, Question, Release, answers, single_failures_with, warnings,
+    Answer, Change, Condition, Effects, Group, Question, Release, answers, single_failures, warnings,
 };
 use sim_advisor::survival::{Cluster, Reassignment, Survival};
 use sim_diagnosis::answer::{SearchEnd, SearchGoal};
@@ -44,7 +44,7 @@ pub fn run(call: &mut Call<'_>, args: &Audit) -> CommandResult {
     call.out
         .gaps
         .extend(sim_advisor::rules::untried(&cluster.base, &cluster.topics));
-    let single = single_failures_with(
+    let single = single_failures(
         &cluster.base,
         &cluster.topics,
         None,

@@ -144,10 +144,12 @@ fn open_files(
     } else {
         ""
     };
-    let world = format!(
-        "{reductions:?} {}{kills}",
-        sim_formats::build::description(&question.scenario)
-    );
+    // `--fail-on` changes only the exit code, so a search may resume with another value.
+    let searched = Scenario {
+        fail_on: None,
+        ..question.scenario.clone()
+    };
+    let world = format!("{reductions:?} {searched:?}{kills}");
     let bounds = &mut question.exhaustive.bounds;
     let search = format!(
         "{:?} {:?} {} {world}",

@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use scenarios::bugs::draft::{Draft, DraftInput, draft_with};
+use scenarios::bugs::draft::{Draft, DraftInput, draft};
 use scenarios::bugs::story::stored_trace;
 use scenarios::bugs::{BUDGETS, BUDGETS_FILE, FOLDER};
 use serde_json::{Value, json};
@@ -39,7 +39,7 @@ pub fn run(call: &mut Call<'_>, args: &New) -> CommandResult {
     let has_budgets = Path::new(&budgets).exists();
     let known = trials::catalogue(has_budgets.then_some(catalogue))?;
     let tries = call.settings.number("max-tries");
-    let made = draft_with(&args.name, &opened.trace, &known.budgets, &given, tries)?;
+    let made = draft(&args.name, &opened.trace, &known.budgets, &given, tries)?;
     write(&folder, &made)?;
     let mut files = FILES.to_vec();
     if let Some(steps) = steps::of_file(from)? {

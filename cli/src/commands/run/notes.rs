@@ -37,9 +37,7 @@ pub fn play(call: &mut Call<'_>, args: &Run) -> CommandResult {
     if args.verify {
         return verify::run(call, args, &notes, &scenario, folder, pause);
     }
-    let session = Session::new(scenario, args.seed, pause)?
-        .look_in(folder)
-        .of_file(args.from.first());
+    let session = Session::new(scenario, args.seed, pause)?.look_in(folder);
     // Notes choose the name and the text of `.save`. With their own sim.ron or a link, they could add a start-up script.
     let is_users_choice = matches!(
         call.settings.source("out"),
@@ -58,7 +56,7 @@ pub fn run_after_script(call: &mut Call<'_>, args: &Run) -> CommandResult {
     }
     let notes = Notes::read(&args.then.join("\n"), NotesFormat::Script);
     let scenario = of_scenario(call, &args.scenario)?;
-    let session = Session::new(scenario, args.seed, pause(args.no_wait))?.of_file(Some(&args.scenario));
+    let session = Session::new(scenario, args.seed, pause(args.no_wait))?;
     hint_skipped(call.out, &notes);
     session.run(call.out, Source::Notes(notes.commands.into()), call.settings.out())
 }

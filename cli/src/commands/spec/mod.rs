@@ -5,9 +5,9 @@ mod quorum;
 mod quorum_report;
 mod small_model;
 
-use checker::spec::replication::Variant;
-use checker::spec::{BoundsError, SpecReport, Specification, Symmetry, isr_negotiation, replication, run_spec_on};
 use scenarios::small_models;
+use sim_specs::replication::Variant;
+use sim_specs::{BoundsError, SpecReport, Specification, Symmetry, isr_negotiation, replication, run_spec_on};
 
 use flags::refuse_foreign;
 use serde_json::{Value, json};

@@ -1,8 +1,8 @@
 //! `sim spec` for a small model: reads its bounds and guards from the flags, searches it, and prints the report.
 
-use checker::spec::Guard;
 use scenarios::small_models::{BoundKind, Parameters, SmallModel};
 use sim_diagnosis::answer::{SearchEnd, SearchGoal};
+use sim_specs::Guard;
 use sim_text::renamed::{current_name, released_name};
 
 use super::flags::refuse_foreign;

@@ -37,7 +37,6 @@ const INTERNAL: [Internal; 2] = [
 
 /// The implied topics, placed on the running brokers.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Implied {
     pub topics: Vec<TopicView>,
     /// A sentence for each topic that Kafka could not create.

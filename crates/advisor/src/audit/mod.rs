@@ -59,21 +59,9 @@ pub use implied::{Implied, NEW_TOPIC, implied};
 pub use oversized::{OversizedScenario, is_large, large};
 pub use questions::{Answer, Limits, Question, Weakness};
 pub use release::Release;
-pub use single::{ControlPlane, Failure, FailureDomain, Impact, SingleFailures, single_failures, single_failures_with};
+pub use single::{ControlPlane, Failure, FailureDomain, Impact, SingleFailures, single_failures};
 pub use voters::{Voter, Voters};
 pub use warnings::warnings;
-
-#[doc(hidden)]
-pub use self::ElectableReplicas as Awaited;
-
-#[doc(hidden)]
-pub use self::OversizedScenario as Large;
-
-#[doc(hidden)]
-pub use self::Impact as Harm;
-
-#[doc(hidden)]
-pub use self::FailureDomain as Unit;
 
 /// Returns the answers in the order of [`Question::ALL`].
 ///

@@ -139,24 +139,11 @@ const KINDS: [FaultKind; 3] = [FaultKind::Stop, FaultKind::Kill, FaultKind::Powe
 /// Returns the consequences of each single failure.
 ///
 /// Partitions in the same condition are tried once. `racks` has the racks of brokers, as far as they are known. `min_isr` replaces
-/// the setting of all topics. The voters are those of `base`.
+/// the setting of all topics. `voters` is `None` if the input does not show them.
 ///
 /// # Errors
 /// If the cluster cannot be simulated.
 pub fn single_failures(
-    base: &Scenario,
-    topics: &[TopicView],
-    min_isr: Option<usize>,
-    racks: &BTreeMap<u32, String>,
-) -> Result<SingleFailures, Refusal> {
-    single_failures_with(base, topics, min_isr, racks, Some(&Voters::of(base, racks)))
-}
-
-/// Like [`single_failures`], with these voters. `None` means that the input does not show them.
-///
-/// # Errors
-/// If the cluster cannot be simulated.
-pub fn single_failures_with(
     base: &Scenario,
     topics: &[TopicView],
     min_isr: Option<usize>,

@@ -99,16 +99,6 @@ impl SingleFailures {
             .collect()
     }
 
-    /// Says how long writes wait after the crash of a follower, if they do.
-    pub fn stall_sentence(&self) -> Option<String> {
-        let seconds = self.stalled_us.div_ceil(1_000_000);
-        (seconds > 0).then(|| {
-            format!(
-                "A follower that crashes stalls writes with acks=all for about {seconds} s, until it has left the ISR."
-            )
-        })
-    }
-
     /// Returns the sentence about the problems that exist already.
     fn existing_problems(&self) -> Option<String> {
         let problem = |harm: Impact, one: &'static str, several: &'static str| {

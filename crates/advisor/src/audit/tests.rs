@@ -131,7 +131,8 @@ fn check(preset: &str, racks: &[(u32, &str)], rows: &[(&str, &str, &str, &str, &
     let mut base = Scenario::new("audit", Control::kraft([100]), [1]);
     preset.clone_into(&mut base.preset);
     let racks: BTreeMap<u32, String> = racks.iter().map(|(id, rack)| (*id, (*rack).to_owned())).collect();
-    let found = single_failures(&base, &topics, None, &racks).expect("the cluster is simulated");
+    let voters = Voters::of(&base, &racks);
+    let found = single_failures(&base, &topics, None, &racks, Some(&voters)).expect("the cluster is simulated");
     assert_eq!(found.verdicts(), expected);
 }
 

@@ -1,7 +1,7 @@
 //! Finds the files of the cluster that notes come with, and prepares its scenario for their commands.
 //!
 //! A Compose file inside the notes is used unless the user gives `--from` or `--brokers`, or the commands [use other
-//! names](Fit). Of several, the one whose names and ports fit the commands best is used. A service starts with the
+//! names](super::Fit). Of several, the one whose names and ports fit the commands best is used. A service starts with the
 //! largest `--scale` in the notes. Compose profiles and override files are not read.
 
 use std::collections::BTreeMap;
@@ -12,7 +12,6 @@ use sim_formats::scenario::nodes::has_quorum;
 use sim_formats::scenario::schema::{Control, Scenario};
 
 use super::command_words::words_of_commands;
-use super::fit::Fit;
 use super::inventory::ReadRelativeFile;
 use super::read::Form;
 
@@ -78,12 +77,6 @@ pub fn compose_blocks(markdown: &str) -> Vec<String> {
         blocks.push(file.collect::<Vec<_>>().join("\n"));
     }
     blocks
-}
-
-/// Like [`Fit::misfits`], for the whole text of notes. An earlier release had this name.
-#[doc(hidden)]
-pub fn misfits(notes: &str, scenario: &Scenario) -> usize {
-    Fit::of([notes], scenario).misfits()
 }
 
 /// Returns the greatest count of each service in commands such as `docker compose up --scale kafka=3`.

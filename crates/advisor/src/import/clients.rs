@@ -13,7 +13,7 @@ use sim_text::input::properties;
 use sim_text::input::spelling::listed;
 use sim_text::input::time_span::TimeSpan;
 use sim_tools::coverage::Owner;
-use sim_tools::groups::coordinator::Protocol;
+use sim_tools::groups::Protocol;
 
 use super::commands::declared_topic;
 use super::gate::Gate;

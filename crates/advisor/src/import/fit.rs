@@ -54,7 +54,7 @@ impl Fit {
         let commands = words_of_commands(scripts);
         let default = Nodes::new(&DEFAULT_BROKERS, None);
         let clusters = Clusters {
-            shown: Nodes::of(scenario),
+            shown: scenario.nodes(),
             // With a deployment, only plain names mean its brokers: `kafka2` does, and `kafka-ui-2` does not.
             default: default.clone().with_deployment(&default.containers()),
             has_exec: commands.iter().flatten().any(|word| word == "exec"),

@@ -72,14 +72,7 @@ pub(crate) use nodes::{MIGRATION_SETTING, voters};
 pub use read::Form;
 pub use state::add_unclean_default;
 pub(crate) use state::{down, replicas};
-#[doc(hidden)]
 pub use topics::assumption_of_renumbering;
-
-#[doc(hidden)]
-pub use self::ImportResult as Imported;
-
-#[doc(hidden)]
-pub use self::ReadRelativeFile as Neighbours;
 
 /// The files of a cluster.
 #[derive(Default)]
@@ -107,7 +100,6 @@ pub struct ImportResult {
     /// Harmless settings. Those that can change an answer are in `not_modelled` of the scenario.
     pub without_effect: Vec<String>,
     /// Those of the assumptions that are about a value which Kafka does not use, and which would change an audit.
-    #[doc(hidden)]
     pub ignored: Vec<String>,
 }
 
@@ -127,23 +119,12 @@ impl Files {
         self.found.scales = beside_notes::scales(notes);
     }
 
-    /// Adds a file of a recognised form. `neighbours` returns the text of a file that this one names, such as an `env_file`.
+    /// Adds a file of a recognised form. `neighbours` returns the text of a file that this one names.
+    /// `env_files` does the same for environment files, from which results quote only Kafka's settings.
     ///
     /// # Errors
     /// Names the line and the column of the first error.
     pub fn add(
-        &mut self,
-        form: Form,
-        name: &str,
-        text: &str,
-        neighbours: ReadRelativeFile<'_>,
-    ) -> Result<(), Box<Diagnostic>> {
-        self.add_with_env_files(form, name, text, neighbours, neighbours)
-    }
-
-    /// Like [`Files::add`], with another reader for environment files. No result quotes more of them than Kafka's settings.
-    #[doc(hidden)]
-    pub fn add_with_env_files(
         &mut self,
         form: Form,
         name: &str,
@@ -308,7 +289,6 @@ impl Files {
 
     /// Returns the parts of the containers that can make an audit wrong: unknown images, voters that nobody can reach, and
     /// folders of ZooKeeper without a volume.
-    #[doc(hidden)]
     pub fn doubts(&self) -> Vec<Gap> {
         let unreachable = deployment::unreachable_voters(&self.found.nodes);
         let folders = self.found.others.iter().filter_map(|other| other.doubt.clone());
@@ -320,7 +300,6 @@ impl Files {
     }
 
     /// Returns a sentence for each file that an input names, and that was not read.
-    #[doc(hidden)]
     pub fn unread(&self) -> &[String] {
         &self.found.unread
     }

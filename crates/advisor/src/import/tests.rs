@@ -21,7 +21,7 @@ fn valid(files: &Files) -> ImportResult {
 fn add(files: &mut Files, name: &str, text: &str) -> Result<(), String> {
     let form = Form::of(name, text).expect("the form is known");
     files
-        .add(form, name, text, &|_| None)
+        .add(form, name, text, &|_| None, &|_| None)
         .map_err(|problem| problem.message.to_string())
 }
 

@@ -45,7 +45,6 @@ pub struct Segment {
 
 /// A log directory.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Directory {
     pub has_failed: bool,
     pub is_full: bool,

@@ -18,7 +18,6 @@ use crate::setup::Setup;
 
 /// A violation or an exception, with the steps that lead to it.
 #[derive(Clone)]
-#[non_exhaustive]
 pub struct Finding {
     /// The cluster, with the fixes that Kafka's classes have in these steps.
     pub setup: Setup,

@@ -2,7 +2,6 @@
 
 /// A reason for additional steps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum Bridge {
     /// A starting broker reports with further heartbeats that it has caught up. The model has one heartbeat for a start.
     StartHeartbeats,

@@ -13,7 +13,6 @@ use crate::cluster::{Cluster, Replica};
 
 /// A value that is compared.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum Aspect {
     /// The controller's state of a broker, and whether the step has registered a new process.
     Registration,
@@ -48,7 +47,6 @@ impl Aspect {
 
 /// A value in which the model and Kafka's classes disagree.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Mismatch {
     pub aspect: Aspect,
     /// It is `None` for the controller's state of a partition.

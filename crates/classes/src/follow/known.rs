@@ -24,7 +24,6 @@ macro_rules! causes {
     ($($cause:ident $name:literal: $($aspect:ident),+;)*) => {
         /// The cause of a known difference.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-        #[non_exhaustive]
         pub enum Cause {
             $(#[doc = concat!("`", $name, "`")] $cause,)*
         }

@@ -63,7 +63,6 @@ const MOVES_PER_DECISION: usize = 8;
 
 /// The first step after which the model and Kafka's classes have different states.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Difference {
     /// The number of the model's step, from 1. It is 0 if the settled clusters differ.
     pub step: usize,
@@ -75,7 +74,6 @@ pub struct Difference {
 
 /// A run of the model, as Kafka's classes have followed it.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Followed {
     /// The decisions that were possible in the model.
     pub decisions: Vec<Decision<Kafka>>,

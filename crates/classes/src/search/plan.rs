@@ -15,7 +15,6 @@ use crate::run::{Cost, History};
 
 /// The extent of a search.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Plan {
     pub seed: u64,
     pub runs: u64,
@@ -66,7 +65,6 @@ impl<F: FnMut(&Outcome) -> ControlFlow<()>> Caller for F {
 
 /// What a search has done so far.
 #[derive(Clone, Default)]
-#[non_exhaustive]
 pub struct Outcome {
     pub runs: u64,
     pub steps: u64,

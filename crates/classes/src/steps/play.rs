@@ -19,7 +19,6 @@ use crate::{Error, Failure};
 
 /// A file of steps on the classes of one Kafka.
 #[derive(Clone)]
-#[non_exhaustive]
 pub struct Played {
     /// The run. With an obstacle, it ends before that line.
     pub run: ObservedRun,

@@ -23,7 +23,6 @@ use crate::setup::Setup;
 use crate::{Error, FailedRun, FailureKind};
 
 /// The text of a file, with the run that it describes.
-#[non_exhaustive]
 pub struct Written {
     pub text: String,
     pub run: ObservedRun,
@@ -71,7 +70,6 @@ pub fn write(finding: &Finding, version: &str, harness: &mut Harness) -> Result<
 }
 
 /// The steps of a run whose JVM has failed, after another JVM has taken them.
-#[non_exhaustive]
 pub struct Repeated {
     /// The file with these steps.
     pub text: String,

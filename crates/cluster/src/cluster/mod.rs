@@ -73,21 +73,7 @@ pub struct Cluster<'c, G = Journal<'c, 'c>> {
     jobs: Jobs,
 }
 
-/// A description of a cluster with its own guide, such as the blueprint of a recording.
-pub trait ClusterTemplate<'c> {
-    /// Makes the random choices of the cluster, and observes it.
-    type Guide;
-
-    /// Returns the cluster before its first step.
-    fn instantiate(&'c self) -> Cluster<'c, Self::Guide>;
-}
-
 impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
-    /// Returns the cluster of a template. [`Cluster::open`] returns that of a scenario.
-    pub fn new(template: &'c impl ClusterTemplate<'c, Guide = G>) -> Self {
-        template.instantiate()
-    }
-
     /// Returns a cluster whose clients have no workload, and that never counts as settled.
     pub fn assemble(timed: Timed<'c, Kafka>, guide: G, settings: ClusterSettings, timeouts: Timeouts) -> Self {
         Self {

@@ -397,19 +397,6 @@ impl<'c> Cluster<'c> {
         self.send((topic, partition), value, Acks::All, u8::MAX)
     }
 
-    /// Sends one record with `acks=all` and this number of `retries`, and waits for the response. The number 255 is no limit.
-    ///
-    /// # Errors
-    /// As [`produce`](Self::produce).
-    pub fn produce_with_retries(
-        &mut self,
-        partition: (&str, u32),
-        value: &str,
-        retries_max: u8,
-    ) -> Result<ProduceResult, NotModelled> {
-        self.send(partition, value, Acks::All, retries_max)
-    }
-
     /// Sends one record with these `acks` and this number of `retries`, and waits for the response.
     ///
     /// # Errors

@@ -10,7 +10,6 @@ use crate::state::{life, log};
 
 /// One of the folders that a partition can have on a broker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum FolderKind {
     /// The folder of the replica.
     Current,
@@ -44,7 +43,6 @@ impl FolderKind {
 
 /// The `.log` file of a segment.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct SegmentLayout {
     pub base: Offset,
     /// The size in bytes.
@@ -57,7 +55,6 @@ pub struct SegmentLayout {
 
 /// A batch in a `.log` file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct BatchLayout {
     /// The base offset with which it was written.
     pub base: Offset,

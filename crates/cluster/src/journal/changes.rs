@@ -313,7 +313,6 @@ fn of_disk(values: &Values, who: &str, fact: &DiskFact) -> String {
         DiskEffect::Offline => "takes its replica offline, because its log directory has failed".to_owned(),
         DiskEffect::Moved(directory) => format!("has moved its replica to {directory}"),
         DiskEffect::Overlapped => "appends offsets that it already has".to_owned(),
-        effect => format!("has {effect} this partition"),
     };
     let records: Vec<RecordId> = fact.records.iter().map(|stored| stored.record).collect();
     match records.is_empty() {

@@ -54,7 +54,7 @@ pub(crate) fn run_metadata_quorum(
             return Ok(if status {
                 quorum.status_at(context.settings().release(), &times)
             } else {
-                quorum.replication_with(&times, &latest)
+                quorum.replication_at(&times, &latest)
             });
         }
         QuorumVerb::AddController { controller } => (VoterChange::Add, ControllerId(controller.0)),

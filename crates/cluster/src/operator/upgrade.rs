@@ -60,7 +60,7 @@ fn describe(context: &dyn OperatorContext<'_>, asked: BrokerId) -> ToolOutput {
     // A new cluster has the release of its tools, which need not be that of a preset.
     let is_new = release == config.releases.release && levels.with(Feature::Kraft, 0) == release.default_levels();
     if is_new && !is_newer_than_tools(context) {
-        return features::describe_with(context.settings().release(), epoch, levels.get(Feature::Kraft));
+        return features::describe(context.settings().release(), epoch, levels.get(Feature::Kraft));
     }
     features::describe_levels(release, &levels, epoch)
 }

@@ -36,7 +36,6 @@ use sim_tools::tools::groups::GroupView;
 
 use crate::Cluster;
 use crate::applications::ApplicationContext;
-#[doc(hidden)]
 pub use crate::client_violations::ClientViolation;
 use crate::context::Context;
 use crate::driver::Goal;
@@ -104,7 +103,6 @@ pub struct Played {
     /// The reason of each violation, with the names of partitions and records.
     pub reasons: Vec<String>,
     /// The violations of groups and transactions, with what can explain them.
-    #[doc(hidden)]
     pub client_violations: Vec<ClientViolation>,
     /// The groups that have read records again, with the number of these reads.
     pub repeated: Vec<(String, u64)>,
@@ -112,7 +110,6 @@ pub struct Played {
     pub unchecked: Vec<String>,
     /// The partitions that end with an open transaction, and their last stable offsets. No property fails while a coordinator may
     /// still end it.
-    #[doc(hidden)]
     pub open_transactions: Vec<(String, u32)>,
     /// Witnesses reached.
     pub reached: Reached,

@@ -4,7 +4,7 @@ use models::message::Code;
 use sim_formats::build::alteration;
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::event::Event;
-use sim_tools::command::{Command, Nodes};
+use sim_tools::command::Command;
 use sim_tools::tools::ToolOutput;
 use sim_tools::tools::configs::Entity;
 use sim_tools::tools::topics::{Failure, TopicRefusal, change};
@@ -64,7 +64,7 @@ impl Player<'_, '_> {
     /// Runs a line as a person does who types it.
     pub(super) fn run(&mut self, line: &str) {
         self.add_event_line(line.to_owned());
-        let command = Command::in_script(line, &Nodes::of(&self.scenario)).map_err(NotModelled);
+        let command = Command::in_script(line, &self.scenario.nodes()).map_err(NotModelled);
         match command.and_then(|command| self.cluster.response(&command)) {
             Ok(Some(output)) => self.print(output),
             Ok(None) => self.add_line("no response".to_owned()),

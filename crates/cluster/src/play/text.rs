@@ -46,7 +46,6 @@ impl Played {
     }
 
     /// Returns the events and the tables.
-    #[doc(hidden)]
     pub fn body(&self, show: &Show) -> String {
         let mut out = self.event_text(show);
         let at_end = matches!(self.entries.last(), Some(Entry::Label { step, .. }) if *step == self.decisions.len());
@@ -140,7 +139,6 @@ impl Played {
     }
 
     /// Returns the liveness properties that the last state has exempted, and the reason.
-    #[doc(hidden)]
     pub fn not_evaluated(&self) -> Option<(Vec<&'static str>, &'static str)> {
         let world = self.world();
         if self.ended != Ended::Quiet || Quiet::new(&world).is_some() {

@@ -11,9 +11,6 @@ use sim_stream::availability::Stall;
 
 pub(crate) use record::{Recorder, record_name};
 pub use track::Track;
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::Timeline as Film;
 
 /// Number of records at the end of a log that a timeline has, and of the lost records of a partition.
 pub const RECORDS_MAX: usize = 10;

@@ -15,10 +15,6 @@ use sim_tools::tools::release::{KafkaRelease, Release};
 use super::brokers;
 use crate::state::live;
 
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::ProposalRequest as Wish;
-
 /// A request to the tool: partitions by topic, in the order of their numbers, and the brokers that may get them.
 #[derive(Clone, Copy, Debug)]
 pub struct ProposalRequest<'w> {

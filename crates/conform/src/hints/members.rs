@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, VecDeque};
 use models::coordinator::group::Release;
 use models::coordinator::group::assignor::Subscriber;
 use models::coordinator::{PartitionCounts, Partitions, TopicPartition};
-use sim_cluster::groups::{ConsumerChange, ConsumerSettings};
+use sim_cluster::applications::{ConsumerChange, ConsumerSettings};
 use sim_formats::recording::{Content, Disk, Recording};
 use sim_tools::command::client::ClientCommand;
 use sim_tools::groups::{Assignor, Library, Protocol};

@@ -25,9 +25,7 @@ use models::terms::actions::Timer;
 use models::terms::ids::{BrokerId, ClientId, Node, RecordId};
 use models::world::clock;
 use models::{Kafka, World, latency};
-use sim_cluster::{
-    Admit, Choices, Cluster, ClusterSettings, ClusterTemplate, Goal, NotModelled, Observer, SettingsWait, Timeouts,
-};
+use sim_cluster::{Admit, Choices, Cluster, ClusterSettings, Goal, NotModelled, Observer, SettingsWait, Timeouts};
 use sim_core::{Action, Instant, Offer, Op, Span, Timed};
 use sim_formats::build::ClusterSetup;
 use sim_formats::preset::edition;
@@ -258,16 +256,13 @@ fn folder(id: sim_tools::tools::BrokerId) -> String {
     format!("n{id}/data")
 }
 
-impl<'b> ClusterTemplate<'b> for Blueprint {
-    type Guide = RecordingGuide;
-
+impl Blueprint {
     /// Returns the cluster before the first step of its recording.
-    fn instantiate(&'b self) -> SimulatedCluster<'b> {
-        let blueprint = self;
+    pub fn cluster(&self) -> SimulatedCluster<'_> {
         let guide = RecordingGuide {
-            blueprint: blueprint.clone(),
-            delays: Delays::new(blueprint.hints.clone()),
-            observations: Observations::new(blueprint),
+            blueprint: self.clone(),
+            delays: Delays::new(self.hints.clone()),
+            observations: Observations::new(self),
             asking: None,
             recorded_partition: None,
             producer: None,
@@ -277,33 +272,30 @@ impl<'b> ClusterTemplate<'b> for Blueprint {
             servers_ended: BTreeMap::new(),
             numbers: BTreeMap::new(),
         };
-        let edition = edition(&blueprint.head);
+        let edition = edition(&self.head);
         // The recorder starts each broker with this setting, unless the head has another value.
         let no_delay = ("group.initial.rebalance.delay.ms".to_owned(), "0".to_owned());
-        let mut configs = ClusterConfigs::new(
-            edition,
-            [no_delay].iter().chain(&blueprint.head.settings).cloned().collect(),
-        );
-        if let Some(min_isr) = blueprint.controller_min_isr {
+        let mut configs = ClusterConfigs::new(edition, [no_delay].iter().chain(&self.head.settings).cloned().collect());
+        if let Some(min_isr) = self.controller_min_isr {
             configs = configs.with_controller_min_isr(min_isr);
         }
         let mut settings = ClusterSettings::new(configs, edition, folder);
-        if let Some(names) = blueprint.scenario.settings.get("log.dirs").map(ToString::to_string) {
-            for id in &blueprint.head.brokers {
+        if let Some(names) = self.scenario.settings.get("log.dirs").map(ToString::to_string) {
+            for id in &self.head.brokers {
                 settings.name_log_directories(*id, names.split(',').map(|name| format!("n{id}/{name}")).collect());
             }
         }
         let timeouts = Timeouts {
-            timeout: match blueprint.config().has_quorum() {
+            timeout: match self.config().has_quorum() {
                 true => COMMIT_TIMEOUT,
                 false => Span::ZERO,
             },
             retry: None,
             settings: SettingsWait::Committed,
         };
-        let timed = Timed::new(World::new(blueprint.config()), 0, latency);
+        let timed = Timed::new(World::new(self.config()), 0, latency);
         let mut cluster = Cluster::assemble(timed, guide, settings, timeouts);
-        for node in blueprint.head.brokers.iter().chain(&blueprint.head.controllers) {
+        for node in self.head.brokers.iter().chain(&self.head.controllers) {
             cluster.processes_mut().mark_blank(*node);
         }
         cluster

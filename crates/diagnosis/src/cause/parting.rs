@@ -41,7 +41,6 @@ impl Parting {
 }
 
 /// Returns the first step of a trace that has another effect with the fix of a bug.
-#[doc(hidden)]
 pub fn first_step_changed_by(bug: &Known, trace: &TraceFile) -> Option<usize> {
     let side = |scenario| follow_and_settle("", scenario, trace.pace(), &trace.decisions()).ok();
     let fixed = changed(&trace.scenario, &changes(&bug.shipped_fix));

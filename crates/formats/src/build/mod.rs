@@ -1,7 +1,6 @@
 //! Builds the cluster of a scenario: switches, topics, clients, times, budgets.
 
 pub(crate) mod clients;
-mod compared_placement;
 mod continued;
 mod coordination;
 mod disks;
@@ -48,7 +47,6 @@ pub use checker::settling::NEVER;
 pub use checker::settling::SettleDetector;
 pub use clients::model_acks;
 pub use clients::{FRESH, Roster};
-pub use compared_placement::topic_placed_differently;
 pub use coordination::{is_hosted, with_switches};
 pub use in_force::sentence;
 pub use in_force::{corrected, uncounted_losses};
@@ -65,12 +63,6 @@ pub use topics::{
     MIN_ISR, UNCLEAN, alteration, holding, internal_topic, is_followed, layout, min_isr_order, partitions,
 };
 pub use upgrade::process_node;
-
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::ClusterSetup as Built;
-#[doc(hidden)]
-pub use self::SettleDetector as Stillness;
 
 /// A scenario as a cluster.
 #[derive(Clone)]
@@ -173,42 +165,6 @@ fn may_place_differently(one: &Scenario, other: &Scenario) -> bool {
     };
     let mut pairs = with.config.partitions.iter().zip(&without.config.partitions);
     pairs.any(|(one, other)| one.placement == Placement::Chosen || one.assignment != other.assignment)
-}
-
-/// Returns a text that differs for any two scenarios. It identifies the search in a checkpoint.
-///
-/// It omits the fields that stored checkpoints lack, as long as these have no effect.
-pub fn description(scenario: &Scenario) -> String {
-    let mut text = format!("{scenario:?}").replacen(&format!(", deployment: {:?}", scenario.deployment), "", 1);
-    text = text.replacen(", rack_power: 0, rack_wipe: 0, rack_cut: 0", "", 1);
-    text = text.replacen(
-        ", damage: 0, shorten: 0, remove_file: 0, spoil_file: 0, restore: 0, roll: 0",
-        "",
-        1,
-    );
-    text = text.replacen(", store: 0, consumer_kill", ", consumer_kill", 1);
-    text = text.replacen(", race: 0", "", 1);
-    text = text.replacen(", storm: 0", "", 1);
-    text = text.replacen(", migration: None", "", 1);
-    text = text.replacen(&format!(", fail_on: {:?}", scenario.fail_on), "", 1);
-    text = text.replacen(", prelude: None", "", 1);
-    text = text.replacen(", earlier_model: false", "", 1);
-    text = text.replacen(", features: {}, controller_settings: {}", "", 1);
-    text = text.replacen(", unclean_default: OfRelease", "", 1);
-    // A search has no clock, so its followers are never stuck.
-    text = text.replacen(&format!(", stuck_followers: {}", scenario.state.stuck_followers), "", 1);
-    // Stored checkpoints have the fixed order.
-    if scenario.placement_order == PlacementOrder::Fixed || !order_decides_placement(scenario) {
-        text = text.replacen(&format!(", placement_order: {:?}", scenario.placement_order), "", 1);
-    }
-    match racks_decide_placement(scenario) {
-        true => text,
-        false => text.replacen(
-            &format!(", zookeeper_racks: {{}}, placement: {:?}", scenario.placement),
-            "",
-            1,
-        ),
-    }
 }
 
 fn without_room(scenario: &Scenario, pace: TimeModel) -> Result<ClusterSetup, Refusal> {

@@ -14,8 +14,8 @@ use models::consensus::{raft, zab};
 use models::rules::{Features, PRESETS, coordination};
 use models::terms::Fault;
 use sim_core::{Registered, StepProperty};
+use sim_tools::command::Command;
 use sim_tools::command::process::{DiskChange, ProcessCommand};
-use sim_tools::command::{Command, Nodes};
 
 use crate::build::coordination::{internal_topics_of, is_hosted};
 use crate::build::ensemble::has_servers;
@@ -57,6 +57,7 @@ static SAMPLER_NAMES: LazyLock<Vec<&'static str>> = LazyLock::new(|| SAMPLERS.it
 pub fn names() -> Names<'static> {
     Names {
         presets: &PRESET_NAMES,
+        default_release: None,
         properties: &PROPERTY_NAMES,
         witnesses: &WITNESS_NAMES,
         switches: &SWITCH_NAMES,
@@ -246,7 +247,7 @@ pub fn meets_need(scenario: &Scenario, pace: TimeModel, need: Need) -> bool {
 fn has_fault(scenario: &Scenario, is_one: fn(&ProcessCommand) -> bool) -> bool {
     scenario.events().any(|event| match event {
         Event::Run { command, .. } => {
-            matches!(Command::in_script(command, &Nodes::of(scenario)), Ok(Command::Process(fault)) if is_one(&fault))
+            matches!(Command::in_script(command, &scenario.nodes()), Ok(Command::Process(fault)) if is_one(&fault))
         }
         _ => event.faults().iter().any(is_one),
     })

@@ -8,7 +8,6 @@ use crate::scenario::schema::Scenario;
 
 /// A fix or another change of Kafka's behaviour that the model has.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct Fix {
     /// Its entry in the catalogue of bugs.
     pub bug: Option<&'static str>,

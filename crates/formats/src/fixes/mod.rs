@@ -23,7 +23,6 @@ pub use table::FIXES;
 
 /// The rules that a release gets from a later one.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct LaterRules {
     /// The release that the user has named.
     pub named: String,
@@ -35,7 +34,6 @@ pub struct LaterRules {
 
 /// A fix that the preset has and the named release lacks.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct LaterFix {
     pub ticket: &'static str,
     /// The next release that has it.

@@ -15,8 +15,6 @@ mod verb;
 
 pub use batch::{Batch, BatchKind, LogRecord};
 pub use client::{ClientRun, Part};
-#[doc(hidden)]
-pub use command::ToolRun as Command;
 pub use command::{Exit, ToolRun};
 pub use disk::{Checkpoint, Disk, EpochEntry, Fields, MetadataRecord, RecordKey};
 pub use disk_faults::{
@@ -29,14 +27,10 @@ pub use observed::{Observed, PartitionState};
 pub use value::{expand, shorten};
 
 use sim_core::Span;
-#[doc(hidden)]
-pub use sim_core::Span as Micros;
 
 pub use crate::scenario::event::Isolation;
 pub use content::{Block, Content, Recording};
 pub use models::message::Acks;
-#[doc(hidden)]
-pub use sim_tools::command::ProduceResult as Answer;
 pub use sim_tools::command::process::Process;
 pub use sim_tools::command::{Input, ProduceResult};
 pub use sim_tools::ids::{Leader, LeaderEpoch, NodeId, Offset, TopicPartition};

@@ -14,9 +14,7 @@ use super::schema::{Scenario, Topic};
 use super::settings::{node_setting, topic_setting};
 
 /// The setting of KIP-966 that no release has, and the switch that stands for it.
-#[doc(hidden)]
 pub const UNCLEAN_RECOVERY: &str = "unclean.recovery.strategy";
-#[doc(hidden)]
 pub const RECOVERY_SWITCH: &str = "unclean_recovery_strategy";
 
 pub fn is_switch(key: &str) -> bool {
@@ -43,7 +41,6 @@ pub fn switch_of(scenario: &Scenario, key: &str) -> Option<String> {
 }
 
 /// Returns the value that a switch has in a preset.
-#[doc(hidden)]
 pub fn switch_in(name: &str, key: &str) -> Option<String> {
     let of_nodes = preset(name)?.features.words();
     let of_quorums = raft::Rules::of_preset(name).words().into_iter();
@@ -72,7 +69,6 @@ pub fn changed(scenario: &Scenario, changes: &BTreeMap<String, ConfigValue>) -> 
 
 impl Scenario {
     /// Returns the value of `unclean.recovery.strategy`, unless it is off as in each release.
-    #[doc(hidden)]
     pub fn unclean_recovery(&self) -> Option<String> {
         let strategy = self.switches.get(RECOVERY_SWITCH).map(switch_value);
         strategy.filter(|strategy| strategy != "off")

@@ -8,7 +8,7 @@ mod disks;
 use serde::{Deserialize, Serialize};
 use sim_text::input::time_span::TimeSpan;
 use sim_tools::command::steps::is_first;
-use sim_tools::groups::coordinator::Protocol;
+use sim_tools::groups::Protocol;
 
 use crate::scenario::config_value::ConfigValue;
 use crate::scenario::defaults::is_default;

@@ -5,10 +5,6 @@ use sim_text::input::time_span::TimeSpan;
 
 use crate::scenario::schema::{NodeId, PartitionIndex, Topic};
 
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::Extension as Room;
-
 /// An addition to the configuration of a running cluster, which `sim` writes into `grown`. It is unused until a command uses it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename = "Room", deny_unknown_fields)]

@@ -64,23 +64,12 @@ pub fn load_file(path: &FilePath, names: &Names<'_>) -> Result<Loaded, Vec<Diagn
 ///
 /// No error quotes a file that is no scenario, because steps or a lab from a stranger can name any file of this machine.
 pub fn load(file: &str, bytes: &[u8], names: &Names<'_>) -> Result<Loaded, Vec<Diagnostic>> {
-    load_with(file, bytes, names, None)
-}
-
-/// Like [`load`], with another release for a file that names none.
-#[doc(hidden)]
-pub fn load_with(
-    file: &str,
-    bytes: &[u8],
-    names: &Names<'_>,
-    release: Option<&str>,
-) -> Result<Loaded, Vec<Diagnostic>> {
     if bytes.len() > FILE_BYTES_MAX {
         let problem = Diagnostic::error(Kind::Scenario, &say::FILE_TOO_LARGE).in_file(file);
         return Err(vec![problem.note(&say::NOTE_NOTHING_READ)]);
     }
     let decoded = encoding::decode(file, Kind::Scenario, bytes).map_err(|problem| vec![*problem])?;
-    load_text(file, &decoded, names, release).map_err(|problems| {
+    load_text(file, &decoded, names).map_err(|problems| {
         // The errors about an empty file and about a trace have nothing of the text.
         if problems.iter().all(|problem| problem.source.is_empty()) || is_meant_as_scenario(&decoded) {
             return problems;
@@ -106,7 +95,7 @@ fn is_meant_as_scenario(text: &str) -> bool {
     code.trim_start_matches("Scenario").starts_with('(') && (has_cluster || has_broker_ids || is_only_begun)
 }
 
-fn load_text(file: &str, decoded: &str, names: &Names<'_>, release: Option<&str>) -> Result<Loaded, Vec<Diagnostic>> {
+fn load_text(file: &str, decoded: &str, names: &Names<'_>) -> Result<Loaded, Vec<Diagnostic>> {
     let text = &*encoding::ron(file, Kind::Scenario, decoded).map_err(|problem| vec![*problem])?;
     let source = Source { file, text };
     let outline = Outline::of(text);
@@ -124,7 +113,7 @@ fn load_text(file: &str, decoded: &str, names: &Names<'_>, release: Option<&str>
         let names_release = ["preset", "release"]
             .iter()
             .any(|field| outline.has_fields(text, &[field]));
-        if let Some(release) = release.filter(|_| !names_release) {
+        if let Some(release) = names.default_release.filter(|_| !names_release) {
             release.clone_into(&mut scenario.preset);
         }
         resolve_release(scenario, names);

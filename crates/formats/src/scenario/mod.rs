@@ -6,6 +6,7 @@
 //!
 //! let names = Names {
 //!     presets: &["kraft-3.9", "kraft-4.3"],
+//!     default_release: None,
 //!     properties: &["no-committed-loss"],
 //!     witnesses: &[],
 //!     switches: &[],
@@ -61,9 +62,4 @@ pub mod validate;
 
 pub use faults::{CONSUMER_FAULTS, RACE};
 
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::extension as room;
-/// The paths of these modules in earlier releases. They are in [`input`](sim_text::input).
-pub use sim_text::input::{diagnostic, messages, path, quote as shell, render, source, text, time_span};
 pub use syntax::{PROBLEMS_MAX, ron_options};

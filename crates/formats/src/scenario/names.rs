@@ -8,6 +8,8 @@ pub use sim_text::input::spelling::{Listing, UnknownName, did_you_mean, listed, 
 #[derive(Clone, Copy, Debug)]
 pub struct Names<'a> {
     pub presets: &'a [&'a str],
+    /// The release for a file that names none. `None` stands for the newest one.
+    pub default_release: Option<&'a str>,
     pub properties: &'a [&'a str],
     pub witnesses: &'a [&'a str],
     /// Switches with their values.

@@ -4,13 +4,14 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use models::config::TimeModel;
 use models::terms::{ControllerId, Fault, Node};
+use sim_tools::command::Nodes;
 use sim_tools::command::process::Process;
-use sim_tools::command::{HasNodes, Nodes};
 
 use crate::scenario::schema::{Control, NodeId, PlacementOrder, RackAwareness, Scenario};
 
-impl HasNodes for Scenario {
-    fn nodes(&self) -> Nodes {
+impl Scenario {
+    /// Returns the brokers and the dedicated controllers, with the names that commands use for them.
+    pub fn nodes(&self) -> Nodes {
         let controllers = match &self.control {
             Control::Kraft { controllers } => Some(&controllers[..]),
             Control::KraftCombined { .. } => Some(&[][..]),
@@ -27,9 +28,7 @@ impl HasNodes for Scenario {
             .with_permanent(permanent.copied())
             .with_log_dirs(self.log_dirs())
     }
-}
 
-impl Scenario {
     /// Returns the paths in the setting `log.dirs`. Without it, each broker has one directory.
     pub fn log_dirs(&self) -> Vec<String> {
         let paths = self

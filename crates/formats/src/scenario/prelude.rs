@@ -7,7 +7,6 @@ use super::faults::Faults;
 
 /// A run that a search continues. No file has one, because a trace begins with its steps instead.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Prelude {
     pub decisions: Vec<Decision<Kafka>>,
     /// The faults and the commands of these decisions.

@@ -99,13 +99,6 @@ impl Scenario {
         self.default_of(UNCLEAN) == Some("true")
     }
 
-    /// Returns true if some topic allows unclean elections only because that is the default of the release.
-    pub fn has_topic_with_unclean_default(&self) -> bool {
-        let has_default = |topic| self.topic_setting(topic, UNCLEAN).is_none();
-        self.is_unclean_by_default()
-            && (self.all_topics().any(has_default) || self.creates_internal_topics() && self.setting(UNCLEAN).is_none())
-    }
-
     /// Keeps the behaviour of a run that was recorded before rules revision 6: clean elections and the automatic election of
     /// preferred leaders in each release, and followers that stay outside the first ISR.
     pub fn keep_earlier_defaults(&mut self) {

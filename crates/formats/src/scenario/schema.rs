@@ -249,7 +249,6 @@ pub enum RackAwareness {
 
 /// The default of `unclean.leader.election.enable`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum UncleanDefault {
     /// That of the release: on before 0.11, and off since then (KIP-106).
     #[default]

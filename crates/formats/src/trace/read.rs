@@ -11,11 +11,12 @@ use serde::{Deserialize, Deserializer};
 use sim_core::trace::Decision;
 use sim_core::{Action, Digest};
 use sim_text::encoding;
-use sim_text::input::diagnostic::{Diagnostic, Kind};
+use sim_text::input::diagnostic::{Diagnostic, Kind, Severity};
 use sim_text::input::messages as say;
 use sim_text::input::outline::{Flaw, Outline};
 use sim_text::input::quote::quoted;
 use sim_text::input::source::{Source, pointed};
+use sim_text::input::text::Text;
 
 use super::{
     FORMAT_VERSION, Header, KAFKA_ORDER_REVISION, LOCK_STEP_REVISION, RACK_AWARE_REVISION, Replay, TraceFile,
@@ -30,7 +31,6 @@ use crate::scenario::load::{check, check_names};
 use crate::scenario::ron_options;
 use crate::scenario::schema::{Clock, Scenario};
 use crate::scenario::syntax::explain_flaw;
-use crate::scenario::{diagnostic::Severity, text::Text};
 
 /// Fields of a trace file.
 const FIELDS: &[&str] = &[

@@ -64,13 +64,3 @@ pub use source::{Change, Marks};
 pub use tally::Stopped;
 
 pub use crate::interned::search::search;
-
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::BfsOptions as Compact;
-#[doc(hidden)]
-pub use self::SearchError as Trouble;
-#[doc(hidden)]
-pub use self::SearchReport as CompactReport;
-#[doc(hidden)]
-pub use self::SearchVerdict as CompactVerdict;

@@ -1,8 +1,6 @@
 //! The result of a search.
 
 use super::tally::{Found, Names, Stopped};
-use crate::search::{Extent, Report, Trace, Verdict, Why};
-use crate::system::System;
 
 /// Verdict and counts.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -91,48 +89,6 @@ impl<A> SearchReport<A> {
             memory: tally.memory,
             unsaved: found.unsaved,
             levels: found.tally.levels,
-        }
-    }
-
-    /// Converts the report of a [`Search`](crate::Search), for existing users. `actions` returns the steps of a trace.
-    #[doc(hidden)]
-    pub fn of<S: System>(report: Report<S>, actions: impl Fn(&Trace<S>) -> Vec<A>) -> Self {
-        let unfinished = match report.extent {
-            Extent::Partial(unfinished) => Some(unfinished),
-            Extent::Whole | Extent::ToViolation => None,
-        };
-        let depth = report.depth();
-        let properties = report.properties.iter().map(|property| Counted {
-            name: property.name,
-            violating_states: property.violating_states,
-            violating_steps: property.violating_steps,
-        });
-        let witnesses = report.witnesses.iter().map(|witness| (witness.name, witness.depth));
-        SearchReport {
-            states: report.states as u64,
-            transitions: report.transitions,
-            complete_to: unfinished.map_or(Some(depth), |unfinished| unfinished.complete_to),
-            frontier: unfinished.map_or(0, |unfinished| unfinished.frontier as u64),
-            digest: report.digest,
-            properties: properties.collect(),
-            witnesses: witnesses.collect(),
-            kinds: report.kinds,
-            exact: true,
-            memory: 0,
-            unsaved: None,
-            levels: report.levels,
-            verdict: match report.verdict {
-                Verdict::Holds => SearchVerdict::Holds,
-                Verdict::Violated { property, trace } => SearchVerdict::Violated {
-                    property,
-                    trace: actions(&trace),
-                },
-                Verdict::Inconclusive(unfinished) => SearchVerdict::Inconclusive(match unfinished.why {
-                    Why::MaxStates => Stopped::MaxStates,
-                    Why::MaxDepth => Stopped::MaxDepth,
-                    Why::Interrupted => Stopped::Interrupted,
-                }),
-            },
         }
     }
 

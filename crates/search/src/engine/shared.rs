@@ -10,7 +10,7 @@ use super::moves::Moves;
 use super::parents::Siblings;
 use super::phases::Phases;
 use super::register::Register;
-use super::source::{JudgeAtRest, NewSource, Visit, World};
+use super::source::{JudgeAtRest, NewSource, World};
 use super::tally::Counts;
 
 /// A successor that may be new.
@@ -86,7 +86,6 @@ pub(super) struct Shared<'w> {
     pub(super) has_chains: bool,
     /// Whether whole states are compared.
     pub(super) is_exact: bool,
-    pub(super) visit: Option<Visit<'w>>,
     pub(super) at_rest: Option<JudgeAtRest<'w>>,
     pub(super) source: NewSource<'w>,
     pub(super) register: CachePadded<Mutex<Register>>,
@@ -116,7 +115,6 @@ impl<'w> Shared<'w> {
             has_images: world.has_images,
             has_chains: world.has_chains,
             is_exact: exact,
-            visit: world.visit,
             at_rest: world.at_rest,
             source: world.source,
             register: CachePadded(Mutex::new(Register::new(Moves::new(world.width, world.budget)))),

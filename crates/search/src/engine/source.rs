@@ -21,9 +21,6 @@ pub struct Marks {
 /// Returns the properties that a quiescent state violates.
 pub(crate) type JudgeAtRest<'w> = &'w (dyn Fn(&[u32]) -> u32 + Sync);
 
-/// Receives each stored state.
-pub(crate) type Visit<'w> = &'w (dyn Fn(&[u32]) + Sync);
-
 /// Creates the source of one thread. All sources of a world have the same IDs.
 pub(crate) type NewSource<'w> = Box<dyn Fn() -> Box<dyn Source + 'w> + Sync + 'w>;
 
@@ -41,7 +38,6 @@ pub(crate) struct World<'w> {
     pub(crate) has_images: bool,
     /// Whether some steps go first.
     pub(crate) has_chains: bool,
-    pub(crate) visit: Option<Visit<'w>>,
     /// `None` without properties of quiescent states.
     pub(crate) at_rest: Option<JudgeAtRest<'w>>,
     /// Answers all other questions.

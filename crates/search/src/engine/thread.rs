@@ -316,7 +316,6 @@ impl<'s, 'w> Thread<'s, 'w> {
         if violated | unfinished != 0 {
             violates(violated | unfinished);
         }
-        self.visit();
         let (fingerprint, sums) = self.sums(head, candidate.outcome, links);
         let second = match (self.shared.has_images, self.shared.has_chains) {
             (true, _) => sums.image,
@@ -338,7 +337,6 @@ impl<'s, 'w> Thread<'s, 'w> {
         self.list.clear();
         let violated = self.judge_all();
         self.all_moves();
-        self.visit();
         let mut block = Block::default();
         block.push(Head::new(sums.own, sums.image, violated != 0), &self.state, &self.list);
         (fingerprint, block, violated | self.judge_at_rest())
@@ -362,12 +360,6 @@ impl<'s, 'w> Thread<'s, 'w> {
             self.open.push(saved.head(at).copied(), &self.state, &self.list);
         }
         self.open.take()
-    }
-
-    fn visit(&self) {
-        if let Some(visit) = self.shared.visit {
-            visit(&self.state);
-        }
     }
 
     fn judge_all(&mut self) -> u32 {

@@ -4,14 +4,12 @@
 //! |---|---|
 //! | `arena` | the IDs of values, operations and steps |
 //! | [`reduction`] | steps that a search takes at once |
-//! | `observed` | the values that properties see in a search |
 //! | `plan` | the offers of a value, as IDs |
 //! | `memory` | tables of IDs |
 //! | `graph` | all states and steps in memory; endless fair runs |
 //! | `successors` | the successors of a state, as differences to it |
 //! | `states`, `search` | states as arrays of IDs; runs the engine on them |
 //! | `symbolic` | the world for the search over sets of states |
-//! | `retired` | items of an earlier release, without effect |
 //! | `system` | the world as a [`System`](crate::System), for searches in any order |
 //! | `worker` | the cache of one thread: offers, outcomes of steps, results of operations, verdicts |
 //!
@@ -23,10 +21,8 @@ mod arena;
 mod fair_cycle;
 mod graph;
 mod memory;
-mod observed;
 mod plan;
 pub mod reduction;
-mod retired;
 pub(crate) mod search;
 mod states;
 mod successors;
@@ -40,21 +36,10 @@ use sim_core::{Action, Failure, Instance, Model, Offer, Offers, Op, Registered, 
 use crate::engine::Marks;
 use arena::{Arena, Code};
 pub use graph::{Graph, Lasso, Told, TooLarge};
-pub use observed::{Missed, Observed};
 pub use reduction::AtOnce;
 pub use successors::Successors;
 pub use system::{Ids, InternedSystem, Numbered};
 pub use worker::Worker;
-
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::QuiescentCheck as Resting;
-#[doc(hidden)]
-pub use self::WitnessFn as Witnessing;
-#[doc(hidden)]
-pub use self::reduction as at_once;
-#[doc(hidden)]
-pub use self::retired::{dead, dead::DeadParts, first, first::GoFirst};
 
 /// Names of the kinds of actions, in the order of [`Action`].
 pub(crate) const KINDS: [&str; 5] = ["deliver", "deliver late", "fire", "command", "environment"];
@@ -242,12 +227,6 @@ impl<'c, M: Shareable> Interned<'c, M> {
         let sources = sources.map(|(at, _)| at).collect();
         self.at_once = Some((steps, sources));
         self
-    }
-
-    /// Returns the same world with all states.
-    #[must_use]
-    pub fn without_steps_at_once(self) -> Self {
-        Self { at_once: None, ..self }
     }
 
     /// Returns the same world, in which a state and its image count as one. This is sound only if each step and each property has an

@@ -5,7 +5,6 @@ use std::ops::ControlFlow;
 use sim_core::trace::Decision;
 
 use super::{Interned, KINDS, Shareable};
-use crate::engine::source;
 use crate::engine::tally::Names;
 use crate::engine::walk;
 use crate::engine::{BfsOptions, SearchError, SearchReport, Space};
@@ -33,16 +32,7 @@ pub fn search<M: Shareable>(
     watch: &mut dyn FnMut(Progress) -> ControlFlow<()>,
 ) -> Result<SearchReport<Decision<M>>, SearchError> {
     let at_rest = |state: &[u32]| space.violated_at_rest(state);
-    search_world(bounds, space, space.searched(&at_rest), watch)
-}
-
-/// Searches `world`, which `space` has returned.
-pub(crate) fn search_world<M: Shareable>(
-    bounds: &BfsOptions,
-    space: &Interned<'_, M>,
-    world: source::World<'_>,
-    watch: &mut dyn FnMut(Progress) -> ControlFlow<()>,
-) -> Result<SearchReport<Decision<M>>, SearchError> {
+    let world = space.searched(&at_rest);
     let names = space.names.len().max(space.witnesses.len());
     assert!(names <= 32, "a set of properties or witnesses has 32 bits");
     let (found, steps) = walk::search(bounds, world, watch)?;

@@ -604,20 +604,6 @@ impl<M: Shareable> Worker<M> {
         Marks { violated, reached: 0 }
     }
 
-    /// Returns each instance of a property with all values on which this worker has checked it.
-    pub(super) fn judged(&self) -> impl Iterator<Item = (usize, [u32; 3])> {
-        let instances = self.verdicts.iter().enumerate();
-        instances.flat_map(|(at, verdicts)| verdicts.keys().map(move |values| (at, *values)))
-    }
-
-    /// Returns each operation with all values to which this worker has applied it.
-    pub(super) fn operated(&self) -> impl Iterator<Item = (u32, u32)> {
-        (0..).zip(&self.operations).flat_map(|(op, operation)| {
-            let known = (0..).zip(&operation.results).filter(|(_, done)| done.id != UNKNOWN);
-            known.map(move |(value, _)| (op, value))
-        })
-    }
-
     /// Returns the bit of this instance of a property if it is violated, and else 0.
     fn verdict(&mut self, space: &Interned<'_, M>, state: &[u32], at: u32) -> u32 {
         let placed = &space.instances[at as usize];

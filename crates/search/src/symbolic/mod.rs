@@ -22,13 +22,11 @@ mod cells;
 mod cycles;
 mod diagram;
 mod labels;
-#[doc(hidden)]
 pub mod limits;
 mod open_node;
 mod paths;
 pub mod phases;
 mod properties;
-#[doc(hidden)]
 pub mod run;
 mod saturation;
 pub mod source;

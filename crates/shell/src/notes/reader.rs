@@ -44,7 +44,6 @@ impl NotesFormat {
 
 /// The commands of a file, and its lines that do not run.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Notes {
     /// The commands and the comments between them.
     pub commands: Vec<EnteredCommand>,

@@ -32,7 +32,6 @@ const USUAL_NAMES: &str = "data logs log kafka kafka-data kafka-logs kraft-combi
 
 /// A path in the log directories of a broker.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct DataPath {
     /// `None` if each broker has this path, and the command names none of them.
     pub broker: Option<NodeId>,

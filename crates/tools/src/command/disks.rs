@@ -34,7 +34,6 @@ use crate::ids::{NodeId, TopicPartition};
 
 /// A change of the files of a broker.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum DiskCommand {
     /// `.disk damage kafka1 t-0 22`
     Replica(NodeId, TopicPartition, ReplicaChange),
@@ -46,7 +45,6 @@ pub enum DiskCommand {
 
 /// A change that names a replica.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum ReplicaChange {
     Fault(FileFault),
     /// Removes a checkpoint file from the directory of the replica.

@@ -28,7 +28,6 @@ pub const DISK_BYTES: u64 = 10 << 30;
 
 /// A program that changes files in the log directories of brokers.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct FileCommand {
     pub operation: Operation,
     pub paths: Vec<DataPath>,
@@ -36,7 +35,6 @@ pub struct FileCommand {
 
 /// What a program does to each of its files.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Operation {
     /// `rm`
     Remove { is_recursive: bool, is_forced: bool },

@@ -2,7 +2,7 @@
 //!
 //! An event of a script and an operator's action in a trace both become one of these lines.
 
-use std::ops::{Deref, Range};
+use std::ops::Range;
 
 use models::config::Config;
 use models::levels::UpdateKind;
@@ -13,19 +13,6 @@ use serde_json::{Value, json};
 
 use super::words::Words;
 use crate::ids::{NodeId, PartitionIndex};
-
-/// A description of a topic. The topic of a scenario, which a higher crate defines, is one.
-pub trait TopicDescription {
-    /// Returns the line that creates the topic with the replicas that it has in a configuration, if it is in there.
-    fn creation(&self, config: &Config) -> Option<Words>;
-}
-
-// A generic argument gets no deref coercion, and callers pass `&&Topic`, too.
-impl<P: Deref<Target: TopicDescription>> TopicDescription for P {
-    fn creation(&self, config: &Config) -> Option<Words> {
-        (**self).creation(config)
-    }
-}
 
 /// Returns the line that elects the leaders of these partitions. `election_type` is `preferred` or `unclean`.
 pub fn elect(election_type: &str, topic: &str, partitions: Range<u32>) -> Words {

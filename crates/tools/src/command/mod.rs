@@ -57,7 +57,7 @@ use tools::ToolCall;
 pub use crate::ids;
 pub use crate::tools::produced::ProduceResult;
 pub use context::{Context, ReadFile};
-pub use names::{Contained, HasNodes, Nodes};
+pub use names::{Contained, Nodes};
 pub use words::program_name;
 pub use words::{Input, Words};
 use words::{time, usage};

@@ -17,7 +17,6 @@
 //!   name that no container has. Other wrong advertised addresses do not make it fail.
 
 use std::collections::BTreeMap;
-use std::ops::Deref;
 
 use models::terms::disks::DirectoryIndex;
 
@@ -57,25 +56,7 @@ pub enum Contained {
     Other(String),
 }
 
-/// A description of a cluster that names its nodes. The scenario, which a higher crate defines, is one.
-pub trait HasNodes {
-    /// Returns the brokers and the dedicated controllers.
-    fn nodes(&self) -> Nodes;
-}
-
-// A generic argument gets no deref coercion, and callers pass `&&Scenario` or `&Rc<Scenario>`, too.
-impl<P: Deref<Target: HasNodes>> HasNodes for P {
-    fn nodes(&self) -> Nodes {
-        (**self).nodes()
-    }
-}
-
 impl Nodes {
-    /// Returns the nodes of a scenario.
-    pub fn of(scenario: &impl HasNodes) -> Self {
-        scenario.nodes()
-    }
-
     /// Returns these brokers and dedicated controllers. `None` is a cluster with ZooKeeper.
     pub fn new(brokers: &[NodeId], controllers: Option<&[NodeId]>) -> Self {
         let mut brokers = brokers.to_vec();

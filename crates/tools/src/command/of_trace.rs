@@ -6,7 +6,7 @@ use models::terms::actions::Event as Happening;
 use sim_core::Action;
 
 use super::Command;
-use super::lines::{self, TopicDescription};
+use super::lines;
 use super::process::{Process, ProcessChange, ProcessCommand};
 
 impl Command {
@@ -27,10 +27,5 @@ impl Command {
             vec![Process::Node(*id)],
             names,
         )))
-    }
-
-    /// Returns the command that creates a topic with the replicas that it has in a configuration.
-    pub fn creating(config: &Config, topic: &impl TopicDescription) -> Option<Self> {
-        topic.creation(config)?.try_into().ok()
     }
 }

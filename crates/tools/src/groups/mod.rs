@@ -13,8 +13,3 @@ mod settings;
 pub use assignor::{Assignor, Library};
 pub use models::coordinator::group::assignor;
 pub use settings::{Protocol, Times};
-
-/// The path of these types in earlier releases.
-pub mod coordinator {
-    pub use super::settings::{Protocol, Times};
-}

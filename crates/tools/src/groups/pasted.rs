@@ -8,9 +8,6 @@ use sim_text::encoding;
 use crate::tools::pasted::{Fault, UnreadLine, is_prompt};
 use crate::tools::{PartitionIndex, TopicPartition};
 
-#[doc(hidden)]
-pub use self::PastedGroups as Pasted;
-
 /// Columns that each table has.
 const NEEDED: [&str; 5] = ["TOPIC", "PARTITION", "CURRENT-OFFSET", "LOG-END-OFFSET", "LAG"];
 /// Other columns, of some releases.

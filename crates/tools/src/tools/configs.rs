@@ -20,9 +20,6 @@ pub use names::MESSAGE_FORMAT;
 pub use names::{is_dynamic, is_topic_setting, on_topics, type_number};
 pub use tiers::tier_refusal;
 
-#[doc(hidden)]
-pub use self::ClusterConfigs as Given;
-
 /// Selects the settings that `--describe` lists.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Listing {
@@ -111,10 +108,6 @@ pub fn unknown_broker(edition: KafkaRelease, id: BrokerId, arguments: &str) -> T
     ];
     ToolOutput::failure(vec![format!("Dynamic configs for broker {id} are:")], lines)
 }
-
-#[deprecated(note = "renamed to `ConfigRefusal`")]
-#[allow(missing_docs)]
-pub type Refusal = ConfigRefusal;
 
 #[cfg(test)]
 mod tests {

@@ -27,10 +27,6 @@ pub enum Scope {
     Named,
 }
 
-#[deprecated(note = "renamed to `ElectionResult`")]
-#[allow(missing_docs)]
-pub type Answer = ElectionResult;
-
 /// The controller's response for one partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ElectionResult {

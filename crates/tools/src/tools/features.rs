@@ -95,13 +95,8 @@ pub fn metadata_version_name(level: u16) -> String {
 }
 
 /// Returns the output of `kafka-features describe` for a new cluster. `epoch` is the metadata offset of the responding
-/// broker.
-pub fn describe(edition: KafkaRelease, epoch: i64) -> ToolOutput {
-    describe_with(edition, epoch, 0)
-}
-
-/// Like [`describe`], with this level of `kraft.version`. It is 1 if the voters can change (KIP-853).
-pub fn describe_with(edition: KafkaRelease, epoch: i64, kraft_version: u16) -> ToolOutput {
+/// broker. `kraft_version` is 1 if the voters can change (KIP-853).
+pub fn describe(edition: KafkaRelease, epoch: i64, kraft_version: u16) -> ToolOutput {
     let finalized = |feature: &Feature| match feature.name {
         KRAFT_VERSION => Feature {
             finalized_level: kraft_version,
@@ -190,7 +185,7 @@ mod tests {
     #[test]
     fn releases_before_4_3_part_the_columns_by_tabs() {
         assert_eq!(
-            describe(KafkaRelease::Kraft3_9, 7).stdout[1],
+            describe(KafkaRelease::Kraft3_9, 7, 0).stdout[1],
             "Feature: metadata.version\tSupportedMinVersion: 3.0-IV1\tSupportedMaxVersion: 3.9-IV0\t\
              FinalizedVersionLevel: 3.9-IV0\tEpoch: 7"
         );

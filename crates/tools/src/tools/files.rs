@@ -3,9 +3,6 @@
 use super::ToolOutput;
 use super::dump_log::TIME;
 
-#[doc(hidden)]
-pub use self::ListFormat as Listed;
-
 /// A file or a directory.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct File {

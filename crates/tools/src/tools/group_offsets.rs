@@ -8,15 +8,6 @@ use super::output::comma_list;
 use super::usage::{CONSUMER_GROUPS, misused};
 use super::{KafkaRelease, PartitionIndex, Release, ToolOutput, TopicPartition};
 
-#[doc(hidden)]
-pub use self::ResetOffsetsError as Unreset;
-
-#[doc(hidden)]
-pub use self::DeleteOffsetError as Undeletable;
-
-#[doc(hidden)]
-pub use self::DeleteGroupError as Undeleted;
-
 /// The offsets of each group.
 pub type GroupOffsets = BTreeMap<String, BTreeMap<TopicPartition, i64>>;
 

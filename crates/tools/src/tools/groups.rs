@@ -6,12 +6,6 @@ use super::java_hash::{InitialTable, hash_map_order, scala_map_order, string_has
 use super::output::comma_list;
 use super::{KafkaRelease, Release, ToolOutput, TopicPartition};
 
-#[doc(hidden)]
-pub use super::group_offsets::{DeleteGroupError, adjusted, reset_unsaid};
-
-#[doc(hidden)]
-pub use self::DeleteGroupError as Undeleted;
-
 /// A group with everything that the tool prints.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GroupView {

@@ -37,13 +37,5 @@ pub mod view;
 pub use release::{ControlPlane, Dialect, KafkaRelease, Release};
 
 pub use crate::ids;
-#[doc(hidden)]
-pub use ids::PartitionIndex as PartitionId;
 pub use ids::{BrokerId, DirectoryId, LeaderEpoch, Offset, PartitionIndex, TopicId, TopicPartition};
 pub use output::ToolOutput;
-
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::KafkaRelease as Edition;
-#[doc(hidden)]
-pub use self::release as edition;

@@ -33,9 +33,6 @@ use rows::pieces;
 use unread::Problem;
 pub use unread::{Fault, UnreadLine};
 
-#[doc(hidden)]
-pub use self::PastedTopics as Pasted;
-
 /// The parsed content of a paste.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PastedTopics {
@@ -73,7 +70,6 @@ pub struct TopicHead {
 
 /// The facts that only some pastes show.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Coverage {
     /// The columns of the partition that has the least of them. An empty `elr` is a fact only if they are listed.
     pub elr: ElrColumns,

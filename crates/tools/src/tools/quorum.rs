@@ -8,9 +8,6 @@ use crate::ids::DirectoryId;
 use crate::tools::output::{ToolOutput, table};
 use crate::tools::release::{KafkaRelease, Release};
 
-#[doc(hidden)]
-pub use self::VoterChangeError as Unchanged;
-
 /// Printed for a number that the leader does not have.
 const UNKNOWN: i64 = -1;
 
@@ -93,16 +90,11 @@ impl Quorum {
 
     /// Returns the output of `kafka-metadata-quorum describe --replication` for a state without a clock.
     pub fn replication(&self) -> ToolOutput {
-        self.replication_at(&FetchTimes::new())
+        self.replication_at(&FetchTimes::new(), &FetchTimes::new())
     }
 
-    /// Like [`Self::replication`], with the times of a run.
-    pub fn replication_at(&self, times: &FetchTimes) -> ToolOutput {
-        self.replication_with(times, times)
-    }
-
-    /// Like [`Self::replication_at`], with separate times of observers. A voter with a new disk has a row of each kind.
-    pub fn replication_with(&self, of_voters: &FetchTimes, of_observers: &FetchTimes) -> ToolOutput {
+    /// Like [`Self::replication`], with the times of a run. A voter with a new disk has a row as a voter and one as an observer.
+    pub fn replication_at(&self, of_voters: &FetchTimes, of_observers: &FetchTimes) -> ToolOutput {
         let head = [
             "NodeId",
             "DirectoryId",

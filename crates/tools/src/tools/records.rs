@@ -5,9 +5,6 @@ use models::message::Code;
 use super::{ControlPlane, KafkaRelease, PartitionIndex, Release, ToolOutput, TopicPartition};
 use crate::tools::produced::ProduceResult;
 
-#[doc(hidden)]
-pub use self::DeleteRecordsResult as Deleted;
-
 /// The result for one partition.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum DeleteRecordsResult {

@@ -6,10 +6,6 @@ use crate::tools::java_hash::IsrSet;
 
 pub use models::rules::ControlPlane;
 
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::KafkaRelease as Edition;
-
 /// Feature releases whose tools were recorded, oldest first. The last one also stands for all later releases.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Release {

@@ -8,9 +8,6 @@ use timeout::timed_out;
 pub use timeout::{AdminCall, Timeout, TimeoutPhase, connection_warning};
 use timeout::{EXECUTION, logged};
 
-#[doc(hidden)]
-pub use self::TimeoutPhase as Waited;
-
 /// Reasons why a command had no effect.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Failure {
@@ -19,10 +16,6 @@ pub enum Failure {
     /// The cluster did not respond.
     TimedOut(Timeout),
 }
-
-#[deprecated(note = "renamed to `TopicRefusal`")]
-#[allow(missing_docs)]
-pub type Refusal = TopicRefusal;
 
 /// An error in a command. Messages that were not recorded are from Kafka's source.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -2,24 +2,12 @@
 
 pub use models::coordinator::TxnResult;
 
-/// The name of [`TxnResult`] in earlier releases.
-#[deprecated(note = "renamed to `TxnResult`")]
-pub type Outcome = TxnResult;
 pub use models::coordinator::txn::TransactionState;
 pub use models::library::transactional::CallResult as Answer;
 
 use super::java_hash::{InitialTable, bucket, hash_map_order, string_hash, topic_partition_hash};
 use super::output::{refuse, table};
 use super::{ToolOutput, TopicPartition};
-
-#[doc(hidden)]
-pub use self::TransactionListing as Listed;
-
-#[doc(hidden)]
-pub use self::TransactionDescription as Described;
-
-#[doc(hidden)]
-pub use self::HangingTransaction as Hanging;
 
 /// A row of `list`.
 #[derive(Clone, Debug, PartialEq, Eq)]

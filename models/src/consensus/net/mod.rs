@@ -14,10 +14,6 @@ pub use offers::{of_links, of_process, of_queue, on_queue};
 
 pub use crate::terms::members::{Epoch, Lane, NodeId, NodeSet, Waiting};
 
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::LinkHealing as Healing;
-
 /// Names of the slots, in canonical order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub enum Slot {
@@ -71,10 +67,6 @@ impl Slot {
         }
     }
 }
-
-#[deprecated(note = "renamed to `MemberEvent`")]
-#[allow(missing_docs)]
-pub type Event = MemberEvent;
 
 /// Events of the environment: process lifecycle, faults, and their end.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]

@@ -11,10 +11,6 @@ use crate::message::raft::VoterKey;
 use crate::terms::members::{Epoch, NodeId, NodeSet};
 use crate::terms::{Directory, Offset};
 
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::DelayedFetch as Parked;
-
 /// The file `quorum-state`. Kafka: `QuorumStateData`.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
 pub struct QuorumState {

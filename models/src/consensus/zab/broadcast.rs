@@ -7,10 +7,6 @@ use super::{Context, Fact, Side};
 use crate::message::zab::{Content, Msg, Txn, Zxid};
 use crate::terms::members::{Epoch, NodeId, NodeSet};
 
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::on_new_leader_ack as on_synced;
-
 impl Side<'_> {
     /// Returns the end of the log that this server acknowledges.
     fn acknowledged(&self, cx: &Context<'_>) -> u16 {

@@ -12,12 +12,6 @@ use crate::terms::members::{Lane, NodeId};
 pub use super::Client;
 pub use super::session::Place;
 
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::on_connect_to as on_go;
-#[doc(hidden)]
-pub use self::on_read_response as on_shown;
-
 /// Offers the actions of the client. It can write while an earlier write is in flight. Moving to another server drops all requests in
 /// flight, except those that the previous server has already forwarded.
 pub(super) fn of_client(config: &Config, client: &Client, out: &mut Offers<'_, Zab>) {

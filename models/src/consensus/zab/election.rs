@@ -13,14 +13,6 @@ use crate::consensus::net::{Mark, Slot};
 use crate::message::zab::{Msg, Tip, Txn};
 use crate::terms::members::{Epoch, Lane, NodeId, NodeSet, Waiting};
 
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::on_follower_info as on_info;
-#[doc(hidden)]
-pub use self::on_leader_found as on_lead;
-#[doc(hidden)]
-pub use self::on_peer_closed as on_bye;
-
 impl Side<'_> {
     /// Returns the position of this server's history.
     pub(super) fn tip(&self) -> Tip {

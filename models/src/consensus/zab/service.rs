@@ -8,10 +8,6 @@ use crate::terms::members::NodeId;
 
 pub use super::connections::{Connection, Service};
 
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::on_validation_response as on_validated;
-
 /// Handles a connection request. ZooKeeper: `ZooKeeperServer.processConnectRequest`, `LearnerZooKeeperServer.revalidateSession`.
 pub fn on_connect(at: Side<'_>, cx: &mut Context<'_>, client: NodeId, seen: Zxid) {
     let is_behind = seen > last(at.log.tree());

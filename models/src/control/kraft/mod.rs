@@ -21,12 +21,6 @@ pub use crate::state::controlled_shutdowns::{ControlledShutdowns, Read};
 pub use crate::state::kraft::Controller;
 pub use crate::state::missed_heartbeats::MissedHeartbeats;
 
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::ControlledShutdowns as Departures;
-#[doc(hidden)]
-pub use self::MissedHeartbeats as Silences;
-
 /// Passes a request of a broker to its handler. `read` is how far the broker has read the metadata log.
 pub(crate) fn on_request(at: ControllerSide<'_>, cx: &mut Context<'_>, from: BrokerId, msg: &Msg, read: Read) {
     match msg {

@@ -25,10 +25,6 @@ use crate::{Context, Kafka};
 
 pub use crate::state::raft_host::QuorumController;
 
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::on_queued_requests as on_early;
-
 sim_core::footprint! { Kafka, Slot, Value;
     /// A controller with its raft member, for requests and timers.
     pub struct ActiveSide(me: NodeId) {

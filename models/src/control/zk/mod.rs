@@ -18,25 +18,17 @@ use crate::control::command_result;
 use crate::message::zookeeper::{Request, Watch, ZkResponse};
 use crate::message::{AlterPartition, Altered, Command, Msg};
 use crate::rules::{ExpiredController, ZkWriteFencing};
+use crate::state::broker::ControllerFence as Allegiance;
 use crate::state::{Slot, Value};
 use crate::terms::{BrokerEpoch, BrokerId, Code, Election, Node, Timer};
 
 pub(crate) use directories::on_storage_error;
 
 pub use crate::message::zk_control::{Fate, LeaderAndIsr, MetadataReason, Sender, StopReplica, UpdateMetadata};
-pub use crate::state::broker::ControllerFence;
 pub use crate::state::zk::{
     Active, ControllerEvent, KafkaController, Leaving, Phase, Plan, Planned, RequestPurpose, Resume, Session, Stop,
     Then,
 };
-
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::ControllerFence as Allegiance;
-#[doc(hidden)]
-pub use self::MetadataReason as Occasion;
-#[doc(hidden)]
-pub use self::RequestPurpose as Doing;
 
 sim_core::footprint! { crate::Kafka, Slot, Value;
     /// The controller on a broker.
@@ -54,7 +46,7 @@ sim_core::footprint! { crate::Kafka, Slot, Value;
 
 /// Clears the state in memory when the process ends.
 pub fn on_end(at: ControllerEndSide<'_>, _cx: &mut Context<'_>) {
-    *at.allegiance = ControllerFence::default();
+    *at.allegiance = Allegiance::default();
     *at.controller = KafkaController::default();
 }
 

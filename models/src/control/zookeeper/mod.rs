@@ -13,10 +13,6 @@ pub use writes::on_isr_write;
 pub use crate::message::zookeeper::{Changed, Order, Request, Stored, Watch, Write, ZkResponse};
 pub use crate::state::zookeeper::{Path, Znode, ZooKeeper};
 
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::on_quorum_restored as on_majority_back;
-
 sim_core::footprint! { crate::Kafka, Slot, Value;
     pub struct ZooKeeperSide() {
         tree: write ZooKeeper(),

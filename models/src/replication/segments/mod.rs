@@ -32,10 +32,6 @@ pub use settings::{LogSettings, WHOLE};
 
 use segment::Indexes;
 
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::LogScheduler as Upkeep;
-
 /// A file to delete, with its size.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Deleted {

@@ -73,22 +73,6 @@ impl LogFiles {
         Some(self.segments[0].base)
     }
 
-    /// Closes the active segment if it has records, because the local retention of a tiered log has rolled it.
-    pub fn roll_at_end(&mut self, settings: &LogSettings) {
-        if self.active().size > 0 {
-            self.roll(self.end(), settings, Indexes::TimeOnly);
-        }
-    }
-
-    /// Drops the segments that a tiered log has only in the remote store.
-    ///
-    /// Differs from Kafka: the local copy of a tiered segment disappears immediately. Kafka keeps it as `.deleted`
-    /// files for a while.
-    pub fn drop_below(&mut self, base: i64) {
-        let begun = self.segments.partition_point(|segment| segment.base <= base);
-        self.segments.drain(..begun.saturating_sub(1));
-    }
-
     /// Returns the log end offset.
     pub fn end(&self) -> i64 {
         let batches = self.segments.iter().rev().flat_map(|segment| segment.batches.last());

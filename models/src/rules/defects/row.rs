@@ -2,7 +2,6 @@
 
 /// A defect of Kafka.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Defect {
     /// The name that all commands use.
     pub name: &'static str,

@@ -15,7 +15,6 @@ use crate::terms::{Batch, LeaderEpoch, Offset, Records};
 
 /// The batches that a broker sends for one fetch. It validates none of them (rule 1).
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct FileSlice {
     /// The batches with the offsets and epochs that the file has.
     pub batches: SmallVec<[Batch; 1]>,

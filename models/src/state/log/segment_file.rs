@@ -9,7 +9,6 @@ use crate::terms::{Batch, LeaderEpoch, Offset};
 
 /// The `.log` file of a segment, with its index.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct SegmentFile {
     pub base: Offset,
     /// The batches, in the order of the file.
@@ -19,7 +18,6 @@ pub struct SegmentFile {
 
 /// A batch in a file.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct FileEntry {
     /// The batch as it was written. One that a power loss has torn has no records.
     pub batch: Batch,
@@ -34,7 +32,6 @@ pub struct FileEntry {
 /// batches a zeroed header also hides the batches up to the next entry, and a damaged offset can escape a recovery. This can hide
 /// more unreadable records on the same disk.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Index {
     Intact,
     Missing,
@@ -44,7 +41,6 @@ pub enum Index {
 
 /// The search for the first batch of a read has met a header that makes no sense (`CORRUPT_MESSAGE`).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct CorruptFile;
 
 impl FileEntry {

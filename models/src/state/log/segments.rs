@@ -35,7 +35,6 @@ pub struct LocalSegments {
 
 /// The state of a small file in the folder of a replica.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum TextFile {
     Intact,
     Missing,
@@ -114,11 +113,6 @@ impl LocalSegments {
     /// Returns all segments but the active one.
     pub fn closed(&self) -> impl Iterator<Item = LocalSegment> + '_ {
         self.all(self.active_base()).take(self.bases.len() - 1)
-    }
-
-    /// Whether a segment begins at this offset.
-    pub fn has_base(&self, offset: Offset) -> bool {
-        self.bases.binary_search_by_key(&offset, |(base, _)| *base).is_ok()
     }
 
     /// Begins a new active segment.

@@ -13,7 +13,6 @@ use crate::terms::{End, Event, Fault, Faults, Node};
 
 impl Config {
     /// Returns the name and the members of the rack of a node, if racks can fail.
-    #[doc(hidden)]
     pub fn rack_of(&self, node: Node) -> (&str, &[Node]) {
         let rack = self.rack_members.iter().find(|(_, members)| members.contains(&node));
         rack.map_or(("", &[]), |(name, members)| (name, members))
@@ -23,7 +22,6 @@ impl Config {
     ///
     /// Differs from Kafka: in a search, the separate controllers of a destroyed rack keep their disks, and no ZooKeeper server fails
     /// with its rack. This hides the loss of the metadata together with a majority of the voters.
-    #[doc(hidden)]
     pub fn parts_of(&self, event: Event) -> Vec<Event> {
         let of_process = |member: &Node| match (*member, event) {
             (Node::Broker(id), Event::WipeRack(_)) => alloc::vec![Event::Kill(id), Event::Wipe(id)],

@@ -29,12 +29,6 @@ use decide::Controller;
 
 pub use outage::{LeaderlessPartition, ShutdownKind};
 
-#[doc(hidden)]
-pub use self::ShutdownKind as Ended;
-
-#[doc(hidden)]
-pub use self::LeaderlessPartition as Leaderless;
-
 /// A broker that brings a leader back.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Start {

@@ -25,7 +25,7 @@ fn evidence(nodes: &[&str], output: &[&str]) -> Evidence {
     for (settings, id) in nodes.iter().zip(1..) {
         let text = format!("node.id={id} {settings}").replace(' ', "\n");
         files
-            .add(Form::Properties, "node", &text, &|_| None)
+            .add(Form::Properties, "node", &text, &|_| None, &|_| None)
             .expect("the input is valid");
     }
     evidence.add_files(&files);

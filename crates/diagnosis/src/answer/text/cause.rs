@@ -23,6 +23,7 @@ impl fmt::Display for Cause {
                 by: by @ Allowed::UncleanShutdowns,
                 ..
             } => write!(f, "allowed by design: {by}"),
+            Self::Allowed { by, .. } => write!(f, "allowed: {by}"),
             Self::Bug {
                 known, is_ours: true, ..
             } => write!(f, "suspected bug {}", known.name),
@@ -32,30 +33,16 @@ impl fmt::Display for Cause {
             Self::Bug { known, .. } if matches!(known.status, Status::NeverReleased(_)) => {
                 write!(f, "{}, which no release had", bug_name(&known.name))
             }
-            Self::Allowed { .. } | Self::Bug { .. } | Self::New => f.write_str(&self.label()),
+            Self::Bug { known, .. } if known.status == Status::Withdrawn => {
+                write!(f, "error of the model: {}", known.name)
+            }
+            Self::Bug { known, .. } => write!(f, "known bug {}", bug_name(&known.name)),
+            Self::New => f.write_str("NEW"),
         }
     }
 }
 
 impl Cause {
-    /// Returns the released label that the JSON and the library have, such as `allowed: acks=1`. Text for people uses `Display`.
-    pub fn label(&self) -> String {
-        match self {
-            Self::Allowed { by, .. } => format!("allowed: {by}"),
-            Self::Bug { known, .. } if known.status == Status::Withdrawn => {
-                format!("error of the model: {}", known.name)
-            }
-            Self::Bug { known, is_ours, .. } if *is_ours => format!("{}, found by this project", known.name),
-            Self::Bug { known, .. } => format!("known bug {}", bug_name(&known.name)),
-            Self::New => "NEW".to_owned(),
-        }
-    }
-
-    /// Like [`label`](Self::label), with the first release that has a fix.
-    pub fn label_with_fix(&self) -> String {
-        self.label() + &self.first_fix()
-    }
-
     /// Returns `, fixed in 0.11.0`, or nothing.
     fn first_fix(&self) -> String {
         let Self::Bug {

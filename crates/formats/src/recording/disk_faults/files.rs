@@ -7,7 +7,6 @@ use sim_tools::ids::NodeId;
 
 /// A file or a directory of a node, such as `n1/data/t-0/10.log`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct NodePath {
     pub node: NodeId,
     /// The parts behind the folder of the node. The first is a log directory.
@@ -16,7 +15,6 @@ pub struct NodePath {
 
 /// What happens to a file or a directory.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum FileChange {
     /// Damages the batch with this offset.
     Damage(u32, Damage),

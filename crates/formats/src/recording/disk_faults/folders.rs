@@ -4,7 +4,6 @@ use super::numbered::{NumberedRecord, records};
 
 /// One folder of a partition on a broker.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Folder {
     /// Its log directory, if the line shows it.
     pub directory: Option<String>,
@@ -14,7 +13,6 @@ pub struct Folder {
 
 /// The purpose of a folder, by the end of its name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum FolderKind {
     /// The log of the replica.
     Current,
@@ -26,7 +24,6 @@ pub enum FolderKind {
 
 /// The contents of a `.log` file.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct SegmentListing {
     pub base: u32,
     /// The records in the order of the file.

@@ -12,7 +12,6 @@ use super::numbered::NumberedRecord;
 
 /// A line that only recordings about damaged disks have.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum DiskLine {
     /// `== rm n1/data/t-0/10.log`
     Change(NodePath, FileChange),
@@ -79,7 +78,6 @@ pub enum DiskLine {
 
 /// What has become of the acknowledged records of a partition.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct RecordCounts {
     pub acknowledged: usize,
     /// How many of them the consumer got.

@@ -10,7 +10,6 @@ const RECORDS_MAX: u32 = 10_000;
 
 /// A record in a file, or as a consumer gets it. `m007` is the eighth record that was sent to its topic.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct NumberedRecord {
     pub offset: u32,
     /// The number in its value. `None` if the record is damaged.

@@ -8,7 +8,7 @@ use serde_json::json;
 use sim_core::Span;
 use sim_tools::command::client::{ClientCommand, Produce};
 use sim_tools::command::disks::{DiskCommand, ReplicaChange};
-use sim_tools::command::lines::{self, TopicDescription};
+use sim_tools::command::lines;
 use sim_tools::command::process::{DiskChange, LinkChange, Process, ProcessChange, ProcessCommand};
 use sim_tools::command::{Command, Words};
 use sim_tools::tools::TopicPartition;
@@ -306,8 +306,9 @@ fn creation(topic: &Topic) -> Words {
     })
 }
 
-impl TopicDescription for Topic {
-    fn creation(&self, config: &Config) -> Option<Words> {
+impl Topic {
+    /// Returns the command that creates the topic with the replicas that it has in a configuration, if it is in there.
+    pub fn creation(&self, config: &Config) -> Option<Command> {
         let index = config.topics.iter().position(|known| known.name == self.name)?;
         let rows = config.partitions_of(TopicIndex(index as u16));
         let assigned = Topic {
@@ -316,7 +317,7 @@ impl TopicDescription for Topic {
             replication: None,
             ..self.clone()
         };
-        Some(creation(&assigned))
+        creation(&assigned).try_into().ok()
     }
 }
 

@@ -9,7 +9,6 @@ use sim_tools::command::disks::ReplicaChange;
 
 /// A place in the log of a replica.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum LogPosition {
     /// The first batch or segment. As a number, the first offset.
     #[default]
@@ -24,7 +23,6 @@ pub enum LogPosition {
 
 /// The damaged part of a batch.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum BatchPart {
     /// A byte of a record changes, so the checksum fails.
     #[default]
@@ -39,7 +37,6 @@ pub enum BatchPart {
 
 /// A file of a replica, or of its log directory.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum RemovedFile {
     /// The whole folder of the replica.
     Folder,
@@ -63,7 +60,6 @@ pub enum RemovedFile {
 
 /// A text file of a replica, or of its log directory.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum SpoiledFile {
     /// `leader-epoch-checkpoint`. Its number is the start offset of the last epoch.
     LeaderEpochs,
@@ -79,7 +75,6 @@ pub enum SpoiledFile {
 
 /// A change of a log directory.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum LogDirChange {
     /// No file of it can be opened.
     Fail,

@@ -296,7 +296,6 @@ impl Setting {
     }
 
     /// Returns the default in a release that this preset stands for, such as 2.4 for `zk-2.5`.
-    #[doc(hidden)]
     pub fn default_of_version(&self, preset: &str, version: Option<(u32, u32)>) -> Option<&'static str> {
         let is_earlier = |changed_in| version.is_some_and(|version| version < changed_in);
         let earlier = EARLIER_DEFAULTS

@@ -62,8 +62,7 @@ pub fn needed_plane(control: &Control, preset: &str) -> Option<&'static str> {
     }
 }
 
-/// Checks that a preset exists and fits the control plane. Always accepts the default preset, because callers may pass the
-/// names of an earlier release.
+/// Checks that a preset exists and fits the control plane. Always accepts the default preset, which a file gets without naming it.
 fn preset(judge: &Judge<'_>, preset: &str, path: &Path, findings: &mut Vec<Finding>) {
     let unknown = judge.name(
         "release",

@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 
 use sim_text::input::messages as say;
 use sim_text::input::path::Path;
-use sim_tools::command::{Command, Nodes};
+use sim_tools::command::Command;
 use sim_tools::groups::Assignor;
-use sim_tools::groups::coordinator::Protocol;
+use sim_tools::groups::Protocol;
 
 use super::{Finding, Judge, error, meant, topics};
 use crate::scenario::event::{Event, Transacting};
@@ -57,7 +57,7 @@ pub(super) fn check(judge: &Judge<'_>, event: &Event, path: &Path, findings: &mu
             findings.extend(topics::reference(judge, &what, topic, Some(*partition), path));
         }
         Event::Run { command, .. } => {
-            let refusal = Command::in_script(command, &Nodes::of(judge.scenario)).err();
+            let refusal = Command::in_script(command, &judge.scenario.nodes()).err();
             let refusal = refusal.map(|why| say::NOT_A_COMMAND.with(&[("event", path), ("why", &why)]));
             findings.extend(refusal.map(|message| error(path.child("command"), message)));
         }

@@ -36,7 +36,6 @@ impl<'c, M: Shareable> Interned<'c, M> {
             kinds: KINDS.len(),
             has_images: self.mirror.is_some(),
             has_chains: self.at_once.is_some(),
-            visit: None,
             at_rest: (!self.at_rest.is_empty()).then_some(at_rest),
             source: Box::new(source),
         }

@@ -4,8 +4,6 @@ use std::fmt;
 
 use super::names;
 use crate::ids::BrokerId;
-use crate::tools::release::{Dialect, KafkaRelease};
-use crate::tools::view::MIN_INSYNC_REPLICAS;
 
 /// The entity whose settings a command describes or changes.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -97,17 +95,6 @@ impl DescribedConfig {
         let set = synonym(ConfigSource::DynamicTopicConfig, name, value);
         let default = broker_default(name).map(|(name, value)| synonym(ConfigSource::DefaultConfig, name, value));
         config(name, value, [set].into_iter().chain(default).collect())
-    }
-
-    /// Returns the same for a cluster of this edition. With eligible leader replicas, the cluster has a dynamic
-    /// `min.insync.replicas` of 1.
-    pub fn of_topic_in(edition: KafkaRelease, name: &str, value: &str) -> DescribedConfig {
-        let mut config = DescribedConfig::of_topic(name, value);
-        if edition.dialect() == Dialect::Kraft4_3 && name == MIN_INSYNC_REPLICAS {
-            let cluster = synonym(ConfigSource::DynamicDefaultBrokerConfig, name, "1");
-            config.synonyms.insert(1, cluster);
-        }
-        config
     }
 }
 

@@ -24,10 +24,6 @@ use crate::{Context, Kafka};
 
 pub use crate::state::ensemble::ZkServer;
 
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::on_session_touch as on_touch;
-
 /// Number of elections that a server without a leader can start without spending budget. The limit keeps searches finite.
 const PATIENCE: u8 = 3;
 

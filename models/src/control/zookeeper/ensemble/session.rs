@@ -20,10 +20,6 @@ use crate::{Context, Kafka};
 
 pub use crate::state::ensemble::ZkSession;
 
-// Names of earlier releases.
-#[doc(hidden)]
-pub use self::on_disconnect_received as on_loss_noticed;
-
 sim_core::footprint! { crate::Kafka, Slot, Value;
     pub struct SessionSide(me: BrokerId) {
         session: write ZkSession(me),
