@@ -207,7 +207,7 @@ def compare(name, unit, count, *words):
 
 def explore():
     events = lambda text: int(re.search(r"([\d,]+) run ", text).group(1).replace(",", ""))
-    compare("tour, 4,000 runs", "events", events, "explore", "--preset", "kraft-4.4", "--runs", "4000", "--jobs", "1")
+    compare("tour, 4,000 runs", "events", events, "explore", "--release", "kraft-4.4", "--runs", "4000", "--jobs", "1")
 
 
 def run():

@@ -116,7 +116,7 @@ def has_taken_an_epoch(run: Run, file: Path, answer: Answer) -> bool:
     steps = run.ask("replay", trace, is_quiet=True).json["stream"]["steps"]
     removals = [fact for step in steps for fact in step["facts"] if fact["fact"] == "removed"]
     is_emptied = any(fact["cause"] == "power" and fact["record"]["offset"] == 0 for fact in removals)
-    return is_emptied and run.ask(*play, "--preset", "zk-2.5", is_quiet=True).exit == 0
+    return is_emptied and run.ask(*play, "--release", "zk-2.5", is_quiet=True).exit == 0
 
 
 # ---- Exhaustive searches
@@ -141,12 +141,12 @@ def survives(run: Run) -> None:
 
 
 def presets(run: Run) -> None:
-    names = [item["name"] for item in run.ask("list", "presets").json["items"]]
-    run.require(bool(names), "`sim list presets` has no items")
+    names = [item["name"] for item in run.ask("list", "releases").json["items"]]
+    run.require(bool(names), "`sim list releases` has no items")
     for name in names:
         # The default world of `sim check` has a KRaft controller.
         world = [Path(__file__).with_name("smallest-zookeeper.ron")] if name.startswith("zk-") else []
-        answer = run.ask("check", *world, "--preset", name, "--out", run.settings.out)
+        answer = run.ask("check", *world, "--release", name, "--out", run.settings.out)
         # The default world expects a loss under the rules before KIP-101.
         if answer.has_exit():
             run.say(f"  {answer.json['verdict']} in {answer.json['distinct_states']:,} states")
@@ -174,7 +174,7 @@ def sweep(run: Run, *arguments: Word, events: int | None = None) -> None:
 
 def releases(run: Run) -> None:
     for preset in ("kraft-4.4", "zk-3.9"):
-        sweep(run, "--preset", preset)
+        sweep(run, "--release", preset)
 
 
 def proposed_fixes() -> list[tuple[str, str]]:
@@ -186,7 +186,7 @@ def proposed_fixes() -> list[tuple[str, str]]:
 
 def fixes(run: Run) -> None:
     for preset, fix in run.portion(proposed_fixes(), "proposed fixes"):
-        sweep(run, "--preset", preset, "--change", fix)
+        sweep(run, "--release", preset, "--change", fix)
 
 
 def half_a_fix(run: Run) -> None:

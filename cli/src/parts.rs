@@ -70,6 +70,19 @@ fn shared_arguments(words: impl Iterator<Item = String>) -> Vec<String> {
     common
 }
 
+/// Replaces `--preset` and `--format text`, which the command line of a part from before 0.7.0 may contain.
+fn migrate(words: &mut [String]) {
+    let mut follows_format = false;
+    for word in words {
+        if word == "--preset" || word.starts_with("--preset=") {
+            *word = word.replacen("--preset", "--release", 1);
+        } else if word == "--format=text" || follows_format && word == "text" {
+            *word = word.replacen("text", "human", 1);
+        }
+        follows_format = word == "--format";
+    }
+}
+
 /// Returns the elements of one part.
 pub fn share<T>(all: Vec<T>, shard: Option<(u64, u64)>) -> Vec<T> {
     let (part, of) = shard.unwrap_or((0, 1));
@@ -146,10 +159,7 @@ impl Parts {
             }
             text.truncate(text.len() - END.len());
             text.drain(..=length);
-            // Both names of the flag mean the same run.
-            for word in head.words.iter_mut().filter(|word| word.starts_with("--preset")) {
-                *word = word.replacen("--preset", "--release", 1);
-            }
+            migrate(&mut head.words);
             let (part, of) = head.shard;
             let parts = parts.get_or_insert_with(|| Parts {
                 words: head.words.clone(),

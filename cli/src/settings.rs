@@ -275,9 +275,7 @@ impl Settings {
 
     /// Returns whether a search of single states takes steps at once.
     pub fn reduces_eagerly(&self) -> bool {
-        [Reduce::Auto, Reduce::Eager, Reduce::First]
-            .into_iter()
-            .any(|how| self.reduces(how))
+        self.reduces(Reduce::Auto) || self.reduces(Reduce::Eager)
     }
 
     /// Returns the keys and values of `--set`.
@@ -391,12 +389,11 @@ pub fn problems(path: &str) -> Vec<Diagnostic> {
 
 /// Returns the value of the variable, of sim.ron, or the default.
 fn value_without_flag(setting: &Setting, global: &Global, file: Option<&(File, String)>) -> (String, Source) {
-    for variable in [setting.name, current_name(setting.name)].map(variable_of) {
-        if !global.no_config
-            && let Ok(value) = std::env::var(&variable)
-        {
-            return (value, Source::Variable(variable));
-        }
+    let variable = variable_of(current_name(setting.name));
+    if !global.no_config
+        && let Ok(value) = std::env::var(&variable)
+    {
+        return (value, Source::Variable(variable));
     }
     if let Some((file, shown)) = file
         && let Some(value) = file.get(setting.name)
@@ -466,7 +463,7 @@ fn read_file(path: &Path, shown: &str) -> Result<File, CallError> {
 fn parse_file(text: &str, shown: &str) -> Result<File, CallError> {
     let refuse = |message: String| Diagnostic::error(Kind::Io, message).in_file(shown);
     let text = encoding::ron(shown, Kind::Io, text)?;
-    ron_options().from_str(&text).map_err(|error| {
+    ron_options().from_str(&text).map(migrated).map_err(|error| {
         let names: Vec<String> = SETTINGS
             .iter()
             .map(|setting| current_name(setting.name).replace('-', "_"))
@@ -481,6 +478,15 @@ fn parse_file(text: &str, shown: &str) -> Result<File, CallError> {
     })
 }
 
+/// Replaces the reduction `first`, which files from before 0.7.0 may name, by its synonym `auto`.
+fn migrated(mut file: File) -> File {
+    if let Some(ConfigValue::Text(names)) = &mut file.reduce {
+        let current = names.split(',').map(|name| if name == "first" { "auto" } else { name });
+        *names = Vec::from_iter(current).join(",");
+    }
+    file
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -491,6 +497,14 @@ mod tests {
             assert_eq!((setting.refuse)(setting.default), Ok(()), "{}", setting.name);
         }
         assert!(SETTINGS.is_sorted_by_key(|setting| setting.name));
+    }
+
+    #[test]
+    fn a_file_with_the_reduction_first_gets_auto() {
+        let Ok(file) = parse_file(r#"(reduce: "coarse,first")"#, FILE) else {
+            panic!("the file is valid");
+        };
+        assert_eq!(file.get("reduce").as_deref(), Some("coarse,auto"));
     }
 
     #[test]

@@ -14,7 +14,7 @@ fn an_answer_that_cannot_be_written_is_an_error() {
         return;
     }
     let folder = Folder::new();
-    for line in ["list presets", "run 09-crash", "--help"] {
+    for line in ["list releases", "run 09-crash", "--help"] {
         let words: Vec<&str> = line.split_whitespace().collect();
         let full = File::options().write(true).open("/dev/full").expect("it exists");
         let ended = folder

@@ -44,13 +44,12 @@ fn threads_whole_states_and_other_orders_find_the_same() {
     }
     for (how, reductions) in [
         ("", " states, symbolically"),
-        ("--reduce first", " states, symbolically"),
         (
             "--max-states 100000",
             "reductions eager (limited by switch proposal_kept)",
         ),
         ("--reduce eager", "reductions eager (limited by switch proposal_kept)"),
-        ("--reduce coarse,first", "reductions coarse, eager "),
+        ("--reduce coarse,auto", "reductions coarse, eager "),
         ("--reduce none", "reductions none "),
         ("--reduce coarse", "reductions coarse "),
         ("--reduce coarse,eager", "reductions coarse, eager "),

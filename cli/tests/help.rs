@@ -102,7 +102,7 @@ fn each_command_takes_the_name_of_a_finding() {
 
 #[test]
 fn the_list_of_presets_has_the_releases_of_each() {
-    let list = Folder::new().line("list presets").stdout;
+    let list = Folder::new().line("list releases").stdout;
     let list = list.split_whitespace().collect::<Vec<_>>().join(" ");
     for row in [
         "zk-0.10 0.8.2 to 0.10 ",

@@ -39,7 +39,7 @@ fn rules_are_ignored_with_a_warning_where_they_change_nothing() {
         "new bug x --from tour-294.trace.ron",
         "conform scenarios/recordings/elr-kraft-4.3.txt",
         "validate scenarios/tour/scenario.ron",
-        "list presets",
+        "list releases",
         "selfcheck --seeds 1",
         "spec trunc-hw --replicas 2 --log-size 1 --records 1 --max-leader-epoch 1",
         "lab list",
@@ -89,15 +89,15 @@ fn a_preset_of_sim_ron_or_of_a_variable_is_a_default_for_scenarios() {
     let compare = ["compare", TRACE, "--vary", "min.insync.replicas=1,2"];
     let (replayed, compared) = (folder.sim(&["replay", TRACE]), folder.sim(&compare));
     let mut with_variable = folder.command(&["replay", TRACE]);
-    let with_variable = with_variable.env("SIM_PRESET", "kraft-3.9").output();
+    let with_variable = with_variable.env("SIM_RELEASE", "kraft-3.9").output();
     let with_variable = ran(with_variable.expect("the program was built"));
     assert_eq!(with_variable.stdout, replayed.stdout);
-    let told = "SIM_PRESET=kraft-3.9 has no effect here";
+    let told = "SIM_RELEASE=kraft-3.9 has no effect here";
     assert!(with_variable.stderr.contains(told), "{}", with_variable.stderr);
     folder.write("sim.ron", "(preset: \"kip-101\")");
     assert_eq!(folder.sim(&["replay", TRACE]).stdout, replayed.stdout);
     assert_eq!(folder.sim(&compare).stdout, compared.stdout);
-    for line in ["lab list", "list presets", "spec trunc-hw"] {
+    for line in ["lab list", "list releases", "spec trunc-hw"] {
         let ran = folder.line(line);
         assert_eq!(ran.code, 0, "sim {line}\n{}", ran.stderr);
     }
@@ -105,6 +105,6 @@ fn a_preset_of_sim_ron_or_of_a_variable_is_a_default_for_scenarios() {
 
 #[test]
 fn timing_is_told_by_every_command() {
-    let ran = Folder::new().line("list presets --timing");
+    let ran = Folder::new().line("list releases --timing");
     assert!(ran.stderr.starts_with("took "), "{}", ran.stderr);
 }

@@ -222,7 +222,7 @@ fn a_withdrawn_finding_is_not_called_a_defect_of_kafka() {
         explained.contains("kafka-13407, an error of the model: "),
         "{explained}"
     );
-    let listed = folder.line("list defects").stdout;
+    let listed = folder.line("list findings").stdout;
     let errors = listed.lines().filter(|line| line.contains("model error"));
     let names: Vec<&str> = errors.filter_map(|line| line.split_whitespace().next()).collect();
     assert_eq!(names, ["cached-isr", "kafka-13407"], "{listed}");
@@ -296,12 +296,12 @@ fn a_plan_delivers_one_of_two_waiting_batches_of_metadata() {
 
 #[test]
 fn each_finding_of_real_kafka_has_the_same_name_in_the_list_of_defects() {
-    let listed = answer(&Folder::new(), "list defects", 0);
+    let listed = answer(&Folder::new(), "list findings", 0);
     let items = listed["items"].as_array().unwrap();
     for (name, _) in real::confirm::findings() {
         // The list has the bugs of clients only by name.
         if scenarios::findings::Finding::named(name).is_some_and(|row| row.unlisted.is_some()) {
-            assert_eq!(Folder::new().sim(&["list", "defects", name]).code, 0, "{name}");
+            assert_eq!(Folder::new().sim(&["list", "findings", name]).code, 0, "{name}");
         } else {
             assert!(items.iter().any(|item| item["name"] == name), "{name}");
         }

@@ -92,7 +92,7 @@ fn commands_without_korean_texts_say_so_once() {
 #[test]
 fn the_width_of_the_terminal_does_not_change_pipes() {
     let folder = Folder::new();
-    for line in ["list presets", "explore --help", "explore --seed 7 --runs 200"] {
+    for line in ["list releases", "explore --help", "explore --seed 7 --runs 200"] {
         let words: Vec<&str> = line.split_whitespace().collect();
         let mut narrow = folder.command(&words);
         let narrow = ran(narrow.env("COLUMNS", "50").output().expect("the program was built"));
@@ -104,7 +104,7 @@ fn the_width_of_the_terminal_does_not_change_pipes() {
 fn json_is_one_object_on_one_line() {
     let folder = Folder::new();
     for line in [
-        "list presets",
+        "list releases",
         "list settings",
         "explore --seed 7 --runs 200",
         "check --release hw-truncation",

@@ -40,6 +40,25 @@ fn bugs_are_tried_on_several_machines() {
 }
 
 #[test]
+fn parts_with_the_spellings_of_earlier_releases_are_merged() {
+    let folder = Folder::new();
+    let words = "explore tour --release kraft-4.4 --format human --runs 20";
+    for (part, earlier) in [
+        (0, r#""--preset","kraft-4.4","--format","text""#),
+        (1, r#""--preset","kraft-4.4","--format","human""#),
+    ] {
+        save(&folder, words, part, 2);
+        let (file, current) = (format!("part{part}"), r#""--release","kraft-4.4","--format","human""#);
+        let text = folder.read(&file);
+        assert!(text.contains(current), "{text}");
+        folder.write(&file, text.replacen(current, earlier, 1));
+    }
+
+    let (whole, merged) = (folder.line(words), folder.line("merge part0 part1"));
+    assert_eq!((merged.stdout, merged.code), (whole.stdout, whole.code));
+}
+
+#[test]
 fn missing_parts_are_named() {
     let folder = Folder::new();
     save(&folder, "explore tour --release kraft-4.4 --runs 40", 1, 4);

@@ -37,8 +37,8 @@ fn printed_words_mean_the_same_as_their_released_spellings() {
             "--brokers 4 --partitions 2",
             "--set brokers=4 --set partitions=2",
         ),
-        ("explore --runs 5", "--release zookeeper", "--preset zk-3.9"),
-        ("explore --runs 5", "--release KRaft", "--preset kraft-4.4"),
+        ("explore --runs 5", "--release zookeeper", "--release zk-3.9"),
+        ("explore --runs 5", "--release KRaft", "--release kraft-4.4"),
         (
             "check --max-states 50",
             "--faults broker-crash=1",

@@ -89,10 +89,8 @@ fn the_replication_factor_keeps_the_leader_and_adds_brokers() {
 #[test]
 fn a_file_takes_the_control_plane_of_the_release() {
     check(WRITE, "run a.ron --release zk-3.9", 0, "zk-3.9");
-    check(WRITE, "run a.ron --preset 3.9 --quiet", 0, "kraft-3.9");
-    for flag in ["--releases", "--presets"] {
-        check(WRITE, &format!("compare a.ron {flag} zk-3.9,4.4"), 0, "zk-3.9");
-    }
+    check(WRITE, "run a.ron --release 3.9 --quiet", 0, "kraft-3.9");
+    check(WRITE, "compare a.ron --releases zk-3.9,4.4", 0, "zk-3.9");
     check(
         r#"features: {"metadata.version": "3.9"}"#,
         "run a.ron --release zk-3.9",

@@ -117,7 +117,7 @@ fn of_refusals() {
             "conform 'my traces/loss.trace.ron'",
             "replay play.trace.ron --release zk-2.5",
             "compare tour --releases kraft-3.9,kraft-4.0 --release kraft-4.1",
-            "list presets --release kraft-3.9",
+            "list releases --release kraft-3.9",
             "conform scenarios/recordings/elr-kraft-4.3.txt --release zk-2.5",
             "validate scenarios/tour/scenario.ron --set elr=on",
             "lab show 7 --release kraft-3.9",

@@ -34,11 +34,9 @@ fn assert_first_line(text: &str, start: &str) {
 }
 
 #[test]
-fn a_follower_that_applies_two_elections_at_once_is_found_also_with_reduce_first() {
+fn a_follower_that_applies_two_elections_at_once_is_found() {
     let folder = folder_with("skipped-epoch");
-    let ran = folder.line("check case.ron --reduce first --format json");
-    assert!(ran.stderr.contains("the default search runs instead"), "{}", ran.stderr);
-    let answer: Value = serde_json::from_str(&ran.stdout).unwrap();
+    let answer = answer(&folder, "case.ron");
     assert_eq!(
         [&answer["property"], &answer["engine"], &answer["exit"]],
         [&json!("isr-complete"), &json!("symbolic"), &json!(1)]

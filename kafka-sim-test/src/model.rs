@@ -48,7 +48,7 @@ impl Model {
         Self::of(Self::preset(name).setup, format!("Model::release({name:?})"))
     }
 
-    /// Returns a model with the rules of a preset, such as `hw-truncation`, or of a release. `sim list presets` has the names.
+    /// Returns a model with the rules of a preset, such as `hw-truncation`, or of a release. `sim list releases` has the names.
     pub fn preset(name: &str) -> Self {
         let mut setup = Setup::new();
         setup.set_release(name);

@@ -75,6 +75,14 @@ fn a_changed_cell_and_a_wrong_answer_are_found() {
 }
 
 #[test]
+fn a_stored_lab_shows_the_current_flag_for_a_release() {
+    let folder = root().join("../stored/labs/fddcc47c/two-crashes");
+    let files = LabFiles::read(folder.to_str().unwrap()).expect("a stored lab opens");
+    let command = "sim run 14-two-crashes --release zk-0.10 --show logs";
+    assert!(files.lab().property.commands.iter().any(|shown| shown == command));
+}
+
+#[test]
 fn every_folder_with_a_lab_is_on_the_shelf_and_every_scenario_in_it_ships() {
     for folder in fs::read_dir(root().join("labs")).expect("the folder is part of the repository") {
         let folder = folder.expect("it can be listed");

@@ -6,7 +6,6 @@ use clap::ValueEnum;
 #[derive(Clone, Copy, PartialEq, Eq, Debug, clap::ValueEnum)]
 pub enum Format {
     /// Text for people.
-    #[value(alias = "text")]
     Human,
     /// One JSON object.
     Json,

@@ -74,7 +74,7 @@ pub struct Global {
     #[arg(long, global = true, value_enum)]
     pub lang: Option<Lang>,
     /// Release of Kafka, such as 3.9, zk-3.9, kraft or zookeeper: see `sim list releases`.
-    #[arg(long = "release", alias = "preset", global = true, value_name = "NAME")]
+    #[arg(long = "release", global = true, value_name = "NAME")]
     pub preset: Option<String>,
     /// Set a topic, broker or producer setting, a switch, or a field such as `faults.crash`; repeatable.
     #[arg(long, global = true, value_name = "KEY=VALUE")]

@@ -334,9 +334,6 @@ pub enum Reduce {
     None,
     /// Partial-order reduction: a step that commutes with all others runs immediately.
     Eager,
-    /// The same as auto, for calls that were written for release 0.2.0.
-    #[value(hide = true)]
-    First,
     /// Deliver an immediate fetch response together with its request.
     ///
     /// The published specifications do the same. A result that holds is then limited to such round trips.

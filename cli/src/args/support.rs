@@ -57,7 +57,7 @@ pub enum ListKind {
     /// Built-in recordings of real clusters.
     Recordings,
     /// Kafka releases, and single KIPs.
-    #[value(name = "releases", alias = "presets")]
+    #[value(name = "releases")]
     Presets,
     /// Feature flags of the protocol.
     Switches,
@@ -80,8 +80,8 @@ pub enum ListKind {
     /// Kafka's bugs and the risks that it accepts, by name or ticket.
     Bugs,
     /// Those among them that each search goes on past.
-    #[value(alias = "findings", hide = true)]
-    Defects,
+    #[value(hide = true)]
+    Findings,
 }
 
 /// `sim lab`

@@ -338,13 +338,7 @@ pub struct Compare {
     /// Scenario, trace or steps: a file, or a built-in name.
     pub input: String,
     /// Releases to compare, separated by commas.
-    #[arg(
-        long = "releases",
-        alias = "presets",
-        value_name = "NAME,..",
-        value_delimiter = ',',
-        group = "rules"
-    )]
+    #[arg(long = "releases", value_name = "NAME,..", value_delimiter = ',', group = "rules")]
     pub presets: Vec<String>,
     /// Setting, switch or field with its values, such as min.insync.replicas=1,2.
     #[arg(long, value_name = "KEY=VALUE,..", group = "rules")]

@@ -245,7 +245,7 @@ fn names_that_do_not_exist_with_the_nearest_one() {
     );
     check(
         &folder,
-        "list presets kraft-2.7",
+        "list releases kraft-2.7",
         expect![[r#"
             error[usage]: there is no release `kraft-2.7`
               = help: did you mean `kraft-3.7`? write `sim list releases` for all releases

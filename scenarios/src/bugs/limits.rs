@@ -35,8 +35,8 @@ pub enum Reduction {
     None,
     /// No states before steps that commute with all others, where the scenario has such steps.
     Eager,
-    /// The default search of `sim check`, which is symbolic. A trial runs it beside `Eager`. The name is that of `--reduce first`.
-    First,
+    /// The default search of `sim check`. A trial runs it beside `Eager`.
+    Symbolic,
 }
 
 /// Reason why a trial did not finish.

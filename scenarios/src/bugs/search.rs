@@ -41,7 +41,7 @@ pub fn search(
     };
     let searched = match limits.check_reduction {
         Reduction::None | Reduction::Eager => explicit(built, limits, &mut watch),
-        Reduction::First => default_search(built, limits, &mut watch),
+        Reduction::Symbolic => default_search(built, limits, &mut watch),
     };
     let (mut report, needs_shortening) = searched.map_err(TrialError::Trouble)?;
     match &mut report.verdict {

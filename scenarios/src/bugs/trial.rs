@@ -132,7 +132,7 @@ pub fn trial(
     let world = small.world(&mutant);
     let (first, limits) = match limits.check_reduction {
         Reduction::None | Reduction::Eager => (None, limits),
-        Reduction::First => (
+        Reduction::Symbolic => (
             Some(run_search(world.clone(), limits, "check", on_progress)?),
             &TrialLimits {
                 check_reduction: Reduction::Eager,

@@ -48,7 +48,8 @@ impl LabFiles {
         let kept = |text: String| &*Box::leak(text.into_boxed_str());
         Ok(Box::leak(Box::new(LabFiles {
             folder: kept(folder.to_owned()),
-            text: kept(text.into_owned()),
+            // Labs from before 0.7.0 tell the learner to type `--preset`.
+            text: kept(text.replace("--preset", "--release")),
             tables: kept(fs::read_to_string(tables).unwrap_or_default()),
         })))
     }

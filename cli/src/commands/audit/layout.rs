@@ -49,7 +49,7 @@ pub(super) fn read(call: &mut Call<'_>, evidence: &mut ClusterEvidence, args: &A
         .filter(|(key, _)| is_of_topics(key))
         .collect();
     check_values(&cluster.base, &changes)?;
-    // A table does not show the settings. Programs expect only the existing topics of a running cluster (compat/fddcc47c).
+    // A table does not show the settings, and a running cluster is audited with the topics that it has.
     if !layout.is_pasted || cluster.topics.is_empty() {
         layout.implied = implied(&cluster.base, &cluster.topics)?;
         cluster.topics.extend_from_slice(&layout.implied.topics);

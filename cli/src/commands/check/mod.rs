@@ -178,10 +178,6 @@ fn apply_flags(call: &mut Call<'_>, args: &Check) -> Result<(), CallError> {
     call.settings.flag("out", args.out.clone());
     call.settings.flag("jobs", args.jobs);
     call.settings.reduce_by(&args.reduce);
-    if call.settings.reduces(Reduce::First) {
-        call.out
-            .hint("the reduction `first` could miss violations, so the default search runs instead");
-    }
     call.check_folder()
 }
 

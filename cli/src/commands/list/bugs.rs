@@ -1,4 +1,4 @@
-//! The items of `sim list bugs`. `sim list defects` has some of the same records, with the keys that it was released with.
+//! The items of `sim list bugs`. `sim list findings` has some of the same records, with other keys.
 
 use scenarios::bugs::record::Record;
 use scenarios::builtin::RENAMED;
@@ -21,7 +21,7 @@ const HEADINGS: [&str; 3] = [
 ];
 
 pub(super) fn items(list: ListKind) -> Vec<Item> {
-    if list == ListKind::Defects {
+    if list == ListKind::Findings {
         let defect = |known: &known::Known| {
             let item = Item::new(&known.name, &known.title);
             item.with("kind", known::kind_text(known)).with("page", &known.page)
@@ -43,7 +43,7 @@ pub(super) fn matching(list: ListKind, word: &str, lang: Lang) -> Result<(Vec<It
     let records = Record::matching(word.strip_prefix("bugs/").unwrap_or(word));
     if let [record] = records[..] {
         let mut item = details(record, lang);
-        if (list == ListKind::Defects || record.layer.is_none())
+        if (list == ListKind::Findings || record.layer.is_none())
             && let Some(known) = known::named(record.name)
         {
             item = item.with("kind", known::kind_text(known));

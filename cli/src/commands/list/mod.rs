@@ -51,7 +51,7 @@ pub fn run(call: &mut Call<'_>, args: &List) -> CommandResult {
         let form = if what == ListKind::Bugs { Form::Bugs } else { Form::Rows };
         return print(call, word, items, form);
     };
-    if matches!(what, ListKind::Bugs | ListKind::Defects) {
+    if matches!(what, ListKind::Bugs | ListKind::Findings) {
         let (items, form) = bugs::matching(what, name, call.settings.lang())?;
         return print(call, word, items, form);
     }
@@ -159,7 +159,7 @@ fn items(call: &Call<'_>, what: ListKind) -> Vec<Item> {
             described(samplers.chain([(sim_explorer::NAME, sim_explorer::ABOUT)]))
         }
         ListKind::Settings => settings_items(call),
-        ListKind::Bugs | ListKind::Defects => bugs::items(what),
+        ListKind::Bugs | ListKind::Findings => bugs::items(what),
         ListKind::Specs => described(specs::all()),
     }
 }
@@ -281,7 +281,7 @@ fn print_item(call: &mut Call<'_>, what: ListKind, word: &str, item: Item) -> Co
         }
         ListKind::Switches | ListKind::Witnesses | ListKind::Faults | ListKind::Events | ListKind::Samplers => None,
         ListKind::Settings | ListKind::Specs | ListKind::Recordings | ListKind::Sentences => None,
-        ListKind::Bugs | ListKind::Defects | ListKind::Lessons => None,
+        ListKind::Bugs | ListKind::Findings | ListKind::Lessons => None,
     };
     print(call, word, vec![detailed.unwrap_or(item)], Form::Details)
 }

@@ -32,7 +32,7 @@ pub fn run(
     };
     let mut verification = verify(notes, scenario, setup)?;
     let mut others = verification.other_releases(scenario);
-    // The JSON of earlier releases has the other releases, and programs may read them.
+    // The JSON always has the counts under the other releases.
     if !others.is_empty() && !args.releases && call.out.format == Format::Human {
         others.clear();
         call.out
