@@ -235,25 +235,16 @@ fn explore_and_compare_agree_on_zookeeper_and_kraft() {
 
 #[test]
 #[ignore = "slow"]
-fn first_command_appends_its_contrast_and_names_each_file() {
+fn first_command_searches_only_its_rows_and_names_each_file() {
     let folder = Folder::new();
     let ran = folder.line("explore --seed 7");
     for file in folder.files() {
-        assert!(ran.stdout.contains(&file) || ran.stderr.contains(&file), "{file}");
+        assert!(ran.stdout.contains(&file), "{file}");
     }
     let results = &json(&folder, "explore --seed 7")["results"];
-    let names = [
-        "hw-truncation",
-        "kraft-4.4",
-        "unclean-enabled",
-        "zk-0.10",
-        "two-crashes",
-    ];
+    let names = ["zk-0.10", "two-crashes", "kraft-4.4"];
     assert_eq!(column(results, "rule_set"), names);
-    assert_eq!(
-        column(results, "answer"),
-        ["LOST", "LOST", "LOST", "LOST", "none found"]
-    );
+    assert_eq!(column(results, "answer"), ["LOST", "none found", "LOST"]);
     let explained = folder.line("explain out/kraft-4.4-7.trace.ron").stdout;
     assert!(
         explained.matches(" cause ").count() == 1 && !explained.contains("maybe"),

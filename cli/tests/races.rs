@@ -143,21 +143,17 @@ fn each_seed_has_its_own_runs_and_the_same_bytes_with_any_number_of_threads() {
 #[test]
 #[ignore = "slow"]
 fn the_tour_finds_all_its_losses_by_searching() {
-    // With seed 4, only the guided runs of the last row have a crash.
+    // With seed 4, only the guided runs of the second row have a crash.
     for seed in 0..=4 {
         let whole = answer(&folder(), &format!("explore --seed {seed}"), 0);
-        let rows = whole["results"].as_array().unwrap();
-        let (control, rows) = rows.split_last().unwrap();
+        let [old, control, newest] = &whole["results"].as_array().unwrap()[..] else {
+            panic!("the table has three rows: {whole}");
+        };
         assert_eq!(control["answer"], "none found");
-        let found: Vec<String> = rows.iter().map(|row| causes(row).remove(0)).collect();
+        let rows = [old, newest];
         assert_eq!(
-            found,
-            [
-                "lost: kip-101",
-                "lost: forgotten-proposal",
-                "lost: unclean election",
-                "lost: kip-101"
-            ]
+            rows.map(|row| causes(row).remove(0)),
+            ["lost: kip-101", "lost: forgotten-proposal"]
         );
         assert!(
             rows.iter().all(|row| row["outcomes"][0]["stage"].is_string()),

@@ -259,12 +259,10 @@ pub struct RuleSet {
     pub name: &'static str,
     /// The tour under these rules, with its expectation.
     pub scenario: Scenario,
-    /// Reason for the expectation.
-    pub why: &'static str,
 }
 
 /// Returns the rule sets of the tour, in the order in which they are shown.
-pub fn tour() -> Vec<RuleSet> {
+pub fn tour() -> [RuleSet; 3] {
     let tour = find("tour").expect("the tour ships with the program").scenario();
     let with = |preset: &str, expect: Expectation| Scenario {
         preset: preset.to_owned(),
@@ -278,21 +276,18 @@ pub fn tour() -> Vec<RuleSet> {
             .config
             .insert("unclean.leader.election.enable".to_owned(), ConfigValue::Bool(true));
     }
-    vec![
+    [
         RuleSet {
             name: "hw-truncation",
             scenario: with("hw-truncation", loss()),
-            why: "has the rules before KIP-101",
         },
         RuleSet {
             name: NEWEST_PRESET,
             scenario: with(NEWEST_PRESET, Expectation::Holds),
-            why: "has known bugs",
         },
         RuleSet {
             name: "unclean-enabled",
             scenario: unclean,
-            why: "allows it",
         },
     ]
 }

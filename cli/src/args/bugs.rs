@@ -66,8 +66,8 @@ See docs/changing-the-protocol.md#add-a-bug.
 
 Examples:
   $ sim new scenario orders --from server.properties --from describe.txt
-  $ sim new bug my-bug --from out/hw-truncation-7.trace.ron --folder bugs
-  $ sim new bug named-bug --from out/hw-truncation-7.trace.ron --folder bugs --layer Replication --safeguard truncation=end-of-epoch
+  $ sim new bug my-bug --from out/zk-0.10-7.trace.ron --folder bugs
+  $ sim new bug named-bug --from out/zk-0.10-7.trace.ron --folder bugs --layer Replication --safeguard truncation=end-of-epoch
 
 Files of a cluster: server.properties, compose files, manifests of Kubernetes and Strimzi, environment files, Dockerfiles, \
 scripts with docker run, JSON files for kafka-reassign-partitions, settings of clients, and output of docker inspect, \

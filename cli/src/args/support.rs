@@ -170,7 +170,7 @@ pub enum LabVerb {
 incident, and tables of Kafka's tools. The exit code is 5 if the only problem is a trace that this build does not reproduce.
 
 Examples:
-  $ sim validate out/hw-truncation-7.trace.ron")]
+  $ sim validate out/zk-0.10-7.trace.ron")]
 pub struct Validate {
     /// Files to check.
     #[arg(required = true)]

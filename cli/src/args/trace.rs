@@ -89,9 +89,9 @@ A PLACE is a step (42), a virtual time (12.5s) in a run that `sim serve --kafka`
 script (label:after-stop).
 
 Examples:
-  $ sim replay out/hw-truncation-7.trace.ron --diff
-  $ sim replay out/hw-truncation-7.trace.ron --from 3 --to 5 --messages
-  $ sim replay out/hw-truncation-7.trace.ron --history --continue quiet
+  $ sim replay out/zk-0.10-7.trace.ron --diff
+  $ sim replay out/zk-0.10-7.trace.ron --from 3 --to 5 --messages
+  $ sim replay out/zk-0.10-7.trace.ron --history --continue quiet
 
 If this build does not reproduce a trace, `replay` prints the recorded steps from the first difference on. The \
 exit code is then 5. `--renew` searches for the same violation with this build, and writes a new trace.")]
@@ -161,7 +161,7 @@ Each candidate must violate the same property of the same kind of object, so tha
 another bug.
 
 Examples:
-  $ sim shrink out/hw-truncation-7.trace.ron --out out/smaller.trace.ron")]
+  $ sim shrink out/zk-0.10-7.trace.ron --out out/smaller.trace.ron")]
 pub struct Shrink {
     /// Trace or steps: a file, the name of a bug or a finding, or - for standard input.
     pub trace: String,
@@ -177,9 +177,9 @@ pub struct Shrink {
 #[derive(Args, Debug)]
 #[command(after_long_help = "\
 Examples:
-  $ sim explain out/hw-truncation-7.trace.ron
-  $ sim explain out/hw-truncation-7.trace.ron --counterfactuals
-  $ sim explain out/hw-truncation-7.trace.ron --why controller.t-0.leader
+  $ sim explain out/zk-0.10-7.trace.ron
+  $ sim explain out/zk-0.10-7.trace.ron --counterfactuals
+  $ sim explain out/zk-0.10-7.trace.ron --why controller.t-0.leader
 
 For a lost record, `final` marks the step after which the record cannot return. `here` and `otherwise` show the decisive step without \
 and with the changed rule.
@@ -233,8 +233,8 @@ The page needs no network. It shows the messages between the nodes, the changes 
 of the cluster, and the outcome if one step had been different.
 
 Examples:
-  $ sim report out/hw-truncation-7.trace.ron --out lost.html
-  $ sim report out/hw-truncation-7.trace.ron
+  $ sim report out/zk-0.10-7.trace.ron --out lost.html
+  $ sim report out/zk-0.10-7.trace.ron
   $ sim report --lab 7 --out lab.html")]
 pub struct Report {
     /// Trace files, or - for standard input.
@@ -261,7 +261,7 @@ pub struct Report {
 #[command(after_long_help = "\
 Examples:
   $ sim describe tour
-  $ sim describe out/hw-truncation-7.trace.ron --at 4 --logs")]
+  $ sim describe out/zk-0.10-7.trace.ron --at 4 --logs")]
 pub struct Describe {
     /// Scenario file, name of a built-in scenario, or trace file.
     pub input: String,
@@ -330,7 +330,7 @@ do not count, and neither do broker sessions, registrations and fencing under se
 
 Examples:
   $ sim compare tour --vary min.insync.replicas=1,2 --faults power=1,timeout=2
-  $ sim compare out/hw-truncation-7.trace.ron --releases hw-truncation,kip-101
+  $ sim compare out/zk-0.10-7.trace.ron --releases zk-0.10,zk-0.11
   $ sim compare 08-preferred-leaders --vary min.insync.replicas=1,2
   $ sim compare 23-separate --control zk,kraft,kraft-combined"
 )]
@@ -364,9 +364,9 @@ Without an action, `branch` lists all that are possible. The later steps of the 
 possible, then the cluster settles.
 
 Examples:
-  $ sim branch out/hw-truncation-7.trace.ron --at 4
-  $ sim branch out/hw-truncation-7.trace.ron --at 4 kill 2
-  $ sim branch out/hw-truncation-7.trace.ron --at 4 nothing
+  $ sim branch out/zk-0.10-7.trace.ron --at 4
+  $ sim branch out/zk-0.10-7.trace.ron --at 4 kill 2
+  $ sim branch out/zk-0.10-7.trace.ron --at 4 nothing
 
 `nothing` leaves out the next step. The trace of a script branches at a label: `--at label:NAME start 2, elect unclean`. \
 A saved run of `sim serve --kafka` takes a command of the shell: `--at 12.5s docker kill kafka2`.
@@ -387,8 +387,8 @@ pub struct Branch {
 #[derive(Args, Debug)]
 #[command(after_long_help = "\
 Examples:
-  $ sim export out/hw-truncation-7.trace.ron --to mermaid
-  $ sim export out/hw-truncation-7.trace.ron --to kafka-cli
+  $ sim export out/zk-0.10-7.trace.ron --to mermaid
+  $ sim export out/zk-0.10-7.trace.ron --to kafka-cli
   $ sim export kip-101 --to steps
 
 An animation has the last 60 pictures of the trace.")]

@@ -24,7 +24,7 @@ fn lossy() -> Scenario {
     Scenario {
         expect: Expectation::Holds,
         properties: vec!["no-committed-loss".to_owned()],
-        ..tour().swap_remove(0).scenario
+        ..tour()[0].scenario.clone()
     }
 }
 

@@ -105,15 +105,6 @@ fn answer(call: &mut Call<'_>, args: &Explore, sets: Vec<RuleSet>) -> CommandRes
         elapsed: start.elapsed(),
     };
     crate::report::print(call.out, &report, Some(exit));
-    let unlisted = Vec::from_iter(
-        rows.iter()
-            .filter(|row| !row.is_listed())
-            .filter_map(|row| row.answer.head()?.trace.clone()),
-    );
-    if call.out.is_short() && !unlisted.is_empty() {
-        call.out
-            .hint(format_args!("-v also shows the losses in {}", unlisted.join(" and ")));
-    }
     Ok(exit)
 }
 

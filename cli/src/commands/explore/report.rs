@@ -52,7 +52,7 @@ impl ExploreReport<'_> {
                 }
                 lines
             }
-            _ => self.comparison(is_short),
+            _ => self.comparison(),
         };
         // With a time limit, the command as it was typed does not repeat the search.
         if !is_short || self.args.budget.is_some() {
@@ -62,9 +62,8 @@ impl ExploreReport<'_> {
     }
 
     /// Returns the table for several rows, with the reason for the exit code.
-    fn comparison(&self, is_short: bool) -> Vec<Line> {
-        let mut rows = Vec::from_iter(self.rows.iter().filter(|row| !is_short || row.is_listed()));
-        rows.sort_by_key(|row| row.set.place.unwrap_or(usize::MAX));
+    fn comparison(&self) -> Vec<Line> {
+        let rows = self.rows;
         let table = Comparison {
             heading: "release",
             rows: rows.iter().map(|row| (row.set.title.as_str(), &row.answer)).collect(),
@@ -73,7 +72,7 @@ impl ExploreReport<'_> {
         let mut lines = table.lines();
         let stand_ins = rows.iter().filter_map(|row| row.set.later_rules.as_ref());
         lines.splice(1..1, stand_ins.map(|rules| Line::Prose("", rules.to_string())));
-        for row in &rows {
+        for row in rows {
             let threshold = row.set.question.expected.threshold.as_ref();
             let unmet = threshold.and_then(|threshold| Some(outcomes::label_and_text(threshold.line(&row.answer)?).1));
             let unmet = unmet.or_else(|| unmet_claim(row));

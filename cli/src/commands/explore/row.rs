@@ -72,11 +72,6 @@ impl Row {
         Ok(row)
     }
 
-    /// Whether a table shows this row without `-v`. It never hides the reason for an exit code.
-    pub fn is_listed(&self) -> bool {
-        self.set.place.is_some() || self.exit != Exit::Expected || self.answer.is_interrupted
-    }
-
     /// Returns the first seed of the group at a position.
     pub fn first_seed_of(&self, position: usize) -> u64 {
         let places = &self.explored.groups[position].places;

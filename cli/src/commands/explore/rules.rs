@@ -23,8 +23,6 @@ pub struct RuleSet {
     pub label: String,
     /// The name of its row in a table.
     pub title: String,
-    /// The place of its row in a table. A row without one is shown only with `-v`.
-    pub place: Option<usize>,
     /// The fixes that the model has, although the release that the user has named in a list does not.
     pub later_rules: Option<LaterRules>,
     /// The base name of its trace files.
@@ -38,7 +36,6 @@ impl RuleSet {
         Self {
             label: label.to_owned(),
             title: release_title(&question.scenario, ""),
-            place: Some(0),
             later_rules: None,
             file: label.to_owned(),
             question,

@@ -20,40 +20,45 @@ use crate::subject::expect_on_tour;
 /// The last release in which a follower truncates its log to its own high watermark.
 const BEFORE_LEADER_EPOCHS: &str = "zk-0.10";
 
-/// Returns the three released rows, which keep their places in the JSON. If the user has changed nothing, two more rows follow, and the
-/// table teaches by contrast: two crashes lose a record in an old release, they lose none today, and here is what it takes today.
+/// Returns three rows. If the user has changed nothing, the table teaches by contrast: two crashes lose a record in an old release,
+/// they lose none today, and here is what it takes today. Otherwise the user's question is asked under each rule set of the tour.
 pub fn rows(call: &mut Call<'_>, args: &Explore) -> Result<Vec<RuleSet>, CallError> {
-    let mut rows = Vec::new();
-    for stop in builtin::tour() {
-        rows.push(released_row(call, args, stop)?);
-    }
-    warn_in_search(call, &rows[0].question.scenario);
-    let [old, newest, unclean] = &mut rows[..] else {
-        unreachable!("the tour has three released rows")
-    };
-    old.title = "before KIP-101".to_owned();
-    unclean.title += ", unclean election";
+    let [old, newest, unclean] = builtin::tour();
+    let newest = row_of(call, args, newest)?;
+
     let has_question = !(args.faults.is_empty() && args.property.is_empty() && call.settings.overrides.is_empty());
     let has_expectation = args.expect.is_some() || args.fail_on.is_some();
     let is_default_search = newest.question.sampling.strategy == Strategy::Default && args.budget.is_none();
-    if has_question || has_expectation || !is_default_search {
-        return Ok(rows);
+    if is_default_search && !has_question && !has_expectation {
+        let tour = &newest.question.scenario;
+        let in_old_release = with_two_crashes(tour.clone(), BEFORE_LEADER_EPOCHS)?;
+        let in_newest_release = with_two_crashes(tour.clone(), NEWEST)?;
+        return Ok(vec![
+            brief_row(call, args, BEFORE_LEADER_EPOCHS, in_old_release),
+            brief_row(call, args, "two-crashes", in_newest_release),
+            newest,
+        ]);
     }
-    (old.place, newest.place, unclean.place) = (None, Some(1), None);
-    let tour = newest.question.scenario.clone();
-    for (label, release) in [(BEFORE_LEADER_EPOCHS, BEFORE_LEADER_EPOCHS), ("two-crashes", NEWEST)] {
-        let mut row = RuleSet::new(label, question(call, args, with_two_crashes(tour.clone(), release)?));
-        // This is the first command that anybody runs, so it has to answer within seconds.
-        row.question.seeds = 1;
-        row.question.sampling.is_brief = true;
-        row.question.sampling.repeats = Repeats::None;
-        row.question.sampling.asks_for_all = false;
-        rows.push(row);
-    }
-    Ok(rows)
+
+    let mut old = row_of(call, args, old)?;
+    old.title = "before KIP-101".to_owned();
+    let mut unclean = row_of(call, args, unclean)?;
+    unclean.title += ", unclean election";
+    warn_in_search(call, &old.question.scenario);
+    Ok(vec![old, newest, unclean])
 }
 
-fn released_row(call: &mut Call<'_>, args: &Explore, stop: builtin::RuleSet) -> Result<RuleSet, CallError> {
+/// This is the first command that anybody runs, so it has to answer within seconds.
+fn brief_row(call: &Call<'_>, args: &Explore, label: &str, scenario: Scenario) -> RuleSet {
+    let mut question = question(call, args, scenario);
+    question.seeds = 1;
+    question.sampling.is_brief = true;
+    question.sampling.repeats = Repeats::None;
+    question.sampling.asks_for_all = false;
+    RuleSet::new(label, question)
+}
+
+fn row_of(call: &mut Call<'_>, args: &Explore, stop: builtin::RuleSet) -> Result<RuleSet, CallError> {
     let scenario = input::apply_overrides(stop.scenario, TOUR, &call.settings, changes(args), call.out)?;
     overrides::applicable(&scenario, &args.property, TimeModel::Free)?;
     let mut question = question(call, args, scenario);
