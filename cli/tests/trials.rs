@@ -155,6 +155,9 @@ fn a_wrong_flag_is_refused_before_the_run() {
     for (flags, code, reason) in [
         ("--junit reports/sim.xml", 4, "cannot write reports/sim.xml"),
         ("--allow twice", 2, "stored-twice"),
+        ("--fault lose-everything", 2, "unclean-election"),
+        ("--fault lose-disk", 2, "needs real Kafka servers"),
+        ("--fault unclean-election", 2, "needs real Kafka servers"),
         ("--confirmed - --processed -", 2, "the same lines"),
     ] {
         let run = folder.line(&format!("test {flags} -- ./missing"));

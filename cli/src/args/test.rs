@@ -11,7 +11,8 @@ use crate::args::parse;
 brokers in KAFKA_BOOTSTRAP_SERVERS, or where an argument has {bootstrap}. `test` writes records to the topics that the program only reads.
 
 The faults: lose-ack, refuse-write, isolate-leader, move-coordinator, pause-member, kill-after-commit, kill-before-commit, \
-kill-during-write, deploy, second-instance, zombie, abort-transaction, abort-input, too-few-replicas and outage.
+kill-during-write, deploy, second-instance, zombie, abort-transaction, abort-input, too-few-replicas and outage. With --kafka, there are also \
+lose-disk and unclean-election.
 
 Examples:
   $ sim test -- ./my-service

@@ -50,11 +50,18 @@ pub enum Fault {
     /// All brokers die during a write, and start again after 45 seconds, or after the time of `--outage`.
     /// If the program reads nothing, the write of the first strike is stored, but gets no response.
     Outage,
+    /// Only with `--kafka`: a leader crashes while all replicas are in sync, and returns without its logs.
+    LoseDisk,
+    /// Only with `--kafka`: if a topic allows unclean elections, its followers and then its leader crash, and a follower returns first.
+    UncleanElection,
 }
 
 impl Fault {
-    /// In the order in which they are played.
-    pub const ALL: [Self; 15] = [
+    /// The faults that need real Kafka servers.
+    pub const ON_SERVERS: [Self; 2] = [Self::LoseDisk, Self::UncleanElection];
+
+    /// All other faults, in the order in which they are played.
+    pub const USUAL: [Self; 15] = [
         Self::LoseAck,
         Self::RefuseWrite,
         Self::IsolateLeader,
@@ -90,6 +97,8 @@ impl Fault {
             Self::AbortInput => "abort-input",
             Self::TooFewReplicas => "too-few-replicas",
             Self::Outage => "outage",
+            Self::LoseDisk => "lose-disk",
+            Self::UncleanElection => "unclean-election",
         }
     }
 }
@@ -98,7 +107,21 @@ impl FromStr for Fault {
     type Err = String;
 
     fn from_str(name: &str) -> Result<Self, String> {
-        let found = Self::ALL.into_iter().find(|fault| fault.name() == name);
-        found.ok_or_else(|| format!("the faults are {}", Self::ALL.map(Self::name).join(", ")))
+        let all = || Self::USUAL.into_iter().chain(Self::ON_SERVERS);
+        let found = all().find(|fault| fault.name() == name);
+        found.ok_or_else(|| format!("the faults are {}", Vec::from_iter(all().map(Self::name)).join(", ")))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Fault;
+
+    #[test]
+    fn the_jvm_gets_each_fault_under_the_name_of_the_flag() {
+        for fault in Fault::USUAL.into_iter().chain(Fault::ON_SERVERS) {
+            assert_eq!(fault.name().parse(), Ok(fault));
+            assert_eq!(serde_json::json!(fault), fault.name());
+        }
     }
 }

@@ -78,7 +78,7 @@ impl Runner<'_> {
     ) -> Result<(), Error> {
         let chosen = &self.trial.faults;
         let mut is_working = true;
-        for fault in if chosen.is_empty() { &Fault::ALL[..] } else { chosen } {
+        for fault in if chosen.is_empty() { &Fault::USUAL[..] } else { chosen } {
             let now_ms = self.traffic.now_ms;
             faults.push(Played {
                 fault: *fault,

@@ -14,6 +14,7 @@ const SHORT_OUTAGE_MS: u64 = 35_000;
 /// The time for which clients see a dead leader, if the test skips the rest of its session.
 const SHORT_FAILOVER_MS: u64 = 1_500;
 const ABORTED_RECORDS: usize = 3;
+const NEEDS_SERVERS: &str = "it needs real Kafka servers";
 
 impl Runner<'_> {
     /// Returns the reason why a fault does not concern this program.
@@ -33,6 +34,7 @@ impl Runner<'_> {
                 (self.activity.has_transactions, "the program has no transactions"),
             ],
             Fault::AbortInput => &[(!self.feeder.topics.is_empty(), "the program has no input")],
+            Fault::LoseDisk | Fault::UncleanElection => return Some(NEEDS_SERVERS),
         };
         needs.iter().find(|(holds, _)| !holds).map(|(_, reason)| *reason)
     }
@@ -80,6 +82,7 @@ impl Runner<'_> {
                 self.refuse_writes(None).map(|()| Fate::Played)
             }
             Fault::Outage => self.outage(outage_ms, strike_number),
+            Fault::LoseDisk | Fault::UncleanElection => Ok(Fate::Missed(NEEDS_SERVERS)),
         }
     }
 

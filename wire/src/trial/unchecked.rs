@@ -72,7 +72,7 @@ fn inputs(runner: &Runner<'_>) -> Vec<String> {
 /// Returns a sentence for each reason why a fault has not hit.
 fn missing_faults(faults: &[Played]) -> Vec<String> {
     let mut by_reason: Vec<(&str, Vec<&str>)> = Vec::new();
-    for fault in Fault::ALL {
+    for fault in Fault::USUAL {
         let played = faults.iter().find(|played| played.fault == fault);
         let Some(reason) = played.map_or(Some("not chosen with --fault"), |played| played.skipped.as_deref()) else {
             continue;

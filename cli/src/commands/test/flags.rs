@@ -1,7 +1,7 @@
 //! Turns the flags of `sim test` into a trial.
 
 use sim_text::input::diagnostic::Kind;
-use wire::trial::{Input, ListSource, Trial, Values, finding_kind};
+use wire::trial::{Fault, Input, ListSource, Trial, Values, finding_kind};
 
 use crate::answers::clients::flows;
 use crate::args::Test;
@@ -15,10 +15,6 @@ const COMMAND_PREFIX: &str = "cmd:";
 
 /// Returns the trial without its folder.
 pub(super) fn trial(args: &Test) -> Result<Trial, CallError> {
-    let fault = |name: &String| {
-        name.parse()
-            .map_err(|why| CallError::usage(format!("--fault {name}: {why}")))
-    };
     let kind = |name: &String| finding_kind(name).map_err(|why| CallError::usage(format!("--allow {name}: {why}")));
     let confirmed = args.confirmed.as_deref().map(file_or_output);
     let processed = args
@@ -34,7 +30,7 @@ pub(super) fn trial(args: &Test) -> Result<Trial, CallError> {
     }
     Ok(Trial {
         command: args.program.clone(),
-        faults: args.fault.iter().map(fault).collect::<Result<_, _>>()?,
+        faults: faults(args)?,
         outage: args.outage,
         flows: flows(&args.flow)?,
         confirmed,
@@ -44,6 +40,19 @@ pub(super) fn trial(args: &Test) -> Result<Trial, CallError> {
         allowed: args.allow.iter().map(kind).collect::<Result<_, _>>()?,
         ..Trial::default()
     })
+}
+
+fn faults(args: &Test) -> Result<Vec<Fault>, CallError> {
+    let mut faults = Vec::new();
+    for name in &args.fault {
+        let fault = name.parse().map_err(|why| CallError::usage(format!("--fault {name}: {why}")))?;
+        if args.kafka.is_none() && Fault::ON_SERVERS.contains(&fault) {
+            let refusal = CallError::usage(format!("--fault {name} needs real Kafka servers"));
+            return Err(refusal.help("test a Java program with `--kafka 4.4.0`"));
+        }
+        faults.push(fault);
+    }
+    Ok(faults)
 }
 
 fn file_or_output(given: &str) -> ListSource {

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
 
-/** The faults of {@code --fault}, as {@code wire/src/trial/faults.rs} has them, and those that it cannot name. */
+/** The faults of {@code --fault}, as {@code wire/src/trial/faults.rs} has them, and the storm, which it cannot name. */
 enum Strike {
     KILL_BEFORE_COMMIT(Need.READS),
     KILL_DURING_WRITE(Need.WRITES),
@@ -56,7 +56,7 @@ enum Strike {
 
     /** Whether {@code --fault} can choose it. */
     boolean hasFlag() {
-        return this != STORM && this != LOSE_DISK && this != UNCLEAN_ELECTION;
+        return this != STORM;
     }
 
     /** Two faults show other mistakes at a second moment, so each round has them twice. */
