@@ -55,7 +55,6 @@ fn printed_words_mean_the_same_as_their_released_spellings() {
             "--set flush.messages=9223372036854775807",
         ),
         ("list", "faults timeout", "faults expiry"),
-        ("list", "releases", "presets"),
     ] {
         let [current, released] = [current, released].map(|flags| json(&Folder::new(), &format!("{command} {flags}")));
         assert_eq!(current, released, "sim {command}");

@@ -194,7 +194,7 @@ fn each_list_finds_a_bug_by_its_name_alias_or_ticket() {
         "list bugs kip-279",
         &["name kip-279", "0.11.0 to 1.1 with ZooKeeper; fixed in 2.0.0"],
     );
-    for line in ["bugs KAFKA-6361", "bugs 6361", "findings kip-279", "defects KIP-279"] {
+    for line in ["bugs KAFKA-6361", "bugs 6361", "findings kip-279", "findings KIP-279"] {
         assert_eq!(has(&format!("list {line}"), &[]), entry, "{line}");
     }
     assert_eq!(

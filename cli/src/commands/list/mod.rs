@@ -73,9 +73,7 @@ fn overview(call: &mut Call<'_>) -> CommandResult {
         .iter()
         .filter_map(ValueEnum::to_possible_value);
     let about = |list: &clap::builder::PossibleValue| list.get_help().map(ToString::to_string).unwrap_or_default();
-    let items: Vec<Item> = lists
-        .map(|list| Item::new(released_name(list.get_name()), about(&list)))
-        .collect();
+    let items: Vec<Item> = lists.map(|list| Item::new(list.get_name(), about(&list))).collect();
     print(call, "lists", items, Form::Rows)
 }
 

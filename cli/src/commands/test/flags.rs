@@ -45,7 +45,9 @@ pub(super) fn trial(args: &Test) -> Result<Trial, CallError> {
 fn faults(args: &Test) -> Result<Vec<Fault>, CallError> {
     let mut faults = Vec::new();
     for name in &args.fault {
-        let fault = name.parse().map_err(|why| CallError::usage(format!("--fault {name}: {why}")))?;
+        let fault = name
+            .parse()
+            .map_err(|why| CallError::usage(format!("--fault {name}: {why}")))?;
         if args.kafka.is_none() && Fault::ON_SERVERS.contains(&fault) {
             let refusal = CallError::usage(format!("--fault {name} needs real Kafka servers"));
             return Err(refusal.help("test a Java program with `--kafka 4.4.0`"));
