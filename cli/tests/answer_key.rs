@@ -93,7 +93,7 @@ fn a_check_names_the_harm_of_a_violated_property_as_explore_does() {
         let json = check(&folder, &line, word);
         assert_eq!([&json["verdict"], &json["property"]], ["violated", property]);
         assert_eq!(json["exit"], 1);
-        // Scripts of earlier releases search the text for this word.
+        // The manual shows this row, so scripts may search for it.
         assert!(
             folder
                 .line(&line)

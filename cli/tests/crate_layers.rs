@@ -24,12 +24,12 @@ const LAYERS: &[&[&str]] = &[
 /// Those at the top need no entry, because users know their names.
 const SINGLE_IMPORTER: &[(&str, &str)] = &[
     (
-        "crates/live",
-        "it alone needs the packages for TLS, SASL and key stores",
+        "crates/conform",
+        "the tests of `scenarios` also compare its recordings with the model",
     ),
     (
-        "crates/storage",
-        "its rustdoc examples use its name, so that name is released",
+        "crates/live",
+        "it alone needs the packages for TLS, SASL and key stores",
     ),
     (
         "crates/unit-tests",
@@ -59,7 +59,7 @@ fn a_crate_imports_only_from_lower_layers() {
 
 /// `kafka-sim-test` needs only the catalogue of `scenarios`, to name the bug behind a failure.
 #[test]
-fn only_the_users_of_the_catalogue_import_the_old_paths() {
+fn only_the_users_of_the_catalogue_import_scenarios() {
     let mut importers = LAYERS.concat();
     importers.retain(|importer| imports(importer, "scenarios"));
     assert_eq!(importers, ["page", "kafka-sim-test", "cli"]);
