@@ -6,6 +6,8 @@ from builds import need_java
 from run import ROOT, Run
 
 STORED = ROOT / "stored"
+# The answer for each file of random faults that shows a bug.
+FINDINGS = {"0bef119c/full-disk.storms.ron": "LOST", "f15233f8/interrupted-swap.storms.ron": "STUCK"}
 
 
 def files(run: Run, pattern: str) -> list[Path]:
@@ -41,6 +43,6 @@ def scripts(run: Run) -> None:
 def random_faults(run: Run) -> None:
     """A file reproduces if its finding returns, whatever the digest of the run is."""
     run.need("need_jdk25")
-    for file in files(run, "random-faults/*/full-disk.storms.ron"):
-        answer = run.ask("replay", file)
-        answer.expect(answer.json.get("answer") == "LOST" and answer.exit == 1, "the faults no longer lose a record")
+    for name, finding in FINDINGS.items():
+        answer = run.ask("replay", STORED / "random-faults" / name)
+        answer.expect(answer.json.get("answer") == finding and answer.exit == 1, f"the answer is no longer {finding}")

@@ -54,7 +54,7 @@ SECTIONS = [
         [
             Part("stored-steps", "the stored steps for Kafka's classes run on them", stored.steps),
             Part("stored-scripts", "the stored scripts of whole servers show their loss on them", stored.scripts),
-            Part("stored-faults", "the stored random faults of whole servers show their loss on them", stored.random_faults),
+            Part("stored-faults", "the stored random faults of whole servers show their findings on them", stored.random_faults),
         ],
         Fault("stored steps have a sentence that the program does not know", stored.steps_with_an_unknown_sentence, "exit 4"),
     ),

@@ -95,6 +95,7 @@ mod sites;
 mod slowdown;
 mod stalls;
 mod steps;
+mod stored;
 mod stories;
 mod suggestions;
 mod survival;

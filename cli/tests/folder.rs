@@ -179,7 +179,8 @@ fn list(root: &Path, folder: &Path, found: &mut Vec<String>) {
     }
 }
 
-fn copy(from: &Path, to: &Path) {
+/// Copies a folder with everything in it.
+pub fn copy(from: &Path, to: &Path) {
     std::fs::create_dir_all(to).expect("the folder can be made");
     for entry in std::fs::read_dir(from).expect("the folder exists") {
         let entry = entry.expect("it stays while it is read");

@@ -60,7 +60,14 @@ fn a_timed_run_takes_each_value_of_each_released_switch_and_names_those_that_it_
         .map(|(name, value)| format!("{name}={value}"))
         .collect();
     let switch = |word: &str| word.split('=').next().unwrap().to_owned();
-    let (mut left, mut named) = (released_values(), BTreeSet::new());
+    // The unclean recovery needs a single controller.
+    let (of_recovery, mut left): (Vec<_>, Vec<_>) = released_values()
+        .into_iter()
+        .partition(|word| word.starts_with("unclean_recovery"));
+    for word in of_recovery {
+        succeeds(&folder, &format!("run tour --until 1s --set {word}"));
+    }
+    let mut named = BTreeSet::new();
     assert!(left.len() > 300, "the lists are read");
     // Each run takes one further value of every switch.
     while !left.is_empty() {
@@ -84,7 +91,7 @@ fn a_timed_run_takes_each_value_of_each_released_switch_and_names_those_that_it_
         assert_eq!(gaps, expected.collect());
         named.extend(gaps.iter().map(|word| switch(word)));
     }
-    assert_eq!(named.len(), 21);
+    assert_eq!(named.len(), 23);
 }
 
 #[test]
