@@ -23,6 +23,7 @@ mod metadata_snapshots;
 mod missed_deposition;
 mod moving_replicas;
 mod narrate;
+mod own_model;
 mod planes_at_rest;
 mod processes;
 mod properties;

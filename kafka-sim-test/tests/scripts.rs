@@ -8,6 +8,8 @@ mod dependencies;
 mod manual;
 #[path = "scripts/producer.rs"]
 mod producer;
+#[path = "scripts/seeds.rs"]
+mod seeds;
 #[path = "scripts/settings.rs"]
 mod settings;
 #[path = "scripts/survivable.rs"]

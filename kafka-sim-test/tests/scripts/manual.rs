@@ -115,6 +115,19 @@ fn the_readme_has_the_first_example() {
     assert!(MANUAL.contains(example.split("```").next().unwrap()));
 }
 
+#[test]
+fn the_example_of_the_readme_of_wire_runs() -> Result<(), wire::Error> {
+    let cluster = wire::Cluster::start();
+    let servers = cluster.bootstrap(); // `bootstrap.servers` of any client
+    cluster.run("docker kill kafka1")?;
+    assert!(servers.starts_with("127.0.0.1:"));
+
+    let (_, example) = include_str!("../../../wire/README.md").split_once("```rust\n").unwrap();
+    let example = without_spaces(example.split("```").next().unwrap());
+    assert!(without_spaces(include_str!("manual.rs")).contains(&example));
+    Ok(())
+}
+
 mod with_a_client {
     use kafka_sim_test::prelude::*;
 
