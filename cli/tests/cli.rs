@@ -88,6 +88,7 @@ mod saved_files;
 mod saving;
 mod serve;
 mod shell;
+mod shell_blocks;
 mod short_searches;
 mod single_runs;
 mod sites;

@@ -94,7 +94,7 @@ fn no_example_of_the_manual_prints_a_retired_word() {
     );
 }
 
-fn is_of_manual(path: &str) -> bool {
+pub fn is_of_manual(path: &str) -> bool {
     path == "README.md" || path.starts_with("docs/")
 }
 
@@ -118,6 +118,15 @@ fn every_example_of_the_help_text_runs() {
     for table in ["describe.txt", "before.txt", "after.txt"] {
         folder.write(table, "Topic: t  Partition: 0  Leader: 1  Replicas: 1  Isr: 1\n");
     }
+    for sheet in ["anna.txt", "ben.txt"] {
+        folder.write(
+            sheet,
+            repository::read("stored/answer-sheets/f15233f8/answers-lab-7.txt"),
+        );
+    }
+    for table in ["lag.txt", "noon.txt", "one-minute-later.txt"] {
+        folder.write(table, repository::read("stored/tables/75492f9/groups-fine.txt"));
+    }
     let (mut examples, mut done) = (0, BTreeSet::new());
     // Commands that write traces come first, because other examples use these traces.
     let verbs = [
@@ -139,6 +148,16 @@ fn every_example_of_the_help_text_runs() {
         "record",
         "completions",
         "man",
+        "lab list",
+        "lab show",
+        "lab check",
+        "lab grade",
+        "plan restart",
+        "plan recover",
+        "plan upgrade",
+        "plan migration",
+        "lag",
+        "sweep",
     ]) {
         let help = folder.line(&format!("help {verb} --all")).stdout;
         let lines: Vec<&str> = help
