@@ -293,6 +293,7 @@ fn script(path: &Path) -> Vec<String> {
 fn random_faults(path: &Path) -> Vec<String> {
     let saved: SavedStorms = ron_options().from_str(&text(path)).unwrap();
     let mut facts = Vec::from_iter(saved.seed.map(|seed| format!("seed {seed}")));
+    facts.extend(counts([("faults", saved.faults.len())]));
     facts.extend(scenario_content(&saved.scenario));
     facts
 }

@@ -24,7 +24,8 @@ pub struct SavedStorms {
     pub(super) workload: String,
     #[serde(default)]
     pub(super) features: Vec<String>,
-    pub(super) faults: Vec<String>,
+    /// One line for each fault, as the harness reads it.
+    pub faults: Vec<String>,
     pub scenario: Scenario,
 }
 
