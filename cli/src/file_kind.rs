@@ -277,7 +277,9 @@ fn is_answer(text: &str) -> bool {
 
 fn of_fields(names: &[&str]) -> Option<File> {
     let has = |wanted: &[&str]| wanted.iter().all(|name| names.contains(name));
-    let setting = |name: &&str| SETTINGS.iter().any(|setting| setting.name.replace('-', "_") == **name);
+    // In sim.ron, `release` is another spelling of `preset`.
+    let setting =
+        |name: &&str| *name == "release" || SETTINGS.iter().any(|setting| setting.name.replace('-', "_") == **name);
     if has(&["format", "steps"]) {
         Some(File::Trace)
     } else if has(&["control"]) || has(&["brokers"]) {
@@ -323,6 +325,7 @@ mod tests {
             ("(\n title: \"x\",\n layer: Disk,\n property: \"y\",\n)", File::Card),
             ("// Budgets.\n{\n Replication: (kill: 3),\n Disk: (),\n}", File::Budgets),
             ("(jobs: 2,\n max_states: 10)", File::Settings),
+            ("(jobs: 2, release: \"3.9\")", File::Settings),
             ("# kafka 4.3.0\n[   0.00] $ kafka-topics --list\n", File::Recording),
             ("$ kafka-topics.sh\nTopic: t  PartitionCount: 1\n", File::Table),
             ("ClusterId:  x\nLeaderId:   3\n", File::Quorum),
