@@ -85,7 +85,8 @@ fn until_copy(evidence: &Evidence, stage: Stage, plan: &mut Procedure) {
         }
         if let Some(nodes) = evidence.select(Role::Broker, |node| protocol(evidence, node) < Some(BRIDGE)) {
             let action = format!("Upgrade {nodes} to 3.9, with inter.broker.protocol.version=3.9.");
-            let detail = "The version cannot change during the migration. `sim plan upgrade --to 3.9` has the steps.";
+            let detail =
+                "The version cannot change during the migration. `sim help plan upgrade` shows how to plan this.";
             plan.steps
                 .push(OperatorStep::new("upgrade", action, detail).on(&nodes.ids));
         }
