@@ -50,7 +50,7 @@ pub fn plan(call: &mut Call<'_>, given: &str, kafka: Option<&str>) -> Result<Res
     if File::of(&text) == Some(File::Trace) {
         traces::warn_about_rule_flags(call, &trace, given);
     }
-    let opened = loaded::repeat(trace, given)?.whole()?;
+    let opened = loaded::repeat_with_notes(call, trace, given)?.whole()?;
     Ok(Plan::of(&opened.trace, &opened.outline()?))
 }
 

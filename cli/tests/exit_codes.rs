@@ -145,17 +145,14 @@ fn a_trace_with_one_choice_flipped_is_5_and_the_step_is_named() {
     let name = only_file(&folder, "out");
     let text = folder.read(&name);
     check(&folder, &format!("replay {name}"), 0);
-    let digest = text
+    let step = text
         .lines()
         .find(|line| line.trim_start().starts_with("(3,"))
         .expect("it has a third step");
-    let flipped = digest.replacen(",\"", ",\"f", 1);
-    let flipped = flipped.replacen(
-        &flipped[flipped.find(",\"f").expect("just put there") + 3..][..16],
-        &"0".repeat(15),
-        1,
+    folder.write(
+        "flipped.trace.ron",
+        text.replace(step, &step.replacen(",[],", ",[1],", 1)),
     );
-    folder.write("flipped.trace.ron", text.replace(digest, &flipped));
     let ran = check(&folder, "replay flipped.trace.ron", 5);
     assert!(
         ran.stderr
@@ -168,7 +165,7 @@ fn a_trace_with_one_choice_flipped_is_5_and_the_step_is_named() {
         "{}",
         ran.stderr
     );
-    check(&folder, "replay flipped.trace.ron --verify off", 0);
+    check(&folder, "replay flipped.trace.ron --verify off", 5);
 }
 
 #[test]

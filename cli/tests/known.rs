@@ -320,7 +320,7 @@ fn a_deposed_leader_deletes_remote_segments_without_an_unclean_election() {
 fn a_loss_without_elr_keeps_its_name_if_elr_is_turned_on_too_late() {
     let text = include_str!("verdicts/elr-on-too-late.trace.ron");
     let trace = sim_formats::trace::TraceFile::parse("trace", text).unwrap();
-    let decisions: Vec<_> = trace.steps.iter().map(|step| step.decision.clone()).collect();
+    let decisions = trace.decisions();
     let case = sim_diagnosis::case::Case {
         found: trace.built().unwrap().violation_of(&decisions).unwrap(),
         scenario: trace.scenario,

@@ -1,7 +1,6 @@
 //! Tests that the name of a release means that release: its defaults apply, and later fixes are named.
 
 use serde_json::{Value, json};
-use sim_formats::trace::UNCLEAN_DEFAULT_REVISION;
 
 use crate::folder::Folder;
 use crate::known::{answer, names};
@@ -213,7 +212,7 @@ fn a_session_of_a_server_keeps_its_elections() {
         "docker start kafka2",
         "docker ps",
     ];
-    for (revision, missing) in [(5, 0), (UNCLEAN_DEFAULT_REVISION, 1)] {
+    for (revision, missing) in [(5, 0), (6, 1)] {
         let header = json!({"session": 2, "build": "0.2.0", "rules_revision": revision, "generation": 0, "seed": 0, "scenario": scenario});
         let inputs = (1..)
             .zip(commands)

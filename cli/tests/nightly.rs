@@ -120,7 +120,9 @@ fn a_broker_that_has_exited_opens_no_connection_to_zookeeper() {
         let folder = Folder::new();
         let trace = std::fs::read(root().join(format!("cli/tests/verdicts/{name}.trace.ron"))).unwrap();
         folder.write("t.trace.ron", trace);
-        let stderr = folder.line("replay t.trace.ron").stderr;
-        assert!(stderr.contains(&format!("step {step} no longer")), "{name}\n{stderr}");
+        let ran = folder.line("replay t.trace.ron");
+        assert_eq!(ran.code, 5, "{name}");
+        let difference = format!("details differ from step {step} on");
+        assert!(ran.stderr.contains(&difference), "{name}\n{}", ran.stderr);
     }
 }

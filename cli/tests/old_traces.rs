@@ -1,14 +1,15 @@
-//! Tests traces from a build with other rules. They open completely: steps, texts, verdict, and the first difference.
+//! Tests traces from a build with other rules. Each command gives them the same one of three results, and they open
+//! completely: steps, texts, verdict, and the first difference.
 
 use expect_test::{Expect, expect};
 
 use crate::folder::{Folder, root};
 
-/// Returns a folder with a trace whose step 8 kills another broker. The later steps do not replay under today's rules.
+/// Returns a folder with a trace whose step 8 starts a broker that is running.
 fn folder() -> Folder {
     let stored = root().join("stored/traces/d99ada6/tour-294.trace.ron");
     let text = std::fs::read_to_string(stored).expect("the trace is stored there");
-    let changed = text.replacen("(8,Environment(Kill((1)))", "(8,Environment(Kill((2)))", 1);
+    let changed = text.replacen("(8,Environment(Kill((1)))", "(8,Environment(Start((1)))", 1);
     assert_ne!(text, changed);
     let folder = Folder::new();
     folder.write("old.trace.ron", changed);
@@ -155,13 +156,13 @@ fn describe_shows_the_last_state_that_is_known() {
 }
 
 #[test]
-fn validate_says_that_it_no_longer_replays() {
+fn validate_says_that_it_no_longer_reproduces() {
     check(
         &folder(),
         "validate old.trace.ron other.trace.ron",
         expect![[r#"
-        old.trace.ron   trace   no longer replays
-        other.trace.ron   trace   no longer replays
+        old.trace.ron   trace   no longer reproduces
+        other.trace.ron   trace   no longer reproduces
     "#]],
     );
 }
@@ -209,4 +210,122 @@ fn a_renewed_trace_checks_only_the_recorded_property() {
     let renewed = folder.read("out/other-renewed.trace.ron");
     assert!(renewed.contains("properties: [\"log-agreement\"]"), "{renewed}");
     assert!(renewed.contains("expect: Violates(\"log-agreement\")"), "{renewed}");
+}
+
+/// Each crash has another digest, as if the model had one more operation in it. All steps are possible, and m1 is lost.
+const OTHER_DIGEST: &str = include_str!("old_traces/other-digest.trace.ron");
+const NOTE: &str = "recorded by sim 0.6.0; details differ from step ";
+
+fn folder_with(text: &str) -> Folder {
+    let folder = Folder::new();
+    folder.write("t.trace.ron", text);
+    folder
+}
+
+fn json(folder: &Folder, line: &str) -> serde_json::Value {
+    serde_json::from_str(&folder.line(&format!("{line} --format json")).stdout).unwrap()
+}
+
+#[test]
+fn each_command_takes_a_trace_whose_details_differ() {
+    let folder = folder_with(OTHER_DIGEST);
+    for line in [
+        "replay t.trace.ron",
+        "replay t.trace.ron --continue quiet",
+        "explain t.trace.ron --step 9",
+        "shrink t.trace.ron",
+        "report t.trace.ron",
+        "describe t.trace.ron",
+        "validate t.trace.ron",
+        "branch t.trace.ron --at 10",
+        "export t.trace.ron --to csv",
+        "compare t.trace.ron --releases hw-truncation,kraft-4.3",
+    ] {
+        let ran = folder.line(line);
+        let output = ran.stdout + &ran.stderr;
+        assert_eq!((ran.code, output.matches(NOTE).count()), (0, 1), "{line}\n{output}");
+        assert!(!output.contains("as recorded"), "{line}\n{output}");
+    }
+    let replayed = json(&folder, "replay t.trace.ron");
+    assert_eq!(replayed["answer"], "LOST");
+    assert_eq!(replayed["reproduction"]["result"], "still-reproduces");
+    assert_eq!(replayed["reproduction"]["details_differ_from"], 8);
+    assert!(!folder.line("replay t.trace.ron --verify off").stdout.contains(NOTE));
+    scenarios::testing::check_trace(OTHER_DIGEST);
+}
+
+#[test]
+fn renew_records_a_trace_whose_details_differ_with_the_same_steps() {
+    let folder = folder_with(OTHER_DIGEST);
+    assert_eq!(folder.line("replay t.trace.ron --renew").code, 0);
+    let renewed = json(&folder, "replay out/t-renewed.trace.ron");
+    assert_eq!(renewed["reproduction"]["result"], "same");
+    assert_eq!(renewed["steps"], json(&folder, "replay t.trace.ron")["steps"]);
+}
+
+#[test]
+fn a_trace_without_a_violation_claims_that_nothing_is_violated() {
+    let lines = OTHER_DIGEST.lines().filter(|line| !line.contains("violated:"));
+    let folder = folder_with(&Vec::from_iter(lines).join("\n"));
+    for verb in ["replay", "explain", "validate", "shrink"] {
+        let ran = folder.line(&format!("{verb} t.trace.ron"));
+        assert_eq!(ran.code, 5, "{verb}");
+        assert!(
+            ran.stderr.contains("step 12 violates no-committed-loss"),
+            "{}",
+            ran.stderr
+        );
+    }
+    assert_eq!(folder.line("replay t.trace.ron --renew").code, 0);
+    assert_eq!(
+        json(&folder, "replay out/t-renewed.trace.ron")["violated"]["about"],
+        "m1"
+    );
+}
+
+#[test]
+fn a_claim_comes_true_even_if_another_property_fails_before_it() {
+    let folder = folder_with(&OTHER_DIGEST.replace("properties: [\"no-committed-loss\"],", ""));
+    assert_eq!(
+        json(&folder, "replay t.trace.ron")["reproduction"]["result"],
+        "still-reproduces"
+    );
+    assert_eq!(json(&folder, "shrink t.trace.ron")["property"], "no-committed-loss");
+}
+
+#[test]
+fn an_action_that_the_model_lacks_is_an_impossible_step() {
+    let folder = folder_with(&OTHER_DIGEST.replace("Environment(Kill((1)))", "Environment(Evict((1)))"));
+    let ran = folder.line("replay t.trace.ron");
+    assert_eq!(ran.code, 5);
+    assert!(ran.stdout.contains(" 8  kill broker 1\n"), "{}", ran.stdout);
+    let replayed = json(&folder, "replay t.trace.ron");
+    assert_eq!(replayed["reproduction"]["result"], "no-longer-reproduces");
+    assert_eq!(replayed["steps"][7]["action"], "Environment(Evict((1)))");
+    assert_eq!(replayed["steps"].as_array().unwrap().len(), 12);
+    for line in [
+        "report t.trace.ron",
+        "describe t.trace.ron",
+        "export t.trace.ron --to csv",
+    ] {
+        assert_eq!(folder.line(line).code, 5, "{line}");
+    }
+    let exported = folder.line("export t.trace.ron --to rust-test").stdout;
+    assert!(exported.contains("(8,Environment(Evict((1))),[],"), "{exported}");
+}
+
+#[test]
+fn earlier_model_has_no_effect_and_is_not_written_again() {
+    let with_field = |text: &str| text.replacen("brokers: [", "earlier_model: true, brokers: [", 1);
+    let folder = folder_with(&with_field(OTHER_DIGEST));
+    folder.write(
+        "s.ron",
+        with_field(r#"(name: "s", control: Kraft(controllers: [101]), brokers: [1])"#),
+    );
+    for line in ["validate s.ron", "validate t.trace.ron", "replay t.trace.ron --renew"] {
+        let ran = folder.line(line);
+        assert_eq!(ran.code, 0, "{line}");
+        assert!(ran.stderr.contains("`earlier_model` has no effect"), "{}", ran.stderr);
+    }
+    assert!(!folder.read("out/t-renewed.trace.ron").contains("earlier_model"));
 }

@@ -18,8 +18,8 @@ fn an_old_trace_that_names_another_record_replays_whatever_its_reason_says() {
 #[test]
 fn a_filter_by_broker_takes_its_whole_id_from_a_recorded_step() {
     let folder = Folder::new();
-    // With another digest of the first step, the later ones exist only as recorded.
-    let stale = read(TRACE).replace("0c82deb7aa271229", "0000000000000000");
+    // With an impossible first step, the later ones exist only as recorded.
+    let stale = read(TRACE).replace("(1,Command(Client((0))", "(1,Command(Client((7))");
     folder.write("t.trace.ron", stale.replace("of broker 2 ends", "of broker 12 ends"));
     let shown = folder.line("replay t.trace.ron --only broker:1").stdout;
     assert!(shown.contains("of broker 1 ends"), "{shown}");

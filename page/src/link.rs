@@ -4,8 +4,9 @@
 //! [`Session`](crate::Session), because it does not affect the run: each session is played under the rules of this build.
 
 use serde_json::Value;
-use sim_formats::trace::{KAFKA_ORDER_REVISION, RULES_REVISION};
+use sim_formats::trace::RULES_REVISION;
 
+use crate::session::REVISION_OF_ORDER_FLAG;
 use crate::words::{Words, say};
 
 /// The latest `v` of a link that this build can read. A link without `v` has version 1.
@@ -14,7 +15,7 @@ pub const VERSION: u64 = 1;
 /// Returns a warning if the JSON of a session was made under other rules than those of this build.
 pub fn other_rules(session: &Value) -> Option<Words> {
     // Sessions had no revision up to the one that brought Kafka's order of placement, which has a flag of its own.
-    let implied = (session["hasKafkaOrder"] == true).then_some(KAFKA_ORDER_REVISION.into());
+    let implied = (session["hasKafkaOrder"] == true).then_some(REVISION_OF_ORDER_FLAG.into());
     match session["rulesRevision"].as_u64().or(implied) {
         Some(revision) if revision == u64::from(RULES_REVISION) => None,
         Some(revision) => Some(say!(

@@ -14,6 +14,8 @@ use sim_text::input::render::{Color, render_all};
 use crate::words::{Words, say, verbatim};
 
 pub(crate) const FLUSH: &str = "flush.messages";
+/// The revision of the rules that added `hasKafkaOrder` to links.
+pub(crate) const REVISION_OF_ORDER_FLAG: u32 = 5;
 /// The length of a new session in milliseconds.
 const FIRST_LENGTH: u64 = 60_000;
 /// Maximum number of steps.
@@ -175,12 +177,21 @@ impl Session {
         }
     }
 
+    /// Returns the revision of the rules that added the newest flag of this session. Each flag stands for one change of
+    /// what a scenario means, and older links have no other sign of their revision.
+    fn implied_revision(&self) -> u32 {
+        let flags = [
+            (self.has_unclean_default, 6),
+            (self.has_kafka_order, REVISION_OF_ORDER_FLAG),
+            (self.follows_racks, 4),
+        ];
+        let newest = flags.into_iter().find(|(is_set, _)| *is_set);
+        newest.map_or(3, |(_, revision)| revision)
+    }
+
     /// Returns the scenario with the changes of this session.
     pub(crate) fn changed_scenario(&self) -> Result<Scenario, Words> {
         let mut scenario = parse_scenario(&self.scenario)?;
-        if !self.follows_racks {
-            scenario.ignore_racks_in_placement();
-        }
         if let Some(preset) = self.preset.as_ref().filter(|preset| **preset != scenario.preset) {
             match (plane(preset), &scenario.control) {
                 (Some("zk"), _) => Plane::ZooKeeper.apply(&mut scenario),
@@ -189,12 +200,7 @@ impl Session {
             }
             scenario = under_preset(&scenario, preset);
         }
-        if !self.has_kafka_order {
-            scenario.keep_fixed_placement(self.seed().unwrap_or_default());
-        }
-        if !self.has_unclean_default {
-            scenario.keep_earlier_defaults();
-        }
+        scenario.migrate(self.implied_revision(), self.seed().unwrap_or_default());
         for topic in scenario.topics.iter_mut().filter(|topic| !topic.name.starts_with("__")) {
             let min_isr = self.min_isr.map(|count| (MIN_ISR, ConfigValue::Int(count.into())));
             let unclean = self.unclean.map(|is_on| (UNCLEAN, ConfigValue::Bool(is_on)));

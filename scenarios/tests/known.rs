@@ -110,22 +110,6 @@ fn a_restarted_coordinator_commits_half_a_transaction_unless_it_waits() {
 }
 
 #[test]
-fn a_trace_from_before_a_bug_of_the_model_replays_with_the_earlier_rule() {
-    for (text, switch, value) in [
-        (include_str!("known/idle-restart.trace.ron"), "early_coordinator", "off"),
-        (
-            include_str!("known/noticed-deadline.trace.ron"),
-            "missed_deadline",
-            "never",
-        ),
-    ] {
-        let trace = TraceFile::parse("old.trace.ron", text).unwrap();
-        assert_eq!(trace.scenario.switches[switch].to_string(), value);
-        assert!(trace.replay().is_ok(), "{switch}");
-    }
-}
-
-#[test]
 fn no_open_bug_is_blamed_for_the_regression_trace_of_another_bug() {
     let mut misnamed = Vec::new();
     for bug in Catalogue::embedded().unwrap().bugs {

@@ -93,8 +93,9 @@ Examples:
   $ sim replay out/zk-0.10-7.trace.ron --from 3 --to 5 --messages
   $ sim replay out/zk-0.10-7.trace.ron --history --continue quiet
 
-If this build does not reproduce a trace, `replay` prints the recorded steps from the first difference on. The \
-exit code is then 5. `--renew` searches for the same violation with this build, and writes a new trace.")]
+A trace reproduces if this build can take its steps and finds the recorded violation. If only details differ, one line \
+says so. Otherwise `replay` prints the recorded steps from the first difference on, and the exit code is 5. `--renew` \
+then searches for the same violation with this build, and writes a new trace.")]
 pub struct Replay {
     /// Trace or steps: a file, the name or ticket of a bug, or - for standard input.
     pub trace: String,
@@ -134,13 +135,13 @@ pub struct Replay {
     /// Print requests and responses of the clients, with anomalies.
     #[arg(long)]
     pub history: bool,
-    /// Compare recorded digests.
+    /// Compare recorded digests, to say from which step on the details differ.
     #[arg(long, value_name = "on|off", value_enum, default_value = "on", num_args = 0..=1, default_missing_value = "on", hide_short_help = true)]
     pub verify: OnOff,
     /// Continue after the end of the trace.
     #[arg(long = "continue", value_enum, value_name = "HOW")]
     pub onward: Option<Continuation>,
-    /// Search for the violation of a trace that this build does not reproduce.
+    /// Record the trace again with this build. If it no longer reproduces, search for its violation.
     #[arg(long, conflicts_with_all = ["at", "from", "to", "diff", "only", "messages", "history", "verify", "onward"], hide_short_help = true)]
     pub renew: bool,
 }

@@ -33,6 +33,8 @@ struct State {
     given: Option<ClusterConfigs>,
     /// Set if this build does not repeat the whole trace.
     partial: Option<PartialReplay>,
+    /// Whether a trace reproduces, as JSON. It is null for any other input.
+    reproduction: Value,
 }
 
 /// A trace that this build repeats only in part.
@@ -70,6 +72,7 @@ pub fn run(call: &mut Call<'_>, args: &Describe) -> CommandResult {
         args,
         shown,
         partial,
+        reproduction: &state.reproduction,
         changes,
     };
     let ended = call.answer(&report, exit);
@@ -83,6 +86,7 @@ struct DescribeReport<'a> {
     args: &'a Describe,
     shown: String,
     partial: Option<&'a PartialReplay>,
+    reproduction: &'a Value,
     changes: Option<Vec<String>>,
 }
 
@@ -112,12 +116,13 @@ impl Report for DescribeReport<'_> {
     ///
     /// - `input`, `text`: The file, and its tables as Kafka's tools print them.
     /// - `at`: The step that is shown, if a trace replays only in part.
+    /// - `reproduction`: See `docs/notation.md#replay-after-a-correction`.
     /// - `changes`: The differences from the table of `--against`.
     fn json(&self) -> Value {
         let at = self.partial.map(|partial| partial.shown);
         let mut json = sparse(
-            &["at"],
-            json!({ "input": self.args.input, "text": self.shown, "at": at }),
+            &["at", "reproduction"],
+            json!({ "input": self.args.input, "text": self.shown, "at": at, "reproduction": self.reproduction }),
         );
         if let Some(changes) = &self.changes {
             json["changes"] = json!(changes);
@@ -172,12 +177,13 @@ fn state(call: &mut Call<'_>, args: &Describe, at: Option<&str>) -> Result<State
         let asked = at.map_or(Ok(opened.trace.steps.len()), |at| {
             trace_position::of(&opened.trace, "--at", at)
         })?;
-        let shown = asked.min(opened.reach.steps);
+        let shown = asked.min(opened.reach.steps());
         let values = opened.replayed()?.world_after(shown).into_values();
         return Ok(State {
             values,
             given: None,
             partial: opened.problem().map(|problem| PartialReplay { asked, shown, problem }),
+            reproduction: opened.reproduction(),
             built: opened.built,
         });
     }
@@ -190,6 +196,7 @@ fn state(call: &mut Call<'_>, args: &Describe, at: Option<&str>) -> Result<State
             values,
             given: None,
             partial: None,
+            reproduction: Value::Null,
         });
     }
     play_until(call, &scenario, args, at)
@@ -227,6 +234,7 @@ fn play_until(call: &mut Call<'_>, scenario: &Scenario, args: &Describe, at: Opt
         built: played.built,
         given,
         partial: None,
+        reproduction: Value::Null,
     })
 }
 

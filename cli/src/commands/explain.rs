@@ -212,6 +212,7 @@ impl Report for ExplainReport<'_> {
     /// The answer of `sim explain`.
     ///
     /// - `trace`: The file.
+    /// - `reproduction`: See `docs/notation.md#replay-after-a-correction`.
     /// - `sections`: The parts of the explanation, each with `name` and `text`.
     /// - `causes`: The causes that no search has refuted (see `docs/checking.md`). Their `evidence` is `all-states`, `sampled` or `weak`.
     /// - `unconfirmed`: The rules that the searches have not confirmed within their budget. As causes, they are `weak`.
@@ -222,6 +223,7 @@ impl Report for ExplainReport<'_> {
     fn json(&self) -> Value {
         let sections = each(&self.sections, |(name, text)| json!({ "name": name, "text": text }));
         let mut json = json!({ "trace": self.args.trace, "sections": sections });
+        json["reproduction"] = self.opened.reproduction();
         if let Some(diagnosis) = &self.diagnosis {
             json["causes"] = each(&diagnosis.causes.found, |cause| {
                 let mut json = json!(cause);
@@ -271,7 +273,9 @@ fn nothing_to_explain() -> CallError {
 
 /// Describes a recorded violation that this build does not reproduce, with the steps about its subject.
 fn as_recorded(opened: &LoadedTrace, replayed_trace: &ReplayedTrace<'_>) -> Result<String, CallError> {
-    let violated = opened.trace.header.violated.as_ref().ok_or_else(nothing_to_explain)?;
+    let Some(violated) = &opened.trace.header.violated else {
+        return Ok("The trace claims that nothing is violated. This build does not reproduce it.\n".to_owned());
+    };
     let about = &violated.about;
     let config = &opened.built.config;
     let mut names = config.all_partitions().map(|known| config.partition_name(known));

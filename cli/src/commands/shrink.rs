@@ -7,6 +7,8 @@ use models::config::TimeModel;
 use serde_json::{Value, json};
 use sim_cluster::play::{FailingPlay, Removable};
 use sim_diagnosis::answer::{SearchEnd, SearchGoal};
+use sim_diagnosis::case::checking;
+use sim_formats::build::build;
 use sim_formats::scenario::load::event_to_ron;
 use sim_formats::trace::{Replay, Run, TraceFile};
 use sim_text::input::quote::quoted;
@@ -46,7 +48,12 @@ fn shrink(opened: &LoadedTrace, tries: u64) -> Result<Shrunk<ShrunkRun>, CallErr
     let (trace, built) = (&opened.trace, &opened.built);
     let replayed = Replay::new(trace, built).finish();
     let replayed = replayed.map_err(|divergence| CallError::from(divergence.diagnostic()))?;
-    let Some((step, violation)) = replayed.violation.filter(|_| opened.violation_of_clients().is_none()) else {
+    let first_property = replayed.violation.as_ref().map(|(_, first)| first.property);
+    let Some((step, violation)) = replayed
+        .claimed
+        .or(replayed.violation)
+        .filter(|_| opened.violation_of_clients().is_none())
+    else {
         let is_play = trace.pace() == TimeModel::Clock && trace.header.violated.is_some();
         let failing = is_play
             .then(|| FailingPlay::of(&trace.scenario, trace.header.seed))
@@ -62,11 +69,20 @@ fn shrink(opened: &LoadedTrace, tries: u64) -> Result<Shrunk<ShrunkRun>, CallErr
     };
     let mut decisions = trace.decisions();
     decisions.truncate(step);
-    let watch = built.watch(&built.initial());
+
+    // A candidate ends at its first violation, so a property that fails before the claimed one must not be checked.
+    let scenario = if first_property == Some(violation.property) {
+        trace.scenario.clone()
+    } else {
+        checking(&trace.scenario, &[violation.property])
+    };
+    let built = build(&scenario, Some(trace.pace()))?;
+    let world = built.initial();
+    let watch = built.watch(&world);
     let shrunk =
-        Shrinker::new(&built.config, opened.initial.clone(), &watch, tries).shrink(&Found { violation, decisions });
+        Shrinker::new(&built.config, world.into_values(), &watch, tries).shrink(&Found { violation, decisions });
     let run = Run {
-        scenario: &trace.scenario,
+        scenario: &scenario,
         pace: trace.pace(),
         seed: trace.header.seed,
         decisions: &shrunk.found.decisions,
@@ -157,6 +173,7 @@ impl Report for ShrinkReport<'_> {
     ///
     /// - `property`, `about`: The violated property, and the subject of the violation.
     /// - `steps_before`, `steps`, `trace`: The length of the trace before and after shrinking, and the path of the result.
+    /// - `reproduction`: See `docs/notation.md#replay-after-a-correction`.
     /// - `minimal`: No single event can be removed.
     /// - `passes`, `tries`: Each pass has its name in `what`, and the sizes `before` and `after`. `tries` counts the candidates that
     ///   were replayed.
@@ -175,6 +192,7 @@ impl Report for ShrinkReport<'_> {
             "passes": passes,
             "tries": shrunk.tries,
             "trace": self.path,
+            "reproduction": self.opened.reproduction(),
         })
     }
 }

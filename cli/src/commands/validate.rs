@@ -31,15 +31,26 @@ use crate::{classes, input, loaded, pasted, recordings, settings, traces};
 /// The label, the role and the standard form of a line of steps.
 type Reading = [String; 3];
 
-/// The kind of each file, its lines if it has steps, and its problems.
-struct ValidateReport<'f>(Vec<(&'f str, &'static str, Vec<Reading>, Vec<Diagnostic>)>);
+/// What `validate` reports about a file beside its kind and its problems.
+#[derive(Default)]
+struct Content {
+    /// The lines of a steps file.
+    lines: Vec<Reading>,
+    /// Whether a trace reproduces, as JSON. It is null for any other file.
+    reproduction: Value,
+    /// The line for a trace whose details differ.
+    note: Option<String>,
+}
+
+/// The name, the kind, the content and the problems of each file.
+struct ValidateReport<'f>(Vec<(&'f str, &'static str, Content, Vec<Diagnostic>)>);
 
 /// Checks each file, and prints its kind and its problems.
 pub fn run(call: &mut Call<'_>, args: &Validate) -> CommandResult {
     let judged = args.files.iter().map(|file| {
-        let mut lines = Vec::new();
-        let (kind, problems) = validate_file(file, &mut lines);
-        (file.as_str(), kind, lines, problems)
+        let mut content = Content::default();
+        let (kind, problems) = validate_file(file, &mut content);
+        (file.as_str(), kind, content, problems)
     });
     let validated = ValidateReport(judged.collect());
     let all: Vec<&Diagnostic> = validated.0.iter().flat_map(|(.., problems)| errors(problems)).collect();
@@ -58,17 +69,19 @@ impl Report for ValidateReport<'_> {
     const SCHEMA: &'static str = "sim.validate/1";
 
     fn text(&self, out: &mut Output) {
-        for (file, kind, lines, problems) in &self.0 {
+        for (file, kind, content, problems) in &self.0 {
+            let is_mismatch = errors(problems).any(|problem| problem.kind == Kind::Replay);
             let errors = errors(problems).count();
             let verdict = match (errors, problems.len() - errors) {
                 (0, 0) => "valid".to_owned(),
-                _ if problems.iter().all(|problem| problem.kind == Kind::Replay) => "no longer replays".to_owned(),
+                _ if is_mismatch => "no longer reproduces".to_owned(),
                 (0, warnings) => format!("valid, {}", counted(warnings, "warning")),
                 (errors, 0) => counted(errors, "error"),
                 (errors, warnings) => format!("{}, {}", counted(errors, "error"), counted(warnings, "warning")),
             };
-            writeln!(out, "{file}   {kind}   {verdict}");
-            for [label, role, standard] in lines {
+            let note = content.note.as_ref().map_or(String::new(), |note| format!(" ({note})"));
+            writeln!(out, "{file}   {kind}   {verdict}{note}");
+            for [label, role, standard] in &content.lines {
                 writeln!(out, "{label:>7}  {role:<14}  {standard}");
             }
             out.problems(problems);
@@ -81,14 +94,21 @@ impl Report for ValidateReport<'_> {
     ///
     /// - `files`: Each `file` has its `kind`, and whether it is `valid`. Its `problems` have the keys of an error.
     ///   Steps also have `lines`, each with its `label`, its `role` and its `standard` form.
+    ///   A trace also has `reproduction` (see `docs/notation.md#replay-after-a-correction`).
     fn json(&self) -> Value {
-        let files = each(&self.0, |(file, kind, lines, problems)| {
+        let files = each(&self.0, |(file, kind, content, problems)| {
             let valid = errors(problems).next().is_none();
             let problems = each(problems, |problem| json!(problem.to_json()));
             let line = |[label, role, text]: &Reading| json!({ "label": label, "role": role, "standard": text });
-            let all =
-                json!({ "file": file, "kind": kind, "valid": valid, "problems": problems, "lines": each(lines, line) });
-            sparse(&["lines"], all)
+            let all = json!({
+                "file": file,
+                "kind": kind,
+                "valid": valid,
+                "problems": problems,
+                "lines": each(&content.lines, line),
+                "reproduction": content.reproduction,
+            });
+            sparse(&["lines", "reproduction"], all)
         });
         json!({ "files": files })
     }
@@ -199,8 +219,8 @@ fn readings(steps: &sim_steps::Steps) -> Vec<Reading> {
     lines.chain(denial).collect()
 }
 
-/// Returns the kind of a file and its problems. `lines` gets those of a file of steps.
-fn validate_file(file: &str, lines: &mut Vec<Reading>) -> (&'static str, Vec<Diagnostic>) {
+/// Returns the kind of a file and its problems. For steps and traces, it also fills `content`.
+fn validate_file(file: &str, content: &mut Content) -> (&'static str, Vec<Diagnostic>) {
     if let Some(judged) = large_input(file) {
         return judged;
     }
@@ -217,7 +237,7 @@ fn validate_file(file: &str, lines: &mut Vec<Reading>) -> (&'static str, Vec<Dia
     if sim_steps::Steps::is_one(file, &text) {
         let parsed = encoding::decode(file, Kind::Trace, &bytes).map_err(CallError::from);
         let parsed = parsed.and_then(|text| crate::steps::parse(file, &text));
-        lines.extend(parsed.iter().flat_map(readings));
+        content.lines.extend(parsed.iter().flat_map(readings));
         return (
             "steps",
             parsed.map_or_else(|refusal| refusal.0, |steps| header_warnings(&steps, file)),
@@ -258,7 +278,10 @@ fn validate_file(file: &str, lines: &mut Vec<Reading>) -> (&'static str, Vec<Dia
     }
     let names_its_format = |rest: &str| rest.trim_start().starts_with("format:");
     if file.ends_with(".trace.ron") || start.strip_prefix('(').is_some_and(names_its_format) {
-        return ("trace", problems_of(trace(file, &bytes)));
+        return (
+            "trace",
+            trace(file, &bytes, content).unwrap_or_else(|refusal| refusal.0),
+        );
     }
     if input::script_for_servers(file, &text).is_some() {
         return ("scenario for real Kafka servers", Vec::new());
@@ -302,14 +325,17 @@ fn lab(file: &Path) -> Vec<Diagnostic> {
     problems_of(LabFiles::read(folder.unwrap_or(".")))
 }
 
-/// Reports a trace that cannot be parsed or does not replay on this build.
-fn trace(file: &str, bytes: &[u8]) -> Result<(), CallError> {
+/// Returns the warnings about a trace, and an error if it no longer reproduces. Fails if it cannot be parsed.
+fn trace(file: &str, bytes: &[u8], content: &mut Content) -> Result<Vec<Diagnostic>, CallError> {
     let text = encoding::decode(file, Kind::Trace, bytes)?;
-    let Some(problem) = loaded::repeat(TraceFile::parse(file, &text)?, file)?.problem() else {
-        return Ok(());
-    };
+    let opened = loaded::repeat(TraceFile::parse(file, &text)?, file)?;
+    content.reproduction = opened.reproduction();
+    content.note = opened.reach.note();
+
     let help = format!("`sim replay {}` shows the trace as it was recorded", quoted(file));
-    Err(problem.in_file(file).help(help).into())
+    let mut problems = opened.trace.warnings(file);
+    problems.extend(opened.problem().map(|problem| problem.in_file(file).help(help)));
+    Ok(problems)
 }
 
 fn recording(file: &str, bytes: &[u8]) -> Result<Recording, CallError> {

@@ -83,23 +83,23 @@ impl StepFilter {
 impl FilterSubject {
     /// Returns true if the action or the description of a recorded step names the subject.
     fn is_in_record(&self, config: &Config, step: &TraceStep) -> bool {
-        let action = &step.decision.action;
+        let action = step.action();
         match self {
             FilterSubject::Broker(id) => {
-                acting_node(action) == Some(Node::Broker(BrokerId(*id)))
+                action.and_then(acting_node) == Some(Node::Broker(BrokerId(*id)))
                     || play::has_word(&step.what, &format!("broker {id}"))
             }
             FilterSubject::Partition(name) => {
                 let slot = match action {
-                    Action::Deliver(slot) | Action::DeliverOverdue(slot) => Some(*slot),
-                    Action::Fire(..) | Action::Command(..) | Action::Environment(_) => None,
+                    Some(Action::Deliver(slot) | Action::DeliverOverdue(slot)) => Some(*slot),
+                    Some(Action::Fire(..) | Action::Command(..) | Action::Environment(_)) | None => None,
                 };
                 let partition = slot.and_then(partition_of);
                 let concerned = partition.is_some_and(|partition| config.partition_name(partition) == *name);
                 concerned || has_word(&step.what, name)
             }
             FilterSubject::Record(name) => has_word(&step.what, name),
-            FilterSubject::Fault | FilterSubject::Client(_) => matches!(action, Action::Environment(_)),
+            FilterSubject::Fault | FilterSubject::Client(_) => matches!(action, Some(Action::Environment(_))),
         }
     }
 

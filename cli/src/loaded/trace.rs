@@ -1,4 +1,4 @@
-//! Opens a trace for the commands that take one, and replays it as far as this build repeats it.
+//! Opens a trace for the commands that take one, and says whether it reproduces on this build.
 
 use std::collections::BTreeMap;
 
@@ -11,9 +11,10 @@ use models::settle::next_harmless;
 use models::state::slots::Value;
 use models::terms::ids::RecordId;
 use models::{Kafka, World};
+use serde_json::json;
 use sim_cluster::compare::under_preset;
 use sim_cluster::losses::{Loss, State, of_harmed_files};
-use sim_cluster::play::ClientLog;
+use sim_cluster::play::{ClientLog, reproduce};
 use sim_core::trace::{Decision, perform};
 use sim_core::{Action, Scratch};
 use sim_diagnosis::answer::{Outcome, timed};
@@ -40,7 +41,7 @@ pub struct LoadedTrace {
     pub built: ClusterSetup,
     /// The state before the first step.
     pub initial: Vec<Value>,
-    /// How far this build repeats the trace. Later steps exist only as recorded.
+    /// Whether the trace reproduces. If it does, the header of `trace` has the violation of today's run.
     pub reach: Reach,
     /// The place of the steps in their session, if they are a window of one.
     pub extent: Option<Extent>,
@@ -48,8 +49,6 @@ pub struct LoadedTrace {
     pub clients: Option<ClientLog>,
     /// Whether it stands for a bug that has no story.
     pub is_regression_test: bool,
-    /// Whether these show the violation, and the steps alone do not.
-    is_about_clients: bool,
     /// The path as the user gave it.
     given: String,
 }
@@ -70,10 +69,20 @@ pub fn is_trace(given: &str) -> bool {
 pub fn open(call: &mut Call<'_>, given: &str) -> Result<LoadedTrace, CallError> {
     let trace = traces::read(call, given)?;
     traces::warn_about_rule_flags(call, &trace, given);
-    repeat(trace, given)
+    repeat_with_notes(call, trace, given)
 }
 
-/// Like [`open`], but returns an error if this build does not repeat the whole trace.
+/// Like [`repeat`], and prints the warnings about the file, and the line for a trace whose details differ.
+pub fn repeat_with_notes(call: &mut Call<'_>, trace: TraceFile, given: &str) -> Result<LoadedTrace, CallError> {
+    call.out.problems(&trace.warnings(given));
+    let opened = repeat(trace, given)?;
+    if let Some(note) = opened.reach.note() {
+        call.out.hint(format_args!("{given}: {note}"));
+    }
+    Ok(opened)
+}
+
+/// Like [`open`], but returns an error if the trace no longer reproduces.
 pub fn load(call: &mut Call<'_>, given: &str) -> Result<LoadedTrace, CallError> {
     open(call, given)?.whole()
 }
@@ -85,19 +94,10 @@ pub fn repeat(mut trace: TraceFile, given: &str) -> Result<LoadedTrace, CallErro
         trace.scenario.name, trace.header.preset
     ));
     let built = trace.built()?;
-    // The trace may be written by hand, or be older than the property that it violates.
-    if trace.header.violated.is_none() && trace.pace() == TimeModel::Free {
-        trace.header.violated = trace.violation_on_replay(&built);
+    let (reach, clients) = reproduce(&trace, &built);
+    if reach.parting.is_none() {
+        trace.header.violated.clone_from(&reach.violated);
     }
-    let mut reach = trace.reach(&built);
-    let clients = (reach.steps == trace.steps.len())
-        .then(|| ClientLog::of(&trace, &built))
-        .flatten();
-    let is_confirmed = |parting: &mut Parting| match (parting, &clients) {
-        (Parting::Verdict { recorded, .. }, Some(log)) => log.confirmation(recorded).is_some(),
-        _ => false,
-    };
-    let is_about_clients = reach.parting.take_if(is_confirmed).is_some();
     let initial = built.initial().into_values();
     Ok(LoadedTrace {
         name: traces::stem(given).to_owned(),
@@ -109,7 +109,6 @@ pub fn repeat(mut trace: TraceFile, given: &str) -> Result<LoadedTrace, CallErro
         extent: None,
         clients,
         is_regression_test: false,
-        is_about_clients,
     })
 }
 
@@ -120,35 +119,56 @@ pub(super) fn of_excerpt(Excerpt { trace, initial, extent }: Excerpt, given: &st
         given: given.to_owned(),
         built: trace.built()?,
         reach: Reach {
-            steps: trace.steps.len(),
-            parting: None,
+            possible: trace.steps.len(),
+            ..Reach::default()
         },
         trace,
         initial,
         extent: Some(extent),
         clients: None,
         is_regression_test: false,
-        is_about_clients: false,
     })
 }
 
 impl LoadedTrace {
-    /// Returns the first difference between the trace and this build.
+    /// Returns the error for a trace that no longer reproduces, with the command that makes a new trace.
     pub fn problem(&self) -> Option<Diagnostic> {
-        let parting = self.reach.parting.as_ref()?;
-        let mut problem = parting.diagnostic();
-        if matches!(parting, Parting::Step(_)) && self.trace.pace() == TimeModel::Free && self.given != "-" {
-            let (given, last) = (quoted(&self.given), self.reach.steps);
-            let command = match self.trace.header.violated {
-                Some(_) => format!("sim replay {given} --renew"),
-                None => format!("sim replay {given} --at {last} --continue explore"),
-            };
-            problem.details.push(format!("try       {command}"));
-        }
+        let mut problem = self.reach.problem()?;
+        problem
+            .details
+            .extend(self.remedy().map(|command| format!("try       {command}")));
         Some(problem)
     }
 
-    /// Returns the trace, or an error if this build does not repeat all of it.
+    fn remedy(&self) -> Option<String> {
+        let given = quoted(&self.given);
+        let is_unclaimed = matches!(self.reach.parting, Some(Parting::Unclaimed(_)));
+        // A search needs a trace without a clock.
+        if self.given == "-" || self.trace.pace() == TimeModel::Clock && !is_unclaimed {
+            return None;
+        }
+        if is_unclaimed || self.trace.header.violated.is_some() {
+            return Some(format!("sim replay {given} --renew"));
+        }
+        Some(format!(
+            "sim replay {given} --at {} --continue explore",
+            self.reach.possible
+        ))
+    }
+
+    /// Returns the value of the JSON key `reproduction`. It is null for a session, whose steps this build has just derived.
+    pub fn reproduction(&self) -> serde_json::Value {
+        if traces::is_session(&self.given) {
+            return serde_json::Value::Null;
+        }
+        json!({
+            "result": self.reach.result(),
+            "recorded_by": self.trace.header.build,
+            "details_differ_from": self.reach.details.as_ref().map(|details| details.step),
+        })
+    }
+
+    /// Returns the trace, or an error if it no longer reproduces.
     pub fn whole(self) -> Result<LoadedTrace, CallError> {
         match self.problem() {
             None => Ok(self),
@@ -189,14 +209,20 @@ impl LoadedTrace {
         ReplayedTrace::of(&self.built.config, &self.initial, &self.repeated_decisions()).map_err(replay_error)
     }
 
-    /// Returns these steps as an [outline](ReplayedTrace::outline).
+    /// Returns all steps that today's model can take, even if their details differ from the recorded ones.
+    pub fn possible_steps(&self) -> Result<ReplayedTrace<'_>, CallError> {
+        let decisions = &self.trace.decisions()[..self.reach.possible];
+        ReplayedTrace::of(&self.built.config, &self.initial, decisions).map_err(replay_error)
+    }
+
+    /// Returns the steps that this build repeats as an [outline](ReplayedTrace::outline).
     pub fn outline(&self) -> Result<ReplayedTrace<'_>, CallError> {
         ReplayedTrace::outline(&self.built.config, &self.initial, &self.repeated_decisions()).map_err(replay_error)
     }
 
     fn repeated_decisions(&self) -> Vec<Decision<Kafka>> {
         let mut decisions = self.trace.decisions();
-        decisions.truncate(self.reach.steps);
+        decisions.truncate(self.reach.steps());
         decisions
     }
 
@@ -222,7 +248,7 @@ impl LoadedTrace {
             property: violated.property.clone(),
             about: violated.about.clone(),
         };
-        let is_repeated = self.reach.parting.is_none() && !self.is_about_clients;
+        let is_repeated = self.reach.parting.is_none() && !self.reach.is_about_clients;
         is_repeated.then(|| explain(replayed_trace, causality, &finding, violated.step))
     }
 
@@ -259,7 +285,7 @@ impl LoadedTrace {
     /// Returns the violation, if only the requests of groups and transactions show it.
     pub fn violation_of_clients(&self) -> Option<(&Violated, &ClientLog)> {
         let both = self.trace.header.violated.as_ref().zip(self.clients.as_ref());
-        both.filter(|_| self.is_about_clients)
+        both.filter(|_| self.reach.is_about_clients)
     }
 
     /// Explains that violation with a headline and paragraphs.
@@ -289,7 +315,7 @@ impl LoadedTrace {
 
     /// Returns the later steps with their numbers. They exist only as recorded.
     pub fn recorded(&self) -> impl Iterator<Item = (usize, &TraceStep)> {
-        let from = self.reach.steps;
+        let from = self.reach.steps();
         self.trace.steps[from..]
             .iter()
             .zip(from + 1..)

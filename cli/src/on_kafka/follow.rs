@@ -23,7 +23,7 @@ use crate::answers::steps::report::{MARGIN, ToldStep, print_violation};
 use crate::answers::steps::{losses, verdict_of};
 use crate::call::Call;
 use crate::exit::CommandResult;
-use crate::loaded::repeat;
+use crate::loaded::repeat_with_notes;
 use crate::process::output::{Output, Tone, counted};
 use crate::report::{Report, each};
 use crate::steps::Test;
@@ -59,7 +59,7 @@ pub fn run(
     if trace.pace() == TimeModel::Clock {
         return Err(Error::Unsupported(vec!["a trace with a clock".to_owned()]).into());
     }
-    let opened = repeat(trace, given)?.whole()?;
+    let opened = repeat_with_notes(call, trace, given)?.whole()?;
     let (trace, expected) = (&opened.trace, opened.trace.header.violated.as_ref());
     let on_servers = servers::command_of_finding(given, kafka);
     let kafka = classes::find(call, kafka)?;

@@ -92,7 +92,7 @@ impl Request<'_> {
         if is_finding(self.given) {
             return self.stored_plan(call).map(Some);
         }
-        let opened = loaded::repeat(trace.clone(), self.given)?.whole()?;
+        let opened = loaded::repeat_with_notes(call, trace.clone(), self.given)?.whole()?;
         let outline = opened.outline()?;
         if let Some(test) = test {
             let kafka = self.find(call)?;

@@ -84,22 +84,6 @@ fn files_that_are_no_trace() {
         exit 4
     "#]],
     );
-    folder.write(
-        "word.trace.ron",
-        text.replacen("Environment(Kill(", "Environment(Kil(", 1),
-    );
-    check(
-        &folder,
-        "replay word.trace.ron",
-        expect![[r#"
-            error[trace]: `Kil` is not an action of this build
-             --> word.trace.ron:37:24
-               |
-            37 |         (8,Environment(Kil((2))),[],"59c1c3caf1269a5d","kill broker 2"),
-               |                        ^^^
-            exit 4
-        "#]],
-    );
     let lost: Vec<&str> = text
         .lines()
         .filter(|line| !line.trim_start().starts_with("(5,"))
@@ -133,10 +117,11 @@ fn a_trace_in_which_one_decision_was_changed() {
         &folder,
         "shrink edited.trace.ron",
         expect![[r#"
-            error[replay]: step 8 no longer fits this build
-              recorded  kill broker 2, digest 59c1..
-              now       digest bd65..   (it does: faults spend kill; broker 1 -> controller control drop; controller -> broker 1 control refuse; controller -> broker 1 metadata refuse; and 11 more)
+            error[replay]: step 9 no longer fits this build
+              recorded  kill broker 1, digest bd65..
+              now       not possible here; possible there: start broker 1, wipe broker 1
               recorded by sim 0.6.0 with rules hw-truncation revision 9; this is 0.6.0 with revision 9
+              details differ from step 8 on
               try       sim replay edited.trace.ron --renew
               = help: `sim replay edited.trace.ron` shows the trace as it was recorded
             exit 5

@@ -11,7 +11,7 @@ fn replay(model: &Model, script: &Script, property: impl FnOnce(&Outcome) -> boo
     let report = model.check(script, property).unwrap_err().to_string();
     assert!(report.contains("see it        sim replay "), "{report}");
     let trace = TraceFile::parse("saved.trace.ron", &saved_file(&report)).unwrap();
-    let parting = trace.reach(&trace.built().unwrap()).parting;
+    let parting = trace.reach(&trace.built().unwrap(), &[]).parting;
     assert!(parting.is_none(), "{parting:?}");
     let heading = timed::text::heading(&timed::of_trace(&trace), &trace.scenario);
     let text = Vec::from_iter(heading.iter().map(ToString::to_string)).join(" ");

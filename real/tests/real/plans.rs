@@ -25,7 +25,7 @@ fn plan_with(text: &str, last: Option<usize>, actions: &[Action<models::Kafka>])
     let mut trace = TraceFile::parse("a trace", text).unwrap();
     let built = trace.built().unwrap();
     let steps = trace.steps.iter().take(last.unwrap_or(usize::MAX));
-    let mut decisions: Vec<_> = steps.map(|step| step.decision.clone()).collect();
+    let mut decisions: Vec<_> = steps.map(|step| step.decision.clone().unwrap()).collect();
     decisions.extend(actions.iter().map(|action| Decision {
         action: action.clone(),
         choices: Vec::new(),

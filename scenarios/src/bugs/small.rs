@@ -141,10 +141,10 @@ fn still_violates(scenario: &Scenario, trace: &TraceFile, property: &str) -> boo
     let mut scratch = Scratch::watching(built.step_properties.clone());
     let violates = |violation: Option<Violation>| violation.is_some_and(|violation| violation.property == property);
     let mut possible = Vec::new();
-    for step in &trace.steps {
+    for decision in trace.decisions() {
         world.enabled(&mut possible);
-        let is_possible = possible.iter().any(|offer| offer.action == step.decision.action);
-        if !is_possible || perform(&mut world, &step.decision, &mut scratch).is_err() {
+        let is_possible = possible.iter().any(|offer| offer.action == decision.action);
+        if !is_possible || perform(&mut world, &decision, &mut scratch).is_err() {
             continue;
         }
         if violates(watch.after(&world, &scratch)) {

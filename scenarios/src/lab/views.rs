@@ -17,7 +17,6 @@ use sim_core::words::joined;
 use sim_formats::expect::{ExpectationResult, Verdict, meets};
 use sim_formats::scenario::changes::changed;
 use sim_formats::scenario::schema::Scenario;
-use sim_formats::trace::{KAFKA_ORDER_REVISION, UNCLEAN_DEFAULT_REVISION};
 use sim_text::input::diagnostic::Diagnostic;
 use sim_tools::groups::lag::{Commit, evaluate};
 use sim_tools::tools::configs::ClusterConfigs;
@@ -208,12 +207,13 @@ fn scenarios_in(lab: &Lab, folder: Option<&str>) -> Result<BTreeMap<String, Scen
 /// Returns the [`scenario`] of a play. It keeps the placement and the elections that the lab's stored tables show.
 fn scenario_in(lab: &Lab, playing: &Playing, folder: Option<&str>) -> Result<Scenario, LabError> {
     let mut scenario = scenario(playing, folder)?;
-    if builtin::find(&playing.scenario).is_none() && lab.rules_revision < KAFKA_ORDER_REVISION {
-        scenario.keep_fixed_placement(0);
-    }
-    if lab.rules_revision < UNCLEAN_DEFAULT_REVISION {
-        scenario.keep_earlier_defaults();
-    }
+    // A lab that names no revision counts as revision 4. Built-in scenarios have the placement of revision 5 in every lab.
+    let oldest = if builtin::find(&playing.scenario).is_some() {
+        5
+    } else {
+        4
+    };
+    scenario.migrate(lab.rules_revision.max(oldest), 0);
     Ok(scenario)
 }
 

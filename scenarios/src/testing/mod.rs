@@ -10,8 +10,8 @@
 //!
 //! A failing seed leaves a shrunk trace in the folder `out` of the package.
 //! The test output ends with the command that shows it. To pin a trace, move it into the folder
-//! of a [`replay_all!`]. Every build must then reproduce the violation step by step. A trace of repaired behaviour is
-//! pinned in the same way; its header names no violation.
+//! of a [`replay_all!`]. Every build must then be able to take its steps, and must find the same violation. The details
+//! of the steps may differ. A trace of repaired behaviour is pinned in the same way; its header names no violation.
 //!
 //! [`replay_all!`]: crate::replay_all
 

@@ -1,13 +1,11 @@
-//! Tests a folder of traces: each one must fit this build and show exactly what its header says. A file of steps must meet its expectation.
+//! Tests a folder of traces: each one must reproduce on this build. A file of steps must meet its expectation.
 
 use std::fmt;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use checker::watch::Violation;
-use sim_cluster::play::ClientLog;
-use sim_formats::build::ClusterSetup;
-use sim_formats::trace::{Replay, TraceFile, Violated};
+use sim_cluster::play::reproduce;
+use sim_formats::trace::TraceFile;
 use sim_steps::{STEPS_MAX, Steps, Verdict};
 use sim_text::encoding;
 use sim_text::input::diagnostic::{Diagnostic, Kind};
@@ -39,7 +37,7 @@ pub struct FailedTrace {
 }
 
 impl Folder {
-    /// Whether there are traces, and all of them fit.
+    /// Whether there are traces, and all of them reproduce.
     pub fn is_sound(&self) -> bool {
         self.traces > 0 && self.unfit.is_empty()
     }
@@ -108,75 +106,13 @@ fn play_steps(file: &str, text: &str) -> Result<(), Box<Diagnostic>> {
     Err(Box::new(steps.obstacle_of(&played).unwrap_or_else(unexpected)))
 }
 
-/// Replays the text of a trace, and compares its violations with its header.
+/// Fails if the text is no trace, or if the trace no longer reproduces.
 fn repeat_text(file: &str, text: &str) -> Result<(), Box<Diagnostic>> {
     let trace = TraceFile::parse(file, text)?;
-    let built = trace.built()?;
-    let violations = violations(&trace, &built)?;
-    compare(trace.header.violated.as_ref(), &violations)
-}
-
-/// Returns all steps of a trace that violate a property. Adds the recorded violation if the final world or the clients have it.
-fn violations(trace: &TraceFile, built: &ClusterSetup) -> Result<Vec<(usize, Violation)>, Box<Diagnostic>> {
-    let mut replay = Replay::new(trace, built);
-    let mut violations = Vec::new();
-    loop {
-        match replay.step() {
-            Ok(Some(stepped)) => violations.extend(stepped.violation.map(|violation| (stepped.number, violation))),
-            Ok(None) => break,
-            Err(divergence) => return Err(Box::new(divergence.diagnostic())),
-        }
-    }
-    let recorded = trace.header.violated.as_ref();
-    let missing = recorded.and_then(|recorded| recorded.in_the_end(built, replay.world()));
-    violations.extend(missing.map(|violation| (replay.done(), violation)));
-    if let Some(recorded) =
-        recorded.filter(|recorded| violations.iter().all(|(_, now)| now.property != recorded.property))
-    {
-        let of_clients = ClientLog::of(trace, built).and_then(|log| log.confirmation(recorded).cloned());
-        violations.extend(of_clients.map(|violation| (recorded.step, violation)));
-    }
-    Ok(violations)
-}
-
-/// Checks that the recorded violation occurs again, and no violation otherwise.
-fn compare(recorded: Option<&Violated>, now: &[(usize, Violation)]) -> Result<(), Box<Diagnostic>> {
-    let first = now.first().map(|(step, violation)| {
-        format!(
-            "now       step {step} violates {}: {}",
-            violation.property, violation.failure
-        )
-    });
-    let problem = |sentence: String, recorded: String| {
-        let problem = Diagnostic::error(Kind::Replay, sentence).detail(format!("recorded  {recorded}"));
-        let now = first
-            .clone()
-            .unwrap_or_else(|| "now       nothing is violated".to_owned());
-        Err(Box::new(problem.detail(now)))
-    };
-    match recorded {
-        None if now.is_empty() => Ok(()),
-        None => problem(
-            "every step fits, but a property is violated".to_owned(),
-            "no violation".to_owned(),
-        ),
-        Some(recorded) => {
-            let again = |violation: &Violation| {
-                violation.property == recorded.property && violation.failure.about == recorded.about
-            };
-            if now.iter().any(|(_, violation)| again(violation)) {
-                return Ok(());
-            }
-            let (property, about) = (&recorded.property, &recorded.about);
-            let sentence = format!("every step fits, but the violation of {property} did not come about again");
-            problem(
-                sentence,
-                format!(
-                    "step {} violates {property}: {about}: {}",
-                    recorded.step, recorded.reason
-                ),
-            )
-        }
+    let (reach, _) = reproduce(&trace, &trace.built()?);
+    match reach.problem() {
+        Some(problem) => Err(Box::new(problem)),
+        None => Ok(()),
     }
 }
 

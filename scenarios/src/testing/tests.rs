@@ -167,8 +167,8 @@ fn a_scenario_that_cannot_be_used_says_why() {
     assert!(wrong.to_string().contains("kraft-9.9"), "{wrong}");
 }
 
-/// Edits each regression trace in a separate folder. Returns the message of the replay.
-fn edited(name: &str, edit: impl Fn(&mut TraceFile)) -> String {
+/// Edits each regression trace in a separate folder, and replays that folder.
+fn replay_edited(name: &str, edit: impl Fn(&mut TraceFile)) -> super::Folder {
     let (from, to) = (Path::new(env!("CARGO_MANIFEST_DIR")).join("regressions"), folder(name));
     fs::create_dir_all(&to).expect("the folder can be made");
     for entry in fs::read_dir(from).expect("there are regressions") {
@@ -184,19 +184,32 @@ fn edited(name: &str, edit: impl Fn(&mut TraceFile)) -> String {
             .map_err(|why| why.to_string())
             .expect("the folder can be written");
     }
-    let replayed = replay_folder(&to);
+    replay_folder(&to)
+}
+
+/// Returns the message for edited traces that no longer reproduce.
+fn edited(name: &str, edit: impl Fn(&mut TraceFile)) -> String {
+    let replayed = replay_edited(name, edit);
     assert!(!replayed.is_sound(), "{replayed}");
     replayed.to_string()
 }
 
 #[test]
+fn a_trace_with_another_digest_passes() {
+    let replayed = replay_edited("digest", |trace| trace.steps[1].digest = Some(sim_core::Digest(1)));
+    assert!(replayed.is_sound(), "{replayed}");
+}
+
+#[test]
 fn a_trace_that_no_longer_fits_fails_with_the_step_and_the_difference() {
-    let said = edited("unfit", |trace| trace.steps[1].digest = Some(sim_core::Digest(1)));
+    let said = edited("unfit", |trace| {
+        trace.steps[1].decision.as_mut().unwrap().choices = vec![0; 9]
+    });
     assert!(
         said.contains("error[replay]: step 2 no longer fits this build\n  recorded  "),
         "{said}"
     );
-    assert!(said.contains("\n  now       digest "), "{said}");
+    assert!(said.contains("\n  now       asks "), "{said}");
 }
 
 #[test]
@@ -205,7 +218,7 @@ fn a_violation_that_does_not_come_about_again_fails() {
         trace.steps.pop();
     });
     assert!(
-        said.contains("every step fits, but the violation of no-committed-loss did not come about again"),
+        said.contains("no longer violates no-committed-loss on this build"),
         "{said}"
     );
     assert!(said.contains("now       nothing is violated"), "{said}");
@@ -215,7 +228,7 @@ fn a_violation_that_does_not_come_about_again_fails() {
 fn a_violation_that_the_header_does_not_name_fails() {
     let said = edited("unnamed", |trace| trace.header.violated = None);
     assert!(
-        said.contains("every step fits, but a property is violated\n  recorded  no violation\n"),
+        said.contains("but the trace claims no violation\n  recorded  no violation\n"),
         "{said}"
     );
 }

@@ -63,7 +63,10 @@ fn the_requests_of_a_trace_confirm_its_violation_unless_its_steps_are_those_of_a
     let mut trace = played.trace().map_err(|why| why.to_string()).expect("it was played");
     let recorded = trace.header.violated.clone().expect("it has a violation");
     let log = ClientLog::of(&trace, &played.built).expect("it is the trace of its scenario");
-    assert_eq!(log.confirmation(&recorded), played.violation.as_ref());
+    assert!(
+        log.violations
+            .contains(&(recorded.step, played.violation.clone().unwrap()))
+    );
     assert!(log.exchanges.iter().any(|one| one.request.starts_with("OffsetCommit")));
     scenarios::testing::check_trace(&trace.to_text());
     trace.header.seed += 1;

@@ -11,7 +11,6 @@ use sim_core::Span;
 use sim_formats::build::build;
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::schema::Expectation;
-use sim_formats::trace::TraceFile;
 
 use super::{events, line, played, scenario, violated};
 
@@ -95,17 +94,6 @@ fn a_broker_that_was_elected_without_a_response_recognises_its_election() {
     scenario.switches.insert("elected_controller_starts".to_owned(), idle);
     scenario.expect = Expectation::Violates("leader-returns".to_owned());
     check_seeds(&scenario, 470..480);
-}
-
-/// Up to 0.3.0, a trace did not have to name that rule.
-#[test]
-fn a_stored_trace_with_an_idle_controller_still_replays() {
-    let stored = include_str!("../../bugs/kafka-13407/regression.trace.ron");
-    let unnamed = stored.replace(r#""elected_controller_starts": "off","#, "");
-    assert_ne!(unnamed, stored);
-    let trace = TraceFile::parse("old.trace.ron", &unnamed).unwrap();
-    assert_eq!(trace.scenario.switches["elected_controller_starts"].to_string(), "off");
-    assert!(trace.replay().unwrap().violation.is_some());
 }
 
 #[test]

@@ -4,12 +4,13 @@ use indexmap::IndexMap;
 use scenarios::bugs::affected::Control;
 use scenarios::bugs::record::Record;
 use scenarios::bugs::story::stored_trace;
+use sim_cluster::play::reproduce;
 use sim_diagnosis::known::Status;
 use sim_formats::fixes::version::first_of;
 use sim_formats::scenario::changes::{is_switch, switch_of};
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::names::switch_value;
-use sim_formats::trace::TraceFile;
+use sim_formats::trace::{Reproduction, TraceFile};
 use sim_steps::{STEPS_MAX, Verdict};
 
 use super::folders::{check_each, path, require, steps};
@@ -168,4 +169,47 @@ fn each_stored_story_is_the_run_of_its_steps() {
         }
         keep_current(&path(record, "story.trace.ron"), &trace.to_text())
     });
+}
+
+/// Adds the paths of the traces in a folder of the repository and in its subfolders.
+fn add_traces(folder: &str, paths: &mut Vec<String>) {
+    for entry in std::fs::read_dir(super::in_repository(folder)).unwrap() {
+        let entry = entry.unwrap();
+        let path = format!("{folder}/{}", entry.file_name().to_string_lossy());
+        if entry.path().is_dir() {
+            add_traces(&path, paths);
+        } else if path.ends_with(".trace.ron") {
+            paths.push(path);
+        }
+    }
+}
+
+fn keep_same(path: &str) -> Result<(), String> {
+    let trace = TraceFile::parse(path, &read(path)).map_err(|problem| problem.to_string())?;
+    let built = trace.built().map_err(|problem| problem.to_string())?;
+    let (reach, _) = reproduce(&trace, &built);
+    if let Some(problem) = reach.problem() {
+        return Err(format!(
+            "{path}: {problem}`sim replay {path} --renew` searches for a new trace"
+        ));
+    }
+    if reach.result() == Reproduction::Same {
+        return Ok(());
+    }
+    let renewed = trace.renewed(&built, &reach).expect("it still reproduces");
+    keep_current(path, &renewed.to_text())
+}
+
+/// A user's trace only has to reproduce. Ours also keep their digests, so that no change of a run goes unnoticed.
+#[test]
+fn each_built_in_trace_is_the_same_on_this_build() {
+    let mut paths = Vec::new();
+    add_traces("scenarios/bugs", &mut paths);
+    add_traces("scenarios/regressions", &mut paths);
+    // The stories have no digests, and come from their steps files.
+    paths.retain(|path| !path.ends_with("/story.trace.ron"));
+    assert!(paths.len() >= scenarios::builtin::traces().count());
+
+    let problems = Vec::from_iter(paths.iter().filter_map(|path| keep_same(path).err()));
+    assert!(problems.is_empty(), "\n{}", problems.join("\n"));
 }

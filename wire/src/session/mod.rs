@@ -22,9 +22,7 @@ use sim_formats::build::{MIN_ISR, names};
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::load::load;
 use sim_formats::scenario::schema::Scenario;
-use sim_formats::trace::{
-    BUILD, KAFKA_ORDER_REVISION, RACK_AWARE_REVISION, RULES_REVISION, Run, TraceFile, UNCLEAN_DEFAULT_REVISION,
-};
+use sim_formats::trace::{BUILD, RULES_REVISION, Run, TraceFile};
 use sim_tools::command::Command;
 
 use crate::Error;
@@ -111,15 +109,8 @@ impl Session {
                     .unwrap_or_default(),
             )
         })?;
-        if header.rules_revision.unwrap_or_default() < RACK_AWARE_REVISION {
-            loaded.scenario.ignore_racks_in_placement();
-        }
-        if header.rules_revision.unwrap_or_default() < KAFKA_ORDER_REVISION {
-            loaded.scenario.keep_fixed_placement(header.seed);
-        }
-        if header.rules_revision.unwrap_or_default() < UNCLEAN_DEFAULT_REVISION {
-            loaded.scenario.keep_earlier_defaults();
-        }
+        let revision = header.rules_revision.unwrap_or_default();
+        loaded.scenario.migrate(revision, header.seed);
         if !header.inherits_min_isr {
             keep_stock_min_isr(&mut loaded.scenario);
         }

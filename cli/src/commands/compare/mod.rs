@@ -226,7 +226,7 @@ fn stored_trace(args: &Compare) -> Option<TraceFile> {
 fn trace(call: &mut Call<'_>, args: &Compare) -> Result<TraceFile, CallError> {
     let trace = stored_trace(args).map_or_else(|| traces::read(call, &args.input), Ok)?;
     traces::has_no_seed(call, &trace, "compare", args.seed);
-    let opened = loaded::repeat(trace, &args.input)?;
+    let opened = loaded::repeat_with_notes(call, trace, &args.input)?;
     let Some(problem) = opened.problem() else {
         return Ok(opened.trace);
     };

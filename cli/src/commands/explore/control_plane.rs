@@ -350,6 +350,8 @@ pub(super) fn keep_trace(
         decisions,
         violation: None,
     };
-    let trace = TraceFile::record(&run)?;
+    let mut trace = TraceFile::record(&run)?;
+    // The run was chosen for its difference, but it can also violate a property.
+    trace.header.violated = trace.violation_on_replay(&trace.built()?);
     Ok(traces::keep(call, &trace, name))
 }

@@ -51,8 +51,9 @@ pub fn run(call: &mut Call<'_>, args: &Replay) -> CommandResult {
                 "remove --format",
             );
         }
-        truncate_trace(&mut trace, to);
+        truncate_trace(&mut trace, to)?;
     }
+    call.out.problems(&trace.warnings(&args.trace));
     let mut opened = loaded::repeat(trace, &args.trace)?;
     opened.is_regression_test = named_runs::bug(&args.trace).is_some_and(|bug| bug.story().is_none());
     if args.renew {
@@ -61,6 +62,7 @@ pub fn run(call: &mut Call<'_>, args: &Replay) -> CommandResult {
     }
     if args.onward.is_some() {
         opened = opened.whole()?;
+        print_note(call, &opened);
     }
     let replayed_trace = opened.outline()?;
     let shown = step_selection(args, (from, to), &only);
@@ -70,7 +72,21 @@ pub fn run(call: &mut Call<'_>, args: &Replay) -> CommandResult {
         Some(Continuation::Quiet) => return continuation::until_quiescent(call, &opened, &replayed_trace, &shown),
         Some(Continuation::Explore) => return continuation::explore(call, &opened, &replayed_trace, &shown),
     }
+    print_note(call, &opened);
     Ok(opened.end(call))
+}
+
+/// Says if the details of today's run differ from the recorded ones. `-v` adds the first difference.
+fn print_note(call: &mut Call<'_>, opened: &LoadedTrace) {
+    let Some((note, details)) = opened.reach.note().zip(opened.reach.details.as_ref()) else {
+        return;
+    };
+    match call.out.format {
+        Format::Human => call.out.line(note),
+        Format::Json | Format::Jsonl => call.out.hint(note),
+    }
+    call.out.note(format_args!("  recorded  {}", details.recorded));
+    call.out.note(format_args!("  now       {}", details.now));
 }
 
 /// Replays a window of a session. For a record, it prints the steps that name it or its batch.
@@ -132,10 +148,18 @@ fn step_selection<'s>(args: &Replay, (from, to): (usize, usize), only: &'s StepF
 }
 
 /// Drops the steps after `to`. `--continue` does not need them, and they may no longer replay.
-fn truncate_trace(trace: &mut TraceFile, to: usize) {
+fn truncate_trace(trace: &mut TraceFile, to: usize) -> Result<(), CallError> {
+    if to == trace.steps.len() {
+        return Ok(());
+    }
     trace.steps.truncate(to);
     trace.header.labels.retain(|_, step| *step <= to);
     trace.header.violated = trace.header.violated.take().filter(|violated| violated.step <= to);
+    // The trace claims nothing about a run that ends here.
+    if trace.header.violated.is_none() {
+        trace.header.violated = trace.violation_on_replay(&trace.built()?);
+    }
+    Ok(())
 }
 
 fn range(trace: &TraceFile, args: &Replay) -> Result<(usize, usize), CallError> {

@@ -1,4 +1,4 @@
-//! `sim replay --renew`: searches for the violation of a trace that this build no longer repeats.
+//! `sim replay --renew`: records a trace again with this build, or searches for its violation if it no longer reproduces.
 
 use checker::explore::{Found, Plan, SamplerKind, explore_from};
 use checker::shrink::Shrinker;
@@ -7,6 +7,7 @@ use models::state::slots::Value;
 use sim_diagnosis::answer::{SearchEnd, SearchGoal};
 use sim_formats::build::{ClusterSetup, build, names};
 use sim_formats::scenario::schema::{Expectation, Scenario};
+use sim_formats::trace::{Reproduction, TraceFile};
 use sim_text::input::quote::quoted;
 
 use crate::commands::Call;
@@ -25,9 +26,42 @@ struct Search {
     built: ClusterSetup,
 }
 
-/// Searches from the last step that this build repeats, then from earlier ones, and stores a trace with the same
-/// violation.
+/// Stores a new trace, unless the trace is the same on this build.
 pub fn run(call: &mut Call<'_>, opened: &LoadedTrace) -> CommandResult {
+    if opened.reach.result() == Reproduction::Same {
+        writeln!(
+            call.out,
+            "This build repeats the whole trace: {} as before.",
+            claim(&opened.trace)
+        );
+        return Ok(Exit::Expected);
+    }
+    let Some(renewed) = opened.trace.renewed(&opened.built, &opened.reach) else {
+        return search(call, opened);
+    };
+    writeln!(call.out, "Recorded the same steps again: {}.", claim(&renewed));
+    keep(call, opened, &renewed);
+    Ok(Exit::Expected)
+}
+
+fn claim(trace: &TraceFile) -> String {
+    let violated = trace.header.violated.as_ref();
+    format!(
+        "{} is violated",
+        violated.map_or("nothing", |violated| &violated.property)
+    )
+}
+
+fn keep(call: &mut Call<'_>, opened: &LoadedTrace, renewed: &TraceFile) {
+    let path = traces::keep(call, renewed, &format!("{}-renewed", opened.name));
+    if let Some(path) = path.as_deref().map(quoted) {
+        writeln!(call.out, "\n  replay      sim replay {path} --diff");
+    }
+}
+
+/// Searches from the last step that this build can take, then from earlier ones, and stores a trace with the same
+/// violation.
+fn search(call: &mut Call<'_>, opened: &LoadedTrace) -> CommandResult {
     let Some(violated) = &opened.trace.header.violated else {
         return Err(CallError::usage("--renew needs a trace with a violation"));
     };
@@ -37,15 +71,8 @@ pub fn run(call: &mut Call<'_>, opened: &LoadedTrace) -> CommandResult {
         ));
     }
     let property = &violated.property;
-    if opened.reach.parting.is_none() {
-        writeln!(
-            call.out,
-            "This build repeats the whole trace: {property} is violated as before."
-        );
-        return Ok(Exit::Expected);
-    }
     let search = Search::of(&opened.trace.scenario, property)?;
-    let replayed_trace = opened.replayed()?;
+    let replayed_trace = opened.possible_steps()?;
     let repeated = replayed_trace.decisions().len();
     let mut runs = 0;
     for from in places(repeated) {
@@ -120,7 +147,6 @@ impl Search {
         let mut trace = traces::record(&self.scenario, seed, &small)?;
         trace.header.parent = Some(format!("{} at step {from}", opened.name));
         trace.header.why.clone_from(&opened.trace.header.why);
-        let path = traces::keep(call, &trace, &format!("{}-renewed", opened.name));
         writeln!(
             call.out,
             "Found in {}: {} is violated in {}.",
@@ -128,9 +154,7 @@ impl Search {
             small.violation.property,
             counted(small.decisions.len(), "step")
         );
-        if let Some(path) = path.as_deref().map(quoted) {
-            writeln!(call.out, "\n  replay      sim replay {path} --diff");
-        }
+        keep(call, opened, &trace);
         Ok(Exit::Expected)
     }
 }

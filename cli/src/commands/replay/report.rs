@@ -87,12 +87,15 @@ impl Report for Steps<'_> {
         let rest = shown.from.max(broken + 1)..=shown.to;
         steps(out, opened, replayed_trace, shown, rest.clone());
         recorded(out, opened, shown, rest);
+        if let Some(Parting::Unclaimed(_)) = &opened.reach.parting {
+            out.line("      (no violation was recorded: this build does not reproduce that)");
+        }
         harmed::print(out, &opened.harmed_records(shown.to));
         shown
             .history(replayed_trace)
             .iter()
             .for_each(|history| history.text(out));
-        let known = opened.reach.steps;
+        let known = opened.reach.steps();
         if shown.history && known < shown.to {
             writeln!(
                 out,
@@ -107,7 +110,8 @@ impl Report for Steps<'_> {
     ///
     /// - `trace`, `scenario`, `preset`: The file, the name of its scenario, and its release.
     /// - `violated`: The violation, or null.
-    /// - `differs`: The first `step` that this build does not repeat, as it was `recorded` and as it is `now`.
+    /// - `reproduction`: See `docs/notation.md#replay-after-a-correction`.
+    /// - `differs`: If the trace no longer reproduces, the `step` that fails, as it was `recorded` and as it is `now`.
     /// - `harmed`: The acknowledged records that silent damage or a bug of the disks has cost, as `losses` in `sim.run/1`.
     /// - `history`: See `docs/json.md#history`.
     /// - `stream`: See `docs/json.md#the-stream-of-steps`.
@@ -135,6 +139,7 @@ impl Report for Steps<'_> {
             "harmed": Some(opened.harmed_records(shown.to)).filter(|losses| !losses.is_empty()),
             "history": shown.history(replayed_trace).map(|history| history.json()),
             "differs": differs.map(|(step, recorded, now)| json!({ "step": step, "recorded": recorded, "now": now })),
+            "reproduction": opened.reproduction(),
             "outcomes": self.outcomes.as_deref().map(outcomes::json),
         });
         sparse(&["harmed", "history", "differs"], json)
@@ -206,15 +211,16 @@ fn requests(opened: &LoadedTrace, shown: &StepSelection<'_>) -> BTreeMap<usize, 
 /// Prints the steps of a range that this build does not repeat, with their recorded descriptions.
 fn recorded(out: &mut Output, opened: &LoadedTrace, shown: &StepSelection<'_>, range: RangeInclusive<usize>) {
     let width = opened.trace.steps.len().to_string().len().max(2);
-    let first = opened.reach.steps + 1;
+    let first = opened.reach.steps() + 1;
+    let how = match opened.reach.details {
+        Some(_) => "has other details on",
+        None => "no longer fits",
+    };
     let is_said = *range.start() > first.max(shown.from);
     let mut heading = (!is_said).then_some(first);
     for (number, step) in recorded_steps(opened, shown).filter(|(number, _)| range.contains(number)) {
         if let Some(first) = heading.take() {
-            writeln!(
-                out,
-                "      (as recorded from here on: step {first} no longer fits this build)"
-            );
+            writeln!(out, "      (as recorded from here on: step {first} {how} this build)");
         }
         writeln!(out, "{number:>width$}  {}", step.what);
     }
@@ -258,7 +264,10 @@ struct JsonStep {
 fn all(opened: &LoadedTrace, replayed_trace: &ReplayedTrace<'_>, shown: &StepSelection<'_>) -> Vec<JsonStep> {
     let as_recorded = |(number, step): (usize, &TraceStep)| JsonStep {
         step: number,
-        action: step.decision.action.to_string(),
+        action: match &step.decision {
+            Ok(known) => known.action.to_string(),
+            Err(unknown) => unknown.action.to_string(),
+        },
         sentence: step.what.clone(),
         digest: step.digest.map_or_else(String::new, |digest| digest.to_string()),
         ..JsonStep::default()

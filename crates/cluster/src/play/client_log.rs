@@ -13,7 +13,7 @@ use models::config::TimeModel;
 use models::terms::ids::RecordId;
 use sim_formats::build::ClusterSetup;
 use sim_formats::internal_topics::{GROUP_OFFSETS, TRANSACTION_STATE};
-use sim_formats::trace::{TraceFile, Violated};
+use sim_formats::trace::{Reach, TraceFile, Violated};
 
 use super::{Options, Player, Until, bounds};
 use crate::Cluster;
@@ -37,6 +37,18 @@ pub struct ClientLog {
     gone: Vec<(RecordId, String, String)>,
 }
 
+/// Decides whether a trace reproduces on this build. Also returns its clients, if it is the trace of a play with them.
+pub fn reproduce(trace: &TraceFile, built: &ClusterSetup) -> (Reach, Option<ClientLog>) {
+    let clients = ClientLog::of(trace, built);
+    let of_play = clients.as_ref().map_or(&[][..], |log| &log.violations);
+    let reach = trace.reach(built, of_play);
+    let has_all_steps = reach.steps() == trace.steps.len();
+    if !has_all_steps {
+        return (reach, None);
+    }
+    (reach, clients)
+}
+
 impl ClientLog {
     /// Plays the scenario of a trace. Returns `None` without groups and transactions, or if the play has other steps.
     pub fn of(trace: &TraceFile, built: &ClusterSetup) -> Option<Self> {
@@ -58,7 +70,7 @@ impl ClientLog {
         let gone = gone(&player.cluster);
         let (run, _) = player.cluster.finish();
         let mut pairs = run.history.decisions.iter().zip(&trace.steps);
-        if pairs.any(|(now, recorded)| *now != recorded.decision) {
+        if pairs.any(|(now, recorded)| Ok(now) != recorded.decision.as_ref()) {
             return None;
         }
         let ClientActivity { exchanges, lines } = run.client_activity?;
@@ -68,13 +80,6 @@ impl ClientLog {
             violations: run.violations,
             gone,
         })
-    }
-
-    /// Returns the recorded violation, if the play has it at the same step.
-    pub fn confirmation(&self, recorded: &Violated) -> Option<&Violation> {
-        let mut same_step = self.violations.iter().filter(|(step, _)| *step == recorded.step);
-        let is_same = |now: &Violation| now.property == recorded.property && now.failure.about == recorded.about;
-        same_step.find_map(|(_, now)| is_same(now).then_some(now))
     }
 
     /// Returns the requests, responses and events that follow each step. Heartbeats that succeed are left out, unless `is_whole`.

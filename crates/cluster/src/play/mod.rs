@@ -48,7 +48,7 @@ use crate::metadata::lacks_a_leader;
 use crate::operator::OperatorContext;
 
 pub use crate::{About, AfterFault, AfterViolation, Ended, Entry, Outage, Watched};
-pub use client_log::{ClientLog, has_word};
+pub use client_log::{ClientLog, has_word, reproduce};
 pub use sampled::{FailingPlay, Removable, Script};
 pub use text::{Show, Table, event_lines, table};
 

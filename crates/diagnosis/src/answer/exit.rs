@@ -15,7 +15,7 @@ pub enum Exit {
     Inconclusive,
     /// An input or output file cannot be used.
     UnusableInput,
-    /// A trace does not replay on this build.
+    /// A trace no longer reproduces: a step is impossible, or its claim fails.
     ReplayMismatch,
     /// `sim` itself has a defect.
     Defect,

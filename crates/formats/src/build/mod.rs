@@ -28,7 +28,7 @@ use checker::properties::Liveness;
 use checker::properties::applies::NotApplicable;
 use checker::properties::shared::ledger;
 use checker::watch::{Violation, Watch};
-use models::config::{BrokerConfig, Config, Placement, PlacementOrder, TimeModel};
+use models::config::{BrokerConfig, Config, TimeModel};
 use models::rules::Reads;
 use models::settle::settled;
 use models::state::slots::Slot;
@@ -136,35 +136,6 @@ pub fn build_for_shell(scenario: &Scenario) -> Result<ClusterSetup, Refusal> {
         step_properties: step_properties(&with_faults),
         ..build_session(scenario)?
     })
-}
-
-/// Returns true if some partition of a scenario may get other replicas because of the racks.
-pub fn racks_decide_placement(scenario: &Scenario) -> bool {
-    if scenario.placement_racks().is_empty() {
-        return false;
-    }
-    let mut unaware = scenario.clone();
-    unaware.ignore_racks_in_placement();
-    may_place_differently(scenario, &unaware)
-}
-
-/// Returns true if some partition may get other replicas in a script or a search with the fixed order of brokers.
-pub fn order_decides_placement(scenario: &Scenario) -> bool {
-    let with = |placement_order| Scenario {
-        placement_order,
-        ..scenario.clone()
-    };
-    matches!(scenario.control, Control::ZooKeeper { .. })
-        && may_place_differently(&with(PlacementOrder::Kafka), &with(PlacementOrder::Fixed))
-}
-
-/// Compares two scenarios that differ only in a rule of the placement.
-fn may_place_differently(one: &Scenario, other: &Scenario) -> bool {
-    let (Ok(with), Ok(without)) = (build(one, None), build(other, None)) else {
-        return true;
-    };
-    let mut pairs = with.config.partitions.iter().zip(&without.config.partitions);
-    pairs.any(|(one, other)| one.placement == Placement::Chosen || one.assignment != other.assignment)
 }
 
 fn without_room(scenario: &Scenario, pace: TimeModel) -> Result<ClusterSetup, Refusal> {

@@ -53,6 +53,7 @@ pub mod nodes;
 pub mod prelude;
 pub mod producer;
 pub(crate) mod resolved;
+mod revisions;
 pub mod schema;
 pub mod settings;
 pub mod start_state;

@@ -7,7 +7,7 @@ use models::terms::{ControllerId, Fault, Node};
 use sim_tools::command::Nodes;
 use sim_tools::command::process::Process;
 
-use crate::scenario::schema::{Control, NodeId, PlacementOrder, RackAwareness, Scenario};
+use crate::scenario::schema::{Control, NodeId, RackAwareness, Scenario};
 
 impl Scenario {
     /// Returns the brokers and the dedicated controllers, with the names that commands use for them.
@@ -69,17 +69,10 @@ impl Scenario {
         members
     }
 
-    /// Keeps the placement of a run that was recorded by a build whose placement ignored racks.
+    /// Places the replicas as if the brokers had no racks.
     pub fn ignore_racks_in_placement(&mut self) {
         if !self.placement_racks().is_empty() {
             self.placement = RackAwareness::IgnoreRacks;
-        }
-    }
-
-    /// Keeps the placement of a run with this seed that was recorded by a build whose placement had a fixed order.
-    pub fn keep_fixed_placement(&mut self, seed: u64) {
-        if seed != 0 || matches!(self.control, Control::ZooKeeper { .. }) {
-            self.placement_order = PlacementOrder::Fixed;
         }
     }
 

@@ -11,7 +11,7 @@ use crate::scenario::schema::{Scenario, Topic, UncleanDefault};
 use crate::scenario::settings::{CONTROLLED_SHUTDOWN, DELETE_TOPIC, node_setting, topic_setting};
 
 const UNCLEAN: &str = "unclean.leader.election.enable";
-const REBALANCE: &str = "auto.leader.rebalance.enable";
+pub(super) const REBALANCE: &str = "auto.leader.rebalance.enable";
 
 /// The number of partitions of a topic over time.
 #[derive(Clone, Copy)]
@@ -97,16 +97,6 @@ impl Scenario {
     /// Returns true if unclean elections are allowed where nothing sets `unclean.leader.election.enable`.
     pub fn is_unclean_by_default(&self) -> bool {
         self.default_of(UNCLEAN) == Some("true")
-    }
-
-    /// Keeps the behaviour of a run that was recorded before rules revision 6: clean elections and the automatic election of
-    /// preferred leaders in each release, and followers that stay outside the first ISR.
-    pub fn keep_earlier_defaults(&mut self) {
-        self.keep_clean_elections();
-        if self.default_of(REBALANCE) == Some("false") && self.setting(REBALANCE).is_none() {
-            self.settings.insert(REBALANCE.to_owned(), ConfigValue::Bool(true));
-        }
-        self.state.stuck_followers |= !self.state.partitions.is_empty();
     }
 
     /// Returns the gap of a setting whose default in this release is not modelled, unless the scenario sets it.

@@ -167,9 +167,9 @@ pub struct Scenario {
     /// Accepts a topic that a real cluster would refuse, so that the run shows Kafka's error. Example: `allow_invalid: true`.
     #[serde(default, skip_serializing_if = "is_default")]
     pub allow_invalid: bool,
-    /// Keeps earlier simplifications in fetches, late registrations, stops during a start and the index of the ELR.
-    /// They can hide violations. Example: `earlier_model: true`.
-    #[serde(default, skip_serializing_if = "is_default")]
+    /// Has no effect, and gives a warning. Older releases used it to select a model with known mistakes. Example:
+    /// `earlier_model: false`.
+    #[serde(default, skip_serializing)]
     pub earlier_model: bool,
     /// The format version of this file. Default: 1. Example: `version: 1`.
     #[serde(default = "format_version", skip_serializing_if = "is_format_version")]

@@ -1,4 +1,4 @@
-//! Describes a trace that no longer fits this build: the step, the recorded behaviour, and the current one.
+//! Describes a step that differs from its recording: its number, the recorded behaviour, and the current one.
 
 use std::fmt;
 
@@ -11,7 +11,7 @@ use super::{BUILD, Header, RULES_REVISION};
 /// Maximum number of effects to name in one line.
 const EFFECTS_SHOWN: usize = 4;
 
-/// The first step that does not fit.
+/// A step that differs from its recording.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Divergence {
     /// Step number, from 1.
@@ -39,6 +39,8 @@ pub struct Recorder {
 /// Difference between the recorded and the current behaviour of a step.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Difference {
+    /// This model lacks the action.
+    UnknownAction,
     /// The action is not possible.
     NotPossible {
         /// Actions that are possible there.
@@ -80,7 +82,7 @@ impl Divergence {
         }
     }
 
-    /// Returns the error that the program prints, with exit code 5.
+    /// Returns the error for a step that is impossible or has other choices, with exit code 5.
     pub fn diagnostic(&self) -> Diagnostic {
         let sentence = format!("step {} no longer fits this build", self.step);
         let digest = self
@@ -115,6 +117,7 @@ impl From<ReplayMismatch> for Difference {
 impl fmt::Display for Difference {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
+            Self::UnknownAction => f.write_str("the model has no such action"),
             Self::OtherMessage { what } => f.write_str(what),
             Self::NotPossible { instead } if instead.is_empty() => f.write_str("not possible here"),
             Self::NotPossible { instead } => write!(f, "not possible here; possible there: {}", instead.join(", ")),

@@ -1,7 +1,7 @@
-//! The trace file: the decisions of a run by identity, with the scenario of the run.
+//! The trace file: the actions of a run, its scenario, and a claim about its result.
 //!
-//! A trace is the record of a run; a seed is only a way to make one. Replay stops at the first decision that no longer
-//! fits and reports the difference.
+//! A trace is the record of a run; a seed is only a way to make one. It reproduces if today's model can take the actions,
+//! and the claim comes true. [`TraceFile::reach`] decides that for every reader of traces.
 //!
 //! # File format
 //!
@@ -19,13 +19,14 @@
 //! whether a broker has yet to read the end of the metadata log. A client chooses the broker that it asks by its
 //! position in the scenario.
 //!
-//! The first 200 steps, every 50th and the last have a digest, by which a replay notices that the model has changed.
-//! The others have `""`. If you edit a trace, keep the steps numbered from 1. The replay names the first one that no
-//! longer fits.
+//! The first 200 steps, every 50th and the last have a digest, and the others have `""`. A digest shows from which step
+//! on the details of a run have changed, but it does not decide whether the trace reproduces. If you edit a trace, keep
+//! the steps numbered from 1. An action that this build does not know is an impossible step, and the file still opens.
 //!
 //! In the header, `format` must be 1. `build` and `rules_revision` identify the version that recorded the trace, and
-//! `preset`, `seed` and `clock` say how it ran. The optional fields are `violated`, `labels` (each with the step that
-//! it follows), `parent` (the trace that was shrunk or branched) and `why`. Unknown fields are preserved.
+//! `preset`, `seed` and `clock` say how it ran. `violated` is the claim, and a trace without it claims that nothing is
+//! violated. The other optional fields are `labels` (each with the step that it follows), `parent` (the trace that was
+//! shrunk or branched) and `why`. Unknown fields are preserved.
 
 mod divergence;
 mod reach;
@@ -43,37 +44,22 @@ use models::{Kafka, World};
 use ron::value::RawValue;
 use serde::{Deserialize, Serialize};
 use sim_core::trace::{Decision, deed, perform};
-use sim_core::{Digest, Scratch};
+use sim_core::{Action, Digest, Scratch};
 
 use crate::build::{ClusterSetup, Refusal, build};
 use crate::scenario::schema::{Clock, Scenario};
 
 pub use crate::action_text::what;
 pub use divergence::{Difference, Divergence};
-pub use reach::{Parting, Reach};
+pub use reach::{Parting, Reach, Reproduction};
 pub use replay::{Replay, Replayed, Stepped};
 pub use write::write_whole;
 
 /// Format of the trace files that this build reads and writes.
 pub const FORMAT_VERSION: u32 = 1;
 
-/// Revision of the rules. It is incremented by changes after which older traces may no longer fit.
+/// Revision of the rules. Each correction of the model that changes a run raises it.
 pub const RULES_REVISION: u32 = 9;
-
-/// The first revision whose placement of replicas follows racks.
-pub const RACK_AWARE_REVISION: u32 = 4;
-
-/// The first revision whose placement of replicas has Kafka's order with ZooKeeper, and follows the seed of a shell.
-pub const KAFKA_ORDER_REVISION: u32 = 5;
-
-/// The first revision in which releases before 0.11 have unclean elections by default. See `Scenario::keep_earlier_defaults`.
-pub const UNCLEAN_DEFAULT_REVISION: u32 = 6;
-
-/// The first revision that was compared with Kafka's brokers in lock step. See `Scenario::earlier_model`.
-const LOCK_STEP_REVISION: u32 = 7;
-
-/// The first revision that was compared with whole servers of Kafka.
-const WHOLE_SERVERS_REVISION: u32 = 8;
 
 /// Version of this build.
 pub const BUILD: &str = env!("CARGO_PKG_VERSION");
@@ -102,7 +88,7 @@ pub struct Header {
     pub parent: Option<String>,
     /// Reason for keeping the trace, in one line.
     pub why: Option<String>,
-    /// The violation by the last step.
+    /// The claim of the trace. `None` claims that nothing is violated.
     pub violated: Option<Violated>,
     /// Labels, each with the step after which it stands.
     pub labels: BTreeMap<String, usize>,
@@ -126,12 +112,26 @@ pub struct Violated {
 /// One decision of a trace.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TraceStep {
-    /// The action, and the answers to its choices.
-    pub decision: Decision<Kafka>,
+    /// The action, and the answers to its choices. A file of another build can have an action that this model lacks.
+    pub decision: Result<Decision<Kafka>, UnknownDecision>,
     /// Digest of its effects. In long traces, only some steps have one.
     pub digest: Option<Digest>,
     /// Text for readers: the action, and the message that it delivers.
     pub what: String,
+}
+
+/// A decision whose action this model lacks. It is kept as it was read, so that writing the trace again loses nothing.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct UnknownDecision {
+    pub action: Box<RawValue>,
+    pub choices: Vec<u32>,
+}
+
+impl TraceStep {
+    /// Returns `None` if this model lacks the action.
+    pub fn action(&self) -> Option<&Action<Kafka>> {
+        self.decision.as_ref().ok().map(|decision| &decision.action)
+    }
 }
 
 /// A run that can be replayed.
@@ -231,9 +231,24 @@ impl TraceFile {
         }
     }
 
-    /// Returns the decisions without digests and texts.
+    /// Returns the decisions without digests and texts. They end before the first action that this model lacks.
     pub fn decisions(&self) -> Vec<Decision<Kafka>> {
-        self.steps.iter().map(|step| step.decision.clone()).collect()
+        self.steps.iter().map_while(|step| step.decision.clone().ok()).collect()
+    }
+
+    /// Records the same actions again, with this build's digests and with this claim.
+    fn recorded_again(&self, built: &ClusterSetup, violated: Option<Violated>) -> Self {
+        let header = Header {
+            build: BUILD.to_owned(),
+            rules_revision: RULES_REVISION,
+            violated,
+            ..self.header.clone()
+        };
+        Self {
+            header,
+            scenario: self.scenario.clone(),
+            steps: steps(built.initial(), &self.decisions()),
+        }
     }
 }
 
@@ -259,7 +274,7 @@ fn steps(mut world: World<'_>, decisions: &[Decision<Kafka>]) -> Vec<TraceStep> 
         );
         let digest = has_digest(at + 1, count).then(|| deed(&scratch).digest);
         steps.push(TraceStep {
-            decision: decision.clone(),
+            decision: Ok(decision.clone()),
             digest,
             what,
         });
@@ -280,9 +295,9 @@ pub fn what_is_spent(trace: &TraceFile) -> Result<Vec<(Fault, u8)>, Refusal> {
     let mut world = built.initial();
     let mut scratch = Scratch::default();
     let mut spent: BTreeMap<Fault, u8> = BTreeMap::new();
-    for step in &trace.steps {
-        let fault = world.find(&step.decision.action).and_then(|offer| offer.spends);
-        if perform(&mut world, &step.decision, &mut scratch).is_err() {
+    for decision in trace.decisions() {
+        let fault = world.find(&decision.action).and_then(|offer| offer.spends);
+        if perform(&mut world, &decision, &mut scratch).is_err() {
             break;
         }
         if let Some(fault) = fault {

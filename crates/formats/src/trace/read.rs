@@ -2,11 +2,13 @@
 
 use std::collections::BTreeMap;
 use std::fmt;
+use std::marker::PhantomData;
 
 use models::Kafka;
+use models::config::Placement;
 use ron::error::SpannedError;
 use ron::value::RawValue;
-use serde::de::{self, IgnoredAny, MapAccess, Visitor};
+use serde::de::{self, DeserializeOwned, IgnoredAny, MapAccess, Visitor};
 use serde::{Deserialize, Deserializer};
 use sim_core::trace::Decision;
 use sim_core::{Action, Digest};
@@ -18,19 +20,15 @@ use sim_text::input::quote::quoted;
 use sim_text::input::source::{Source, pointed};
 use sim_text::input::text::Text;
 
-use super::{
-    FORMAT_VERSION, Header, KAFKA_ORDER_REVISION, LOCK_STEP_REVISION, RACK_AWARE_REVISION, Replay, TraceFile,
-    TraceStep, UNCLEAN_DEFAULT_REVISION, Violated, WHOLE_SERVERS_REVISION,
-};
-use crate::build::{ClusterSetup, names, order_decides_placement, racks_decide_placement};
-use crate::fixes::version::first_of;
-use crate::scenario::config_value::ConfigValue;
+use super::{FORMAT_VERSION, Header, TraceFile, TraceStep, UnknownDecision, Violated};
+use crate::build::{build, names};
 use crate::scenario::control_characters::control_character;
 use crate::scenario::explain::bytes_of;
 use crate::scenario::load::{check, check_names};
 use crate::scenario::ron_options;
 use crate::scenario::schema::{Clock, Scenario};
 use crate::scenario::syntax::explain_flaw;
+use crate::scenario::validate::EARLIER_MODEL;
 
 /// Fields of a trace file.
 const FIELDS: &[&str] = &[
@@ -73,8 +71,9 @@ impl TraceFile {
                 problem
             });
         }
-        let Whole(mut trace) = ron_options()
-            .from_str(text)
+        // Parsing each action by itself is slower, so it is only the second attempt.
+        let mut trace = whole::<Action<Kafka>>(text)
+            .or_else(|_| whole::<Box<RawValue>>(text))
             .map_err(|why| unreadable(file, text, &why))?;
         if let Some(problem) = check(&trace.scenario, &names())
             .into_iter()
@@ -89,89 +88,45 @@ impl TraceFile {
             let problem = Diagnostic::error(Kind::Trace, sentence).in_file(file);
             return Err(Box::new(problem.help(&say::HELP_CONTROL)));
         }
-        if trace.header.rules_revision < RACK_AWARE_REVISION && racks_decide_placement(&trace.scenario) {
-            trace.scenario.ignore_racks_in_placement();
-        }
-        if trace.header.rules_revision < KAFKA_ORDER_REVISION && order_decides_placement(&trace.scenario) {
-            trace.scenario.keep_fixed_placement(trace.header.seed);
-        }
-        if trace.header.rules_revision < UNCLEAN_DEFAULT_REVISION {
-            trace.scenario.keep_earlier_defaults();
-        }
-        let built = trace.built().map_err(|problem| in_scenario(file, *problem))?;
-        if trace.header.rules_revision < LOCK_STEP_REVISION {
-            trace.keep_earlier_model_if_needed(&built);
-        }
-        trace.keep_uncorrected_rules(&built);
+        trace.scenario = migrated(trace.scenario, trace.header.rules_revision);
+        trace.built().map_err(|problem| in_scenario(file, *problem))?;
         Ok(trace)
     }
 
-    /// Turns back the fewest rules that were corrected after the trace was saved, if the steps need that.
-    fn keep_uncorrected_rules(&mut self, built: &ClusterSetup) {
-        let config = &built.config;
-        let has_transactions = config
-            .coordination
-            .iter()
-            .any(|clients| !clients.transactions.is_empty());
-        let has_idempotence = config.senders.values().any(|sender| sender.settings.idempotent);
-        let has_directories = config.has_zookeeper() && config.disks.directories > 1;
-        let mut rules = Vec::new();
-        if self.header.rules_revision < WHOLE_SERVERS_REVISION {
-            rules.extend([
-                ("elected_controller_starts", "off", config.ensemble.is_some()),
-                ("early_coordinator", "off", has_transactions),
-                ("missed_deadline", "never", has_idempotence),
-                ("offline_directories", "off", has_directories),
-            ]);
+    /// Returns the warnings about the fields of the file.
+    pub fn warnings(&self, file: &str) -> Vec<Diagnostic> {
+        if !self.scenario.earlier_model {
+            return Vec::new();
         }
-        if first_of(&self.header.build) < first_of("0.6.0") {
-            let is_before_2_1 = !config.controller.unclean_on_change.is_on();
-            rules.extend([
-                ("unclean_on_change", "on", is_before_2_1),
-                ("remote_last_copied_once", "off", self.scenario.has_tiers()),
-            ]);
-        }
-        rules.retain(|(switch, _, applies)| *applies && !self.scenario.switches.contains_key(*switch));
-        if rules.is_empty() || self.fits() {
-            return;
-        }
-        let mut subsets = Vec::from_iter(1..1_u32 << rules.len());
-        subsets.sort_by_key(|subset| subset.count_ones());
-        let fitting = subsets.into_iter().find_map(|subset| {
-            let chosen = rules.iter().enumerate().filter(|(index, _)| subset >> index & 1 == 1);
-            self.with_earlier_rules(chosen.map(|(_, (switch, value, _))| (*switch, *value)))
-        });
-        if let Some(earlier) = fitting {
-            *self = earlier;
-        }
+        vec![Diagnostic::warning(Kind::Trace, EARLIER_MODEL).in_file(file)]
     }
+}
 
-    /// Returns the trace with these values of switches, if its steps fit them.
-    fn with_earlier_rules<'r>(&self, rules: impl Iterator<Item = (&'r str, &'r str)>) -> Option<Self> {
-        let mut earlier = self.clone();
-        let switches = rules.map(|(switch, value)| (switch.to_owned(), ConfigValue::Text(value.to_owned())));
-        earlier.scenario.switches.extend(switches);
-        if earlier.header.rules_revision < LOCK_STEP_REVISION {
-            earlier.keep_earlier_model_if_needed(&earlier.built().ok()?);
-        }
-        earlier.fits().then_some(earlier)
+/// Migrates the scenario of a trace. All topics of a trace are in its scenario, so an old rule of placement is left out
+/// if it moves no replica. Otherwise it would appear in each file that is derived from the trace.
+fn migrated(written: Scenario, revision: u32) -> Scenario {
+    let (placement, placement_order) = (written.placement, written.placement_order);
+    let mut scenario = written;
+    // A seed changes the placement only in a shell.
+    scenario.migrate(revision, 0);
+    let with_written_placement = Scenario {
+        placement,
+        placement_order,
+        ..scenario.clone()
+    };
+    if scenario != with_written_placement && have_same_replicas(&scenario, &with_written_placement) {
+        return with_written_placement;
     }
+    scenario
+}
 
-    fn fits(&self) -> bool {
-        self.built()
-            .is_ok_and(|built| Replay::new(self, &built).finish().is_ok())
-    }
-
-    /// Selects the earlier model if the steps fit only with it. All other traces keep their scenario as it was written.
-    fn keep_earlier_model_if_needed(&mut self, built: &ClusterSetup) {
-        let fits = |trace: &Self, built| Replay::new(trace, built).finish().is_ok();
-        if self.scenario.earlier_model || fits(self, built) {
-            return;
-        }
-        self.scenario.earlier_model = true;
-        let lenient = self.built();
-        self.scenario.earlier_model = lenient.as_ref().is_ok_and(|lenient| fits(self, lenient));
-    }
+/// Returns false if a partition has other replicas in the two scenarios, or gets its replicas only during the run.
+fn have_same_replicas(one: &Scenario, other: &Scenario) -> bool {
+    let (Ok(one), Ok(other)) = (build(one, None), build(other, None)) else {
+        return false;
+    };
+    let mut pairs = one.config.partitions.iter().zip(&other.config.partitions);
+    pairs.all(|(one, other)| one.placement != Placement::Chosen && one.assignment == other.assignment)
 }
 
 /// Describes the first control character in the texts of a trace. Answers print them, and other programs read them.
@@ -214,7 +169,7 @@ fn unreadable(file: &str, text: &str, why: &SpannedError) -> Box<Diagnostic> {
         return wrong(file, &sentence);
     }
     let sentence = match &why.code {
-        ron::Error::NoSuchEnumVariant { found, .. } => format!("`{found}` is not an action of this build"),
+        ron::Error::NoSuchEnumVariant { found, .. } => format!("`{found}` is not a value that this build knows"),
         ron::Error::NoSuchStructField { found, .. } => format!("there is no field `{found}` here"),
         other => format!("this cannot be understood: {other}"),
     };
@@ -265,17 +220,48 @@ impl<'de> Deserialize<'de> for Format {
 }
 
 #[derive(Deserialize)]
-struct Row(usize, Action<Kafka>, Vec<u32>, String, String);
+struct Row<A>(usize, A, Vec<u32>, String, String);
 
-/// A complete file.
-struct Whole(TraceFile);
+/// The form in which the action of a row is parsed.
+trait RowAction: DeserializeOwned {
+    fn decision(self, choices: Vec<u32>) -> Result<Decision<Kafka>, UnknownDecision>;
+}
 
-impl<'de> Deserialize<'de> for Whole {
-    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        deserializer.deserialize_struct("", FIELDS, Fields::default())
+impl RowAction for Action<Kafka> {
+    fn decision(self, choices: Vec<u32>) -> Result<Decision<Kafka>, UnknownDecision> {
+        Ok(Decision { action: self, choices })
     }
 }
 
+impl RowAction for Box<RawValue> {
+    fn decision(self, choices: Vec<u32>) -> Result<Decision<Kafka>, UnknownDecision> {
+        match ron_options().from_str(self.get_ron()) {
+            Ok(action) => Ok(Decision { action, choices }),
+            Err(_) => Err(UnknownDecision {
+                action: self.trim_boxed(),
+                choices,
+            }),
+        }
+    }
+}
+
+fn whole<A: RowAction>(text: &str) -> Result<TraceFile, SpannedError> {
+    let Whole::<A>(trace, _) = ron_options().from_str(text)?;
+    Ok(trace)
+}
+
+/// A complete file, whose actions were parsed as `A`.
+struct Whole<A>(TraceFile, PhantomData<A>);
+
+impl<'de, A: RowAction> Deserialize<'de> for Whole<A> {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        deserializer.deserialize_struct("", FIELDS, FileVisitor(PhantomData))
+    }
+}
+
+struct FileVisitor<A>(PhantomData<A>);
+
+/// The fields of a file, without its steps.
 #[derive(Default)]
 struct Fields {
     format: Option<u32>,
@@ -290,42 +276,43 @@ struct Fields {
     labels: BTreeMap<String, usize>,
     unknown: BTreeMap<String, Box<RawValue>>,
     scenario: Option<Scenario>,
-    steps: Option<Vec<Row>>,
 }
 
-impl<'de> Visitor<'de> for Fields {
-    type Value = Whole;
+impl<'de, A: RowAction> Visitor<'de> for FileVisitor<A> {
+    type Value = Whole<A>;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("a trace")
     }
 
-    fn visit_map<A: MapAccess<'de>>(mut self, mut map: A) -> Result<Whole, A::Error> {
+    fn visit_map<M: MapAccess<'de>>(self, mut map: M) -> Result<Whole<A>, M::Error> {
+        let mut fields = Fields::default();
+        let mut rows: Option<Vec<Row<A>>> = None;
         while let Some(key) = map.next_key::<String>()? {
             match key.as_str() {
-                "format" => self.format = Some(map.next_value()?),
-                "build" => self.build = Some(map.next_value()?),
-                "rules_revision" => self.rules_revision = Some(map.next_value()?),
-                "preset" => self.preset = Some(map.next_value()?),
-                "seed" => self.seed = Some(map.next_value()?),
-                "clock" => self.clock = Some(map.next_value()?),
-                "parent" => self.parent = map.next_value()?,
-                "why" => self.why = map.next_value()?,
-                "violated" => self.violated = map.next_value()?,
-                "labels" => self.labels = map.next_value()?,
-                "scenario" => self.scenario = Some(map.next_value()?),
-                "steps" => self.steps = Some(map.next_value()?),
+                "format" => fields.format = Some(map.next_value()?),
+                "build" => fields.build = Some(map.next_value()?),
+                "rules_revision" => fields.rules_revision = Some(map.next_value()?),
+                "preset" => fields.preset = Some(map.next_value()?),
+                "seed" => fields.seed = Some(map.next_value()?),
+                "clock" => fields.clock = Some(map.next_value()?),
+                "parent" => fields.parent = map.next_value()?,
+                "why" => fields.why = map.next_value()?,
+                "violated" => fields.violated = map.next_value()?,
+                "labels" => fields.labels = map.next_value()?,
+                "scenario" => fields.scenario = Some(map.next_value()?),
+                "steps" => rows = Some(map.next_value()?),
                 _ => {
-                    self.unknown.insert(key, map.next_value()?);
+                    fields.unknown.insert(key, map.next_value()?);
                 }
             }
         }
-        self.whole().map(Whole)
+        Ok(Whole(fields.whole::<A, M::Error>(rows)?, PhantomData))
     }
 }
 
 impl Fields {
-    fn whole<E: de::Error>(self) -> Result<TraceFile, E> {
+    fn whole<A: RowAction, E: de::Error>(self, rows: Option<Vec<Row<A>>>) -> Result<TraceFile, E> {
         let missing = |field: &'static str| move || E::missing_field(field);
         let header = Header {
             format: self.format.ok_or_else(missing("format"))?,
@@ -340,7 +327,7 @@ impl Fields {
             labels: self.labels,
             unknown: self.unknown,
         };
-        let rows = self.steps.ok_or_else(missing("steps"))?;
+        let rows = rows.ok_or_else(missing("steps"))?;
         let steps = rows
             .into_iter()
             .enumerate()
@@ -355,7 +342,7 @@ impl Fields {
 }
 
 /// Converts a row to a step. Its number must match its position, so that a lost line is noticed.
-fn step<E: de::Error>(place: usize, row: Row) -> Result<TraceStep, E> {
+fn step<A: RowAction, E: de::Error>(place: usize, row: Row<A>) -> Result<TraceStep, E> {
     let Row(number, action, choices, digest, what) = row;
     if number != place {
         return Err(E::custom(format_args!("expected step {place}, found step {number}")));
@@ -365,7 +352,7 @@ fn step<E: de::Error>(place: usize, row: Row) -> Result<TraceStep, E> {
         text => Some(Digest::try_from(text.to_owned()).map_err(|why| E::custom(format_args!("step {number}: {why}")))?),
     };
     Ok(TraceStep {
-        decision: Decision { action, choices },
+        decision: action.decision(choices),
         digest,
         what,
     })

@@ -1,4 +1,4 @@
-//! Replays a trace decision by decision, until one no longer fits.
+//! Replays a trace decision by decision, until one is impossible or has other choices. Another digest does not stop it.
 //!
 //! A digest covers only the text of the effects. It therefore misses changes in the content of snapshots and of
 //! `wrote metadata`, and in recovery states. It omits a topic record's setting for unclean elections, and broker epochs
@@ -14,7 +14,7 @@ use models::state::slots::{Slot, Value};
 use models::terms::actions::{Event, Timer};
 use models::terms::ids::{Node, Partition, TopicIndex};
 use models::{Kafka, World};
-use sim_core::trace::{ReplayMismatch, deed, perform};
+use sim_core::trace::{deed, perform};
 use sim_core::{Action, Model, Scratch};
 
 use super::{Difference, Divergence, TraceFile, TraceStep, Violated, what};
@@ -29,6 +29,8 @@ pub struct Replay<'t> {
     done: usize,
     /// The first step without a digest that delivered another message than recorded.
     reworded: Option<(usize, String)>,
+    /// The first step whose effects differ from the recorded ones.
+    details: Option<Box<Divergence>>,
 }
 
 /// One replayed step.
@@ -50,29 +52,24 @@ pub struct Replayed {
     pub values: Vec<Value>,
     /// The first violation, and its step.
     pub violation: Option<(usize, Violation)>,
+    /// The first violation that is the one which the trace claims, and its step.
+    pub claimed: Option<(usize, Violation)>,
 }
 
 impl Violated {
-    /// Returns the recorded violation if its property is a liveness property and fails in this world.
-    pub fn in_the_end(&self, built: &ClusterSetup, world: &World<'_>) -> Option<Violation> {
-        let mut ends = built.liveness.iter();
-        let property = ends.find(|property| property.name == self.property)?;
-        let failure = (property.check)(world).err()?;
-        Some(Violation {
-            property: property.name,
-            failure,
-        })
+    pub(super) fn of(step: usize, violation: &Violation) -> Self {
+        Self {
+            property: violation.property.to_owned(),
+            about: violation.failure.about.clone(),
+            step,
+            reason: violation.failure.reason.clone(),
+        }
     }
-}
 
-impl Replayed {
-    /// Whether the recorded violation occurred again: the same property, about the same object or in the same step.
-    pub fn confirms(&self, recorded: &Violated) -> bool {
-        self.violation.as_ref().is_some_and(|(step, violation)| {
-            // Earlier releases named the record that an unclean election had discarded, and not the one in its place.
-            let is_same = violation.failure.about == recorded.about || *step == recorded.step;
-            violation.property == recorded.property && is_same
-        })
+    /// Whether a violation is the recorded one: the same property, about the same object or in the same step. The step
+    /// alone is enough, because one step can harm several records, and builds differ in which of them they name.
+    fn is_met_by(&self, step: usize, violation: &Violation) -> bool {
+        violation.property == self.property && (violation.failure.about == self.about || step == self.step)
     }
 }
 
@@ -89,6 +86,7 @@ impl<'t> Replay<'t> {
             watch,
             done: 0,
             reworded: None,
+            details: None,
         }
     }
 
@@ -110,19 +108,24 @@ impl<'t> Replay<'t> {
     /// Replays the next step. Returns `None` after the last one.
     ///
     /// # Errors
-    /// Fails if the step no longer fits.
+    /// Fails if the step is impossible or has other choices.
     pub fn step(&mut self) -> Result<Option<Stepped<'t>>, Box<Divergence>> {
         let Some(recorded) = self.trace.steps.get(self.done) else {
             return Ok(None);
         };
         let number = self.done + 1;
-        let what = what(&self.world, &recorded.decision.action);
-        self.perform(recorded)
-            .map_err(|misfit| Box::new(self.divergence(number, misfit)))?;
+        let what = match self.perform(recorded) {
+            Ok(what) => what,
+            Err(difference) => {
+                self.details = self.details.take().or_else(|| self.other_message());
+                return Err(self.divergence(number, difference));
+            }
+        };
         self.done = number;
-        if recorded.digest.is_none() && self.reworded.is_none() && what != recorded.what {
-            self.reworded = Some((number, what.clone()));
+        if self.details.is_none() {
+            self.compare_details(recorded, &what);
         }
+
         let violation = self.watch.after(&self.world, &self.scratch);
         Ok(Some(Stepped {
             number,
@@ -132,55 +135,82 @@ impl<'t> Replay<'t> {
         }))
     }
 
-    /// Returns the first step that differs. If an earlier step without a digest delivered another message, it is that
-    /// step.
-    fn divergence(&self, number: usize, misfit: ReplayMismatch) -> Divergence {
-        let (number, now) = match &self.reworded {
-            Some((earlier, what)) => (*earlier, Difference::OtherMessage { what: what.clone() }),
-            None => (number, misfit.into()),
+    /// Performs a step, and returns its current text.
+    fn perform(&mut self, recorded: &TraceStep) -> Result<String, Difference> {
+        let Ok(decision) = &recorded.decision else {
+            return Err(Difference::UnknownAction);
         };
-        Divergence::new(number, &self.trace.steps[number - 1], &self.trace.header, now)
+        if !exists(&self.world, &decision.action) {
+            return Err(Difference::NotPossible { instead: Vec::new() });
+        }
+        let what = what(&self.world, &decision.action);
+        perform(&mut self.world, decision, &mut self.scratch)?;
+        Ok(what)
     }
 
-    fn perform(&mut self, recorded: &TraceStep) -> Result<(), ReplayMismatch> {
-        let action = &recorded.decision.action;
-        if !exists(&self.world, action) {
-            return Err(ReplayMismatch::NotEnabled {
-                action: action.to_string(),
-                instead: Vec::new(),
-            });
+    /// Compares the step that was just performed with its digest. If the digest differs, and an earlier step without a
+    /// digest delivered another message, the details differ from that step on.
+    fn compare_details(&mut self, recorded: &TraceStep, what: &str) {
+        let Some(digest) = recorded.digest else {
+            // The stories of the catalogue are stored without texts.
+            if self.reworded.is_none() && !recorded.what.is_empty() && what != recorded.what {
+                self.reworded = Some((self.done, what.to_owned()));
+            }
+            return;
+        };
+        let now = deed(&self.scratch);
+        if now.digest != digest {
+            let difference = Difference::OtherEffects {
+                digest: now.digest,
+                effects: now.effects,
+            };
+            let earlier = self.other_message();
+            self.details = earlier.or_else(|| Some(self.divergence(self.done, difference)));
         }
-        perform(&mut self.world, &recorded.decision, &mut self.scratch)?;
-        let Some(digest) = recorded.digest else { return Ok(()) };
-        let deed = deed(&self.scratch);
-        if deed.digest == digest {
-            return Ok(());
-        }
-        Err(ReplayMismatch::OtherDigest {
-            recorded: digest,
-            now: deed.digest,
-            effects: deed.effects,
-        })
+    }
+
+    fn other_message(&self) -> Option<Box<Divergence>> {
+        let (number, what) = self.reworded.clone()?;
+        Some(self.divergence(number, Difference::OtherMessage { what }))
+    }
+
+    fn divergence(&self, number: usize, now: Difference) -> Box<Divergence> {
+        let recorded = &self.trace.steps[number - 1];
+        Box::new(Divergence::new(number, recorded, &self.trace.header, now))
+    }
+
+    /// Returns the first step so far whose effects differ from the recorded ones.
+    pub(super) fn into_details(self) -> Option<Box<Divergence>> {
+        self.details
     }
 
     /// Replays all remaining steps.
     ///
     /// # Errors
-    /// Fails at the first step that no longer fits.
-    pub fn finish(mut self) -> Result<Replayed, Box<Divergence>> {
+    /// Fails at the first step that is impossible or has other choices.
+    pub fn finish(&mut self) -> Result<Replayed, Box<Divergence>> {
+        let claim = self.trace.header.violated.as_ref();
+        let is_claimed =
+            |(step, violation): &(usize, Violation)| claim.is_some_and(|claim| claim.is_met_by(*step, violation));
+
         let mut first = None;
+        let mut claimed = None;
         while let Some(stepped) = self.step()? {
-            if let (None, Some(violation)) = (&first, stepped.violation) {
-                first = Some((stepped.number, violation));
-            }
+            let found = stepped.violation.map(|violation| (stepped.number, violation));
+            first = first.or_else(|| found.clone());
+            // A property that is newer than the trace can fail before the claimed one.
+            claimed = claimed.or(found.filter(is_claimed));
         }
+
         // Liveness is checked only in quiescent worlds, and a world with a clock is never quiescent.
         if first.is_none() && self.trace.pace() == TimeModel::Free {
             first = self.watch.for_good(&self.world).map(|violation| (self.done, violation));
+            claimed = first.clone().filter(is_claimed);
         }
         Ok(Replayed {
-            values: self.world.into_values(),
+            values: self.world.values().to_vec(),
             violation: first,
+            claimed,
         })
     }
 }
@@ -323,13 +353,15 @@ impl TraceFile {
     /// Whether its cluster has everything that the steps name. Traces can be edited by hand.
     pub fn names_only_what_exists(&self, built: &ClusterSetup) -> bool {
         let world = built.initial();
-        self.steps.iter().all(|step| exists(&world, &step.decision.action))
+        let mut actions = self.steps.iter().map(TraceStep::action);
+        actions.all(|action| action.is_some_and(|action| exists(&world, action)))
     }
 
-    /// Replays the whole trace.
+    /// Takes all actions of the trace on today's model, and returns what happens. [`reach`](Self::reach) also compares
+    /// that with the claim.
     ///
     /// # Errors
-    /// Fails at the first step that no longer fits.
+    /// Fails at the first step that is impossible or has other choices.
     ///
     /// # Panics
     /// If its scenario cannot be simulated. Parsing and recording refuse such a trace.

@@ -4,7 +4,7 @@ use checker::explore::{OnViolation, Plan, Runner, SamplerKind};
 use models::config::TimeModel;
 use sim_core::trace::Decision;
 
-use super::{Run, TraceFile};
+use super::{Reach, Reproduction, Run, TraceFile};
 use crate::build::{build, names};
 use crate::scenario::load::load;
 use crate::scenario::schema::Scenario;
@@ -69,6 +69,10 @@ fn recorded(seed: u64) -> TraceFile {
     TraceFile::record(&run).unwrap_or_else(|_| panic!("the sample can be simulated"))
 }
 
+fn reach(trace: &TraceFile) -> Reach {
+    trace.reach(&trace.built().unwrap(), &[])
+}
+
 #[test]
 fn a_trace_is_read_as_it_was_written_and_fits() {
     for seed in 0..5 {
@@ -84,6 +88,7 @@ fn a_trace_is_read_as_it_was_written_and_fits() {
             .map_err(|why| why.to_string())
             .expect("it was just recorded");
         assert!(replayed.violation.is_none());
+        assert_eq!(reach(&read).result(), Reproduction::Same);
     }
 }
 
@@ -152,12 +157,36 @@ fn a_flipped_action_stops_the_replay_at_its_step_and_says_so() {
 }
 
 #[test]
-fn another_digest_stops_the_replay_and_names_the_effects() {
-    let mut trace = recorded(0);
+fn a_trace_with_another_digest_still_reproduces() {
+    let original = recorded(0);
+    let mut trace = original.clone();
     trace.steps[3].digest = Some(sim_core::Digest(1));
-    let divergence = trace.replay().expect_err("the digest is wrong");
-    assert_eq!(divergence.step, 4);
-    assert!(divergence.to_string().contains("(it does"), "{divergence}");
+    assert!(trace.replay().is_ok());
+
+    let reach = reach(&trace);
+    assert_eq!(reach.result(), Reproduction::StillReproduces);
+    assert_eq!(reach.steps(), trace.steps.len());
+    assert_eq!(reach.details.as_ref().unwrap().step, 4);
+    let renewed = trace.renewed(&trace.built().unwrap(), &reach).unwrap();
+    assert_eq!(renewed.to_text(), original.to_text());
+}
+
+#[test]
+fn an_action_that_the_model_lacks_is_an_impossible_step_and_is_written_again() {
+    let original = recorded(0);
+    let is_kill = |step: &super::TraceStep| step.what.starts_with("kill broker");
+    let kill = original.steps.iter().position(is_kill).unwrap();
+    let text = original
+        .to_text()
+        .replacen("Environment(Kill(", "Environment(Evict(\"now\",", 1);
+    let trace = TraceFile::parse("t", &text).unwrap();
+    assert_eq!(trace.to_text(), text);
+    assert_eq!(trace.steps[kill + 1..], original.steps[kill + 1..]);
+
+    let reach = reach(&trace);
+    assert_eq!(reach.result(), Reproduction::NoLongerReproduces);
+    assert_eq!(reach.steps(), kill);
+    assert!(trace.renewed(&trace.built().unwrap(), &reach).is_none());
 }
 
 #[test]

@@ -2,9 +2,7 @@
 
 use std::path::Path;
 
-use models::Kafka;
 use serde::Serialize;
-use sim_core::Action;
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 use sim_text::whole_file;
 
@@ -82,17 +80,14 @@ fn reason(why: &std::io::Error) -> &'static str {
 }
 
 #[derive(Serialize)]
-struct Row<'s>(usize, &'s Action<Kafka>, &'s [u32], String, &'s str);
+struct Row<'s, A>(usize, &'s A, &'s [u32], String, &'s str);
 
 fn row(number: usize, step: &TraceStep) -> String {
     let digest = step.digest.map_or(String::new(), |digest| digest.to_string());
-    ron(&Row(
-        number,
-        &step.decision.action,
-        &step.decision.choices,
-        digest,
-        &step.what,
-    ))
+    match &step.decision {
+        Ok(known) => ron(&Row(number, &known.action, &known.choices, digest, &step.what)),
+        Err(unknown) => ron(&Row(number, &unknown.action, &unknown.choices, digest, &step.what)),
+    }
 }
 
 fn ron<T: Serialize>(value: &T) -> String {

@@ -17,6 +17,7 @@ mod upgrade;
 use std::cell::OnceCell;
 
 use sim_text::input::numbers::counted;
+use sim_text::input::path::Path;
 
 use crate::scenario::gaps::Gaps;
 use crate::scenario::names::Names;
@@ -29,6 +30,9 @@ pub use finding::{Finding, Point};
 use judge::{Judge, meant, name_list, node_list};
 pub use limits::{BROKERS_MAX, CONTROLLERS_MAX, ELEMENTS_MAX, EVENTS_MAX, PARTITIONS_MAX, RECORDS_MAX, REPLICAS_MAX};
 pub use topics::is_topic_name;
+
+/// The warning about a file with `earlier_model: true`.
+pub(crate) const EARLIER_MODEL: &str = "`earlier_model` has no effect: every run uses the current model";
 
 /// Returns all errors and warnings of a scenario. If the scenario exceeds a limit, returns only that error. `gaps` lists the
 /// parts that could not be parsed.
@@ -55,5 +59,8 @@ pub fn validate(scenario: &Scenario, names: &Names<'_>, gaps: &Gaps) -> Vec<Find
     script::check(&judge, &mut findings);
     concurrent::check(&judge, &mut findings);
     claims::check(&judge, &mut findings);
+    if scenario.earlier_model {
+        findings.push(warning(Path::field("earlier_model"), EARLIER_MODEL).help("remove the field"));
+    }
     findings
 }
