@@ -260,3 +260,40 @@ fn the_median_story_has_at_most_15_lines() {
     lengths.sort_unstable();
     assert!(lengths.len() >= 160 && lengths[lengths.len() / 2] <= 15, "{lengths:?}");
 }
+
+/// Returns the harms that `sim run` and `sim replay` find in a steps file.
+fn harms_of_run_and_replay(steps: &str) -> [Vec<Value>; 2] {
+    let folder = Folder::new();
+    folder.write("t.steps", steps);
+    ["run", "replay"].map(|verb| {
+        let ran = folder.line(&format!("{verb} t.steps --format json"));
+        let answer: Value = serde_json::from_str(&ran.stdout).unwrap();
+        let outcomes = answer["outcomes"].as_array().unwrap();
+        outcomes.iter().map(|outcome| outcome["outcome"].clone()).collect()
+    })
+}
+
+#[test]
+fn an_outage_that_ends_when_a_broker_returns_is_a_delay_in_run_and_replay() {
+    let steps = "kafka 4.4, brokers 1,2, replicas 1, unclean.leader.election.enable=true
+        1. broker 1 crashes
+        2. the controller fences broker 1
+        3. the operator reassigns the partition to 2
+        4. broker 2 applies metadata
+        expect: leader-returns is violated";
+    assert_eq!(harms_of_run_and_replay(steps), [["delayed"], ["delayed"]]);
+}
+
+#[test]
+#[ignore = "slow"]
+fn run_and_replay_agree_on_each_story_of_a_delay() {
+    let delays = Record::all()
+        .iter()
+        .filter(|record| record.harm == checker::properties::Harm::Delayed);
+    let stories = Vec::from_iter(delays.filter_map(|record| Some((record.name, record.story()?.0))));
+    assert!(!stories.is_empty());
+    for (name, steps) in stories {
+        let [run, replay] = harms_of_run_and_replay(steps);
+        assert_eq!(run, replay, "{name}");
+    }
+}

@@ -26,6 +26,13 @@ pub struct Outcome<'o> {
 impl<'o> Outcome<'o> {
     pub fn of_model(steps: &Steps, played: &'o Played) -> Self {
         let mut outcomes = timed::of_trace(&played.trace);
+        // A steps file calls a record lost if only a process that stays down has it, and the verdict must agree with it.
+        if steps.expected_loss().is_some() {
+            let is_missing_record = |outcome: &&mut answer::Outcome| outcome.harm == answer::Harm::BrokenInvariant;
+            for outcome in outcomes.iter_mut().filter(is_missing_record) {
+                *outcome = outcome.clone().without_restart();
+            }
+        }
         // A steps file also calls a record lost that was committed but not acknowledged, and the verdict must agree with it.
         if let (Some(record), Some(first)) = (steps.expected_loss(), outcomes.first_mut())
             && played.verdict == sim_steps::Verdict::AsExpected

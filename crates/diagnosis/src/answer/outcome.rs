@@ -286,7 +286,7 @@ impl Outcome {
     }
 
     /// Returns what it is if the processes that are down never return.
-    pub(super) fn without_restart(self) -> Self {
+    pub fn without_restart(self) -> Self {
         if self.relief == Some(Relief::Restart) {
             self.without_relief()
         } else {

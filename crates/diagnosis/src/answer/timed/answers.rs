@@ -35,7 +35,7 @@ pub fn answer(played: &Played, until: Until, outcomes: Vec<Outcome>) -> Answer {
 pub fn answer_of_steps(scenario: &Scenario, verdict: sim_steps::Verdict, outcomes: Vec<Outcome>) -> Answer {
     Answer {
         origin: Origin::Steps(verdict),
-        outcomes: outcomes.into_iter().map(Outcome::without_restart).collect(),
+        outcomes,
         ..Answer::new(scenario, Vec::new(), one_run())
     }
 }
