@@ -193,10 +193,10 @@ fn a_trace_replays_with_the_default_that_it_was_saved_with() {
     output(&folder, "replay clean.trace.ron");
     let unmarked = folder.read("clean.trace.ron").replace("unclean_default: Off,", "");
     folder.write("unmarked.trace.ron", &unmarked);
-    assert_ne!(folder.line("replay unmarked.trace.ron").code, 0);
+    assert!(output(&folder, "replay unmarked.trace.ron").contains("details differ"));
     let revision = format!("rules_revision: {}", sim_formats::trace::RULES_REVISION);
     folder.write("old.trace.ron", unmarked.replace(&revision, "rules_revision: 5"));
-    output(&folder, "replay old.trace.ron");
+    assert!(!output(&folder, "replay old.trace.ron").contains("details differ"));
 }
 
 #[test]
@@ -312,7 +312,7 @@ fn the_preferred_leader_returns_by_itself_only_after_0_8_1() {
         "old.trace.ron",
         format!("{before}{}", after.split_once("},").unwrap().1),
     );
-    output(&folder, "replay old.trace.ron");
+    assert!(!output(&folder, "replay old.trace.ron").contains("details differ"));
 }
 
 #[test]

@@ -189,6 +189,7 @@ fn a_follower_outside_the_isr_catches_up_with_a_clock_unless_it_is_stuck() {
     );
     let replayed = folder.line("replay old.trace.ron");
     assert_eq!(replayed.code, 0, "{}", replayed.stderr);
+    assert!(!replayed.stdout.contains("details differ"), "{}", replayed.stdout);
 }
 
 #[test]

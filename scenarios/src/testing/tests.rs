@@ -203,7 +203,7 @@ fn a_trace_with_another_digest_passes() {
 #[test]
 fn a_trace_that_no_longer_fits_fails_with_the_step_and_the_difference() {
     let said = edited("unfit", |trace| {
-        trace.steps[1].decision.as_mut().unwrap().choices = vec![0; 9]
+        trace.steps[1].decision.as_mut().expect("the model has it").choices = vec![0; 9]
     });
     assert!(
         said.contains("error[replay]: step 2 no longer fits this build\n  recorded  "),

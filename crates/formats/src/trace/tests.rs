@@ -70,7 +70,7 @@ fn recorded(seed: u64) -> TraceFile {
 }
 
 fn reach(trace: &TraceFile) -> Reach {
-    trace.reach(&trace.built().unwrap(), &[])
+    trace.reach(&trace.built().expect("the sample can be simulated"), &[])
 }
 
 #[test]
@@ -166,8 +166,10 @@ fn a_trace_with_another_digest_still_reproduces() {
     let reach = reach(&trace);
     assert_eq!(reach.result(), Reproduction::StillReproduces);
     assert_eq!(reach.steps(), trace.steps.len());
-    assert_eq!(reach.details.as_ref().unwrap().step, 4);
-    let renewed = trace.renewed(&trace.built().unwrap(), &reach).unwrap();
+    assert_eq!(reach.details.as_ref().expect("a digest differs").step, 4);
+    let renewed = trace
+        .renewed(&trace.built().expect("the sample can be simulated"), &reach)
+        .expect("it reproduces");
     assert_eq!(renewed.to_text(), original.to_text());
 }
 
@@ -175,18 +177,22 @@ fn a_trace_with_another_digest_still_reproduces() {
 fn an_action_that_the_model_lacks_is_an_impossible_step_and_is_written_again() {
     let original = recorded(0);
     let is_kill = |step: &super::TraceStep| step.what.starts_with("kill broker");
-    let kill = original.steps.iter().position(is_kill).unwrap();
+    let kill = original.steps.iter().position(is_kill).expect("the run has a kill");
     let text = original
         .to_text()
         .replacen("Environment(Kill(", "Environment(Evict(\"now\",", 1);
-    let trace = TraceFile::parse("t", &text).unwrap();
+    let trace = TraceFile::parse("t", &text).expect("it is still a trace");
     assert_eq!(trace.to_text(), text);
     assert_eq!(trace.steps[kill + 1..], original.steps[kill + 1..]);
 
     let reach = reach(&trace);
     assert_eq!(reach.result(), Reproduction::NoLongerReproduces);
     assert_eq!(reach.steps(), kill);
-    assert!(trace.renewed(&trace.built().unwrap(), &reach).is_none());
+    assert!(
+        trace
+            .renewed(&trace.built().expect("the sample can be simulated"), &reach)
+            .is_none()
+    );
 }
 
 #[test]
