@@ -15,9 +15,17 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import servers.runtime.Fiber;
+import servers.runtime.Scheduler;
 
 /** A selector for the channels of the simulated network. */
 final class MemorySelector extends AbstractSelector {
+    /**
+     * A real selector nearly always wakes after the millisecond of its deadline. {@code NetworkClient} relies on that:
+     * it waits for the request timeout, and then expires only requests that are older than this timeout. If it woke
+     * exactly at the deadline, it would wait for a whole timeout again.
+     */
+    private static final long WAKE_DELAY_NS = Scheduler.MS;
+
     private final Set<Key> keys = new LinkedHashSet<>();
     private final Set<SelectionKey> selected = new LinkedHashSet<>();
     private Fiber waiter;
@@ -160,8 +168,9 @@ final class MemorySelector extends AbstractSelector {
         int count = scan();
         long timeoutNs = fiber.pollTimeoutNs(isWoken || Thread.currentThread().isInterrupted() ? 0 : wantedNs);
         if (count == 0 && timeoutNs > 0) {
+            long waitNs = Math.min(timeoutNs, Long.MAX_VALUE - WAKE_DELAY_NS) + WAKE_DELAY_NS;
             waiter = fiber;
-            fiber.suspend(Network.current().scheduler.deadlineNs(timeoutNs));
+            fiber.suspend(Network.current().scheduler.deadlineNs(waitNs));
             waiter = null;
             count = scan();
         }

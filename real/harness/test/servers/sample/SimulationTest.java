@@ -12,6 +12,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.channels.Selector;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -168,6 +169,36 @@ final class SimulationTest implements Network.Observer {
         client.kill();
         runFor(1);
         assertEquals(List.of(7, 5L, -1, 6L), seen);
+    }
+
+    /** Kafka: InFlightRequests expires a request only if more than its timeout has passed, in whole milliseconds. */
+    @Test
+    void aSelectorWakesJustAfterItsDeadline() {
+        new Network(scheduler, this);
+        process.spawn("client", () -> {
+            Selector selector = Selector.open();
+            long sentMs = System.currentTimeMillis();
+            selector.select(2_000);
+            seen.add(System.currentTimeMillis() - sentMs);
+        });
+        runFor(10);
+        assertEquals(List.of(2_001L), seen);
+    }
+
+    @Test
+    void aSelectorWithoutADeadlineWaitsUntilItIsWoken() {
+        new Network(scheduler, this);
+        process.spawn("client", () -> {
+            Selector selector = Selector.open();
+            process.spawn("waker", () -> {
+                Thread.sleep(5_000);
+                selector.wakeup();
+            });
+            selector.select();
+            seen.add(seconds());
+        });
+        runFor(10);
+        assertEquals(List.of(5L), seen);
     }
 
     @Test
