@@ -120,14 +120,15 @@ def bugs(played: Json) -> set[str]:
 
 
 def check_header(run: Run, saved: Path) -> None:
-    """A saved run replays in a second JVM, and exits with 5 if its header no longer fits."""
+    """A saved run replays in a second JVM, and exits with 5 only if its finding does not return."""
     text = saved.read_text(encoding="utf-8")
     other_digest = re.sub(r'digest: "\w+"', 'digest: "0"', text)
+    other_finding = re.sub(r'finding: ".*"', 'finding: "reordered"', text)
     for changed, flags, code in [
         (text, [], 1),
-        (other_digest, [], 5),
-        (re.sub(r'finding: ".*"', 'finding: "reordered"', text), [], 5),
-        (other_digest, ["--set", "num.io.threads=2"], 1),
+        (other_digest, [], 1),
+        (other_finding, [], 5),
+        (other_finding, ["--set", "num.io.threads=2"], 1),
     ]:
         (run.work / "changed.storms.ron").write_text(changed, encoding="utf-8")
         run.ask("replay", run.work / "changed.storms.ron", *flags).has_exit([code])

@@ -186,12 +186,12 @@ impl Request<'_> {
             return Ok(Exit::Interrupted);
         }
         let played = played?;
-        let misfit = saved.misfit(&played);
+        let reproduction = saved.compare(&played);
         let mut report = report_of(&scenario, played);
         if let Some(note) = self.difference_from_saved(call, &kafka) {
             report.rows.push(("note", note));
-        } else if let Some(misfit) = misfit {
-            report.refute(&misfit);
+        } else {
+            report.add_reproduction(reproduction);
         }
         self.answer(call, report)
     }

@@ -6,6 +6,7 @@ use std::time::Duration;
 use real::confirm::plan::Symptom;
 use real::confirm::{Confirmation, Plan};
 use real::servers::answer::{Criteria, summary, verdict_of_plan};
+use real::servers::saved::Reproduction;
 use real::servers::{Journal, Outcome, PartitionState, Played};
 use serde_json::{Value, json};
 use sim_diagnosis::answer::text::Line;
@@ -32,7 +33,7 @@ pub struct ServersReport {
     /// The first line of the text, if the summary alone would mislead.
     headline: Option<String>,
     cluster: String,
-    /// How a replay differs from the header of its file.
+    /// Why a saved run no longer reproduces.
     misfit: Option<String>,
     /// The run that is shown. A search without a harm has none.
     journal: Option<Journal>,
@@ -179,12 +180,30 @@ impl ServersReport {
         }
     }
 
-    /// Turns the answer for a replay into the answer that its file no longer fits this build.
-    pub fn refute(&mut self, misfit: &str) {
+    /// Adds how a replay compares with its file. Only a finding that is gone changes the exit code.
+    pub fn add_reproduction(&mut self, reproduction: Reproduction) {
+        match reproduction {
+            Reproduction::Same => {}
+            Reproduction::OtherDetails => {
+                let note = "the saved run still reproduces, but its details differ on this build";
+                self.rows.push(("note", note.to_owned()));
+            }
+            Reproduction::FindingGone(finding) => self.refute(&finding),
+            Reproduction::FindingGoneAfterEdit(finding) => {
+                let note = format!("this run lacks the finding that its file names: {finding}");
+                self.rows.push(("note", note));
+            }
+        }
+    }
+
+    fn refute(&mut self, finding: &str) {
+        let misfit = format!("this run lacks the saved finding: {finding}");
         self.exit = Exit::ReplayMismatch;
-        self.misfit = Some(misfit.to_owned());
-        self.headline = Some(format!("the saved run does not replay on this build: {misfit}"));
-        let advice = "if you have edited the file, remove its line `digest`. Otherwise, search again with sim explore";
+        self.headline = Some(format!("the saved run no longer reproduces, because {misfit}"));
+        self.misfit = Some(misfit);
+
+        let advice = "replay it with a few other values of --seed, or search again with sim explore. \
+            If you have edited the file, remove its line `digest`";
         let rows = [("this run", self.summary.clone()), ("try", advice.to_owned())];
         self.rows.splice(0..0, rows);
     }
@@ -315,7 +334,7 @@ impl Report for ServersReport {
     ///   `bug` is null, or has the `name` of a known bug that storms have recognised, and its cause as `title`.
     ///   `alarm` is null, or names the exception and the method for which a server has raised an alarm.
     /// - `unchecked`: What could not be judged.
-    /// - `misfit`: Null, or how the replay of a saved run differs from its file. The exit code is then 5.
+    /// - `misfit`: Null, or the finding of a saved run that its replay lacks. The exit code is then 5.
     /// - `partitions`: The `partition`, its `leader`, `epoch` and `isr`, and the `logs` of its replicas, after the last event.
     /// - `runs`, `scenario`: For a search, the `seed`, `digest`, `outcomes` and `failures` of each run, and the saved file. A failure is
     ///   an exception that has ended a client, or one in Kafka's log that points to a bug. A run also counts its `acknowledged`
@@ -350,5 +369,30 @@ impl Report for ServersReport {
             })),
             "scenario": self.saved,
         })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn report_with(reproduction: Reproduction) -> ServersReport {
+        let mut report = ServersReport::new(Verdict::Seen, "seen", String::new(), String::new());
+        report.add_reproduction(reproduction);
+        report
+    }
+
+    #[test]
+    fn only_a_missing_finding_changes_the_exit_code_of_a_saved_run() {
+        let same = report_with(Reproduction::Same);
+        assert_eq!((same.exit, same.rows.len()), (Verdict::Seen.exit(), 0));
+
+        let other = report_with(Reproduction::OtherDetails);
+        assert_eq!((other.exit, other.rows.len()), (same.exit, 1));
+        assert_eq!(other.json()["misfit"], Value::Null);
+
+        let gone = report_with(Reproduction::FindingGone("lost: full-disk".to_owned()));
+        assert_eq!(gone.exit, Exit::ReplayMismatch);
+        assert_ne!(gone.json()["misfit"], Value::Null);
     }
 }

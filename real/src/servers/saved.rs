@@ -19,7 +19,7 @@ pub struct SavedStorms {
     pub seed: Option<u64>,
     /// What the run has shown, as [`Outcome::identity`] names it. A run that only has an exception has none.
     finding: Option<String>,
-    /// The user removes it from an edited file, whose replay is then not compared with the header.
+    /// A hash of all messages. The user removes it from an edited file, which then need not show its finding.
     digest: Option<String>,
     pub(super) workload: String,
     #[serde(default)]
@@ -27,6 +27,19 @@ pub struct SavedStorms {
     /// One line for each fault, as the harness reads it.
     pub faults: Vec<String>,
     pub scenario: Scenario,
+}
+
+/// How a replay compares with the header of its file.
+#[derive(Debug, PartialEq, Eq)]
+pub enum Reproduction {
+    /// The replay agrees with everything that the header records.
+    Same,
+    /// The finding has returned, but the messages or their times differ.
+    OtherDetails,
+    /// The replay lacks this finding.
+    FindingGone(String),
+    /// The replay lacks this finding, but the file has no digest, so the user has edited it.
+    FindingGoneAfterEdit(String),
 }
 
 impl SavedStorms {
@@ -54,20 +67,28 @@ impl SavedStorms {
         format!("(\n{},", fields.join(",\n")).replace('\n', "\n    ") + "\n)\n"
     }
 
-    /// Returns how a replay with the same release, seed and scenario differs from the header.
-    pub fn misfit(&self, replay: &Played) -> Option<String> {
-        let digest = self.digest.as_ref()?;
-        // A finding that was new when it was saved may have got the name of a bug since.
-        let names = |outcome: &Outcome| [outcome.identity(), outcome.harm.word().to_owned()];
-        let is_missing = |finding: &&String| !replay.outcomes.iter().flat_map(names).any(|name| name == **finding);
-        let missing = self.finding.as_ref().filter(is_missing);
-        let missing = missing.map(|finding| format!("this run lacks the saved finding: {finding}"));
-        if *digest == replay.journal.digest {
-            return missing;
+    /// Compares a replay that has the same release, seed and scenario with the header.
+    pub fn compare(&self, replay: &Played) -> Reproduction {
+        if let Some(finding) = &self.finding
+            && !shows(replay, finding)
+        {
+            return match self.digest {
+                Some(_) => Reproduction::FindingGone(finding.clone()),
+                None => Reproduction::FindingGoneAfterEdit(finding.clone()),
+            };
         }
-        let other = format!("the digest is {}, and the file has {digest}", replay.journal.digest);
-        Some(missing.map_or_else(|| other.clone(), |missing| format!("{other}; {missing}")))
+
+        match &self.digest {
+            Some(digest) if *digest != replay.journal.digest => Reproduction::OtherDetails,
+            _ => Reproduction::Same,
+        }
     }
+}
+
+/// A finding that was new when it was saved may have got the name of a bug since, so the harm alone also matches.
+fn shows(run: &Played, finding: &str) -> bool {
+    let mut outcomes = run.outcomes.iter();
+    outcomes.any(|outcome| outcome.identity() == finding || outcome.harm.word() == finding)
 }
 
 #[cfg(test)]
@@ -113,22 +134,32 @@ mod tests {
     }
 
     #[test]
-    fn a_replay_fits_only_with_the_saved_digest_and_finding() {
-        let mut saved = saved();
-        assert_eq!(saved.misfit(&run("aa", "Lost")), None);
-        assert_eq!(
-            saved.misfit(&run("bb", "Lost")).unwrap(),
-            "the digest is bb, and the file has aa"
-        );
-        assert_eq!(
-            saved.misfit(&run("aa", "Stuck")).unwrap(),
-            "this run lacks the saved finding: lost"
-        );
+    fn the_finding_decides_whether_a_run_reproduces() {
+        let saved = saved();
+        assert_eq!(saved.compare(&run("aa", "Lost")), Reproduction::Same);
+        assert_eq!(saved.compare(&run("bb", "Lost")), Reproduction::OtherDetails);
+        for digest in ["aa", "bb"] {
+            let gone = Reproduction::FindingGone("lost".to_owned());
+            assert_eq!(saved.compare(&run(digest, "Stuck")), gone);
+        }
+    }
+
+    #[test]
+    fn a_new_finding_reproduces_after_it_has_got_a_name() {
         let mut recognised = run("aa", "Lost");
         recognised.outcomes[0].bug = sim_diagnosis::known::named("full-disk");
         assert_eq!(recognised.outcomes[0].identity(), "lost: full-disk");
-        assert_eq!(saved.misfit(&recognised), None);
-        saved.digest = None;
-        assert_eq!(saved.misfit(&run("bb", "Stuck")), None);
+        assert_eq!(saved().compare(&recognised), Reproduction::Same);
+    }
+
+    #[test]
+    fn an_edited_run_need_not_show_its_finding() {
+        let edited = SavedStorms {
+            digest: None,
+            ..saved()
+        };
+        assert_eq!(edited.compare(&run("bb", "Lost")), Reproduction::Same);
+        let gone = Reproduction::FindingGoneAfterEdit("lost".to_owned());
+        assert_eq!(edited.compare(&run("bb", "Stuck")), gone);
     }
 }
