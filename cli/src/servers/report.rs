@@ -202,8 +202,8 @@ impl ServersReport {
         self.headline = Some(format!("the saved run no longer reproduces, because {misfit}"));
         self.misfit = Some(misfit);
 
-        let advice = "replay it with a few other values of --seed, or search again with sim explore. \
-            If you have edited the file, remove its line `digest`";
+        let advice = "replay it with --kafka, --servers and a few other values of --seed, or search again \
+            with sim explore. If you have edited the file, remove its line `digest`";
         let rows = [("this run", self.summary.clone()), ("try", advice.to_owned())];
         self.rows.splice(0..0, rows);
     }
