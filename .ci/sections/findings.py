@@ -153,7 +153,7 @@ def check_mutants(run: Run) -> None:
 
 def check_default_storms(run: Run) -> None:
     """Five seeds meet only a known bug, and the plans of the findings of storms hold. A change of the draws can need other seeds."""
-    found = run.ask("explore", "--kafka", "4.4.0", "--servers", "--seed", 140, "--runs", 5, "--fail-on", "new", "--out", run.work)
+    found = run.ask("explore", "--kafka", "4.4.0", "--servers", "--seed", 142, "--runs", 5, "--fail-on", "new", "--out", run.work)
     if found.has_exit():
         found.expect("full-disk" in bugs(found.json), "storms have missed full-disk")
         check_header(run, Path(found.json["scenario"]))
