@@ -168,11 +168,14 @@ impl SettleDetector {
         self.due.get().is_some()
     }
 
+    /// Whether a leader has a lagging follower, and has not checked its ISR since. A paused leader cannot, so nothing waits for it.
     fn awaits_isr_check(&self, timed: &Timed<'_, Kafka>) -> bool {
         let lagged = |node| self.lagging.iter().find(|(id, _)| Node::Broker(**id) == node);
         !self.lagging.is_empty()
             && timed.running().any(|(node, timer, since)| {
-                timer == Timer::IsrCheck && lagged(node).is_some_and(|(_, at)| since <= *at)
+                timer == Timer::IsrCheck
+                    && lagged(node).is_some_and(|(_, at)| since <= *at)
+                    && timed.world.find(&Action::Fire(node, timer)).is_some()
             })
     }
 

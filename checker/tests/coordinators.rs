@@ -208,7 +208,7 @@ fn a_deposed_coordinator_keeps_its_state_until_it_learns_of_its_successor() {
 }
 
 #[test]
-fn values_with_headers_and_commits_are_read_back_and_plain_batches_have_no_bytes_for_them() {
+fn values_with_headers_and_commits_are_read_back() {
     for config in [transaction(Fault::Kill), group(&[CLASSIC], 1, Fault::Kill)] {
         let mut world = settled(&config);
         finish(&mut world);
@@ -218,11 +218,4 @@ fn values_with_headers_and_commits_are_read_back_and_plain_batches_have_no_bytes
             assert_eq!(postcard::to_allocvec(&read), Ok(bytes));
         }
     }
-    let config = cluster(1, Fault::Kill);
-    let mut world = settled(&config);
-    finish(&mut world);
-    assert_eq!(
-        postcard::to_allocvec(&batches(&world, 1, DATA)[0]),
-        Ok(vec![0, 0, 1, 1])
-    );
 }

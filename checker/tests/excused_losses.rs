@@ -40,13 +40,13 @@ impl<'c> Bench<'c> {
     }
 
     /// Only the ledger learns of this election.
-    fn elects_uncleanly(self, partition: Partition, leader: u32, epoch: u16) -> Self {
+    fn elects_uncleanly(self, partition: Partition, leader: u32, epoch: u32) -> Self {
         let decision = decided(leader, epoch, &[leader], Choice::Unclean);
         self.told(Node::Controller, about(partition, decision))
     }
 
     /// Only the ledger learns of this commit, so the logs lack the record.
-    fn commits(self, partition: Partition, epoch: u16, offset: u32, record: u32) -> Self {
+    fn commits(self, partition: Partition, epoch: u32, offset: u32, record: u32) -> Self {
         self.told(broker(2), about(partition, committed(epoch, &[2], offset, record)))
     }
 
@@ -55,7 +55,7 @@ impl<'c> Bench<'c> {
         self.deletes_in_epoch(1, offset)
     }
 
-    fn deletes_in_epoch(self, epoch: u16, offset: u32) -> Self {
+    fn deletes_in_epoch(self, epoch: u32, offset: u32) -> Self {
         let deletion = Fact::Purged {
             partition: DATA,
             topic: Default::default(),
@@ -73,7 +73,7 @@ impl<'c> Bench<'c> {
     }
 
     /// Appends a batch to the log of broker 2, below its high watermark.
-    fn appends(self, partition: Partition, epoch: u16, record: u32, header: Header) -> Self {
+    fn appends(self, partition: Partition, epoch: u32, record: u32, header: Header) -> Self {
         self.edit_log(2, partition, |log| {
             log.append(Batch {
                 base: log.end(),

@@ -33,7 +33,7 @@ fn fragile() -> Config {
 
 impl Bench<'_> {
     /// The controller lists these replicas as ISR and ELR. Leader 0 is none.
-    fn electable(self, leader: u32, epoch: u16, electable: &[u32]) -> Self {
+    fn electable(self, leader: u32, epoch: u32, electable: &[u32]) -> Self {
         self.told(CONTROLLER, decided(leader, epoch, electable, Choice::Clean))
     }
 
@@ -53,7 +53,7 @@ impl Bench<'_> {
     }
 
     /// The leader of this epoch commits a record at offset 0 with all replicas, and acknowledges it.
-    fn commits_first(self, leader: u32, epoch: u16, record: u32) -> Self {
+    fn commits_first(self, leader: u32, epoch: u32, record: u32) -> Self {
         self.told(broker(leader), committed(epoch, &[1, 2, 3], 0, record))
             .told(PRODUCER, acked(0, record))
     }

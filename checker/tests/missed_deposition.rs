@@ -68,7 +68,7 @@ fn state(world: &World<'_>) -> PartitionState {
 }
 
 #[track_caller]
-fn check_state(world: &World<'_>, leader: BrokerId, epoch: u16, isr: &[BrokerId]) {
+fn check_state(world: &World<'_>, leader: BrokerId, epoch: u32, isr: &[BrokerId]) {
     let state = state(world);
     assert_eq!((state.leader, state.leader_epoch.0), (Some(leader), epoch));
     assert_eq!(state.isr.as_slice(), isr);

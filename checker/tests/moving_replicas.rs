@@ -71,7 +71,7 @@ fn log<'w>(world: &'w World<'_>, id: u32, partition: Partition) -> &'w Log {
 }
 
 #[track_caller]
-fn check(world: &World<'_>, replicas: &[u32], isr: &[u32], leader: u32, epoch: u16) {
+fn check(world: &World<'_>, replicas: &[u32], isr: &[u32], leader: u32, epoch: u32) {
     let state = state(world, P).expect("the partition exists");
     assert_eq!((state.replicas, state.isr), (ids(replicas), ids(isr)));
     assert_eq!((state.leader, state.leader_epoch.0), (Some(BrokerId(leader)), epoch));

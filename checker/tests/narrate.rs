@@ -73,7 +73,7 @@ fn cluster(rules: &str) -> Config {
         tiers: Default::default(),
         reads: Default::default(),
         prelude: Default::default(),
-        is_earlier_model: false,
+        early_coordinator: models::rules::Switch::On,
         disks: Default::default(),
     }
 }

@@ -46,7 +46,7 @@ fn ids(list: &[u32]) -> Brokers {
     list.iter().map(|id| BrokerId(*id)).collect()
 }
 
-pub(crate) fn decided(leader: u32, epoch: u16, electable: &[u32], choice: Choice) -> Fact {
+pub(crate) fn decided(leader: u32, epoch: u32, electable: &[u32], choice: Choice) -> Fact {
     let leader = (leader > 0).then_some(BrokerId(leader));
     Fact::Decided {
         partition: P,
@@ -60,7 +60,7 @@ pub(crate) fn decided(leader: u32, epoch: u16, electable: &[u32], choice: Choice
 }
 
 /// Returns the commit of `m{record}` with this epoch at `offset`.
-pub(crate) fn committed(epoch: u16, quorum: &[u32], offset: u32, record: u32) -> Fact {
+pub(crate) fn committed(epoch: u32, quorum: &[u32], offset: u32, record: u32) -> Fact {
     let stored = Stored {
         offset: Offset(offset),
         record: RecordId(record),
@@ -141,7 +141,7 @@ impl<'c> Bench<'c> {
     }
 
     /// Sets the log of a broker, as pairs of epoch and record, and its high watermark.
-    pub(crate) fn log(self, id: u32, records: &[(u16, u32)], high_watermark: u32) -> Self {
+    pub(crate) fn log(self, id: u32, records: &[(u32, u32)], high_watermark: u32) -> Self {
         let mut log = Log::default();
         for (epoch, record) in records {
             log.append_as_leader(LeaderEpoch(*epoch), [RecordId(*record)].into_iter().collect());

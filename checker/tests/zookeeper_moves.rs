@@ -96,7 +96,7 @@ fn controller_sees_a_move(world: &World<'_>) -> bool {
 }
 
 #[track_caller]
-fn check(world: &World<'_>, replicas: &[u32], leader: u32, epoch: u16) {
+fn check(world: &World<'_>, replicas: &[u32], leader: u32, epoch: u32) {
     let state = state(world);
     assert!(state.adding.is_empty() && state.removing.is_empty());
     assert_eq!((&state.replicas, state.isr.len()), (&ids(replicas), replicas.len()));
@@ -326,7 +326,7 @@ fn who_leads_since_a_reassignment_asks_again_when_its_connection_breaks() {
 }
 
 /// Returns the leader epoch that brokers send to clients, and the actual one, while a partition moves to a dead broker.
-fn told_and_true(rule: Switch) -> (u16, u16) {
+fn told_and_true(rule: Switch) -> (u32, u32) {
     let mut config = config(3, &[1, 2]);
     for broker in &mut config.brokers {
         broker.features.reassignment_epoch = rule;

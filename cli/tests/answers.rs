@@ -129,8 +129,24 @@ fn a_run_that_leaves_out_events_says_so() {
     folder.write("long-wait.ron", fs::read(case).expect("the case exists"));
     let ended = folder.line("run long-wait.ron");
     assert_eq!(ended.code, 3, "{}", ended.stderr);
-    let sentence = "stopped after 1,000 steps at ";
+    let sentence = "verdict     INCONCLUSIVE: stopped after 1,000 steps at ";
     let line = ended.stdout.lines().find(|line| line.starts_with(sentence));
     let line = line.expect("the run says where it stopped");
     assert!(line.ends_with(", 2 events of the script not played"), "{line}");
+}
+
+#[test]
+fn a_run_that_reaches_the_limit_of_a_counter_is_inconclusive() {
+    let case = crate::folder::root().join("scenarios/tests/cases/last-epoch.ron");
+    let folder = Folder::new();
+    folder.write("last-epoch.ron", fs::read(case).expect("the case exists"));
+
+    let ended = folder.line("run last-epoch.ron");
+    let verdict = ended.stdout.lines().find(|line| line.contains("INCONCLUSIVE"));
+    assert!(
+        verdict.is_some_and(|line| line.contains("the controller epoch")),
+        "{}",
+        ended.stdout
+    );
+    assert_eq!(ended.code, 3);
 }

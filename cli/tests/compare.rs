@@ -120,8 +120,8 @@ fn the_last_broker_to_stop_waits_where_the_majority_went_with_the_others() {
                                30.535s  everybody-0  isr 3,2 -> 3,2,1
 
             control         steps  messages  time
-            kraft           349    245       35.022s
-            kraft-combined  748    587       34.535s
+            kraft           314    222       35.022s
+            kraft-combined  722    570       34.535s
 
             without a working leader
             kraft           everybody-0   0.000s   0.006s to 0.007s

@@ -111,7 +111,7 @@ fn impossible_commands_are_refused() {
         ("zkCli delete /migration", "Node does not exist: /migration"),
         ("zkCli delete /brokers", "delete is modelled for"),
         ("zkCli set /controller_epoch x", "not a controller epoch"),
-        ("zkCli set /controller_epoch 99999", "at most 30000"),
+        ("zkCli set /controller_epoch 2000000000", "at most 1999999999"),
         ("docker stop zookeeper\nzkCli delete /controller", "ConnectionLoss"),
     ] {
         check("migration: ()", command, error);
@@ -125,7 +125,7 @@ fn impossible_commands_are_refused() {
 fn impossible_scenarios_are_refused() {
     check("migration: (controller: 1)", "", "an id that no broker has");
     check("migration: (modes: {7: Hybrid})", "", "node 7 is neither");
-    check("migration: (quorum_epoch: 0)", "", "from 1 to 30000");
+    check("migration: (quorum_epoch: 0)", "", "from 1 to 1999999999");
 }
 
 #[test]

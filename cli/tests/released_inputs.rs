@@ -91,7 +91,7 @@ fn a_timed_run_takes_each_value_of_each_released_switch_and_names_those_that_it_
         assert_eq!(gaps, expected.collect());
         named.extend(gaps.iter().map(|word| switch(word)));
     }
-    assert_eq!(named.len(), 23);
+    assert_eq!(named.len(), 22);
 }
 
 #[test]

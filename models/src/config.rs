@@ -19,7 +19,7 @@ use sim_core::{Budget, Latency, Span};
 use crate::Kafka;
 use crate::consensus::zab;
 use crate::message::Command;
-use crate::rules::{Exercised, Features, Reads, RecoveryStrategy, Rules};
+use crate::rules::{Exercised, Features, Reads, RecoveryStrategy, Rules, Switch};
 use crate::terms::tiered::TierSettings;
 use crate::terms::{
     Acks, BrokerId, Brokers, ClientId, Code, End, Fault, Faults, Node, Partition, ServerId, TopicIndex,
@@ -31,6 +31,9 @@ pub use roster::Roster;
 pub use sender::SenderConfig;
 
 pub use crate::terms::{Control, TopicSettings, UncleanElection};
+
+/// The topic with the states of all transactions.
+pub const TRANSACTION_STATE: &str = "__transaction_state";
 
 /// Whether the simulation has a clock.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -449,10 +452,8 @@ pub struct Config {
     pub reads: Reads,
     /// The steps that have happened in the settled cluster before a search begins.
     pub prelude: Prelude,
-    /// Whether the model keeps simplifications that traces of earlier releases depend on. A stopping broker goes on fetching
-    /// outside the ISR, a restarted one can get a response to its previous process, a starting one can stop cleanly, fetches
-    /// have no sessions, the controller has neither late registrations nor a stale index of the ELR, and a start frees a full disk.
-    pub is_earlier_model: bool,
+    /// Whether a restarted transaction coordinator loads its log before its broker is registered (the switch `early_coordinator`).
+    pub early_coordinator: Switch,
     /// The log directories of each broker.
     pub disks: Disks,
 }
@@ -522,7 +523,7 @@ impl Config {
             fetch_batches: 4,
             reads: Reads::default(),
             prelude: Prelude::default(),
-            is_earlier_model: false,
+            early_coordinator: Switch::On,
             disks: Disks::default(),
             idempotent: BTreeSet::new(),
             senders: BTreeMap::new(),
@@ -653,12 +654,6 @@ impl Config {
     /// Whether the cluster uses ZooKeeper.
     pub fn has_zookeeper(&self) -> bool {
         matches!(self.control, Control::ZooKeeper { .. })
-    }
-
-    /// Whether this is a search with the details that only the lock step with Kafka's brokers has shown. Timed runs and the
-    /// [earlier model](Self::is_earlier_model) lack them, so that stored runs replay.
-    pub(crate) fn is_detailed_search(&self) -> bool {
-        self.pace == TimeModel::Free && !self.is_earlier_model
     }
 
     /// Whether one KRaft controller decides during the whole run.

@@ -288,7 +288,7 @@ impl Cluster {
             }
             Record::NoTopic(topic) => {
                 self.set_topic(*topic, None);
-                self.identify(*topic, TopicId(self.topic_id(*topic).0 + 1));
+                self.identify(*topic, self.topic_id(*topic).next());
             }
             Record::NoPartition(partition) => {
                 self.misplaced.retain(|(other, _)| *other != *partition);

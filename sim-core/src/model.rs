@@ -98,11 +98,6 @@ pub trait Model: Copy + Clone + Eq + Ord + Hash + Debug + Serialize + Deserializ
     fn busy(_value: &Self::Value) -> bool {
         false
     }
-    /// Whether a fact counts among the [effects](crate::trace::StepEffects) of its step. A model leaves out a fact that it has
-    /// gained later and that only refines another one, so that stored traces keep their digests.
-    fn is_effect(_fact: &Self::Fact) -> bool {
-        true
-    }
 }
 
 /// An event at a node.

@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use crate::chooser::Recorded;
 use crate::digest::{Digest, content};
 use crate::model::Model;
-use crate::offer::{Action, Op};
+use crate::offer::Action;
 use crate::offers::Offers;
 use crate::world::{Scratch, World};
 
@@ -62,14 +62,6 @@ pub enum ReplayMismatch {
         /// The choices of the step, with their numbers of alternatives.
         asked: Vec<(String, u32)>,
     },
-    /// The action had other effects.
-    OtherDigest {
-        recorded: Digest,
-        /// The actual digest.
-        now: Digest,
-        /// The actual effects.
-        effects: Vec<String>,
-    },
 }
 
 impl fmt::Display for ReplayMismatch {
@@ -88,22 +80,13 @@ impl fmt::Display for ReplayMismatch {
                 let asked: Vec<_> = asked.iter().map(|(what, of)| format!("{what} (of {of})")).collect();
                 write!(f, "the step asks other choices: {}", asked.join(", "))
             }
-            Self::OtherDigest { recorded, now, effects } => {
-                write!(f, "recorded {recorded}, now {now}; now it does: {}", effects.join("; "))
-            }
         }
     }
 }
 
 /// Returns the effects of the last action as text, with their digest.
 pub fn deed<M: Model>(scratch: &Scratch<M>) -> StepEffects {
-    let is_effect = |(_, op): &&(M::Slot, Op<M>)| !matches!(op, Op::Record(_, fact) if !M::is_effect(fact));
-    let effects: Vec<String> = scratch
-        .ops
-        .iter()
-        .filter(is_effect)
-        .map(|(slot, op)| format!("{slot} {op}"))
-        .collect();
+    let effects: Vec<String> = scratch.ops.iter().map(|(slot, op)| format!("{slot} {op}")).collect();
     let mut bytes = Vec::new();
     let digest = content(&effects, &mut bytes);
     StepEffects { effects, digest }

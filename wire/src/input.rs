@@ -81,7 +81,7 @@ pub(crate) fn finish_command(cluster: &mut Cluster<'static>) {
 pub(crate) fn digest(cluster: &Cluster<'static>) -> String {
     let mut numbers: Vec<u32> = Vec::new();
     for (_, state) in models::authority(cluster.world()).partitions() {
-        numbers.push(state.leader_epoch.0.into());
+        numbers.push(state.leader_epoch.0);
         numbers.extend(state.leader.iter().chain(&state.isr).map(|id| id.0));
     }
     for value in cluster.world().values() {

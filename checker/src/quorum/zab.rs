@@ -79,7 +79,7 @@ const LINEAR_HISTORY: StepProperty<Zab> = StepProperty {
         let (Value::Ledger(ledger), Fact::Committed(_, from, list)) = (ledger, fact) else {
             return Ok(());
         };
-        let from = usize::from(*from);
+        let from = *from as usize;
         let committed: Vec<Txn> = ledger.committed.iter().map(|committed| committed.txn.clone()).collect();
         let known = &committed[from.min(committed.len())..];
         let parts = known.iter().zip(list).position(|(before, now)| before != now);
@@ -153,7 +153,7 @@ const READS_GO_ON: StepProperty<Zab> = StepProperty {
         let (Value::Ledger(ledger), Some(tree)) = (ledger, told(fact)) else {
             return Ok(());
         };
-        let seen = usize::from(ledger.seen);
+        let seen = ledger.seen as usize;
         if tree.len() >= seen {
             return Ok(());
         }
@@ -170,7 +170,7 @@ const WRITES_IN_ORDER: StepProperty<Zab> = StepProperty {
             return Ok(());
         };
         let before = ledger.committed.iter().map(|committed| committed.txn.clone());
-        let all: Vec<Txn> = before.take(usize::from(*from)).chain(list.iter().cloned()).collect();
+        let all: Vec<Txn> = before.take(*from as usize).chain(list.iter().cloned()).collect();
         if all.is_sorted_by(|a, b| a.content < b.content) {
             return Ok(());
         }

@@ -120,7 +120,7 @@ fn a_trace_in_which_one_decision_was_changed() {
             error[replay]: step 9 no longer fits this build
               recorded  kill broker 1, digest bd65..
               now       not possible here; possible there: start broker 1, wipe broker 1
-              recorded by sim 0.6.0 with rules hw-truncation revision 9; this is 0.6.0 with revision 9
+              recorded by sim 0.6.0 with rules hw-truncation revision 10; this is 0.6.0 with revision 10
               details differ from step 8 on
               try       sim replay edited.trace.ron --renew
               = help: `sim replay edited.trace.ron` shows the trace as it was recorded
@@ -144,7 +144,7 @@ fn a_trace_in_which_one_decision_was_changed() {
             error[replay]: step 5 no longer fits this build
               recorded  deliver broker 1 -> broker 3 fetch p0: Fetched 0 [m1@0 e0] hw 0, digest 66b0..
               now       not possible here
-              recorded by sim 0.6.0 with rules hw-truncation revision 9; this is 0.6.0 with revision 9
+              recorded by sim 0.6.0 with rules hw-truncation revision 10; this is 0.6.0 with revision 10
               try       sim replay nowhere.trace.ron --renew
               = help: `sim replay nowhere.trace.ron` shows the trace as it was recorded
             exit 5

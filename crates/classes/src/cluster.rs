@@ -43,7 +43,7 @@ pub struct Broker {
     /// How its last process has ended.
     pub ending: Option<Ending>,
     /// The number of its processes so far.
-    pub life: u16,
+    pub life: u32,
     /// The broker epoch of the running process, once that is registered.
     pub epoch: Option<u32>,
     /// The number of batches of metadata that it has applied.

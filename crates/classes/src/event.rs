@@ -310,7 +310,7 @@ impl<'l> Words<'l> {
     }
 
     /// A replica has the epoch -1 while a stalled thread is creating it.
-    fn number_or_zero(&mut self) -> Option<u16> {
+    fn number_or_zero(&mut self) -> Option<u32> {
         Some(self.word()?.parse().unwrap_or(0))
     }
 

@@ -20,7 +20,7 @@ use sim_formats::scenario::schema::{Control, NodeId, Scenario};
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 
 use crate::losses::{Loss, losses};
-use crate::play::{About, Ended, Entry, Options, Played, play};
+use crate::play::{About, Entry, Options, Played, play};
 
 pub use apart::{Counted, Difference, acts_apart, steps_apart};
 
@@ -258,7 +258,7 @@ pub fn side_of(name: &str, played: &Played) -> Side {
         impossible: Vec::new(),
         violation: played.violations.first().cloned(),
         losses: played.losses.clone(),
-        settled: !matches!(played.ended, Ended::Restless | Ended::TooLong),
+        settled: !played.ended.is_undecided(),
         account: Some(account(played)),
     }
 }

@@ -3,6 +3,7 @@
 use checker::losses::Acknowledged;
 use models::Kafka;
 use models::terms::ids::{BrokerId, ClientId, RecordId};
+use models::world::limits::Counter;
 use sim_core::{Action, Instant, Offer, Span, Timed};
 use sim_formats::build::ClusterSetup;
 use sim_formats::scenario::extension::Extension;
@@ -160,6 +161,11 @@ pub trait Observer<'c> {
     /// Returns true if the run has ended.
     fn is_over(&self) -> bool {
         false
+    }
+
+    /// Returns the counter at whose limit the run has stopped.
+    fn exhausted(&self) -> Option<Counter> {
+        None
     }
 
     /// Returns the value of a record that no request of this cluster has sent.

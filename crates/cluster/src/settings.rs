@@ -8,8 +8,7 @@ use models::config::coordination::Coordination;
 use models::coordinator::group::{Migration, Release};
 use models::coordinator::{group, txn};
 use models::replication::segments::{BATCH_BYTES, Intervals, LogSettings, record_bytes};
-use models::rules::Switch;
-use models::rules::coordination::{OffsetExpiry, Rules};
+use models::rules::coordination::Rules;
 use models::state::log::Batch;
 use models::terms::ids::{BrokerId, Partition};
 use models::terms::tiered::{RemoteStorage, TierSettings};
@@ -47,20 +46,7 @@ pub struct ClusterSettings {
 
 /// Returns the rules of the coordinators of a release.
 fn rules_of((major, minor): (u32, u32)) -> Rules {
-    Rules {
-        // KIP-211. The defects of later releases need a switch, because stored traces were played without them.
-        offset_expiry: match (major, minor) >= (2, 1) {
-            true => OffsetExpiry::Unused,
-            false => OffsetExpiry::SinceCommit,
-        },
-        // KAFKA-19367
-        fence_bumps_once: if (major, minor) == (4, 0) {
-            Switch::Off
-        } else {
-            Switch::On
-        },
-        ..Rules::of_preset(&format!("kraft-{major}.{minor}"))
-    }
+    Rules::of_preset(&format!("kraft-{major}.{minor}"))
 }
 
 impl ClusterSettings {

@@ -5,7 +5,7 @@ use models::client::{Client, Work};
 use models::consensus::net::NodeId as Member;
 use models::control::zookeeper::ZooKeeper;
 use models::message::Msg;
-use models::metadata::Cluster;
+use models::metadata::{Cluster, PartitionState};
 use models::replication::{Leadership, Leading, Replica, Role};
 use models::state::directories::LogDirectory;
 use models::state::log::Log;
@@ -161,6 +161,35 @@ pub fn serves(world: &World<'_>, id: BrokerId) -> bool {
 
 pub fn leadership(world: &World<'_>, (id, partition): Place) -> Option<Leadership> {
     Leadership::of(world, id, partition)
+}
+
+/// Returns the role of the coordinator on a replica.
+///
+/// Kafka: `BrokerMetadataPublisher.onMetadataUpdate` calls `TransactionCoordinator.onElection` on a broker that has restarted
+/// within its session, while its port is still closed. No follower can fetch then, so no append would be complete.
+pub(crate) fn coordinator_role(world: &World<'_>, place: Place) -> Option<Leadership> {
+    if !is_early_coordinator(world, place) {
+        return leadership(world, place);
+    }
+    let (id, partition) = place;
+    Some(Leadership {
+        epoch: replica(world, id, partition).leader_epoch,
+        accepts_writes: false,
+        high_watermark: replica_log(world, id, partition)?.high_watermark(),
+    })
+}
+
+/// Returns true if the metadata names a broker as the transaction coordinator, although its new process is not registered yet.
+pub(crate) fn is_early_coordinator(world: &World<'_>, (id, partition): Place) -> bool {
+    let is_named = |state: &PartitionState| state.leader == Some(id);
+    is_registering(world, id)
+        && world.config().loads_early(partition)
+        && image(world, id).partition(partition).is_some_and(is_named)
+}
+
+/// Returns true if the process of this broker runs, but the controller has not accepted its registration yet.
+pub(crate) fn is_registering(world: &World<'_>, id: BrokerId) -> bool {
+    is_awake(world, id) && matches!(life(world, id).stage, Stage::Registering(_))
 }
 
 /// Returns the state of a replica as the leader, if it has that role.

@@ -6,10 +6,11 @@ use sim_formats::scenario::schema::Scenario;
 use sim_tools::coverage::Gap;
 
 /// The switches of [`Rules`] that act under a clock. The others concern the clients and the orders of steps of a search.
-pub const TIMED_SWITCHES: [&str; 16] = [
+pub const TIMED_SWITCHES: [&str; 17] = [
     "commit_fencing",
     "commit_replicated",
     "coordinator_epoch",
+    "early_coordinator",
     "failed_expiry_ends",
     "failed_fence_keeps_epoch",
     "fence_bumps_once",

@@ -6,11 +6,10 @@ use models::terms::ids::Partition;
 
 use crate::scenario::schema::{Client, Scenario};
 
+pub use models::config::TRANSACTION_STATE;
+
 /// The topic with the offsets of consumer groups.
 pub const GROUP_OFFSETS: &str = "__consumer_offsets";
-
-/// The topic with the states of all transactions.
-pub const TRANSACTION_STATE: &str = "__transaction_state";
 
 /// `transaction.state.log.num.partitions`
 pub const STATE_PARTITIONS: u32 = 50;

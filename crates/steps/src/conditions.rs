@@ -41,7 +41,7 @@ impl Condition {
             }
             Self::Leads { broker, epoch, is_elected } => at.any(broker, |id, partition| {
                 let replica = view.replica(id, partition).unwrap_or_default();
-                let has_epoch = epoch.is_none_or(|epoch| epoch == u32::from(replica.leader_epoch.0));
+                let has_epoch = epoch.is_none_or(|epoch| epoch == replica.leader_epoch.0);
                 let is_current = || {
                     let elected = decision().map(|decision| (decision.leader, decision.leader_epoch));
                     elected == Some((Some(id), replica.leader_epoch))
@@ -59,7 +59,7 @@ impl Condition {
             }),
             Self::HasNoLeader => decision().is_some_and(|it| it.leader.is_none_or(|id| cannot_be_replaced(view, id))),
             Self::IsDeleted => decision().is_none(),
-            Self::LeaderEpoch(epoch) => decision().is_some_and(|it| u32::from(it.leader_epoch.0) == *epoch),
+            Self::LeaderEpoch(epoch) => decision().is_some_and(|it| it.leader_epoch.0 == *epoch),
             Self::IsController(Who::Anyone) if view.world.config().control == Control::Kraft => true,
             Self::IsController(who) => at.nodes(who).any(|node| acts_as_controller(view, node)),
             Self::List(listing, brokers) => decision().is_some_and(|it| is_same_set(list(&it, *listing), brokers)),

@@ -98,7 +98,7 @@ impl Content {
 
     fn epoch(self, epoch: Option<LeaderEpoch>) -> Self {
         match epoch {
-            Some(epoch) => self.with("epoch", Field::Number(epoch.0.into())),
+            Some(epoch) => self.with("epoch", Field::Number(epoch.0)),
             None => self,
         }
     }

@@ -24,11 +24,11 @@ pub enum QuorumRole {
 pub struct QuorumReplica {
     pub id: u32,
     pub role: QuorumRole,
-    pub epoch: u8,
+    pub epoch: u32,
     pub high_watermark: u32,
     pub end: u32,
     /// The epochs of its last batches, the newest first.
-    pub last_epochs: Vec<u8>,
+    pub last_epochs: Vec<u32>,
 }
 
 const BATCHES_MAX: usize = 8;

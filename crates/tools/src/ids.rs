@@ -80,7 +80,7 @@ impl DirectoryId {
     /// Returns the id of a node's directory. `before` is the number of its earlier directories.
     ///
     /// Differs from Kafka: tools print the same directory ids in every run. Kafka's are random.
-    pub const fn of_node(node: u32, before: u8) -> DirectoryId {
+    pub const fn of_node(node: u32, before: u32) -> DirectoryId {
         DirectoryId(((node as u128) << 64) | (before as u128 + 1))
     }
 }

@@ -29,7 +29,10 @@ fn a_loss_has_a_cause_even_if_no_safer_setting_can_prevent_it() {
     let script = Script::of([Action::Write, Action::LoseDisk(Role::Leader)].map(|action| (Moment::AtOnce, action)));
     let alone = Model::newest().replicas(1).set("min.insync.replicas", "1");
     let causes = alone.loss_causes(&script).unwrap();
-    assert_eq!(causes[0], Cause::Allowed("allowed: only one copy promised".to_owned()));
+    assert_eq!(
+        causes[0],
+        Cause::Allowed("allowed by design: too many copies destroyed".to_owned())
+    );
 }
 
 #[test]
@@ -53,9 +56,9 @@ fn a_record_that_no_broker_has_received_has_a_cause() {
 #[test]
 fn a_record_that_lacks_only_a_leader_has_the_cause_of_the_outage() {
     let script = Script::of([
-        (Moment::AtOnce, Action::Stop(Role::Leader)),
-        (Moment::Next(Change::Leader, 1), Action::Write),
-        (Moment::AtOnce, Action::LoseDisk(Role::Leader)),
+        (Moment::AtOnce, Action::Write),
+        (Moment::Settled, Action::Stop(Role::Leader)),
+        (Moment::Next(Change::Leader, 1), Action::LoseDisk(Role::Leader)),
         (Moment::Next(Change::Leader, 1), Action::LoseDisk(Role::Leader)),
     ]);
     let causes = Model::release("3.9").loss_causes(&script).unwrap();

@@ -89,9 +89,9 @@ fn the_trace_of_a_bug_goes_on_past_the_first_violation_to_the_loss() {
 #[test]
 fn a_partition_that_stays_without_a_leader_is_shown() {
     let script = Script::of([
-        (Moment::AtOnce, Action::Stop(Role::Leader)),
-        (Moment::Next(Change::Leader, 1), Action::Write),
-        (Moment::AtOnce, Action::LoseDisk(Role::Leader)),
+        (Moment::AtOnce, Action::Write),
+        (Moment::Settled, Action::Stop(Role::Leader)),
+        (Moment::Next(Change::Leader, 1), Action::LoseDisk(Role::Leader)),
         (Moment::Next(Change::Leader, 1), Action::LoseDisk(Role::Leader)),
     ]);
     let (heading, steps) = replay(&Model::release("3.9"), &script, |outcome| outcome.lost.is_empty());

@@ -110,7 +110,7 @@ fn awaited(own: &Application) -> Vec<BrokerId> {
 /// Ends an open connection. The broker may still respond to the request in flight.
 fn close(own: &mut Application, cx: &Context<'_>, me: ClientId, broker: BrokerId) {
     if own.network.asked == Some(broker) {
-        own.network.turn.0 = own.network.turn.0.wrapping_add(1);
+        own.network.turn.0 += 1;
     }
     lose(own, cx, me, broker);
 }

@@ -15,8 +15,7 @@ use crate::message::{Msg, RequestedState, Standing};
 use crate::metadata::{Cluster, Record};
 use crate::state::broker::{Life, Stage};
 use crate::terms::{
-    BrokerEpoch, BrokerId, ClientId, Directory, Disk, End, LeaderEpoch, Node, Partition, Timer, TopicIndex,
-    TopicSettings,
+    BrokerEpoch, BrokerId, ClientId, Disk, End, LeaderEpoch, Node, Partition, Timer, TopicIndex, TopicSettings,
 };
 
 /// Starts the process. Kafka: `BrokerServer.startup`.
@@ -77,7 +76,7 @@ pub fn on_duplicate(at: LifeSide<'_>, cx: &mut Context<'_>) {
 /// Applies the metadata snapshot that accepts the registration. The steps that follow load the logs.
 ///
 /// Differs from Kafka: a restarted broker gets no metadata before its registration, unless `registration_race` is open,
-/// or a search still has it as a transaction coordinator. This hides the loss `unregistered-follower`, which a verdict names as
+/// or the metadata still has it as a transaction coordinator. This hides the loss `unregistered-follower`, which a verdict names as
 /// a gap.
 pub fn on_snapshot(mut at: BrokerSide<'_>, cx: &mut Context<'_>, cluster: &Cluster) {
     let life = LifeSide {
@@ -293,7 +292,7 @@ pub fn on_wipe(at: LifeSide<'_>, _cx: &mut Context<'_>) {
     at.life.clean_marker = None;
     match &mut at.life.directories {
         Some(directories) => directories.wipe(),
-        None => at.life.directory = Directory(at.life.directory.0 + 1),
+        None => at.life.directory = at.life.directory.next(),
     }
     at.life.disk = Disk::Healthy;
     at.life.gave_up = false;

@@ -3,7 +3,7 @@
 use sim_core::Span;
 
 use super::coordination::Coordination;
-use super::{ClientKind, Config};
+use super::{ClientKind, Config, TRANSACTION_STATE, TimeModel};
 use crate::coordinator::TopicPartition;
 use crate::coordinator::group::assignor::Library;
 use crate::coordinator::group::member::Settings;
@@ -22,14 +22,30 @@ impl Config {
             .expect("only a world with coordination has such inputs")
     }
 
-    /// Returns the partitions whose transaction coordinator loads before its restarted broker is registered. That needs no
-    /// search with a single replica, because the next coordinator then reads the same log.
+    /// Returns the partitions whose transaction coordinator loads before its restarted broker is registered. A partition with a
+    /// single replica is left out, because its next coordinator reads the same log.
     pub(crate) fn homes_with_early_load(&self) -> impl Iterator<Item = Partition> + '_ {
-        let coordination = self.coordination.iter().filter(|coordination| {
-            coordination.rules.early_coordinator.is_on() && self.is_detailed_search() && !self.has_zookeeper()
-        });
-        let ids = coordination.flat_map(|coordination| &coordination.transactions);
-        ids.map(|id| id.home).filter(|home| self.placed(*home).hosts.len() > 1)
+        self.all_partitions().filter(|partition| self.loads_early(*partition))
+    }
+
+    /// Whether the transaction coordinator on this partition loads before its restarted broker is registered.
+    pub fn loads_early(&self, partition: Partition) -> bool {
+        let placed = self.placed(partition);
+        if placed.hosts.len() < 2 || self.has_zookeeper() {
+            return false;
+        }
+
+        match (&self.coordination, self.pace) {
+            (Some(coordination), _) => {
+                coordination.rules.early_coordinator.is_on()
+                    && coordination.transactions.iter().any(|id| id.home == partition)
+            }
+            // A timed run hosts its coordinators outside the world, and learns its transactional ids while it runs.
+            (None, TimeModel::Clock) => {
+                self.early_coordinator.is_on() && self.topics[usize::from(placed.topic.0)].name == TRANSACTION_STATE
+            }
+            (None, TimeModel::Free) => false,
+        }
     }
 
     /// Whether a restarted broker applies this metadata before it is registered. In Kafka it always does.

@@ -78,7 +78,7 @@ mod tests {
     fn may_enter(
         features: &Features,
         registration: &Registration,
-        epoch: u16,
+        epoch: u32,
         [end, start, committed]: [u32; 3],
     ) -> bool {
         let candidate = Candidate {

@@ -34,7 +34,7 @@ pub fn states<'b>(batches: impl IntoIterator<Item = &'b Batch>) -> BTreeMap<i64,
             Some(Header::Marker(marker, coordinator)) => {
                 let state = states.entry(marker.producer.id).or_default();
                 state.enter(marker.producer.epoch);
-                state.entry.add_marker(marker.producer.epoch, coordinator.0.into());
+                state.entry.add_marker(marker.producer.epoch, coordinator.signed());
                 state.marker = Some((batch.base, marker.producer.epoch));
             }
             Some(Header::Offsets(_, _, producer)) => {
@@ -145,7 +145,7 @@ pub fn admit_marker(batches: &[Batch], marker: Marker, coordinator: LeaderEpoch,
     if rules.txn_epoch_bump.is_on() && needs_greater && marker.producer.epoch == entry.epoch {
         return Err(Code::InvalidProducerEpoch);
     }
-    let checked = rules.coordinator_epoch.is_on().then_some(coordinator.0.into());
+    let checked = rules.coordinator_epoch.is_on().then_some(coordinator.signed());
     entry.check_marker(marker.producer.epoch, checked).map_err(code)
 }
 

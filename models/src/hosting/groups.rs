@@ -68,7 +68,7 @@ pub(super) fn on_request(
 }
 
 /// Returns the member id of a request about the membership. A new member gets an id that no other coordinator gives.
-fn member_id(request: &mut Request, contact: &mut Contact, epoch: u16) -> Option<String> {
+fn member_id(request: &mut Request, contact: &mut Contact, epoch: u32) -> Option<String> {
     match request {
         Request::Join(join) if join.member.is_empty() => {
             contact.ids += 1;

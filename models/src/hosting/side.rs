@@ -108,10 +108,9 @@ impl Step<'_, '_> {
     /// Kafka: `BrokerMetadataPublisher.onMetadataUpdate` calls `TransactionCoordinator.onElection` while the port is closed.
     pub(super) fn is_early(&self) -> bool {
         let at = &self.at;
-        let mut homes = self.cx.config().homes_with_early_load();
         at.image.0.broker(at.me).is_none()
             && self.leader_of(at.partition) == Some(at.me)
-            && homes.any(|home| home == at.partition)
+            && self.cx.config().loads_early(at.partition)
     }
 
     pub(super) fn producer(&self, id: i64) -> ProducerState {
@@ -301,13 +300,13 @@ impl Host for Step<'_, '_> {
 /// Returns the number from which [`Host::respond_for_group`] finds the connection of a request.
 pub(super) fn request_id(cx: &Context<'_>, client: ClientId, turn: Turn) -> RequestId {
     match cx.arrival() {
-        Arrival::InOrder => RequestId(u64::from(client.0) << 8 | u64::from(turn.0)),
+        Arrival::InOrder => RequestId(u64::from(client.0) << u32::BITS | u64::from(turn.0)),
         Arrival::Overdue => OVERDUE,
     }
 }
 
 fn connection(request: RequestId) -> Option<(ClientId, Turn)> {
-    (request != OVERDUE).then_some((ClientId((request.0 >> 8) as u16), Turn(request.0 as u8)))
+    (request != OVERDUE).then_some((ClientId((request.0 >> u32::BITS) as u16), Turn(request.0 as u32)))
 }
 
 fn transaction_record(batch: &Batch) -> Option<Record<GroupIndex, TransactionIndex>> {

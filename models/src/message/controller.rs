@@ -49,13 +49,17 @@ pub struct AlterPartition {
     /// The proposed recovery state.
     pub recovery: Recovery,
     /// How many times the leader has switched to another controller in this epoch.
-    pub turn: u8,
+    pub turn: u32,
 }
 
 impl AlterPartition {
     /// The id that the response refers to.
     pub fn id(&self) -> ProposalId {
-        ProposalId::new(self.topic, self.leader_epoch, self.turn)
+        ProposalId {
+            topic: self.topic,
+            leader_epoch: self.leader_epoch,
+            turn: self.turn,
+        }
     }
 }
 
@@ -80,21 +84,12 @@ impl fmt::Display for AlterPartition {
 /// leader acts on the same response.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub struct ProposalId {
+    /// Distinguishes a topic that was deleted and created again, because Kafka's `Partition.submitAlterPartition` gives the
+    /// response to the object that has asked.
+    pub topic: TopicId,
     pub leader_epoch: LeaderEpoch,
-    /// Counts how often the leader had switched to another controller. Each topic of the same name counts from another value.
-    pub turn: u8,
-}
-
-impl ProposalId {
-    /// Returns the id of a proposal. It differs for a topic that was deleted and created again, because Kafka's
-    /// `Partition.submitAlterPartition` gives the response to the object that has asked.
-    pub fn new(topic: TopicId, leader_epoch: LeaderEpoch, turn: u8) -> Self {
-        let first_turn = topic.0.reverse_bits();
-        Self {
-            leader_epoch,
-            turn: first_turn.wrapping_add(turn),
-        }
-    }
+    /// Counts how often the leader had switched to another controller.
+    pub turn: u32,
 }
 
 /// The response to an ISR proposal.

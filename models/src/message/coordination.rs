@@ -12,7 +12,7 @@ use crate::terms::{
 
 /// The number of a client's connection. A response repeats it, and the client ignores those of closed connections.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
-pub struct Turn(pub u8);
+pub struct Turn(pub u32);
 
 /// A request or a response that only worlds with coordinators or numbered batches have.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]

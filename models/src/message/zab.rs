@@ -29,13 +29,13 @@ pub enum Msg {
     /// missing transactions (`DIFF`), a truncation (`TRUNC`) or a snapshot (`SNAP`).
     Sync(Epoch, Vec<Txn>),
     /// A follower has the history up to this position (the acknowledgement of NEWLEADER).
-    Synced(Epoch, u16),
+    Synced(Epoch, u32),
     /// A transaction at this position (PROPOSAL).
-    Proposal(u16, Txn),
+    Proposal(u32, Txn),
     /// A follower has all transactions up to this position (ACK).
-    Ack(Epoch, u16),
+    Ack(Epoch, u32),
     /// All transactions up to this position are committed (UPTODATE, COMMIT).
-    Commit(Epoch, u16),
+    Commit(Epoch, u32),
     /// Closes the connection between a follower and its leader.
     Bye,
     /// A client connects, with the last zxid that it has seen (`ConnectRequest`).
@@ -126,7 +126,7 @@ impl fmt::Display for Msg {
 pub struct Zxid {
     pub epoch: Epoch,
     /// Position in the epoch, starting at 1.
-    pub counter: u16,
+    pub counter: u32,
 }
 
 impl fmt::Display for Zxid {

@@ -34,7 +34,7 @@ pub(crate) fn on_step(mut at: QuorumSide<'_>, cx: &mut Context<'_>, command: Mig
             at.stop();
             at.controller.cluster = Cluster::empty(cx.config());
             at.driver.log = MigrationRecords::default();
-            at.status.formats = at.status.formats.wrapping_add(1);
+            at.status.formats += 1;
         }
         Step::Finalize => {
             at.driver.configured = Mode::Kraft;

@@ -215,7 +215,7 @@ impl TreeSide<'_> {
                 },
             );
             // Kafka writes the epoch of the quorum here, which has no relation to `/controller_epoch`.
-            self.tree.written_by[usize::from(partition.0)] = ControllerEpoch(epoch.0 as u16);
+            self.tree.written_by[usize::from(partition.0)] = ControllerEpoch(epoch.0);
         }
     }
 }

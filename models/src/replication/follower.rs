@@ -264,7 +264,7 @@ impl PartitionSide<'_> {
         if self.log.end() == self.log.start() {
             // The empty log starts at the leader's log start offset, which `DeleteRecords` can put inside a batch.
             self.log.begin_at(base_offset);
-        } else if self.rules(cx).truncation() == Truncation::HighWatermark && !cx.config().is_earlier_model {
+        } else if self.rules(cx).truncation() == Truncation::HighWatermark {
             // Before KIP-101, the follower appends the batch behind those with the same offsets (KAFKA-3919).
             let before = self.log.clone();
             self.log.disregard_from(base_offset);

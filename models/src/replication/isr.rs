@@ -74,7 +74,12 @@ pub fn on_alter_partition_response(mut at: PartitionSide<'_>, cx: &mut Context<'
         return;
     };
     // The request was for an earlier topic or leader epoch, or it has been sent to another controller since.
-    if altered.to != ProposalId::new(at.log.topic(), at.replica.leader_epoch, leading.turn) {
+    let awaited = ProposalId {
+        topic: at.log.topic(),
+        leader_epoch: at.replica.leader_epoch,
+        turn: leading.turn,
+    };
+    if altered.to != awaited {
         if was_blocking {
             at.resume_proposals(cx);
         }
@@ -381,7 +386,7 @@ impl PartitionSide<'_> {
             // A former controller may still respond to the first attempt, so the second one gets a new id. A single
             // KRaft controller has no predecessor.
             if cx.config().control != Control::Kraft {
-                leading.turn = leading.turn.wrapping_add(1);
+                leading.turn += 1;
             }
             match leading.pending {
                 Some(_) => self.submit_alter_partition(cx),

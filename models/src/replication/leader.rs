@@ -468,7 +468,7 @@ impl PartitionSide<'_> {
         response.diverging_offsets = self.diverging_offsets(cx, follower, &response.result);
         if let (FetchResult::Error(_), Some(last_fetched_epoch)) = (&response.result, fetch.last_epoch) {
             response.would_diverge = check_diverging_epoch(self.log, last_fetched_epoch, fetch.from).is_err()
-                && omits_ignored_offsets(cx, self.rules(cx));
+                && omits_ignored_offsets(self.rules(cx));
         }
         cx.reply(Node::Broker(follower), Msg::Fetched(Arc::new(response)));
     }

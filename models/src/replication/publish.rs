@@ -88,11 +88,10 @@ fn publish(mut at: PartitionSide<'_>, cx: &mut Context<'_>, delta: Delta) {
         return at.retry_expansions(cx);
     }
     let is_in_sync = state.leader.is_some() && state.isr.contains(&at.me);
-    let stops_fetchers = cx.config().is_detailed_search();
     match delta {
         // Differs from Kafka: a broker that is not registered yet does not lead the partitions of its previous process. Kafka
         // calls `Partition.makeLeader`, but `BrokerServer.startup` accepts no request before the broker is unfenced. Its
-        // transaction coordinator still sends markers, which only a search shows, so a timed run can miss `half-commit`.
+        // transaction coordinator still sends markers, as in Kafka.
         Delta::Change(Stage::Registering(_)) if leads && !cx.config().has_zookeeper() => {
             let nobody = PartitionState {
                 leader: None,
@@ -101,9 +100,8 @@ fn publish(mut at: PartitionSide<'_>, cx: &mut Context<'_>, delta: Delta) {
             at.become_follower(cx, &nobody);
         }
         Delta::Elsewhere | Delta::Change(_) if leads => at.become_leader(cx, state),
-        // Differs from Kafka: in a timed run, a broker in controlled shutdown goes on fetching outside the ISR.
-        // `ReplicaManager.applyLocalFollowersDelta` stops its fetchers, so its log can be longer here. A search follows Kafka.
-        Delta::Change(Stage::Stopping) if !is_in_sync && stops_fetchers => at.become_stopped_follower(cx, state),
+        // Kafka: `ReplicaManager.applyLocalFollowersDelta` stops the fetchers of a broker in controlled shutdown.
+        Delta::Change(Stage::Stopping) if !is_in_sync => at.become_stopped_follower(cx, state),
         Delta::Elsewhere | Delta::Change(_) => at.become_follower(cx, state),
     }
 }

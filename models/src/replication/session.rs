@@ -37,11 +37,8 @@ fn offsets_of(result: &FetchResult) -> Option<LeaderOffsets> {
 }
 
 /// Whether a session omits offsets that the follower has ignored.
-///
-/// Differs from Kafka: a timed run has no fetch sessions (KIP-227), so each response has the high watermark. This hides
-/// `stale-follower` there, which a search shows.
-pub(super) fn omits_ignored_offsets(cx: &Context<'_>, rules: Rules<'_>) -> bool {
-    cx.config().is_detailed_search() && !rules.ignored_offsets_resent().is_on()
+pub(super) fn omits_ignored_offsets(rules: Rules<'_>) -> bool {
+    !rules.ignored_offsets_resent().is_on()
 }
 
 impl PartitionSide<'_> {
@@ -56,7 +53,7 @@ impl PartitionSide<'_> {
         let has_no_more_records = matches!(result, FetchResult::Diverging { end, .. } if *end == self.log.end());
         // Before KAFKA-14704, the follower applies them.
         let is_ignored = || self.image.0.rules(cx.config(), follower).truncate_before_hw().is_on();
-        (has_no_more_records && is_ignored() && omits_ignored_offsets(cx, self.rules(cx))).then(|| LeaderOffsets {
+        (has_no_more_records && is_ignored() && omits_ignored_offsets(self.rules(cx))).then(|| LeaderOffsets {
             high_watermark: self.log.high_watermark(),
             start: self.log.start(),
         })
@@ -73,7 +70,7 @@ impl PartitionSide<'_> {
             && following.leader == state.leader
             && matches!(following.fetch, FetchState::InFlight(_));
         // Before KAFKA-18991, the follower applies the response to that request.
-        if !goes_on || !rules.fetched_epoch().is_on() || !omits_ignored_offsets(cx, rules) {
+        if !goes_on || !rules.fetched_epoch().is_on() || !omits_ignored_offsets(rules) {
             return FetchSession::default();
         }
         // That request gets an error or a response, and both replace what the session has sent before.
@@ -103,7 +100,7 @@ impl PartitionSide<'_> {
     /// backoff after any truncation, which renews the fetch session. This only adds runs of `stale-follower`, which Kafka has
     /// without that backoff.
     pub(super) fn renew_session(&mut self, cx: &Context<'_>) {
-        let may_truncate = self.log.end() > self.log.high_watermark() && omits_ignored_offsets(cx, self.rules(cx));
+        let may_truncate = self.log.end() > self.log.high_watermark() && omits_ignored_offsets(self.rules(cx));
         if let Role::Follower(following) = &mut self.replica.role {
             following.session = FetchSession {
                 has_backed_off: following.session.has_backed_off || may_truncate,

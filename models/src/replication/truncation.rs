@@ -262,7 +262,7 @@ mod tests {
     use super::*;
     use crate::terms::RecordId;
 
-    fn log(batches: &[(u16, u32)]) -> Log {
+    fn log(batches: &[(u32, u32)]) -> Log {
         let mut log = Log::default();
         for (epoch, record) in batches {
             log.append_as_leader(LeaderEpoch(*epoch), [RecordId(*record)].into_iter().collect());

@@ -1,5 +1,5 @@
 //! The part of the ledger that belongs to no single partition: commits of clients, and outdated metadata. It also has
-//! the failures of partitions, because [`Promises`](super::ledger::Promises) has only public fields.
+//! the failures of each partition, which only excuses read.
 
 use alloc::collections::{BTreeMap, BTreeSet};
 
@@ -40,7 +40,6 @@ impl Commits {
 }
 
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
-#[serde(from = "Written", into = "Written")]
 pub(super) struct ClusterLedger {
     /// Whether a broker has applied an outdated `UpdateMetadata` request.
     pub(super) told_late: bool,
@@ -50,73 +49,4 @@ pub(super) struct ClusterLedger {
     /// The number of brokers. It is 0 unless a disk can lose records.
     pub(super) brokers: u8,
     pub(super) failures: BTreeMap<Partition, Failures>,
-}
-
-/// The canonical bytes of [`ClusterLedger`]. Without commits they are those of one `bool`, because stored runs contain such digests.
-#[derive(Serialize, Deserialize)]
-enum Written {
-    Nothing,
-    ToldLate,
-    Commits(
-        bool,
-        BTreeMap<(GroupIndex, Partition), Offset>,
-        BTreeMap<(ClientId, u8), Ending>,
-    ),
-    All(bool, Commits),
-    WithFailures(bool, Commits, bool, u8, BTreeMap<Partition, Failures>),
-}
-
-impl From<ClusterLedger> for Written {
-    fn from(ledger: ClusterLedger) -> Self {
-        let (told_late, commits) = (ledger.told_late, ledger.commits);
-        if ledger.can_lose_data || !ledger.failures.is_empty() {
-            return Self::WithFailures(
-                told_late,
-                commits,
-                ledger.can_lose_data,
-                ledger.brokers,
-                ledger.failures,
-            );
-        }
-        match (told_late, commits == Commits::default()) {
-            (false, true) => Self::Nothing,
-            (true, true) => Self::ToldLate,
-            (_, false) if commits.inputs.is_empty() && commits.read.is_empty() => {
-                Self::Commits(told_late, commits.offsets, commits.transactions)
-            }
-            (_, false) => Self::All(told_late, commits),
-        }
-    }
-}
-
-impl From<Written> for ClusterLedger {
-    fn from(written: Written) -> Self {
-        let (told_late, commits) = match written {
-            Written::Nothing => (false, Commits::default()),
-            Written::ToldLate => (true, Commits::default()),
-            Written::Commits(told_late, offsets, transactions) => {
-                let commits = Commits {
-                    offsets,
-                    transactions,
-                    ..Commits::default()
-                };
-                (told_late, commits)
-            }
-            Written::All(told_late, commits) => (told_late, commits),
-            Written::WithFailures(told_late, commits, can_lose_data, brokers, failures) => {
-                return Self {
-                    told_late,
-                    commits,
-                    can_lose_data,
-                    brokers,
-                    failures,
-                };
-            }
-        };
-        Self {
-            told_late,
-            commits,
-            ..Self::default()
-        }
-    }
 }

@@ -1,6 +1,5 @@
 //! The volatile state of a coordinator on one partition of an internal topic, and the requests that wait at a leader for transactions.
 
-use alloc::boxed::Box;
 use alloc::collections::{BTreeMap, BTreeSet, VecDeque};
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -46,7 +45,6 @@ impl<G: Ord, T: Ord> Default for Coordinator<G, T> {
 
 /// The state of a coordinator in a slot that outlasts its groups and transactional ids.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
-#[serde(from = "Written", into = "Written")]
 pub struct InSlot {
     /// Whether the process is suspended.
     pub frozen: bool,
@@ -69,57 +67,6 @@ pub enum Leftover {
     Cache(LeaderEpoch),
     /// A load has found that cache and has failed. The partition stays in `loadingPartitions`.
     Load,
-}
-
-/// The canonical bytes of [`InSlot`]. With `frozen` alone they are those of one `bool`, because stored runs contain such digests.
-#[derive(Serialize, Deserialize)]
-enum Written {
-    Running,
-    Frozen,
-    All(bool, bool, BTreeSet<ClientId>, Vec<HeldCommit>, Purgatory),
-    Left(Leftover, Box<Written>),
-}
-
-impl From<InSlot> for Written {
-    fn from(mut own: InSlot) -> Self {
-        if let Some(leftover) = own.leftover.take() {
-            return Self::Left(leftover, Box::new(own.into()));
-        }
-        let is_plain = own
-            == InSlot {
-                frozen: own.frozen,
-                ..InSlot::default()
-            };
-        match (is_plain, own.frozen) {
-            (true, false) => Self::Running,
-            (true, true) => Self::Frozen,
-            (false, _) => Self::All(own.frozen, own.loading, own.stopped, own.commits, own.purgatory),
-        }
-    }
-}
-
-impl From<Written> for InSlot {
-    fn from(written: Written) -> Self {
-        match written {
-            Written::Running => Self::default(),
-            Written::Frozen => Self {
-                frozen: true,
-                ..Self::default()
-            },
-            Written::All(frozen, loading, stopped, commits, purgatory) => Self {
-                frozen,
-                loading,
-                stopped,
-                commits,
-                purgatory,
-                leftover: None,
-            },
-            Written::Left(leftover, rest) => Self {
-                leftover: Some(leftover),
-                ..Self::from(*rest)
-            },
-        }
-    }
 }
 
 /// A `TxnOffsetCommit` whose group coordinator has asked the transaction coordinator.
@@ -180,7 +127,7 @@ pub struct Contact {
     /// The member id that the client uses. Its other ids get no heartbeats.
     pub id: String,
     /// The number of ids that it got from this coordinator.
-    pub ids: u8,
+    pub ids: u32,
     /// The generation in its heartbeats, as long as they would change nothing.
     pub steady: Option<i32>,
 }

@@ -115,7 +115,7 @@ impl LogDirectories {
     pub(crate) fn new(count: u8, first: Directory, marker: Option<BrokerEpoch>) -> Self {
         let directory = |index: u8| LogDirectory {
             marker,
-            ..LogDirectory::new(Some(Directory(first.0.wrapping_add(index))))
+            ..LogDirectory::new(Some(Directory(first.0 + u32::from(index))))
         };
         Self {
             all: (0..count).map(directory).collect(),
@@ -123,7 +123,7 @@ impl LogDirectories {
             moves: BTreeMap::new(),
             strays: BTreeMap::new(),
             backups: BTreeMap::new(),
-            last_id: Directory(first.0.wrapping_add(count - 1)),
+            last_id: Directory(first.0 + u32::from(count - 1)),
             are_reported: false,
             has_dropped: false,
             would_fail_again: false,
@@ -170,7 +170,7 @@ impl LogDirectories {
 
     /// Returns an id that no directory of this broker has had.
     pub(crate) fn next_id(&mut self) -> Directory {
-        self.last_id = Directory(self.last_id.0.wrapping_add(1));
+        self.last_id = self.last_id.next();
         self.last_id
     }
 

@@ -520,7 +520,7 @@ impl Log {
 mod tests {
     use super::*;
 
-    fn log(batches: &[(u16, &[u32])]) -> Log {
+    fn log(batches: &[(u32, &[u32])]) -> Log {
         let mut log = Log::default();
         for (epoch, records) in batches {
             log.append_as_leader(

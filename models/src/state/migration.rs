@@ -35,7 +35,7 @@ pub struct MigratingBroker {
     /// In hybrid mode: its own registration, which is all that it needs of the metadata log.
     pub(crate) registration: Image,
     /// The quorum whose metadata log is on its disk, as [`MigrationStatus::formats`] counts them.
-    pub metadata_log: Option<u8>,
+    pub metadata_log: Option<u32>,
     /// The controller whose `UpdateMetadata` request it has applied last.
     pub controller: (ControllerKind, ControllerEpoch),
     /// The highest controller epoch of such a request from a KRaft controller. Only properties read it.
@@ -183,7 +183,7 @@ pub struct MigrationStatus {
     /// Whether the driver has written all committed metadata to ZooKeeper.
     pub is_written: bool,
     /// How often the quorum was formatted anew.
-    pub formats: u8,
+    pub formats: u32,
     /// The brokers whose current or last process is in KRaft mode.
     pub kraft_brokers: BTreeSet<BrokerId>,
     /// Each leader that ZooKeeper has stored, or that a controller has sent to that broker, with its leader epoch.
@@ -193,7 +193,7 @@ pub struct MigrationStatus {
     /// The number of planned steps that have happened.
     pub steps_done: u16,
     /// The number of failovers that have happened.
-    pub failovers: u8,
+    pub failovers: u32,
     /// The broker whose restart the operator waits for, and whether its next process has started.
     pub restarting: Option<(BrokerId, bool)>,
 }

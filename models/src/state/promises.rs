@@ -144,7 +144,7 @@ impl Promises {
         let mut buried = core::mem::take(&mut self.buried);
         buried.extend(self.committed.values().map(|known| known.stored.record));
         *self = Self {
-            topic: TopicId(self.topic.0 + 1),
+            topic: self.topic.next(),
             buried,
             ..Self::empty()
         };

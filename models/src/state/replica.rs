@@ -93,7 +93,7 @@ pub struct Leading {
     /// Whether a proposal is in flight. There is at most one.
     pub asked: bool,
     /// How many times the leader has switched to another controller in this epoch. Stays 0 with a single controller.
-    pub turn: u8,
+    pub turn: u32,
     /// The log end offset when this leadership began (`leaderEpochStartOffset`).
     pub epoch_start: Offset,
     /// Whether the leader still has to report its recovery from an unclean election.

@@ -150,7 +150,7 @@ impl CommittedSum {
 mod tests {
     use super::*;
 
-    fn batch(base: u32, epoch: u16, records: &[u32]) -> Batch {
+    fn batch(base: u32, epoch: u32, records: &[u32]) -> Batch {
         Batch {
             base: Offset(base),
             epoch: LeaderEpoch(epoch),

@@ -127,7 +127,7 @@ pub struct Plan {
 pub struct Planned {
     pub stored: Stored,
     /// Notification round. The writes of a round are sent to the brokers together.
-    pub round: u8,
+    pub round: u32,
     /// Replicas to notify of their role.
     pub to: Brokers,
 }
@@ -190,7 +190,7 @@ impl Plan {
         Some(&writes.rfind(|stored| stored.partition == partition)?.state)
     }
 
-    pub(crate) fn put(&mut self, partition: Partition, (state, choice): Outcome, round: u8, to: Brokers) {
+    pub(crate) fn put(&mut self, partition: Partition, (state, choice): Outcome, round: u32, to: Brokers) {
         let stored = Stored {
             partition,
             state,
@@ -211,7 +211,7 @@ impl Plan {
     }
 
     /// Returns the number of the next notification round.
-    pub(crate) fn next_round(&self) -> u8 {
+    pub(crate) fn next_round(&self) -> u32 {
         self.planned.last().map_or(0, |planned| planned.round + 1)
     }
 }

@@ -61,7 +61,7 @@ impl Damage {
     /// The amount by which [`Damage::Offset`] raises the base offset.
     pub const OFFSET_RAISE: u32 = 1024;
     /// The amount by which [`Damage::Epoch`] raises the leader epoch.
-    pub const EPOCH_RAISE: u16 = 64;
+    pub const EPOCH_RAISE: u32 = 64;
 
     /// Whether a reader that validates batches notices the damage.
     pub const fn is_detected(self) -> bool {

@@ -11,6 +11,22 @@ use sim_core::words::joined;
 /// A small set or list of brokers. The order matters, as in an assignment or a stored ISR.
 pub type Brokers = SmallVec<[BrokerId; 4]>;
 
+/// The limit of each offset and epoch. A timed run stops when a counter reaches it, well before the counter would overflow.
+///
+/// It is below `i32::MAX`, because Kafka's protocol has signed epochs.
+pub const COUNTER_MAX: u32 = 2_000_000_000;
+
+/// Returns the next value of a counter.
+pub(crate) fn next_count(count: u32) -> u32 {
+    count
+        .checked_add(1)
+        .expect("a run stops when a counter reaches COUNTER_MAX")
+}
+
+pub(crate) fn signed_count(count: u32) -> i32 {
+    i32::try_from(count).expect("a run stops when a counter reaches COUNTER_MAX")
+}
+
 macro_rules! numbers {
     ($($(#[$meta:meta])* $name:ident($inner:ty) $prefix:literal;)*) => { $(
         #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
@@ -46,28 +62,28 @@ numbers! {
     ///
     /// Differs from Kafka: in a trace, the id of a topic counts the topics that were deleted under the same name. Kafka
     /// uses a random UUID. `ReplicaManager.hasConsistentTopicId` only tests ids for equality, so this hides nothing.
-    TopicId(u8) "id ";
+    TopicId(u32) "id ";
     /// An offset in a log. As an end offset, it is the one after the last record.
     Offset(u32) "";
     /// The leader epoch of a partition. The leader writes it into each batch that it appends.
-    LeaderEpoch(u16) "e";
+    LeaderEpoch(u32) "e";
     /// The number of changes to a partition's metadata.
-    PartitionEpoch(u16) "v";
+    PartitionEpoch(u32) "v";
     /// The broker epoch.
     ///
     /// Differs from Kafka: a broker epoch counts the broker's starts, or its sessions with ZooKeeper, so that
     /// equivalent states compare equal. KRaft uses the metadata offset of the registration (KIP-631). So a late registration
     /// brings back the epoch of its process, where Kafka assigns a new one. That only adds runs, in which a second late
     /// request of a process is accepted.
-    BrokerEpoch(u16) "life ";
+    BrokerEpoch(u32) "life ";
     /// The directory id of a broker's disk. Formatting the disk creates a new one (KIP-858).
-    Directory(u8) "dir ";
+    Directory(u32) "dir ";
     /// A consumer group, by its index in the configuration.
     GroupIndex(u8) "group ";
     /// A `transactional.id`, by its index in the configuration.
     TransactionIndex(u8) "transactional id ";
     /// The controller epoch in ZooKeeper. Also the data version of `/controller_epoch`.
-    ControllerEpoch(u16) "c";
+    ControllerEpoch(u32) "c";
 }
 
 /// The id of a record from a client. It is the same in every log.
@@ -96,6 +112,11 @@ impl RecordId {
     pub(crate) fn labelled(label: &str) -> Self {
         let at = Self::LABELS.iter().position(|known| *known == label);
         Self(Self::FIRST_LABEL + at.expect("each kind of entry has a label") as u32)
+    }
+
+    /// Whether a client has written the record during the run.
+    pub(crate) fn is_of_client(self) -> bool {
+        self.0 < Self::FIRST_LABEL
     }
 
     /// Returns the label of a marker or an entry. `None` for the record of a client.
@@ -168,37 +189,31 @@ impl Offset {
     }
 }
 
-impl LeaderEpoch {
-    /// The next leader epoch.
-    #[must_use]
-    pub fn next(self) -> Self {
-        Self(self.0 + 1)
-    }
+macro_rules! counters {
+    ($($name:ident),*) => { $(
+        impl $name {
+            /// Returns the value that follows this one.
+            #[must_use]
+            pub fn next(self) -> Self {
+                Self(next_count(self.0))
+            }
+
+            /// Returns the value as Kafka's protocol has it, where -1 stands for no value.
+            pub fn signed(self) -> i32 {
+                signed_count(self.0)
+            }
+        }
+    )* };
 }
 
-impl PartitionEpoch {
-    /// The next partition epoch.
-    #[must_use]
-    pub fn next(self) -> Self {
-        Self(self.0 + 1)
-    }
-}
-
-impl BrokerEpoch {
-    /// The next broker epoch.
-    #[must_use]
-    pub fn next(self) -> Self {
-        Self(self.0 + 1)
-    }
-}
-
-impl ControllerEpoch {
-    /// The next controller epoch.
-    #[must_use]
-    pub fn next(self) -> Self {
-        Self(self.0 + 1)
-    }
-}
+counters!(
+    LeaderEpoch,
+    PartitionEpoch,
+    BrokerEpoch,
+    ControllerEpoch,
+    TopicId,
+    Directory
+);
 
 /// A participant that handles inputs.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]

@@ -5,6 +5,8 @@ use core::fmt;
 use serde::{Deserialize, Serialize};
 use sim_core::words::joined;
 
+use super::ids::{next_count, signed_count};
+
 /// Id of a quorum member, an observer, or a client.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub struct NodeId(pub u8);
@@ -36,7 +38,7 @@ impl fmt::Display for NodeId {
 
 /// Leader epoch. Each election starts a new one, which has at most one leader.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
-pub struct Epoch(pub u8);
+pub struct Epoch(pub u32);
 
 impl fmt::Display for Epoch {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -48,7 +50,12 @@ impl Epoch {
     /// Returns the epoch of the next election.
     #[must_use]
     pub fn next(self) -> Self {
-        Self(self.0 + 1)
+        Self(next_count(self.0))
+    }
+
+    /// Returns the epoch as Kafka's protocol has it, where -1 stands for no epoch.
+    pub fn signed(self) -> i32 {
+        signed_count(self.0)
     }
 }
 

@@ -71,7 +71,7 @@ pub enum Step {
     /// Deletes `/migration` in ZooKeeper.
     DeleteMigration,
     /// Sets `/controller_epoch` in ZooKeeper.
-    SetControllerEpoch(u16),
+    SetControllerEpoch(u32),
     /// Waits until the driver has written all committed metadata to ZooKeeper (`ZkWriteBehindLag` is 0).
     AwaitDualWrite,
     /// Waits until each partition has a leader, and all its replicas are in sync.

@@ -4,9 +4,7 @@ use alloc::boxed::Box;
 use alloc::vec::Vec;
 use core::fmt;
 
-use serde::de::{self, SeqAccess, Visitor};
-use serde::ser::SerializeStruct;
-use serde::{Deserialize, Deserializer, Serialize, Serializer};
+use serde::{Deserialize, Serialize};
 use sim_core::SmallVec;
 
 use super::{BrokerId, Code, GroupIndex, LeaderEpoch, Offset, Partition, RecordId, TransactionIndex};
@@ -16,7 +14,7 @@ use crate::coordinator::{group, txn};
 pub type Records = SmallVec<[RecordId; 2]>;
 
 /// Records that were appended together, with the leader epoch.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub struct Batch {
     /// Offset of the first record.
     pub base: Offset,
@@ -123,52 +121,6 @@ impl Batch {
             .iter()
             .enumerate()
             .map(|(at, record)| (self.base.plus(at), *record))
-    }
-}
-
-/// A batch without a header has no bytes for it, because stored runs contain the digests of such batches. An empty list of
-/// records announces a fourth field with the records and the header.
-impl Serialize for Batch {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let is_plain = self.header.is_none() && !self.records.is_empty();
-        let mut fields = serializer.serialize_struct("Batch", if is_plain { 3 } else { 4 })?;
-        fields.serialize_field("base", &self.base)?;
-        fields.serialize_field("epoch", &self.epoch)?;
-        if is_plain {
-            fields.serialize_field("records", &self.records)?;
-        } else {
-            fields.serialize_field("records", &Records::new())?;
-            fields.serialize_field("content", &(&self.records, &self.header))?;
-        }
-        fields.end()
-    }
-}
-
-impl<'de> Deserialize<'de> for Batch {
-    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        deserializer.deserialize_struct("Batch", &["base", "epoch", "records", "content"], BatchVisitor)
-    }
-}
-
-struct BatchVisitor;
-
-impl<'de> Visitor<'de> for BatchVisitor {
-    type Value = Batch;
-
-    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("the fields of a batch, in order")
-    }
-
-    fn visit_seq<A: SeqAccess<'de>>(self, mut fields: A) -> Result<Batch, A::Error> {
-        let missing = <A::Error as de::Error>::missing_field;
-        let base = fields.next_element()?.ok_or_else(|| missing("base"))?;
-        let epoch = fields.next_element()?.ok_or_else(|| missing("epoch"))?;
-        let plain: Records = fields.next_element()?.ok_or_else(|| missing("records"))?;
-        let (records, header) = match plain.is_empty() {
-            true => fields.next_element()?.ok_or_else(|| missing("content"))?,
-            false => (plain, None),
-        };
-        Ok(Batch::new(base, epoch, records, header))
     }
 }
 

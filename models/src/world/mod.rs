@@ -2,6 +2,7 @@
 
 pub mod clock;
 mod grow;
+pub mod limits;
 pub mod migration;
 mod model;
 mod offers;

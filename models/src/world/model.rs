@@ -133,10 +133,6 @@ impl Model for Kafka {
         Slot::Ledger
     }
 
-    fn is_effect(fact: &Fact) -> bool {
-        !matches!(fact, Fact::Crashed | Fact::Limited(..))
-    }
-
     fn queue(from: Node, to: Node, msg: &Msg) -> Slot {
         Slot::Queue(from, to, msg.lane())
     }

@@ -319,8 +319,6 @@ fn resume_copies(cluster: &mut impl Preparation, down: &[BrokerId]) {
 }
 
 /// Lets the other live replicas outside the ISR wait for the end of a backoff, after which they fetch.
-///
-/// They send nothing yet, so that a stored trace in which they never fetch finds the same messages in its queues.
 fn back_off_followers(cluster: &mut impl Preparation, down: &[BrokerId]) {
     let world = cluster.world();
     let config = world.config();

@@ -65,7 +65,7 @@ pub(crate) struct Reel {
     leaders: Vec<Band<Option<(BrokerId, LeaderEpoch)>>>,
     partition: Option<String>,
     /// The colour of each leader epoch, for a page that also shows epochs in a table.
-    hues: BTreeMap<u16, Hue>,
+    hues: BTreeMap<u32, Hue>,
     pub(crate) shots: Vec<Shot>,
 }
 

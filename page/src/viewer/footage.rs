@@ -78,7 +78,7 @@ pub struct Footage {
     /// The epochs that have a record or a working leader.
     epochs: BTreeSet<LeaderEpoch>,
     /// Those of a quorum that have a record.
-    pub metadata_epochs: BTreeSet<u8>,
+    pub metadata_epochs: BTreeSet<u32>,
 }
 
 impl Footage {
@@ -168,7 +168,7 @@ impl Footage {
 
     /// Returns the colour of an epoch. Epochs without a working leader are skipped, so two successive leaders always differ.
     pub fn hue(&self, epoch: LeaderEpoch) -> Hue {
-        let first = self.epochs.first().map_or(0, |first| usize::from(first.0));
+        let first = self.epochs.first().map_or(0, |first| first.0 as usize);
         Hue((first + self.epochs.range(..epoch).count()) % 3)
     }
 

@@ -37,7 +37,7 @@ impl Planner {
                 let place = FetchPosition {
                     generation: self.generation(model, fetch.partition, fetch.topic),
                     offset: fetch.from.0.into(),
-                    epoch: fetch.epoch.map_or(-1, |epoch| epoch.0.into()),
+                    epoch: fetch.epoch.map_or(-1, |epoch| epoch.signed()),
                 };
                 self.fetch(model, step, (from, to, fetch.partition), place);
             }
@@ -127,7 +127,7 @@ impl Planner {
         let place = FetchPosition {
             generation: self.generation(model, partition, image.topic_id(model.config().placed(partition).topic)),
             offset: 0,
-            epoch: state.leader_epoch.0.into(),
+            epoch: state.leader_epoch.signed(),
         };
         let is_stale = match self.places.get(&link) {
             Some(asked) => asked.epoch < place.epoch,

@@ -100,7 +100,7 @@ fn position(offset: Offset, epoch: LeaderEpoch) -> FetchPosition {
     FetchPosition {
         generation: 0,
         offset: offset.0.into(),
-        epoch: epoch.0.into(),
+        epoch: epoch.signed(),
     }
 }
 

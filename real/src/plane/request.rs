@@ -19,14 +19,14 @@ use super::snapshot::{fields, ids, text};
 pub(super) enum Request {
     Register {
         broker: u32,
-        epoch: u16,
-        previous: Option<u16>,
-        directory: u8,
+        epoch: u32,
+        previous: Option<u32>,
+        directory: u32,
         has_session: bool,
     },
     Heartbeat {
         broker: u32,
-        epoch: u16,
+        epoch: u32,
         wish: RequestedState,
     },
     SessionEnd {
@@ -35,10 +35,10 @@ pub(super) enum Request {
     AlterPartition(Proposal),
     AssignDirectory {
         broker: u32,
-        epoch: u16,
+        epoch: u32,
         topic: String,
         partition: u32,
-        directory: u8,
+        directory: u32,
     },
     Balance,
     CreateTopic {
@@ -77,7 +77,7 @@ pub(super) enum Request {
 #[derive(Clone, Debug, Hash, Serialize)]
 pub(super) struct Proposal {
     broker: u32,
-    epoch: u16,
+    epoch: u32,
     topic: String,
     /// False if the topic of the proposal is deleted, and a new one may have its name.
     is_current: bool,
@@ -85,7 +85,7 @@ pub(super) struct Proposal {
     leader_epoch: u32,
     partition_epoch: u32,
     /// Each member with its broker epoch.
-    isr: Vec<(u32, Option<u16>)>,
+    isr: Vec<(u32, Option<u32>)>,
     recovering: bool,
 }
 
@@ -177,8 +177,8 @@ impl Step<'_> {
             topic,
             is_current: self.before.cluster.topic_id(self.config.placed(alter.partition).topic) == alter.topic,
             partition,
-            leader_epoch: alter.leader_epoch.0.into(),
-            partition_epoch: alter.partition_epoch.0.into(),
+            leader_epoch: alter.leader_epoch.0,
+            partition_epoch: alter.partition_epoch.0,
             isr: members.map(|(id, epoch)| (id.0, epoch.map(|epoch| epoch.0))).collect(),
             recovering: alter.recovery == Recovery::Recovering,
         }

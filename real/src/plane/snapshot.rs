@@ -19,9 +19,9 @@ pub(super) struct Snapshot {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 struct Broker {
     id: u32,
-    epoch: u16,
+    epoch: u32,
     state: String,
-    directory: u8,
+    directory: u32,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -124,8 +124,8 @@ impl Row {
             elr: ids(&state.elr),
             last_known_elr: ids(&state.last_known_elr),
             recovering: state.recovery == Recovery::Recovering,
-            leader_epoch: state.leader_epoch.0.into(),
-            partition_epoch: state.partition_epoch.0.into(),
+            leader_epoch: state.leader_epoch.0,
+            partition_epoch: state.partition_epoch.0,
             misplaced: misplaced.map(|id| id.0.into()).collect(),
         }
     }

@@ -1,6 +1,7 @@
 //! Cases about consumer groups, their offsets, and transactions.
 
 use sim_formats::build::names;
+use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::load::load;
 use sim_formats::scenario::schema::Scenario;
 
@@ -288,7 +289,7 @@ fn each_transaction_has_its_own_epoch_from_4_0_on() {
 }
 
 #[test]
-fn a_producer_continues_after_a_timeout_from_4_1_on() {
+fn a_producer_continues_after_a_timeout_from_4_0_1_on() {
     let script = [
         INIT,
         &write("a"),
@@ -298,12 +299,18 @@ fn a_producer_continues_after_a_timeout_from_4_1_on() {
         &write("c"),
         COMMIT,
     ];
-    for (preset, continues) in [("kraft-3.9", false), ("kraft-4.0", false), ("kraft-4.1", true)] {
+    for (preset, continues) in [("kraft-3.9", false), ("kraft-4.0", true), ("kraft-4.1", true)] {
         let lines = run(preset, &script);
         assert_eq!(lines.second("p is refused with INVALID_PRODUCER_EPOCH"), 100);
         assert_eq!(lines.0.contains("x: CompleteCommit"), continues, "{}", lines.0);
         assert_eq!(lines.0.contains("p is fenced"), !continues);
     }
+
+    // KAFKA-19367
+    let mut first_release = one_broker("kraft-4.0", &[("t", 2)], "", &script.join(","));
+    let unfixed = ConfigValue::Text("off".to_owned());
+    first_release.switches.insert("fence_bumps_once".to_owned(), unfixed);
+    assert!(events(&play_to_end(&first_release, 0)).contains("p is fenced"));
 }
 
 #[test]

@@ -15,6 +15,8 @@ mod producers;
 mod quorum;
 mod random_faults;
 mod replication;
+mod run_ends;
+mod timed_rules;
 mod tools;
 mod zookeeper;
 

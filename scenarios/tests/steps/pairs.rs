@@ -61,7 +61,7 @@ fn leader(metadata: &Cluster) -> Option<u32> {
     Some(metadata.partition(Partition(0))?.leader?.0)
 }
 
-fn epoch(metadata: &Cluster) -> u16 {
+fn epoch(metadata: &Cluster) -> u32 {
     metadata.partition(Partition(0)).unwrap().leader_epoch.0
 }
 

@@ -31,7 +31,7 @@ pub(super) fn nodes(ids: &[BrokerId]) -> Vec<kafka_protocol::messages::BrokerId>
 
 /// Converts the leader epoch of a request. A negative one is none.
 pub(super) fn leader_epoch(epoch: i32) -> Option<LeaderEpoch> {
-    (epoch >= 0).then(|| LeaderEpoch(u16::try_from(epoch).unwrap_or(u16::MAX)))
+    u32::try_from(epoch).ok().map(LeaderEpoch)
 }
 
 /// Returns the number of an error of the model.

@@ -212,13 +212,13 @@ fn read(
         if records.len() + stored.size() > room && size.used_bytes + records.len() > 0 {
             // A broker sends a part of its file, so the last batch may be incomplete.
             if (1..room).contains(&records.len()) {
-                stored.write(&mut records, batch.base.0.into(), batch.epoch.0.into());
+                stored.write(&mut records, batch.base.0.into(), batch.epoch.signed());
                 records.truncate(room);
             }
             break;
         }
         batches.push((batch.base.0, batch.records[0].0));
-        stored.write(&mut records, batch.base.0.into(), batch.epoch.0.into());
+        stored.write(&mut records, batch.base.0.into(), batch.epoch.signed());
         until = batch.end();
     }
     let request = Relayed::Read {
@@ -285,7 +285,7 @@ fn response(
                 }),
                 Err(Code::NotLeaderOrFollower) if context.version >= NAMES_LEADERS => {
                     if let Some((id, epoch)) = simulation.known_leader(context.broker, &topic.topic, wanted.partition) {
-                        (row.current_leader.leader_id, row.current_leader.leader_epoch) = (node(id), epoch.0.into());
+                        (row.current_leader.leader_id, row.current_leader.leader_epoch) = (node(id), epoch.signed());
                     }
                 }
                 Ok(_) | Err(_) => {}
@@ -338,7 +338,7 @@ fn row(read: &Result<Read, Code>) -> PartitionData {
         Err(code) => row.error_code = error_code(*code),
     }
     if let Some((id, epoch)) = leader {
-        (row.current_leader.leader_id, row.current_leader.leader_epoch) = (node(*id), epoch.0.into());
+        (row.current_leader.leader_id, row.current_leader.leader_epoch) = (node(*id), epoch.signed());
     }
     row
 }

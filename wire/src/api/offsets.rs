@@ -126,12 +126,12 @@ fn look_up(
     let log = simulation.log(broker, *partition).ok_or(Code::NotLeaderOrFollower)?;
     let current = simulation
         .replica(broker, *partition)
-        .map_or(-1, |replica| replica.leader_epoch.0.into());
+        .map_or(-1, |replica| replica.leader_epoch.signed());
     let at = |offset, timestamp| {
         let epoch = log
             .batch_at(offset)
             .filter(|_| wanted != LATEST)
-            .map_or(current, |batch| batch.epoch.0.into());
+            .map_or(current, |batch| batch.epoch.signed());
         TimestampAndOffset {
             offset,
             timestamp,
@@ -202,7 +202,7 @@ pub(super) fn epoch_ends(
             let read = Relayed::EpochEnd {
                 epoch: leader_epoch(wanted.current_leader_epoch),
                 // No log has an end for the largest epoch, as for the undefined one.
-                asked: leader_epoch(wanted.leader_epoch).unwrap_or(LeaderEpoch(u16::MAX)),
+                asked: leader_epoch(wanted.leader_epoch).unwrap_or(LeaderEpoch(u32::MAX)),
             };
             in_flight.push(send_read(context, replicas, &topic.topic, wanted.partition, read));
         }
@@ -218,7 +218,7 @@ pub(super) fn epoch_ends(
                 });
                 match result {
                     Ok(EpochEnd::Named(epoch, end)) => {
-                        row.with_leader_epoch(epoch.0.into()).with_end_offset(end.0.into())
+                        row.with_leader_epoch(epoch.signed()).with_end_offset(end.0.into())
                     }
                     Ok(EpochEnd::Unnamed(end)) => row.with_end_offset(end.0.into()),
                     Ok(EpochEnd::Unknown) => row,

@@ -241,7 +241,7 @@ fn row(context: &RequestContext, simulation: &Simulation, topic: &str, entry: &E
     }
     // KIP-951
     if let Some((id, epoch)) = named_leader {
-        (row.current_leader.leader_id, row.current_leader.leader_epoch) = (node(id), epoch.0.into());
+        (row.current_leader.leader_id, row.current_leader.leader_epoch) = (node(id), epoch.signed());
     }
     if let Some(RecordId(write)) = entry.first {
         context.note_response(|| match ResponseError::try_from_code(row.error_code) {

@@ -11,6 +11,7 @@ use checker::narrate::ReplayedTrace;
 use models::config::TimeModel;
 use serde_json::{Value, json};
 use sim_cluster::play::{AfterViolation, Entry, Options, Played, Show, Table as ShellOutput, Until, play_and};
+use sim_diagnosis::answer::text::Line;
 use sim_diagnosis::answer::timed::late_directory::{self, ProlongedOutage, TimedRun};
 use sim_diagnosis::answer::timed::text::cut_short;
 use sim_diagnosis::answer::{Answer, Expected, Threshold, Verdict, timed};
@@ -242,7 +243,13 @@ impl Report for PlayReport<'_> {
             let [what, why] = irregularity.sentences();
             writeln!(out, "records     {what}\n            {why}");
         }
-        cut_short(played).iter().for_each(|sentence| out.line(sentence));
+        match (cut_short(played), self.answer.verdict()) {
+            (Some(why), Verdict::Inconclusive) => {
+                outcomes::print_in_summary(out, [Line::Verdict(Verdict::Inconclusive, why)]);
+            }
+            (Some(why), _) => out.line(why),
+            (None, _) => {}
+        }
         if let Some(threshold) = Threshold::of(&played.scenario, None) {
             outcomes::print_in_summary(out, threshold.line(&self.answer));
         } else if let (Expectation::Violates(property), true) = (&played.scenario.expect, played.violations.is_empty())

@@ -17,7 +17,7 @@ fn of_fault(fault: FileFault) -> String {
         FileFault::Damage(at, damage) => {
             let raise = match damage {
                 Damage::Offset => Damage::OFFSET_RAISE,
-                Damage::Epoch => Damage::EPOCH_RAISE.into(),
+                Damage::Epoch => Damage::EPOCH_RAISE,
                 Damage::Body | Damage::Header | Damage::Torn => 0,
             };
             format!("damage {} {} {raise}", offset(at), damage.name())

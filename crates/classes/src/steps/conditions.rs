@@ -162,7 +162,7 @@ impl Names<'_> {
 fn has_field(part: &PartitionFields, name: &str, value: &Field) -> bool {
     match (name, value) {
         ("offset", Field::Number(number)) => part.offset.is_some_and(|own| own.0 == *number),
-        ("epoch", Field::Number(number)) => part.epoch.is_some_and(|own| u32::from(own.0) == *number),
+        ("epoch", Field::Number(number)) => part.epoch.is_some_and(|own| own.0 == *number),
         ("high_watermark", Field::Number(number)) => part.high_watermark.is_some_and(|own| own.0 == *number),
         ("end_offset", Field::Number(number)) => part.diverging_end.is_some_and(|own| own.0 == *number),
         ("isr", Field::Brokers(isr)) => is_same_set(&part.isr, isr),

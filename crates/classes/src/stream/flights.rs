@@ -140,7 +140,7 @@ impl<'r> Flights<'r> {
         Message {
             fields: vec![
                 ("leader", leader),
-                ("epoch", Field::Number(state.leader_epoch.0.into())),
+                ("epoch", Field::Number(state.leader_epoch.0)),
                 ("isr", Field::Brokers(state.isr.to_vec())),
             ],
             ..self.message(

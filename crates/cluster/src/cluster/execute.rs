@@ -57,6 +57,9 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
 
     /// Executes a command as a person starts it. Returns `None` if a tool gets no response.
     pub fn response(&mut self, command: &Command) -> Result<Option<ToolOutput>, NotModelled> {
+        if let Some(counter) = self.observer().exhausted() {
+            return Err(NotModelled(counter.reached_limit()));
+        }
         if let Command::Tool(call) = command {
             let harmless = call.ignored.iter().filter(|flag| gap(Owner::Flag, flag, "").is_none());
             harmless.for_each(|flag| self.notes_mut().note_ignored(flag));

@@ -18,7 +18,7 @@ use super::serve::SentMarker;
 use super::shards::{Coordinators, MemberTimeout, Shard};
 use crate::context::{Context, Core};
 use crate::metadata::{is_deposed, partition_for};
-use crate::state::{Place, has_ended, leadership, serves};
+use crate::state::{Place, coordinator_role, is_registering, life, serves};
 
 impl Coordinators {
     /// Notes the slots that the last action has touched. A process that ends loses its coordinators and its connections at once.
@@ -26,7 +26,7 @@ impl Coordinators {
         let world = core.world();
         for touched in &core.timed.scratch.touched {
             match world.slots()[*touched] {
-                Slot::Life(id) if has_ended(world, id) => {
+                Slot::Life(id) if !life(world, id).is_up() => {
                     self.shards.retain(|(broker, _), _| *broker != id);
                     self.deposed.retain(|(broker, _)| *broker != id);
                     self.producer_ids.release(id);
@@ -124,7 +124,7 @@ impl Coordinators {
                 Effect::Append(record) => self.append_entries(context, place, record),
                 Effect::Respond(request, reply) => self.requests.respond(context, request, reply),
                 Effect::Mark(id, leader, marker) => {
-                    let epoch = leadership(context.world(), place).map_or(0, |leadership| leadership.epoch.0.into());
+                    let epoch = coordinator_role(context.world(), place).map_or(0, |role| role.epoch.signed());
                     self.request_once(context, Sender::Broker(place, id), leader, Call::Mark(marker, epoch));
                 }
                 Effect::TakeProducerId => drop(self.producer_ids.take(place.0)),
@@ -137,7 +137,8 @@ impl Coordinators {
             for id in context.world().config().placed(home).hosts.clone() {
                 let place = (id, home);
                 let was_loaded = self.shards.contains_key(&place);
-                if !serves(context.world(), id) || !was_loaded && leadership(context.world(), place).is_none() {
+                let runs = serves(context.world(), id) || is_registering(context.world(), id);
+                if !runs || !was_loaded && coordinator_role(context.world(), place).is_none() {
                     continue;
                 }
                 if self.is_loading(context.world(), place) {

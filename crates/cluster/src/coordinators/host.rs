@@ -13,7 +13,7 @@ use super::calls::Reply;
 use super::shards::Coordinators;
 use crate::context::Context;
 use crate::metadata::{has_topic, partition_count};
-use crate::state::{Place, image, leadership, replica_log};
+use crate::state::{Place, coordinator_role, image, is_early_coordinator, replica_log};
 
 /// An order of a coordinator to its broker.
 pub(crate) enum Effect {
@@ -55,7 +55,7 @@ impl Host for CoordinatorHost<'_, '_> {
     }
 
     fn leadership(&self) -> Option<Leadership> {
-        leadership(self.context.world(), self.place)
+        coordinator_role(self.context.world(), self.place)
     }
 
     fn stored(&self) -> Stored<String, String> {
@@ -66,6 +66,11 @@ impl Host for CoordinatorHost<'_, '_> {
     }
 
     fn append(&mut self, record: Record<String, String>) -> Offset {
+        // A broker that is not registered yet has no followers, so this append is never complete.
+        if is_early_coordinator(self.context.world(), self.place) {
+            return Offset(u32::MAX);
+        }
+
         self.appended += match &record {
             Record::Group(_, entries) => entries.len(),
             Record::Transaction(..) => 1,
@@ -132,6 +137,10 @@ impl Host for CoordinatorHost<'_, '_> {
     fn send_marker(&mut self, id: &String, partition: Partition, marker: txn::Marker) -> Option<BrokerId> {
         let known = image(self.context.world(), self.place.0).partition(partition);
         let leader = known.map_or(Some(self.place.0), |state| state.leader)?;
+        // The port of a broker that is not registered yet is closed, also to its own coordinator.
+        if leader == self.place.0 && is_early_coordinator(self.context.world(), self.place) {
+            return None;
+        }
         self.effects.push(Effect::Mark(id.clone(), (leader, partition), marker));
         Some(leader)
     }

@@ -16,7 +16,7 @@ use super::calls::{Call, Reply, RequestNumber, Retries, Sender};
 use super::recording::{record_request, record_response};
 use crate::context::{Context, Core};
 use crate::metadata::{is_writable, leader_at, partition_for, working_leader};
-use crate::state::{Place, broker_in_turn, has_ended, is_cut, leadership, serves};
+use crate::state::{Place, broker_in_turn, has_ended, is_cut, is_registering, leadership, serves};
 
 /// `retry.backoff.ms`
 const BACKOFF: Span = Span::from_ms(100);
@@ -389,7 +389,8 @@ impl Requests {
         let place = (broker, request.partition);
         let between = link(request);
         // A suspended broker reads no response, and its timeouts stand still.
-        let listens = between.is_none_or(|(from, _)| serves(context.world(), from));
+        let listens =
+            between.is_none_or(|(from, _)| serves(context.world(), from) || is_registering(context.world(), from));
         match &request.stage {
             Stage::Sent(_) if has_arrived(context.core(), request) => {
                 let call = request.call.clone();

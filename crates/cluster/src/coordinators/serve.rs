@@ -71,7 +71,7 @@ impl Coordinators {
     ) {
         // A coordinator that has loaded again sends its markers again, so it drops the response to an earlier epoch.
         let epoch = self.at(sent.from).and_then(|shard| shard.epoch);
-        if epoch.is_none_or(|epoch| i32::from(epoch.0) != sent.coordinator_epoch) {
+        if epoch.is_none_or(|epoch| epoch.signed() != sent.coordinator_epoch) {
             return;
         }
         let (leader, partition) = sent.to;

@@ -138,7 +138,7 @@ impl Files {
         world: &World<'_>,
         name: &TopicPartition,
         offset: i64,
-    ) -> Option<(i64, u16)> {
+    ) -> Option<(i64, u32)> {
         let (leader, place) = leader_of(world, name)?;
         let batches = replica_log(world, leader, place)?.batches();
         let batch = batches.get(batches.partition_point(|batch| i64::from(batch.end().0) <= offset))?;

@@ -82,9 +82,9 @@ impl<'c> Journal<'c, '_> {
         self.client_activity = Some(ClientActivity::default());
     }
 
-    /// Lets a run continue that has ended.
+    /// Lets a run continue whose cluster has not settled.
     pub(crate) fn resume(&mut self) {
-        self.ended = None;
+        self.ended.take_if(|ended| *ended == Ended::Restless);
     }
 
     pub(crate) fn take_entries(&mut self) -> Vec<Entry> {
@@ -112,11 +112,7 @@ impl<'c> Journal<'c, '_> {
     /// Ends the run at this time.
     pub(crate) fn finish(mut self, now: Instant) -> RunResult {
         RunResult {
-            ended: match self.ended {
-                Some(ended) => ended,
-                None if self.time_end.is_some() => Ended::Bound,
-                None => Ended::Quiet,
-            },
+            ended: self.ended.unwrap_or(Ended::Quiet),
             faults: self.after_faults(now.saturating_since(self.begin)),
             history: self.take_history(),
             labels: self.labels,

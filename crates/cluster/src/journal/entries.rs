@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use models::state::slots::Value;
 use models::terms::ids::RecordId;
+use models::world::limits::Counter;
 use sim_core::Span;
 use sim_tools::tools::configs::ClusterConfigs;
 use sim_tools::tools::groups::GroupView;
@@ -71,10 +72,22 @@ pub enum Ended {
     Bound,
     /// The step limit of a run without a bound was reached.
     TooLong,
+    /// A counter has reached its limit.
+    Exhausted(Counter),
     /// A property was violated, and the run was to stop there.
     Violated,
     /// The cluster did not settle.
     Restless,
+}
+
+impl Ended {
+    /// Whether the run stopped before it could settle, although nobody had asked for that.
+    pub fn is_undecided(self) -> bool {
+        match self {
+            Self::TooLong | Self::Exhausted(_) | Self::Restless => true,
+            Self::Quiet | Self::Bound | Self::Violated => false,
+        }
+    }
 }
 
 /// Whether a run continues after a violation.

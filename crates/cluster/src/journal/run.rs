@@ -12,6 +12,7 @@ use models::terms::choices::UNFLUSHED_BATCHES_LOST;
 use models::terms::ids::{BrokerId, RecordId, TopicIndex};
 use models::terms::supplied::PLACEMENT;
 use models::world::clock;
+use models::world::limits::Counter;
 use models::{Kafka, World};
 use sim_core::trace::Decision;
 use sim_core::{Action, Chooser, Instant, Offer, Purpose, Scratch, Seeded, Shared, Span, Stream, Timed};
@@ -387,6 +388,18 @@ impl<'c> Observer<'c> for Journal<'c, '_> {
         for violation in self.new_violations(world, scratch) {
             self.violated(world, now, violation);
         }
+
+        let mut written = scratch.written.iter().map(|index| &world.values()[*index]);
+        if self.ended.is_none()
+            && let Some(counter) = written.find_map(Counter::exhausted_in)
+        {
+            self.ended = Some(Ended::Exhausted(counter));
+            self.add_line(
+                now,
+                About::Cluster,
+                format!("the run stops, because {}", counter.reached_limit()),
+            );
+        }
         if self.decisions.len() >= self.steps_end && self.ended.is_none() {
             self.ended = Some(self.ends_as);
         }
@@ -421,6 +434,13 @@ impl<'c> Observer<'c> for Journal<'c, '_> {
 
     fn is_over(&self) -> bool {
         self.ended.is_some()
+    }
+
+    fn exhausted(&self) -> Option<Counter> {
+        match self.ended {
+            Some(Ended::Exhausted(counter)) => Some(counter),
+            _ => None,
+        }
     }
 
     fn record_value(&self, id: RecordId) -> String {

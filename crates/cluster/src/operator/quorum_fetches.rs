@@ -52,9 +52,9 @@ impl QuorumFetches {
         };
         let id = id.cast_signed();
 
-        if self.epoch < u32::from(epoch.0) {
+        if self.epoch < epoch.0 {
             *self = Self {
-                epoch: epoch.0.into(),
+                epoch: epoch.0,
                 ..Self::default()
             };
         }

@@ -311,21 +311,25 @@ impl<'p, 'w> Player<'p, 'w> {
     fn play(&mut self) {
         self.begin(self.scenario.script.len());
         let (meanwhile, begin) = (&self.scenario.meanwhile, self.cluster.guide().begin());
-        let end = self.cluster.guide().end();
         if let Some(last) = meanwhile.iter().filter_map(Event::at).max()
             && !self.is_over()
         {
             // The last event is due at this time, and happens just after it.
             self.cluster.run(begin + span(last) + Span::from_us(1), &Goal::Time);
         }
-        if !self.is_over() {
-            let goal = if end.is_some() { Goal::Time } else { Goal::Settled };
-            self.cluster.run(end.unwrap_or(self.cluster.settled_by()), &goal);
+
+        // A caller that names a time wants to see the cluster at that time, whereas the scenario's bound is only a maximum.
+        if let Until::Time(time) = self.until {
+            self.cluster.run(begin + time.min(NEVER), &Goal::Time);
+            return;
         }
-        if !self.is_over() && end.is_none() {
+        if !self.is_over() {
+            self.cluster.run(self.cluster.settled_by(), &Goal::Settled);
+        }
+        if !self.is_over() {
             self.await_recovery();
         }
-        if !self.is_over() && end.is_none() {
+        if !self.is_over() {
             self.cluster.check_liveness();
             self.cluster.check_clients(&mut self.client_violations);
         }

@@ -15,7 +15,7 @@ use sim_text::input::time_span::TimeSpan;
 
 use super::offers::{Offered, offers, timed, undoes, unsupported};
 use super::{Options, Played, Until, play_and};
-use crate::journal::{AfterViolation, Ended};
+use crate::journal::AfterViolation;
 use crate::losses::gone;
 
 /// A scenario with a script and a fault budget. Each seed plays it with other faults in `meanwhile`.
@@ -87,7 +87,7 @@ impl<'s> Script<'s> {
             events: played.decisions.len() as u64,
             lost: if is_violated { 0 } else { gone(&played.losses) as u64 },
             repeated: repeated.max().unwrap_or(0),
-            is_restless: matches!(played.ended, Ended::Restless | Ended::TooLong),
+            is_restless: played.ended.is_undecided(),
             reached: played.reached,
             reads: played.built.config.reads.bits(),
             found: played.violation.map(|violation| Found {

@@ -49,10 +49,10 @@ pub(super) fn change_znode(context: &mut dyn Driver<'_>, change: ZnodeChange) ->
     let (step, exists) = match change {
         ZnodeChange::DeleteController => (Step::DeleteController, view.tree.controller.is_some()),
         ZnodeChange::DeleteMigration => (Step::DeleteMigration, view.nodes.migration.is_some()),
-        ZnodeChange::SetControllerEpoch(epoch) => match u16::try_from(epoch) {
-            Ok(epoch @ ..=EPOCH_MAX) => (Step::SetControllerEpoch(epoch), true),
-            _ => return Err(NotModelled(format!("the epoch must be at most {EPOCH_MAX}"))),
-        },
+        ZnodeChange::SetControllerEpoch(epoch @ ..=EPOCH_MAX) => (Step::SetControllerEpoch(epoch), true),
+        ZnodeChange::SetControllerEpoch(_) => {
+            return Err(NotModelled(format!("the epoch must be at most {EPOCH_MAX}")));
+        }
     };
     let failure = |text: &str| Ok(ToolOutput::failure(Vec::new(), vec![format!("{text} {path}")]));
     if !world.config().has_majority(view.tree.servers_down) {

@@ -67,6 +67,10 @@ impl Quiescence {
         if may_suspend {
             self.suspended.on_step(timed, action, detector.last_changes());
         }
+        // A refused controlled shutdown changes nothing but this timer, after which the broker tries again.
+        if timed.scratch.armed.iter().any(|(_, timer, _)| *timer == Timer::Leave) {
+            detector.disturb(timed);
+        }
         match action {
             // A broker that waits for the end of its old session registers now.
             Action::Fire(_, Timer::Session(_)) => detector.disturb(timed),

@@ -116,7 +116,7 @@ impl ExternalBatch {
         StoredBatch {
             base: in_log.base.0.into(),
             last: i64::from(in_log.end().0) - 1,
-            epoch: in_log.epoch.0.into(),
+            epoch: in_log.epoch.signed(),
             time,
             producer: transaction.map(|producer| (producer.id as u32, producer.epoch as u16, producer.sequence as u32)),
             records,

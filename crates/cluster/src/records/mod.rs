@@ -48,7 +48,7 @@ pub struct SequencedRecord {
     pub time: Instant,
 }
 
-/// The part of a record that belongs to a transaction. The batches of a play have no headers, because stored traces have their digests.
+/// The part of a record that belongs to a transaction. A timed run keeps it beside the world, whose batches have no headers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Mark {
     /// A record of a transaction, with its sequence number.
@@ -85,7 +85,7 @@ impl Mark {
                 transactional: true,
             }),
             Self::Ended(producer, outcome, epoch, _) => {
-                Header::Marker(Marker { producer, outcome }, LeaderEpoch(epoch as u16))
+                Header::Marker(Marker { producer, outcome }, LeaderEpoch(epoch.cast_unsigned()))
             }
         }
     }
@@ -264,7 +264,7 @@ impl Records {
         StoredBatch {
             base: i64::from(batch.base.0),
             last: i64::from(batch.end().0) - 1,
-            epoch: i32::from(batch.epoch.0),
+            epoch: batch.epoch.signed(),
             time,
             producer: mark.map(|mark| match mark {
                 Mark::Written(producer, sequence, _) => (producer.id as u32, producer.epoch as u16, sequence),

@@ -26,7 +26,7 @@ pub(crate) enum Event {
     Replica(Partition, ReplicaEvent),
     Kraft(KraftEvent),
     /// An event of the controller with this epoch.
-    ZooKeeper(u16, ZooKeeperEvent),
+    ZooKeeper(u32, ZooKeeperEvent),
     /// An event of the ZooKeeper servers, about the node of the entry.
     Server(ServerEvent),
     /// An event of a group in this partition of `__consumer_offsets`.
@@ -108,11 +108,11 @@ pub(crate) enum KraftEvent {
     Stopped,
     /// A member of the quorum follows this leader, leads, or has no leader.
     Quorum {
-        epoch: u8,
+        epoch: u32,
         leader: Option<BrokerId>,
     },
-    Activated(u8),
-    Renounced(u8),
+    Activated(u32),
+    Renounced(u32),
     Registered {
         broker: BrokerId,
         epoch: BrokerEpoch,

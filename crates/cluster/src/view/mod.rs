@@ -192,7 +192,7 @@ fn quorum_for(
     };
     Some(Quorum {
         cluster_id: cluster_id.to_owned(),
-        leader: (controller.0 as i32, u32::from(manager(leader).member.epoch().0)),
+        leader: (controller.0 as i32, manager(leader).member.epoch().0),
         high_watermark: offset(log.high_watermark()),
         log_end: offset(log.end()),
         voters: voters.iter().map(|key| row(*key, number(key.id))).collect(),
@@ -410,7 +410,7 @@ impl<'v, 'm> View<'v, 'm> {
         hosts.sort_unstable();
         PartitionLogs {
             partition: names::name(config, partition),
-            leader_epoch: LeaderEpoch(i32::from(state.leader_epoch.0)),
+            leader_epoch: LeaderEpoch(state.leader_epoch.signed()),
             leader: state.leader,
             isr: brokers(&state.isr),
             min_insync_replicas: settings.map_or(1, |settings| usize::from(settings.min_isr)),
@@ -458,7 +458,7 @@ impl<'v, 'm> View<'v, 'm> {
                         Some(damage) => format!("{} (damaged {})", self.record(record), damage.name()),
                         None => self.record(record),
                     },
-                    leader_epoch: LeaderEpoch(i32::from(epoch.0)),
+                    leader_epoch: LeaderEpoch(epoch.signed()),
                 })
                 .collect(),
             log_end_offset: Offset(i64::from(log.end().0)),

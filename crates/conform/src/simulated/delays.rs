@@ -333,7 +333,7 @@ impl Delays {
         if leading.isr.contains(follower) {
             return false;
         }
-        let epoch = LeaderEpoch(i32::from(replica.leader_epoch.0));
+        let epoch = LeaderEpoch(replica.leader_epoch.signed());
         let name = at.blueprint.name(*partition);
         match self.hints.copying(&name, epoch, *follower) {
             Some(Copying::Until(joined)) => Span::from_us((at.timed.now() + LAST_COPIES).as_us()) < joined,

@@ -102,7 +102,7 @@ impl Observations {
         };
         for committed in &committed.ledger.committed[self.read..] {
             self.read += 1;
-            let epoch = i32::from(committed.entry.epoch.0);
+            let epoch = committed.entry.epoch.signed();
             match &committed.entry.content {
                 Content::LeaderChange(leader) => {
                     if let Node::Voter(id) = blueprint.config().roster().node(*leader) {

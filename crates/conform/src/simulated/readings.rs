@@ -68,7 +68,7 @@ impl RecordedCluster<'_, '_> {
     /// Returns the leader-epoch-checkpoint of a replica.
     pub(crate) fn leader_epochs(&self, node: NodeId, partition: &TopicPartition) -> Vec<EpochEntry> {
         let entry = |(epoch, start): &(models::terms::ids::LeaderEpoch, models::terms::ids::Offset)| EpochEntry {
-            epoch: LeaderEpoch(i32::from(epoch.0)),
+            epoch: LeaderEpoch(epoch.signed()),
             start_offset: Offset(i64::from(start.0)),
         };
         let epochs = self.log_of(node, partition).map(|log| log.epochs().iter().map(entry));

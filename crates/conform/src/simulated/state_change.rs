@@ -15,7 +15,7 @@ pub struct StateChange {
 pub(super) fn shown(state: &metadata::PartitionState) -> PartitionState {
     PartitionState {
         leader: Leader(state.leader),
-        epoch: LeaderEpoch(i32::from(state.leader_epoch.0)),
+        epoch: LeaderEpoch(state.leader_epoch.signed()),
         isr: state.isr.iter().copied().collect(),
     }
 }

@@ -58,7 +58,7 @@ pub(super) fn znode(world: &World<'_>, blueprint: &Blueprint, path: &str) -> Res
         Some(Znode::ControllerEpoch(epoch)) => {
             // Kafka: `KafkaZkClient.registerControllerAndIncrementControllerEpoch` (2.1) creates it with 0, then writes 1.
             let created = u32::from(blueprint.head.version.line() < (2, 1));
-            Some((u32::from(epoch.0).saturating_sub(created), json!(epoch.0)))
+            Some((epoch.0.saturating_sub(created), json!(epoch.0)))
         }
         Some(Znode::State(state, author)) => {
             let isr: Vec<u32> = state.isr.iter().map(|id| id.0).collect();
@@ -72,7 +72,7 @@ pub(super) fn znode(world: &World<'_>, blueprint: &Blueprint, path: &str) -> Res
             if state.recovery == models::metadata::Recovery::Recovering && !old {
                 fields["leader_recovery_state"] = json!(1);
             }
-            Some((u32::from(state.partition_epoch.0), fields))
+            Some((state.partition_epoch.0, fields))
         }
         Some(Znode::Broker(_)) => {
             let id = path

@@ -116,7 +116,7 @@ fn of_controllers(state: &State<'_>) -> Vec<Key> {
             .map(|(id, _)| id)
     };
     let highest = ids().map(|id| quorum::manager(state, id).member.epoch()).max();
-    let of_member = |id| quorum::of_member(state, id, highest.map_or(0, |epoch| epoch.0.into()));
+    let of_member = |id| quorum::of_member(state, id, highest.map_or(0, |epoch| epoch.0));
     ids()
         .map(|id| Key::of(Symptom::OfController(Key::of(of_member(id).keys()))))
         .collect()

@@ -223,7 +223,7 @@ impl Views {
         let mut described = Vec::with_capacity(slots.len());
         for (id, manager) in members {
             let node = state.world.config().roster().node(id);
-            let symptoms = quorum::of_member(state, id, highest.0.into());
+            let symptoms = quorum::of_member(state, id, highest.0);
             described.push((id, manager, node, self.both_sides(Kind::Member, node, symptoms.keys())));
         }
         for (one, manager, one_node, [first, _]) in &described {

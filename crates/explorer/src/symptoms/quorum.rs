@@ -45,20 +45,18 @@ pub fn manager<'w>(state: &State<'w>, id: NodeId) -> &'w RaftManager {
 }
 
 /// `highest` is the highest epoch of all members.
-pub fn of_member(state: &State<'_>, id: NodeId, highest: u16) -> Symptoms<OfMember> {
+pub fn of_member(state: &State<'_>, id: NodeId, highest: u32) -> Symptoms<OfMember> {
     let (RaftManager { member, log, .. }, mut found) = (manager(state, id), Symptoms::new());
     let roster = state.world.config().roster();
     found.add(OfMember::Role(discriminant(&member.role)));
     found.add_if(!roster.is_controller(id), OfMember::Observer);
-    found.add_some(Age::of(member.epoch().0.into(), highest), OfMember::OldEpoch);
+    found.add_some(Age::of(member.epoch().0, highest), OfMember::OldEpoch);
     found.add_if(member.state().voted.is_some(), OfMember::HasVoted);
     found.add_if(log.flushed() < log.end(), OfMember::UnflushedEntries);
     found.add_if(log.high_watermark() < log.end(), OfMember::UncommittedEntries);
     found.add_if(log.start().0 > 0, OfMember::HasSnapshot);
     if let Some(Value::QuorumController(controller)) = state.slot(Slot::QuorumController(id)) {
-        found.add_some(controller.active, |epoch| {
-            OfMember::Active(Age::of(epoch.0.into(), highest))
-        });
+        found.add_some(controller.active, |epoch| OfMember::Active(Age::of(epoch.0, highest)));
     }
     found
 }

@@ -84,7 +84,7 @@ pub enum Age {
 
 impl Age {
     /// Returns `None` if the epochs are equal.
-    pub fn of(epoch: u16, current: u16) -> Option<Self> {
+    pub fn of(epoch: u32, current: u32) -> Option<Self> {
         match epoch.abs_diff(current) {
             0 => None,
             1 => Some(Self::Previous),

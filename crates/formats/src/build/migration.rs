@@ -91,7 +91,7 @@ fn check_cluster(scenario: &Scenario, migration: &Migration, pace: TimeModel) ->
         )
     } else if scenario.brokers.contains(&migration.controller) {
         ("migration.controller", "the controller needs an id that no broker has")
-    } else if !(1..=u32::from(EPOCH_MAX)).contains(&migration.quorum_epoch) {
+    } else if !(1..=EPOCH_MAX).contains(&migration.quorum_epoch) {
         return Err(refuse(
             "migration.quorum_epoch",
             format!("the epoch must be from 1 to {EPOCH_MAX}"),

@@ -177,7 +177,7 @@ fn without_room(scenario: &Scenario, pace: TimeModel) -> Result<ClusterSetup, Re
         fetch_batches: FETCH_BATCHES,
         reads: Reads::default(),
         prelude: Default::default(),
-        is_earlier_model: scenario.earlier_model,
+        early_coordinator: coordination::rules(scenario)?.early_coordinator,
         disks: disks::of(scenario),
         idempotent: roster.idempotent(scenario),
         coordination,

@@ -9,8 +9,8 @@ use super::defaults::is_default;
 
 pub use models::terms::migration::{Mode, Phase, Step};
 
-/// The largest epoch that a scenario or an operator may set. Later elections must still fit into a controller epoch.
-pub const EPOCH_MAX: u16 = 30_000;
+/// The largest epoch that a scenario or an operator may set.
+pub const EPOCH_MAX: u32 = models::terms::ids::COUNTER_MAX - 1;
 
 /// The quorum that a cluster with ZooKeeper migrates to, and the steps of its operator.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

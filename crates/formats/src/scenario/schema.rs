@@ -277,6 +277,8 @@ pub enum Clock {
 }
 
 /// The limits of a run or a search. A run that reaches one before the end of its script has exit code 3.
+///
+/// A timed run also stops as INCONCLUSIVE when an offset, an epoch or the number of records reaches 2,000,000,000.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct Bounds {

@@ -109,7 +109,6 @@ impl From<ReplayMismatch> for Difference {
         match misfit {
             ReplayMismatch::NotEnabled { instead, .. } => Self::NotPossible { instead },
             ReplayMismatch::OtherChoices { asked } => Self::OtherChoices { asked },
-            ReplayMismatch::OtherDigest { now, effects, .. } => Self::OtherEffects { digest: now, effects },
         }
     }
 }

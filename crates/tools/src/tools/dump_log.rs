@@ -120,7 +120,7 @@ pub fn dump_damaged(
                 (batch.base, batch.last) = (batch.base + raise, batch.last + raise);
                 batch.records.iter_mut().for_each(|record| record.offset += raise);
             }
-            Some(Damage::Epoch) => batch.epoch += i32::from(Damage::EPOCH_RAISE),
+            Some(Damage::Epoch) => batch.epoch += Damage::EPOCH_RAISE.cast_signed(),
             Some(Damage::Body) | None => {}
         }
         lines.push(batch_line(&batch, position, damage_of(at) != Some(Damage::Body)));

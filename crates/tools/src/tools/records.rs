@@ -142,7 +142,7 @@ impl RecordForm {
     pub fn line(
         &self,
         time: i64,
-        (partition, offset, epoch): (PartitionIndex, i64, u16),
+        (partition, offset, epoch): (PartitionIndex, i64, u32),
         (key, value): (Option<&str>, &str),
     ) -> String {
         let parts = [

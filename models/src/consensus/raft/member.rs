@@ -184,7 +184,7 @@ impl Member {
     /// Replaces the disk with an empty one that has a new directory ID.
     pub fn wipe(&mut self) {
         self.file = File::default();
-        self.directory = Directory(self.directory.0 + 1);
+        self.directory = self.directory.next();
     }
 
     /// Handles a closed connection or a stopped process: drops the peer's waiting fetch, and gives up on the fetch in flight to it.

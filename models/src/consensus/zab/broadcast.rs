@@ -9,7 +9,7 @@ use crate::terms::members::{Epoch, NodeId, NodeSet};
 
 impl Side<'_> {
     /// Returns the end of the log that this server acknowledges.
-    fn acknowledged(&self, cx: &Context<'_>) -> u16 {
+    fn acknowledged(&self, cx: &Context<'_>) -> u32 {
         match cx.config().rules.log_before_ack.is_on() {
             true => self.log.flushed(),
             false => self.log.end(),
@@ -38,7 +38,7 @@ impl Side<'_> {
         let Role::Leading(leading) = &self.member.role else {
             return;
         };
-        let mut ends: Vec<u16> = leading.acks.values().copied().chain([own]).collect();
+        let mut ends: Vec<u32> = leading.acks.values().copied().chain([own]).collect();
         ends.resize(cx.config().nodes().len(), 0);
         ends.sort_unstable_by(|a, b| b.cmp(a));
         let reached = match cx.config().rules.quorum_of_acks.is_on() {
@@ -53,7 +53,7 @@ impl Side<'_> {
     }
 
     /// Advances the committed position, responds to clients, and announces the commit.
-    fn commit(&mut self, cx: &mut Context<'_>, end: u16) {
+    fn commit(&mut self, cx: &mut Context<'_>, end: u32) {
         let from = self.log.committed();
         let committed = self.log.commit(end).to_vec();
         if !committed.is_empty() {
@@ -84,7 +84,7 @@ pub fn on_write(mut at: Side<'_>, cx: &mut Context<'_>, content: Content) {
 }
 
 /// Handles the acknowledgement of the leader's history.
-pub fn on_new_leader_ack(mut at: Side<'_>, cx: &mut Context<'_>, from: NodeId, epoch: Epoch, end: u16) {
+pub fn on_new_leader_ack(mut at: Side<'_>, cx: &mut Context<'_>, from: NodeId, epoch: Epoch, end: u32) {
     let committed = at.log.committed();
     let Role::Leading(leading) = &mut at.member.role else {
         return;
@@ -100,7 +100,7 @@ pub fn on_new_leader_ack(mut at: Side<'_>, cx: &mut Context<'_>, from: NodeId, e
 }
 
 /// Appends a transaction from the leader. ZooKeeper: `Follower.processPacket`, `SyncRequestProcessor`.
-pub fn on_proposal(mut at: Side<'_>, cx: &mut Context<'_>, from: NodeId, position: u16, txn: &Txn) {
+pub fn on_proposal(mut at: Side<'_>, cx: &mut Context<'_>, from: NodeId, position: u32, txn: &Txn) {
     let follows = matches!(at.member.role, Role::Following { leader, phase: Phase::Broadcast | Phase::Logging } if leader == from);
     if !follows || txn.zxid.epoch != at.member.current() {
         return;
@@ -118,7 +118,7 @@ pub fn on_proposal(mut at: Side<'_>, cx: &mut Context<'_>, from: NodeId, positio
 }
 
 /// Handles the acknowledgement of a transaction.
-pub fn on_ack(mut at: Side<'_>, cx: &mut Context<'_>, from: NodeId, epoch: Epoch, end: u16) {
+pub fn on_ack(mut at: Side<'_>, cx: &mut Context<'_>, from: NodeId, epoch: Epoch, end: u32) {
     let Role::Leading(leading) = &mut at.member.role else {
         return;
     };
@@ -131,7 +131,7 @@ pub fn on_ack(mut at: Side<'_>, cx: &mut Context<'_>, from: NodeId, epoch: Epoch
 }
 
 /// Commits up to the position that the leader announced.
-pub fn on_commit(mut at: Side<'_>, cx: &mut Context<'_>, from: NodeId, epoch: Epoch, end: u16) {
+pub fn on_commit(mut at: Side<'_>, cx: &mut Context<'_>, from: NodeId, epoch: Epoch, end: u32) {
     let follows = matches!(at.member.role, Role::Following { leader, phase: Phase::Broadcast } if leader == from);
     if follows && epoch == at.member.current() {
         at.commit(cx, end);

@@ -243,7 +243,7 @@ pub fn on_sync(mut at: Side<'_>, cx: &mut Context<'_>, from: NodeId, epoch: Epoc
             cx.announce(Fact::Truncated(end, at.log.committed()));
             at.log.truncate(end);
         }
-        for txn in history.iter().skip(usize::from(end)) {
+        for txn in history.iter().skip(end as usize) {
             at.log.append(txn.clone());
         }
     }

@@ -17,9 +17,9 @@ pub enum Fact {
     /// A quorum has the leader's history. It starts serving this epoch with these transactions.
     Established(Epoch, Vec<Txn>),
     /// Committed these transactions in this epoch, starting at this position.
-    Committed(Epoch, u16, Vec<Txn>),
+    Committed(Epoch, u32, Vec<Txn>),
     /// Truncated its log. Holds the new number of transactions, and the number committed before.
-    Truncated(u16, u16),
+    Truncated(u32, u32),
     /// Lost transactions or files from its disk.
     LostTail,
     /// The client read the tree, which consists of these transactions.
@@ -60,7 +60,7 @@ pub struct Ledger {
     /// Committed transactions, in order.
     pub committed: Vec<Committed>,
     /// Number of transactions in the last tree that the client saw.
-    pub seen: u16,
+    pub seen: u32,
 }
 
 impl Ledger {
@@ -72,7 +72,7 @@ impl Ledger {
                 *accepted = accepted.with(node);
             }
             Fact::Committed(epoch, from, list) => {
-                for (at, txn) in (usize::from(*from)..).zip(list) {
+                for (at, txn) in (*from as usize..).zip(list) {
                     if at == self.committed.len() {
                         self.committed.push(Committed {
                             txn: txn.clone(),
@@ -81,7 +81,7 @@ impl Ledger {
                     }
                 }
             }
-            Fact::Shown(tree) | Fact::Answered(_, tree) => self.seen = tree.len() as u16,
+            Fact::Shown(tree) | Fact::Answered(_, tree) => self.seen = tree.len() as u32,
             Fact::Established(..) | Fact::Truncated(..) | Fact::LostTail => {}
         }
     }

@@ -36,7 +36,7 @@ pub struct Leading {
     /// Followers that were sent the history.
     pub synced: NodeSet,
     /// Acknowledged end of the log of each follower that has the history.
-    pub acks: BTreeMap<NodeId, u16>,
+    pub acks: BTreeMap<NodeId, u32>,
     pub stage: Stage,
 }
 
@@ -168,7 +168,7 @@ impl Leading {
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
 pub struct Log {
     txns: Journal<Txn>,
-    committed: u16,
+    committed: u32,
 }
 
 impl Log {
@@ -177,23 +177,23 @@ impl Log {
     }
 
     /// Returns the number of transactions.
-    pub fn end(&self) -> u16 {
-        self.txns().len() as u16
+    pub fn end(&self) -> u32 {
+        self.txns().len() as u32
     }
 
     /// Returns the number of flushed transactions.
-    pub fn flushed(&self) -> u16 {
-        self.txns.durable() as u16
+    pub fn flushed(&self) -> u32 {
+        self.txns.durable() as u32
     }
 
     /// Returns the number of committed transactions, as far as this server has learned.
-    pub fn committed(&self) -> u16 {
+    pub fn committed(&self) -> u32 {
         self.committed
     }
 
     /// Returns the transactions that make up the tree on this server, which are the committed ones.
     pub fn tree(&self) -> &[Txn] {
-        &self.txns()[..usize::from(self.committed)]
+        &self.txns()[..self.committed as usize]
     }
 
     /// Returns the zxid of the last transaction.
@@ -202,10 +202,10 @@ impl Log {
     }
 
     /// Advances the committed position, and returns the newly committed transactions.
-    pub fn commit(&mut self, end: u16) -> &[Txn] {
+    pub fn commit(&mut self, end: u32) -> &[Txn] {
         let before = self.committed;
         self.committed = end.min(self.end()).max(before);
-        &self.txns.entries()[usize::from(before)..usize::from(self.committed)]
+        &self.txns.entries()[before as usize..self.committed as usize]
     }
 
     /// Appends a transaction without flushing it.
@@ -214,13 +214,13 @@ impl Log {
     }
 
     /// Returns the position where this log and `history` diverge.
-    pub fn parting(&self, history: &[Txn]) -> u16 {
-        self.txns().iter().zip(history).take_while(|(a, b)| a == b).count() as u16
+    pub fn parting(&self, history: &[Txn]) -> u32 {
+        self.txns().iter().zip(history).take_while(|(a, b)| a == b).count() as u32
     }
 
     /// Keeps the first `end` transactions.
-    pub fn truncate(&mut self, end: u16) {
-        self.txns.truncate(usize::from(end));
+    pub fn truncate(&mut self, end: u32) {
+        self.txns.truncate(end as usize);
         self.committed = self.committed.min(end);
     }
 

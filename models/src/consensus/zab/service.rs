@@ -98,9 +98,9 @@ pub fn on_forwarded(at: Side<'_>, cx: &mut Context<'_>, from: NodeId, client: No
 
 impl Side<'_> {
     /// Responds to clients whose writes were applied from position `from` on. ZooKeeper: `FinalRequestProcessor`.
-    pub(super) fn answer(&mut self, cx: &mut Context<'_>, from: u16) {
+    pub(super) fn answer(&mut self, cx: &mut Context<'_>, from: u32) {
         let waiting = &mut self.member.service.waiting;
-        for (at, txn) in self.log.tree().iter().enumerate().skip(usize::from(from)) {
+        for (at, txn) in self.log.tree().iter().enumerate().skip(from as usize) {
             if let Some(place) = waiting.iter().position(|(_, content)| *content == txn.content) {
                 let (client, content) = waiting.remove(place);
                 cx.send(client, Msg::Written(content, self.log.tree()[..=at].to_vec()));

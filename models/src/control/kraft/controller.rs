@@ -291,12 +291,10 @@ impl ControllerSide<'_> {
     /// Whether the registration of an earlier process can replace a newer one. Kafka cannot tell which of two incarnation ids is
     /// the newer, so only a session protects a registration (the finding `late-registration`).
     ///
-    /// Differs from Kafka: in a timed run, with a quorum of controllers and in a migration, the controller ignores the
-    /// registration of an earlier process of a broker. This hides `late-registration` there, which a search with a single
-    /// controller shows.
+    /// Differs from Kafka: with a quorum of controllers and in a migration, the controller ignores the registration of an
+    /// earlier process of a broker. This hides `late-registration` there, which a single controller shows.
     fn accepts_late_registration(&self, cx: &Context<'_>) -> bool {
-        let config = cx.config();
-        config.is_detailed_search() && config.has_single_controller() && !self.rules(cx).registration_order().is_on()
+        cx.config().has_single_controller() && !self.rules(cx).registration_order().is_on()
     }
 
     fn session_is_valid(&self, cx: &Context<'_>, id: BrokerId, known: Option<Registration>) -> bool {

@@ -333,11 +333,11 @@ impl ControllerSide<'_> {
 
     /// Notes the members of a cleared ELR, because `ReplicationControlManager.removeTopicElrs` does not update its index.
     ///
-    /// Differs from Kafka: only a search with a single controller leaves the members of a cleared ELR in the index
+    /// Differs from Kafka: only a single controller leaves the members of a cleared ELR in the index
     /// `brokersToElrs`, and it drops them with their topic. Elsewhere, this can hide an election at the next unclean
     /// registration of such a member. By Kafka's source, that registration fails if the topic was deleted.
     fn leave_in_elr_index(&mut self, cx: &Context<'_>, partition: Partition, elr: &[BrokerId]) {
-        if cx.config().is_detailed_search() && cx.config().has_single_controller() {
+        if cx.config().has_single_controller() {
             let index = &mut self.controller.stale_elr_index;
             index.extend(elr.iter().map(|id| (*id, partition)));
             index.sort_unstable();

@@ -177,7 +177,7 @@ impl ZooKeeperSide<'_> {
                 return reply(cx, id, ZkResponse::NotElected);
             }
             // The broker was elected before, but the response was lost. Kafka repeats the write, and `checkControllerAndEpoch`
-            // recognises the broker's own election. Stored traces of an ensemble can lack that rule.
+            // recognises the broker's own election. A scenario can switch that rule off.
             Some(_) if cx.config().ensemble.is_some() && !cx.config().rules(id).elected_controller_starts().is_on() => {
                 return reply(cx, id, ZkResponse::NotElected);
             }

@@ -59,7 +59,7 @@ impl Consumer {
             let is_position = self.offset(partition).is_some_and(|own| i64::from(own.0) == *offset);
             let epoch = cursors.get(partition).and_then(|cursor| cursor.epoch);
             let committed = Committed {
-                leader_epoch: epoch.filter(|_| is_position).map(|epoch| epoch.0.into()),
+                leader_epoch: epoch.filter(|_| is_position).map(LeaderEpoch::signed),
                 ..Committed::at(*offset)
             };
             (partition.clone(), committed)

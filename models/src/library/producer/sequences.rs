@@ -8,6 +8,9 @@ use crate::coordinator::txn::Producer;
 use crate::state::sender::{Batch, Sender, Sequences};
 use crate::terms::{Code, Partition, Stamp};
 
+/// The distance between the producer ids of one client. The first ids of all clients are below it.
+const PRODUCER_ID_STRIDE: i64 = 1 << 24;
+
 impl Sender {
     /// Returns the stamps of the numbered batches of a partition without a result. Kafka: `inflightBatchesBySequence`.
     fn tracked(&self, partition: Partition) -> impl Iterator<Item = Stamp> + '_ {
@@ -29,6 +32,20 @@ impl Sender {
 
     fn sequences_of(&self, partition: Partition) -> Sequences {
         self.sequences.get(&partition).copied().unwrap_or_default()
+    }
+
+    /// Returns the next id of a producer that has used all its epochs. Kafka: `TransactionManager.resetIdempotentProducerId`.
+    ///
+    /// Differs from Kafka: an idempotent `KafkaProducer` that has used all its epochs gets its next producer id at once. The
+    /// Java client asks a broker, which only delays the next batch.
+    fn take_new_id(&mut self, exhausted: Producer) -> Producer {
+        let mut sequences = mem::take(&mut self.sequences);
+        sequences.retain(|partition, _| self.has_tracked(*partition));
+        self.sequences = sequences;
+        Producer {
+            id: exhausted.id + PRODUCER_ID_STRIDE,
+            epoch: 0,
+        }
     }
 
     /// Numbers the batches of a partition from 0 on. Kafka: `TxnPartitionEntry.startSequencesAtBeginning`.
@@ -160,15 +177,17 @@ impl Turn<'_, '_> {
             own.unresolved = None;
             self.to_renumber.extend((own.acked != own.next).then_some(partition));
         }
-        let Some(Producer { id, epoch }) = self.own.producer.filter(|_| !self.to_renumber.is_empty()) else {
+        let Some(producer) = self.own.producer.filter(|_| !self.to_renumber.is_empty()) else {
             return;
         };
-        // Differs from Kafka: an idempotent `KafkaProducer` that has exhausted its epochs uses the last one again. The
-        // Java client takes a new producer id.
-        let epoch = epoch.saturating_add(1);
-        self.own.producer = Some(Producer { id, epoch });
+
+        let next = match producer.epoch.checked_add(1) {
+            Some(epoch) => Producer { epoch, ..producer },
+            None => self.own.take_new_id(producer),
+        };
+        self.own.producer = Some(next);
         for partition in mem::take(&mut self.to_renumber) {
-            self.own.renumber(partition, Producer { id, epoch });
+            self.own.renumber(partition, next);
         }
     }
 }
@@ -185,4 +204,24 @@ fn give_number(batch: &mut Batch, producer: Producer, sequences: &mut Sequences)
 /// Returns the sequence number after the last record of a batch.
 fn end(batch: &Batch, stamp: Stamp) -> i32 {
     stamp.sequence + batch.records.len() as i32
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Partition, Producer, Sender, Sequences};
+    use crate::terms::TopicIndex;
+
+    #[test]
+    fn a_new_producer_id_starts_its_sequences_again() {
+        let mut sender = Sender::new(TopicIndex(0), 0, Some(7));
+        let idle = Sequences {
+            next: 5,
+            ..Sequences::default()
+        };
+        sender.sequences.insert(Partition(0), idle);
+
+        let next = sender.take_new_id(Producer { id: 7, epoch: i16::MAX });
+        assert!(next.id > 7 && next.epoch == 0);
+        assert_eq!(sender.sequences_of(Partition(0)).next, 0);
+    }
 }

@@ -82,8 +82,7 @@ fn add_fault(event: Event, fault: Fault, complete: &dyn Fn(Offer<Kafka>) -> Offe
 
 /// Halts a broker, and fills all its log directories.
 fn fill(config: &Config, offer: Offer<Kafka>, id: BrokerId) -> Offer<Kafka> {
-    let filled = (0..config.disks.directories).filter(|_| !config.is_earlier_model);
-    filled.fold(end(config, offer, id, End::Kill), |offer, index| {
+    (0..config.disks.directories).fold(end(config, offer, id, End::Kill), |offer, index| {
         disks::with_steps(
             config,
             offer,
@@ -156,11 +155,10 @@ fn stops_while_loading(config: &Config, id: BrokerId, life: &Life) -> bool {
 /// Whether a broker that has not been unfenced yet ends without a clean shutdown marker when it is stopped.
 /// `BrokerServer.shutdown` returns at once until `BrokerServer.startup` has ended.
 ///
-/// Differs from Kafka: in a timed run, with a quorum of controllers and in a migration, a broker that is stopped before it is
-/// unfenced shuts down cleanly. Kafka's process ends as if it were killed. This can hide a loss from a scenario that has the
-/// fault `stop`, but not `kill`.
+/// Differs from Kafka: in a migration, a KRaft broker that is stopped before it is unfenced shuts down cleanly. Kafka's process
+/// ends as if it were killed. This can hide a loss from a scenario that has the fault `stop`, but not `kill`.
 fn stops_uncleanly_during_start(config: &Config) -> bool {
-    config.is_detailed_search() && config.has_single_controller()
+    !config.has_zookeeper()
 }
 
 fn start(config: &Config, id: BrokerId, life: &Life) -> Offer<Kafka> {
@@ -201,7 +199,7 @@ fn start(config: &Config, id: BrokerId, life: &Life) -> Offer<Kafka> {
 /// Adds what the restart of a KRaft broker means to the other nodes.
 fn with_restart_steps(config: &Config, mut offer: Offer<Kafka>, id: BrokerId) -> Offer<Kafka> {
     // The new process listens on the same queues, but in Kafka a response goes to the connection of its request.
-    for partition in config.hosted(id).filter(|_| !config.is_earlier_model) {
+    for partition in config.hosted(id) {
         let hosts = &config.placed(partition).hosts;
         for other in config
             .broker_ids()

@@ -87,7 +87,7 @@ pub(super) fn of_life(config: &Config, id: BrokerId, life: &Life, out: &mut Offe
 
 #[inline(never)]
 fn of_disks(config: &Config, id: BrokerId, life: &Life, out: &mut Offers<'_>) {
-    if config.faults.left(Fault::Damage) == Budget::Unlimited || config.is_earlier_model {
+    if config.faults.left(Fault::Damage) == Budget::Unlimited {
         return;
     }
     let mut add = |spends: Option<Fault>, event| {

@@ -19,7 +19,7 @@ pub(super) fn of_status(config: &Config, status: &MigrationStatus, out: &mut Off
     }
 
     let next = status.next_step(config).filter(|step| !status.delays(*step));
-    let may_fail_over = status.has_quorum && status.failovers < config.migration().failovers;
+    let may_fail_over = status.has_quorum && status.failovers < config.migration().failovers.into();
     let commands = [
         next.map(MigrationCommand::Planned),
         may_fail_over.then_some(MigrationCommand::FailOver),

@@ -36,7 +36,7 @@ pub(super) fn damage(segment: &Path, offset: i64, damage: Damage) -> io::Result<
         }
         Damage::Epoch => {
             let at = batch.start + EPOCH_AT;
-            let raised = i32::from_be_bytes(field(&bytes, at)) + i32::from(Damage::EPOCH_RAISE);
+            let raised = i32::from_be_bytes(field(&bytes, at)) + Damage::EPOCH_RAISE.cast_signed();
             overwrite(segment, at, &raised.to_be_bytes())
         }
         Damage::Torn => truncate(segment, Cut::Inside, offset),

@@ -14,7 +14,7 @@ struct Leader<'l> {
     replica: &'l Replica,
     leadership: &'l Leadership,
     /// Whether the controller has elected it, and how many later leader epochs it has missed.
-    mandate: (bool, u16),
+    mandate: (bool, u32),
 }
 
 impl Leader<'_> {

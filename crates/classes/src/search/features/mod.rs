@@ -130,7 +130,7 @@ impl<'v> View<'v> {
         let Some(replica) = self.cluster.replica(id, self.partition).filter(|_| decisions > 0) else {
             return;
         };
-        let news = usize::from(self.state.partition_epoch.0.saturating_sub(replica.partition_epoch.0));
+        let news = self.state.partition_epoch.0.saturating_sub(replica.partition_epoch.0) as usize;
         let outdated = decisions.saturating_sub(news);
         let isr = replica.leadership.as_ref().map(|leadership| leadership.isr.len());
         let relation = (news.min(2), outdated.min(2), isr, self.state.leader == Some(id));
@@ -190,7 +190,7 @@ impl<'v> View<'v> {
             .is_none_or(|last| records.contains(&last) || is_deleted(&last))
     }
 
-    fn epochs_behind(&self, replica: &Replica) -> u16 {
+    fn epochs_behind(&self, replica: &Replica) -> u32 {
         self.state.leader_epoch.0.saturating_sub(replica.leader_epoch.0).min(2)
     }
 }

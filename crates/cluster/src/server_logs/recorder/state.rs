@@ -52,9 +52,9 @@ pub(super) struct Role {
 pub(super) struct Member {
     pub(super) is_up: bool,
     pub(super) leader: Option<BrokerId>,
-    pub(super) epoch: u8,
+    pub(super) epoch: u32,
     /// The epoch in which it is the active controller.
-    pub(super) active: Option<u8>,
+    pub(super) active: Option<u32>,
 }
 
 #[derive(Clone, Debug, Default)]

@@ -90,7 +90,7 @@ impl Writer<'_> {
         }
     }
 
-    fn quorum_state(&mut self, epoch: u8, leader: Option<BrokerId>) {
+    fn quorum_state(&mut self, epoch: u32, leader: Option<BrokerId>) {
         let id = self.node;
         let state = match leader {
             Some(leader) if leader == id => format!("Leader(localId={id}, epoch={epoch})"),

@@ -188,7 +188,7 @@ impl Writer<'_> {
             "starts at leader epoch {} from offset {} with high watermark {}",
             state.leader_epoch.0, change.end, change.high_watermark
         );
-        let previous = change.previous.map_or(-1, |(_, epoch)| i32::from(epoch.0));
+        let previous = change.previous.map_or(-1, |(_, epoch)| epoch.signed());
         let [isr, adding, removing] = [&state.isr, &state.adding, &state.removing].map(|ids| comma_list(ids));
         match state.leader == Some(self.node) {
             true => format!(

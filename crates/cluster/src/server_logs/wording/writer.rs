@@ -96,7 +96,7 @@ pub(super) fn topic_id(topic: TopicIndex) -> TopicId {
 }
 
 /// Returns an id of 22 letters for a life of a broker.
-pub(super) fn incarnation(broker: BrokerId, epoch: u16) -> DirectoryId {
+pub(super) fn incarnation(broker: BrokerId, epoch: u32) -> DirectoryId {
     let number = u128::from(broker.0) << 16 | u128::from(epoch);
     DirectoryId((number + 1).wrapping_mul(0x9e37_79b9_7f4a_7c15_f39c_c060_5ced_c835))
 }

@@ -11,7 +11,7 @@ use crate::server_logs::event::ZooKeeperEvent;
 const CONTROLLER: &str = "kafka.controller.KafkaController";
 
 impl Writer<'_> {
-    pub(super) fn zookeeper(&mut self, epoch: u16, event: &ZooKeeperEvent) {
+    pub(super) fn zookeeper(&mut self, epoch: u32, event: &ZooKeeperEvent) {
         let id = self.node;
         match event {
             ZooKeeperEvent::Elected => self.kafka_controller(&format!(
@@ -50,7 +50,7 @@ impl Writer<'_> {
         self.info(CONTROLLER, &format!("[Controller id={}] {message}", self.node));
     }
 
-    fn changed(&mut self, epoch: u16, partition: Partition, [old, new]: &[PartitionState; 2]) {
+    fn changed(&mut self, epoch: u32, partition: Partition, [old, new]: &[PartitionState; 2]) {
         let removed = old.isr.iter().find(|id| !new.isr.contains(id)).or(old.leader.as_ref());
         let is_removal = new.leader.is_none() || new.leader == old.leader && new.isr.len() < old.isr.len();
         let Some(removed) = removed.filter(|_| is_removal) else {
@@ -76,7 +76,7 @@ impl Writer<'_> {
         self.info(STATE_CHANGES, &message);
     }
 
-    fn online(&mut self, epoch: u16, partition: Partition, from: &str, state: &PartitionState) {
+    fn online(&mut self, epoch: u32, partition: Partition, from: &str, state: &PartitionState) {
         let with_epoch = |id: &BrokerId| format!("BrokerState(brokerId={id}, brokerEpoch=-1)");
         let with_epochs: Vec<String> = state.isr.iter().map(with_epoch).collect();
         let isr = match self.is_from(3, 5) {

@@ -31,12 +31,15 @@ pub fn heading(outcomes: &[Outcome], scenario: &Scenario) -> Vec<Line> {
 
 /// Describes a play that ended before its script, or that reached the maximum number of steps.
 pub fn cut_short(played: &Played) -> Option<String> {
-    let is_whole = played.not_played == 0 && played.ended != Ended::TooLong;
+    let is_whole = played.not_played == 0 && !matches!(played.ended, Ended::TooLong | Ended::Exhausted(_));
     if is_whole {
         return None;
     }
     let steps = counted(played.decisions.len(), "step");
-    let sentence = format!("stopped after {steps} at {}", seconds(played.time));
+    let mut sentence = format!("stopped after {steps} at {}", seconds(played.time));
+    if let Ended::Exhausted(counter) = played.ended {
+        sentence += &format!(", because {}", counter.reached_limit());
+    }
     Some(match played.not_played {
         0 => sentence,
         left => format!("{sentence}, {} of the script not played", counted(left, "event")),

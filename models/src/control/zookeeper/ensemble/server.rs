@@ -248,9 +248,9 @@ impl ServerSide<'_> {
 
     /// Applies newly committed transactions to this server's tree. The first server that commits a transaction also applies it to the
     /// reference tree.
-    fn committed(&mut self, cx: &mut Context<'_>, from: u16, list: &[Txn], waiting: &[Content]) {
+    fn committed(&mut self, cx: &mut Context<'_>, from: u32, list: &[Txn], waiting: &[Content]) {
         let known = self.agreed.0.committed.len();
-        for (at, txn) in (usize::from(from)..).zip(list) {
+        for (at, txn) in ((from as usize)..).zip(list) {
             let Content::Order(order) = &txn.content else {
                 panic!("a cluster writes orders, not {txn}")
             };
