@@ -180,6 +180,13 @@ fn docker_stop_waits_for_the_end_and_a_signal_does_not() {
 }
 
 #[test]
+fn a_broker_that_is_killed_during_a_pause_registers_with_a_quorum_again() {
+    let faults = "docker pause kafka2\ndocker kill kafka2\ndocker start kafka2";
+    let notes = format!("{CREATE}\n{faults}\nsleep 30\nkafka-topics --describe --topic t");
+    check(&run_with_quorum(&notes), 0, &["Isr: 1,2,3"]);
+}
+
+#[test]
 fn docker_kills_a_broker_that_cannot_shut_down() {
     for (flag, seconds) in [("", 10), ("-t 30", 30)] {
         let lost = "docker kill controller-101 controller-102\nsleep 1";

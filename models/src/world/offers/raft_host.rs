@@ -173,6 +173,14 @@ pub(super) fn end_member(config: &Config, offer: Offer<Kafka>, member: NodeId, h
             }
         }
     }
+    // A pause holds a broker's own requests, and ends with its process.
+    for slot in roster
+        .broker(member)
+        .into_iter()
+        .flat_map(|broker| outbound(config, broker))
+    {
+        offer = offer.op(slot, Op::Release(Hold::Pause));
+    }
     for other in roster.members().filter(|other| *other != member) {
         offer = offer.op(Slot::RaftManager(other), Op::Mark(Mark::Dead(member)));
     }
