@@ -279,12 +279,16 @@ fn a_late_commit_keeps_its_excuse_when_the_new_leader_commits_another_record() {
         assert!(excuse(1).is_some(), "{choice:?}");
         assert_eq!(excuse(2), None, "{choice:?}");
     }
-    let later = |minimum| {
-        let bench = elected(minimum, Choice::LastKnown).told(broker(3), by_new_leader());
-        bench.commits_first(1, 0, 1).excuse_of_m1()
-    };
-    assert!(later(1).is_some());
-    assert_eq!(later(2), None);
+
+    // Without an ELR, the election is a clean one. The new leader commits first here.
+    for choice in [Choice::LastKnown, Choice::Clean] {
+        let excuse = |minimum| {
+            let bench = elected(minimum, choice).told(broker(3), by_new_leader());
+            bench.commits_first(1, 0, 1).excuse_of_m1()
+        };
+        assert!(excuse(1).is_some(), "{choice:?}");
+        assert_eq!(excuse(2), None, "{choice:?}");
+    }
 }
 
 /// One copy is promised, but a higher minimum has kept broker 2 in the ELR after the last leader has left it.

@@ -67,26 +67,36 @@ pub(super) struct Decision<'d> {
     pub(super) brokers: u8,
 }
 
-/// The failures at an election of the last known leader. They decide about the records that a deposed leader commits afterwards.
+/// The failures at the election of a leader that has lost a record which is not committed yet. They decide about that record if a
+/// deposed leader commits it afterwards.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
-struct LastKnownElection {
+struct LossyElection {
     leader: BrokerId,
     epoch: LeaderEpoch,
-    crashed: BTreeSet<BrokerId>,
+    /// The brokers with an unclean shutdown. They count only if the last known leader was elected, and are `None` otherwise.
+    crashed: Option<BTreeSet<BrokerId>>,
     /// The losses of records that were not committed yet.
     lost: BTreeSet<(Offset, RecordId, BrokerId)>,
     /// Before the first commit, only the replicas that a leader counts have a promised copy.
     precedes_commits: bool,
 }
 
-impl LastKnownElection {
+impl LossyElection {
     /// Returns the excuse that a record would have got if it had been committed just before this election.
     fn excuse(&self, quorum: &[BrokerId], stored: Stored, promised: u8) -> Option<Excuse> {
         let has_lost = |id: &BrokerId| quorum.contains(id) && self.lost.contains(&(stored.offset, stored.record, *id));
+        if !has_lost(&self.leader) {
+            return None;
+        }
+        let Some(crashed) = &self.crashed else {
+            let lost_by = quorum.iter().copied().filter(has_lost).collect();
+            return destroyed(&Copies { promised, lost_by });
+        };
+
         let has_copy = |id: &&BrokerId| !self.precedes_commits || quorum.contains(id);
-        let only_lost = quorum.iter().filter(|id| has_lost(id) && !self.crashed.contains(id));
-        let crashed = (self.crashed.iter().filter(has_copy).count() + only_lost.count()) as u8;
-        (has_lost(&self.leader) && crashed >= promised).then_some(Excuse::UncleanShutdowns {
+        let only_lost = quorum.iter().filter(|id| has_lost(id) && !crashed.contains(id));
+        let crashed = (crashed.iter().filter(has_copy).count() + only_lost.count()) as u8;
+        (crashed >= promised).then_some(Excuse::UncleanShutdowns {
             crashed,
             promised,
             leader: self.leader,
@@ -114,8 +124,8 @@ pub(super) struct Failures {
     forfeited: BTreeMap<(Offset, RecordId), Excuse>,
     /// The leader epoch of the latest unclean election.
     unclean_epoch: Option<LeaderEpoch>,
-    /// The elections of a last known leader that had lost a record which a deposed leader may still commit.
-    last_known_elections: Vec<LastKnownElection>,
+    /// The elections of a leader that had lost a record which a deposed leader may still commit.
+    lossy_elections: Vec<LossyElection>,
     /// The `min.insync.replicas` and the number of replicas that an operator has asked for. A leader may not know them yet.
     asked_minimum: Option<u8>,
     asked_replicas: Option<u8>,
@@ -231,7 +241,7 @@ impl Failures {
         match elected_uncleanly {
             Some((leader, epoch, Choice::LastKnown)) => {
                 self.elect_last_known(promises, leader);
-                self.keep_election(promises, (leader, epoch), decision.brokers);
+                self.keep_election(promises, (leader, epoch, Choice::LastKnown), decision.brokers);
             }
             // A balanced recovery promises as much as a clean election, so it excuses nothing.
             Some((.., Choice::BestLog)) | None => {}
@@ -251,6 +261,9 @@ impl Failures {
                 self.restore(promises, *broker);
             }
             self.crashed.extend(self.restarting.get(broker));
+        }
+        if let Some(election @ (.., Choice::Clean | Choice::BestLog)) = decision.election {
+            self.keep_election(promises, election, decision.brokers);
         }
         if decision.can_lose_data {
             self.left_last.extend(before);
@@ -352,10 +365,7 @@ impl Failures {
         stored: Stored,
         promised: u8,
     ) -> Option<Excuse> {
-        let mut later = self
-            .last_known_elections
-            .iter()
-            .filter(|election| epoch < election.epoch);
+        let mut later = self.lossy_elections.iter().filter(|election| epoch < election.epoch);
         let is_overruled = self.unclean_epoch.is_some_and(|unclean| epoch < unclean);
         later
             .find_map(|election| election.excuse(quorum, stored, promised))
@@ -366,7 +376,7 @@ impl Failures {
     pub(super) fn forget(&mut self, below: Offset) {
         self.forfeited.retain(|(offset, _), _| *offset >= below);
         self.unnoticed.retain(|(_, stored)| stored.offset >= below);
-        self.last_known_elections
+        self.lossy_elections
             .retain(|election| election.lost.iter().any(|(offset, ..)| *offset >= below));
     }
 
@@ -451,9 +461,14 @@ impl Failures {
         }
     }
 
-    /// Keeps the failures at the election of a last known leader, but only if a late commit can need them. Otherwise they would
+    /// Keeps the failures at an election, but only if a late commit can need them. Otherwise they would
     /// distinguish equivalent states.
-    fn keep_election(&mut self, promises: &Promises, (leader, epoch): (BrokerId, LeaderEpoch), brokers: u8) {
+    fn keep_election(
+        &mut self,
+        promises: &Promises,
+        (leader, epoch, choice): (BrokerId, LeaderEpoch, Choice),
+        brokers: u8,
+    ) {
         let mut lost = promises.lost_early.clone();
         lost.retain(|(offset, record, _)| promises.committed_at(*offset).is_none_or(|own| own.record != *record));
         let mut failed = self.crashed.clone();
@@ -463,10 +478,10 @@ impl Failures {
         // A deposed leader is a broker whose process has not ended.
         failed.extend(self.restarting.iter().copied());
         if is_needed && failed.len() < usize::from(brokers) {
-            self.last_known_elections.push(LastKnownElection {
+            self.lossy_elections.push(LossyElection {
                 leader,
                 epoch,
-                crashed: self.crashed.clone(),
+                crashed: (choice == Choice::LastKnown).then(|| self.crashed.clone()),
                 lost,
                 precedes_commits: promises.committed.is_empty(),
             });
