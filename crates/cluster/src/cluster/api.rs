@@ -63,6 +63,8 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
 
     /// Starts, stops or suspends the process of a node. Returns false if that is not possible now.
     pub fn change(&mut self, node: NodeId, change: ProcessChange) -> bool {
+        // A pause or its end changes nothing that the cluster shows at once, so it would still count as settled.
+        self.disturb();
         processes::change_process(self, node, change)
     }
 
@@ -360,6 +362,7 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
 
     /// Injects a fault, or another event of the environment. Returns false if it is not possible.
     pub fn inject(&mut self, event: Event) -> bool {
+        self.disturb();
         Driver::inject(self, event)
     }
 
