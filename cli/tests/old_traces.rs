@@ -329,3 +329,23 @@ fn earlier_model_has_no_effect_and_is_not_written_again() {
     }
     assert!(!folder.read("out/t-renewed.trace.ron").contains("earlier_model"));
 }
+
+/// In these traces a broker goes on fetching during its controlled shutdown, which Kafka's brokers do not.
+#[test]
+fn a_timed_trace_that_no_longer_reproduces_is_renewed_by_its_script() {
+    for stored in ["d99ada6/clock-kraft.trace.ron", "faf5ab7e/timed.trace.ron"] {
+        let folder = Folder::new();
+        folder.write(
+            "t.trace.ron",
+            std::fs::read(root().join("stored/traces").join(stored)).unwrap(),
+        );
+
+        let refused = folder.line("replay t.trace.ron");
+        assert_eq!(refused.code, 5);
+        assert!(refused.stderr.contains("t.trace.ron --renew"), "{}", refused.stderr);
+
+        let renewed = folder.line("replay t.trace.ron --renew");
+        assert_eq!(renewed.code, 0, "{}", renewed.stdout);
+        assert_eq!(folder.line("replay out/t-renewed.trace.ron").code, 0);
+    }
+}

@@ -95,7 +95,7 @@ Examples:
 
 A trace reproduces if this build can take its steps and finds the recorded violation. If only details differ, one line \
 says so. Otherwise `replay` prints the recorded steps from the first difference on, and the exit code is 5. `--renew` \
-then searches for the same violation with this build, and writes a new trace.")]
+then searches for the same violation with this build, or runs the script of a timed trace again, and writes a new trace.")]
 pub struct Replay {
     /// Trace or steps: a file, the name or ticket of a bug, or - for standard input.
     pub trace: String,

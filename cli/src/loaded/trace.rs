@@ -143,11 +143,12 @@ impl LoadedTrace {
     fn remedy(&self) -> Option<String> {
         let given = quoted(&self.given);
         let is_unclaimed = matches!(self.reach.parting, Some(Parting::Unclaimed(_)));
-        // A search needs a trace without a clock.
-        if self.given == "-" || self.trace.pace() == TimeModel::Clock && !is_unclaimed {
+        let is_timed = self.trace.pace() == TimeModel::Clock;
+        // A timed trace is renewed by its script, and only a trace without a clock by a search.
+        if self.given == "-" || is_timed && !is_unclaimed && self.trace.scenario.script.is_empty() {
             return None;
         }
-        if is_unclaimed || self.trace.header.violated.is_some() {
+        if is_timed || is_unclaimed || self.trace.header.violated.is_some() {
             return Some(format!("sim replay {given} --renew"));
         }
         Some(format!(

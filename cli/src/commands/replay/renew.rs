@@ -1,9 +1,10 @@
-//! `sim replay --renew`: records a trace again with this build, or searches for its violation if it no longer reproduces.
+//! `sim replay --renew`: records a trace again with this build, or looks for its claim in another run if it no longer reproduces.
 
 use checker::explore::{Found, Plan, SamplerKind, explore_from};
 use checker::shrink::Shrinker;
 use models::config::TimeModel;
 use models::state::slots::Value;
+use sim_cluster::play::{Options, Until, play};
 use sim_diagnosis::answer::{SearchEnd, SearchGoal};
 use sim_formats::build::{ClusterSetup, build, names};
 use sim_formats::scenario::schema::{Expectation, Scenario};
@@ -37,19 +38,22 @@ pub fn run(call: &mut Call<'_>, opened: &LoadedTrace) -> CommandResult {
         return Ok(Exit::Expected);
     }
     let Some(renewed) = opened.trace.renewed(&opened.built, &opened.reach) else {
-        return search(call, opened);
+        return match opened.trace.pace() {
+            TimeModel::Clock => run_script(call, opened),
+            TimeModel::Free => search(call, opened),
+        };
     };
     writeln!(call.out, "Recorded the same steps again: {}.", claim(&renewed));
     keep(call, opened, &renewed);
     Ok(Exit::Expected)
 }
 
+fn violated_property(trace: &TraceFile) -> Option<&str> {
+    Some(&trace.header.violated.as_ref()?.property)
+}
+
 fn claim(trace: &TraceFile) -> String {
-    let violated = trace.header.violated.as_ref();
-    format!(
-        "{} is violated",
-        violated.map_or("nothing", |violated| &violated.property)
-    )
+    format!("{} is violated", violated_property(trace).unwrap_or("nothing"))
 }
 
 fn keep(call: &mut Call<'_>, opened: &LoadedTrace, renewed: &TraceFile) {
@@ -59,17 +63,37 @@ fn keep(call: &mut Call<'_>, opened: &LoadedTrace, renewed: &TraceFile) {
     }
 }
 
+/// Runs the script of a timed trace with its seed, and stores the new trace if it has the same claim.
+fn run_script(call: &mut Call<'_>, opened: &LoadedTrace) -> CommandResult {
+    let stored = &opened.trace;
+    if stored.scenario.script.is_empty() {
+        return Err(CallError::usage(
+            "--renew needs a timed trace whose scenario has a script",
+        ));
+    }
+
+    let options = Options {
+        seed: stored.header.seed,
+        until: Until::Quiet,
+    };
+    let mut renewed = play(&stored.scenario, &options, None)?.trace()?;
+    if violated_property(&renewed) != violated_property(stored) {
+        writeln!(call.out, "Not found: when the script runs again, {}.", claim(&renewed));
+        return Ok(SearchGoal::Counterexample.exit(SearchEnd::Complete, false));
+    }
+
+    renewed.header.why.clone_from(&stored.header.why);
+    writeln!(call.out, "Ran the script again: {}.", claim(&renewed));
+    keep(call, opened, &renewed);
+    Ok(Exit::Expected)
+}
+
 /// Searches from the last step that this build can take, then from earlier ones, and stores a trace with the same
 /// violation.
 fn search(call: &mut Call<'_>, opened: &LoadedTrace) -> CommandResult {
     let Some(violated) = &opened.trace.header.violated else {
         return Err(CallError::usage("--renew needs a trace with a violation"));
     };
-    if opened.trace.pace() == TimeModel::Clock {
-        return Err(CallError::usage(
-            "--renew needs a trace without a clock: this one comes from `sim run`",
-        ));
-    }
     let property = &violated.property;
     let search = Search::of(&opened.trace.scenario, property)?;
     let replayed_trace = opened.possible_steps()?;
