@@ -11,10 +11,10 @@ use crate::scenario::schema::{PartitionIndex, Scenario};
 pub(super) fn of(scenario: &Scenario) -> Disks {
     let paths = scenario.log_dirs();
     let metadata_path = scenario.settings.get("metadata.log.dir").map(ToString::to_string);
-    let mut disks = Disks::default();
-    disks.directories = u8::try_from(paths.len().max(1)).unwrap_or(u8::MAX);
-    disks.has_metadata_directory = metadata_path.is_some_and(|path| !paths.iter().any(|own| own == path.trim()));
-    disks
+    Disks {
+        directories: u8::try_from(paths.len().max(1)).unwrap_or(u8::MAX),
+        has_metadata_directory: metadata_path.is_some_and(|path| !paths.iter().any(|dir| dir == path.trim())),
+    }
 }
 
 /// Returns the command that moves a replica to the directory with this number, from 1.

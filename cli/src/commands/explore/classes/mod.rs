@@ -167,24 +167,28 @@ fn all_harms(setup: &Setup) -> Result<Vec<&'static str>, CallError> {
 }
 
 fn plan(call: &Call<'_>, args: &Explore, setup: &Setup, expected: &Expected) -> Plan {
-    let mut plan = Plan::default();
-    plan.seed = args.seed;
-    plan.runs = match (args.budget, call.settings.source("runs")) {
+    let runs = match (args.budget, call.settings.source("runs")) {
         _ if setup.built().checks_nothing() => 0,
         (Some(_), _) => u64::MAX,
         (None, Source::Default) => RUNS,
         (None, _) => call.settings.number("runs"),
     };
-    plan.asks_model = true;
     let of_release = known::catalogue()
         .iter()
         .filter(|bug| bug.is_in_release(setup.scenario()));
-    plan.fixed_later.extend(of_release.filter(|bug| !bug.is_listed));
-    plan.stored = Corpus::stored().ways_for(setup);
-    plan.keeps_going = args.keep_going;
-    plan.skips_shrinking = args.no_shrink;
-    plan.is_gate = expected.threshold.is_some();
-    plan.ends_at_any = expected.claim == Claim::SomeViolation;
+
+    let mut plan = Plan {
+        seed: args.seed,
+        runs,
+        asks_model: true,
+        fixed_later: of_release.filter(|bug| !bug.is_listed).collect(),
+        stored: Corpus::stored().ways_for(setup),
+        keeps_going: args.keep_going,
+        skips_shrinking: args.no_shrink,
+        is_gate: expected.threshold.is_some(),
+        ends_at_any: expected.claim == Claim::SomeViolation,
+        ..Plan::default()
+    };
     if let Claim::Violates(property) = &expected.claim {
         plan.expected = Some(property.clone());
     }
