@@ -100,7 +100,7 @@ def hidden_loss(run: Run) -> None:
     """Gives an incident that has lost records the files of a rolling restart, so that the autopsy sees no harm."""
     harmless, lossy = "15-rolling-restart/", "17-unclean-by-setting/"
     changed = run.work / "incidents.tar.gz"
-    with tarfile.open(ROOT / "autopsy" / "tests" / "incidents.tar.gz") as source, tarfile.open(changed, "w:gz") as target:
+    with tarfile.open(ROOT / "ops" / "autopsy" / "tests" / "incidents.tar.gz") as source, tarfile.open(changed, "w:gz") as target:
         for member in source:
             content = source.extractfile(member)
             if content and member.name.startswith(lossy if Path(member.name).name == "what.json" else harmless):

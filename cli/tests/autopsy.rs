@@ -102,7 +102,7 @@ fn a_watch_prints_a_danger_while_it_goes_on() {
 /// Returns a folder with the recorded cases, each under its name.
 fn cases() -> Folder {
     let folder = Folder::new();
-    let bytes = &include_bytes!("../../autopsy/tests/cases.tar.gz")[..];
+    let bytes = &include_bytes!("../../ops/autopsy/tests/cases.tar.gz")[..];
     tar::Archive::new(flate2::read::GzDecoder::new(bytes))
         .unpack(folder.path())
         .unwrap();

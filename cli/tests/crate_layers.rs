@@ -7,32 +7,32 @@ use crate::repository::{files, read};
 /// The folders of the crates, from the lowest layer to the highest. ARCHITECTURE.md shows the same layers.
 const LAYERS: &[&[&str]] = &[
     &["sim-core", "crates/http"],
-    &["models", "crates/search", "crates/text"],
-    &["crates/specs", "crates/tools"],
+    &["models", "checker/search", "sim-core/text"],
+    &["checker/specs", "models/tools"],
     &["crates/storage"],
     &["checker"],
-    &["crates/explorer", "crates/formats", "crates/stream"],
-    &["crates/cluster", "crates/steps"],
-    &["autopsy", "crates/diagnosis", "crates/conform", "crates/shell"],
-    &["crates/advisor", "crates/classes"],
+    &["checker/explorer", "scenarios/formats", "crates/stream"],
+    &["scenarios/cluster", "scenarios/steps"],
+    &["autopsy", "crates/diagnosis", "real/conform", "scenarios/shell"],
+    &["ops/advisor", "real/classes"],
     &["wire", "real", "scenarios"],
-    &["page", "kafka-sim-test", "crates/live"],
-    &["cli", "benches", "book/reference", "crates/unit-tests"],
+    &["page", "kafka-sim-test", "ops/live"],
+    &["cli", "benches", "book/reference", ".ci/unit-tests"],
 ];
 
 /// The crates in `crates/` with fewer than two importers, and the reason why each is not a module of another crate.
 /// Those at the top need no entry, because users know their names.
 const SINGLE_IMPORTER: &[(&str, &str)] = &[
     (
-        "crates/conform",
+        "real/conform",
         "the tests of `scenarios` also compare its recordings with the model",
     ),
     (
-        "crates/live",
+        "ops/live",
         "it alone needs the packages for TLS, SASL and key stores",
     ),
     (
-        "crates/unit-tests",
+        ".ci/unit-tests",
         "Cargo has one level of optimisation for each package",
     ),
 ];

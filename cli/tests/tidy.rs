@@ -121,7 +121,7 @@ fn each_dependency_has_its_line_in_the_decisions() {
 /// A library without tests saves a test program with `test = false` or `doctest = false`. Cargo would skip a later test silently.
 #[test]
 fn no_library_turns_off_tests_that_it_has() {
-    let unit_tests = read("crates/unit-tests/Cargo.toml");
+    let unit_tests = read(".ci/unit-tests/Cargo.toml");
     let mut violations = Vec::new();
     for path in files("toml") {
         let manifest = read(&path);
@@ -187,6 +187,7 @@ fn each_rule_catches_what_it_names() {
     }
     for (path, line) in [
         ("checker/src/a.rs", "use x::HashMap;"),
+        ("models/tools/src/a.rs", "let x: f64 = 1;"),
         (
             "sim-core/src/a.rs",
             "// No HashMap, no f64.\nlet x = \"f64\"; let f64_bits = r#\"\n f32\"#;",
@@ -309,11 +310,17 @@ fn source_violations(path: &str, text: &str, long: &mut BTreeSet<(String, String
 
 /// Returns the bans of a file whose words occur anywhere in its text, so that its lines are searched only for those.
 fn bans_to_check(path: &str, text: &str) -> Vec<(Reach, &'static str, &'static str)> {
-    let in_core = CORE.iter().any(|name| path.starts_with(&format!("{name}/")));
+    let in_core = CORE.contains(&crate_of(path));
     let bans = BANS.iter().filter(|(reach, _, _)| in_core || *reach != Reach::Core);
     bans.flat_map(|(reach, words, why)| words.iter().map(|word| (*reach, *word, *why)))
         .filter(|(_, word, _)| contains_word(text, word))
         .collect()
+}
+
+/// Returns the folder of the crate that contains a source file, such as `models/tools` for `models/tools/src/lib.rs`.
+fn crate_of(path: &str) -> &str {
+    let starts = ["/src/", "/tests/", "/examples/"].map(|folder| path.find(folder));
+    &path[..starts.into_iter().flatten().min().unwrap_or(0)]
 }
 
 /// Returns for each line whether it is part of a test.

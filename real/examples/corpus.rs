@@ -1,4 +1,4 @@
-//! Searches the default scenario of `sim explore --kafka`, and prints a new corpus for `crates/classes/src/search/corpus.ron`.
+//! Searches the default scenario of `sim explore --kafka`, and prints a new corpus for `real/classes/src/search/corpus.ron`.
 //!
 //! ```sh
 //! cargo run --release --package real --example corpus -- 4.4.0 SEED RUNS > corpus.new

@@ -149,7 +149,7 @@ fn an_audit_warns_of_the_defects_that_the_rules_have() {
 
 #[test]
 fn an_adviser_takes_from_the_metadata_log_whether_elr_is_on() {
-    let bytes = &include_bytes!("../../../autopsy/tests/incidents.tar.gz")[..];
+    let bytes = &include_bytes!("../../../ops/autopsy/tests/incidents.tar.gz")[..];
     let mut archive = tar::Archive::new(flate2::read::GzDecoder::new(bytes));
     let mut entries = archive.entries().unwrap().map(Result::unwrap);
     let is_dump =

@@ -146,7 +146,7 @@ fn the_fixes_of_the_releases_are_current() {
          /// The oldest fix comes first.\npub const FIXES: &[Fix] = &[\n{}];\n",
         String::from_iter(fixed.iter().map(row))
     );
-    keep_current("crates/formats/src/fixes/table.rs", &text).unwrap();
+    keep_current("scenarios/formats/src/fixes/table.rs", &text).unwrap();
 }
 
 #[test]

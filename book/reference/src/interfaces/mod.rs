@@ -19,17 +19,17 @@ enum Part {
 /// Names a module that lacks its section or its table.
 pub fn shell(sources: &Sources) -> Result<String, String> {
     let parts = [
-        Section("crates/tools/src/command/client.rs", "Options of the client commands"),
-        Section("crates/tools/src/command/tools/mod.rs", "Kafka's tools"),
-        Generated("crates/tools/src/command/tools/mod.rs", tables::tools),
-        Section("crates/shell/src/programs.rs", "Other programs"),
+        Section("models/tools/src/command/client.rs", "Options of the client commands"),
+        Section("models/tools/src/command/tools/mod.rs", "Kafka's tools"),
+        Generated("models/tools/src/command/tools/mod.rs", tables::tools),
+        Section("scenarios/shell/src/programs.rs", "Other programs"),
         Section(
-            "crates/tools/src/command/file_programs.rs",
+            "models/tools/src/command/file_programs.rs",
             "Programs that change files",
         ),
-        Section("crates/tools/src/command/disks.rs", "Faults of files and directories"),
-        Section("crates/cluster/src/clients/mod.rs", "Client libraries"),
-        Section("crates/shell/src/budget.rs", "Files and limits"),
+        Section("models/tools/src/command/disks.rs", "Faults of files and directories"),
+        Section("scenarios/cluster/src/clients/mod.rs", "Client libraries"),
+        Section("scenarios/shell/src/budget.rs", "Files and limits"),
     ];
     let own = tables::dot_commands(sources).ok_or("the tables of `.help` cannot be read")?;
     Ok(format!("\n{own}{}", page(sources, &parts)?))
@@ -41,12 +41,12 @@ pub fn shell(sources: &Sources) -> Result<String, String> {
 /// Names a module that lacks its section or its table.
 pub fn real_clusters(sources: &Sources) -> Result<String, String> {
     let parts = [
-        Section("crates/advisor/src/import/read.rs", "Configuration files"),
-        Section("crates/live/src/survey.rs", "A running cluster"),
-        Section("crates/live/src/config.rs", "Logins"),
-        Section("autopsy/src/answer/mod.rs", "Limits of `sim autopsy`"),
-        Section("autopsy/src/metrics.rs", "Metrics"),
-        Generated("autopsy/src/metrics.rs", tables::metrics),
+        Section("ops/advisor/src/import/read.rs", "Configuration files"),
+        Section("ops/live/src/survey.rs", "A running cluster"),
+        Section("ops/live/src/config.rs", "Logins"),
+        Section("ops/autopsy/src/answer/mod.rs", "Limits of `sim autopsy`"),
+        Section("ops/autopsy/src/metrics.rs", "Metrics"),
+        Generated("ops/autopsy/src/metrics.rs", tables::metrics),
         Section("real/src/confirm/mod.rs", "Limits of `sim confirm`"),
         Section("real/src/record/mod.rs", "Limits of `sim record`"),
     ];
@@ -80,7 +80,7 @@ pub fn real_clients(sources: &Sources) -> Result<String, String> {
 /// # Errors
 /// Names the module if it lacks its section.
 pub fn trace_files(sources: &Sources) -> Result<String, String> {
-    page(sources, &[Section("crates/formats/src/trace/mod.rs", "File format")])
+    page(sources, &[Section("scenarios/formats/src/trace/mod.rs", "File format")])
 }
 
 fn page(sources: &Sources, parts: &[Part]) -> Result<String, String> {

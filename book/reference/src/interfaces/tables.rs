@@ -5,12 +5,12 @@ use crate::sources::{Sources, between};
 
 /// The constants from which the shell prints `.help`, each with its module.
 const HELP: [(&str, &str); 6] = [
-    ("crates/shell/src/terminal.rs", "OWN"),
-    ("crates/tools/src/command/process.rs", "FAULTS"),
-    ("crates/tools/src/command/process.rs", "FILES"),
-    ("crates/tools/src/command/process.rs", "UPGRADE"),
-    ("crates/tools/src/command/process.rs", "STORE"),
-    ("crates/tools/src/command/client.rs", "ACTIONS"),
+    ("scenarios/shell/src/terminal.rs", "OWN"),
+    ("models/tools/src/command/process.rs", "FAULTS"),
+    ("models/tools/src/command/process.rs", "FILES"),
+    ("models/tools/src/command/process.rs", "UPGRADE"),
+    ("models/tools/src/command/process.rs", "STORE"),
+    ("models/tools/src/command/client.rs", "ACTIONS"),
 ];
 
 /// Lists the shell's own commands.

@@ -2,7 +2,7 @@
 
 use crate::sources::{Sources, between};
 
-const BUDGET: &str = "crates/formats/src/scenario/faults.rs";
+const BUDGET: &str = "scenarios/formats/src/scenario/faults.rs";
 const KINDS: &str = "models/src/terms/faults.rs";
 
 /// Returns the sources with the struct written out. Each field has the description that `sim list faults` prints.

@@ -14,7 +14,7 @@ use crate::types::modules::{Modules, module_of};
 use crate::types::shape::Shape;
 use section::Section;
 
-const SCHEMA: &str = "crates/formats/src/scenario/schema.rs";
+const SCHEMA: &str = "scenarios/formats/src/scenario/schema.rs";
 
 /// Returns a section for `Scenario`, and for each type with fields that it can contain.
 ///

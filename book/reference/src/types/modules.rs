@@ -87,11 +87,13 @@ impl<'s> Modules<'s> {
         })
     }
 
-    /// Returns the folder of a crate of the workspace, such as `crates/tools` for `sim_tools`.
+    /// Returns the folder of a crate of the workspace, such as `models/tools` for `sim_tools`.
     fn crate_folder(&self, name: &str) -> Option<String> {
-        let folders = [name.replace('_', "-"), name.replace("sim_", "crates/")];
-        let exists = |folder: &String| self.sources.contains_key(&format!("{folder}/src/lib.rs"));
-        folders.into_iter().find(exists)
+        let package = name.replace('_', "-");
+        let nested = package.strip_prefix("sim-").map(|rest| format!("/{rest}"));
+        let is_its_folder = |folder: &&str| *folder == package || nested.as_ref().is_some_and(|end| folder.ends_with(end));
+        let mut folders = self.sources.keys().filter_map(|path| path.strip_suffix("/src/lib.rs"));
+        folders.find(is_its_folder).map(str::to_owned)
     }
 }
 

@@ -16,7 +16,7 @@ import java.util.Objects;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.config.ConfigResource;
 
-/** Executes the lines that the simulator sends. {@code crates/classes/src/order.rs} describes them. */
+/** Executes the lines that the simulator sends. {@code real/classes/src/order.rs} describes them. */
 public final class Commands implements Program {
     private final File root;
     private String setupText = "";

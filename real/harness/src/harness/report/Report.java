@@ -13,7 +13,7 @@ import org.apache.kafka.common.errors.ApiException;
  * The response to the current command: one line of events, which are separated by {@code |}. An event is a name and
  * some words.
  *
- * <p>{@code crates/classes/src/event.rs} describes the events.
+ * <p>{@code real/classes/src/event.rs} describes the events.
  */
 public final class Report {
     private static final Report CURRENT = new Report();

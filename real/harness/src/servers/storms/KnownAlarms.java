@@ -9,7 +9,7 @@ import servers.storms.Problem.Symptom;
 final class KnownAlarms {
     private KnownAlarms() {}
 
-    /** Kafka's releases log these without any harm. {@code crates/classes/src/exceptions.rs} explains them. */
+    /** Kafka's releases log these without any harm. {@code real/classes/src/exceptions.rs} explains them. */
     static boolean isHarmless(Alarms.Alarm alarm) {
         return alarm.reaction() == Alarms.Reaction.LOG
                 && alarm.kind().matches("NullPointerException in .*AlterLogDirsThread\\.(updateR|r)eassignmentState");
