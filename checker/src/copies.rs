@@ -71,7 +71,7 @@ impl CopyLossCause {
     }
 
     /// Returns the cause of a higher log start offset, if the action is one in which a follower handles a response.
-    pub(crate) fn of_log_start(action: &Action<Kafka>, start: Offset) -> Option<Self> {
+    pub fn of_log_start(action: &Action<Kafka>, start: Offset) -> Option<Self> {
         let is_response = matches!(
             action,
             Action::Deliver(Slot::Queue(_, _, Lane::Fetch(_))) | Action::Fire(_, Timer::Continue(..))
@@ -80,7 +80,7 @@ impl CopyLossCause {
     }
 
     /// Returns the cause for a record that was below the high watermark of a replica in a harmed partition.
-    pub(crate) fn below_high_watermark(self) -> Self {
+    pub fn below_high_watermark(self) -> Self {
         match self {
             Self::Divergence { to, leader } => Self::BelowHighWatermark { to, leader },
             other => other,

@@ -63,17 +63,17 @@ pub fn is_cut_off(ledger: &Ledger, partition: Partition, log: &Log, offset: Offs
 }
 
 /// Whether any replica of a partition has had silent damage.
-pub(crate) fn has_damage(ledger: &Ledger, partition: Partition) -> bool {
+pub fn has_damage(ledger: &Ledger, partition: Partition) -> bool {
     ledger.damaged_brokers(partition).next().is_some()
 }
 
 /// Whether a log has passed an offset without a batch for it.
-pub(crate) fn is_in_gap(log: &Log, offset: Offset) -> bool {
+pub fn is_in_gap(log: &Log, offset: Offset) -> bool {
     (log.start().max(log.local_base())..log.readable_end()).contains(&offset) && log.batch_covering(offset).is_none()
 }
 
 /// Whether the records of an effect are gone from their replica. The others only have a wrong epoch or high watermark.
-pub(crate) fn destroys_records(effect: DiskEffect) -> bool {
+pub fn destroys_records(effect: DiskEffect) -> bool {
     use CheckpointFile::HighWatermarks;
     !matches!(
         effect,
@@ -97,7 +97,7 @@ pub struct Harm {
 
 impl Harm {
     /// Returns the harm of a fact. `log` is the log after it.
-    pub(crate) fn of(broker: BrokerId, fact: &DiskFact, log: &Log) -> Self {
+    pub fn of(broker: BrokerId, fact: &DiskFact, log: &Log) -> Self {
         let first = fact.records.first().map(|stored| stored.offset);
         let rule = match fact.effect {
             DiskEffect::Fault(fault) => Some(rule_of_fault(fault, first, log)),
@@ -163,7 +163,7 @@ fn rule_of_fault(fault: FileFault, first: Option<Offset>, log: &Log) -> u8 {
 }
 
 /// Returns the part of a rule that explains a loss.
-pub(crate) fn rule_text(rule: u8) -> &'static str {
+pub fn rule_text(rule: u8) -> &'static str {
     match rule {
         1 => "a leader sends batches without checking them, and never fetches an intact copy.",
         2 => "missing offsets are no error, so readers skip them and followers copy the gap.",
@@ -276,7 +276,7 @@ pub fn event_sentence(config: &Config, broker: BrokerId, event: DiskEvent) -> St
 }
 
 /// Returns `offset 3` or `offsets 3 to 5`.
-pub(crate) fn offsets_text(offsets: &Range<Offset>) -> String {
+pub fn offsets_text(offsets: &Range<Offset>) -> String {
     match offsets.end.0 - offsets.start.0 {
         1 => format!("offset {}", offsets.start),
         _ => format!("offsets {} to {}", offsets.start, offsets.end.0 - 1),

@@ -2,8 +2,6 @@
 //! cluster observe no anomaly.
 
 use checker::explore::{OnViolation, Plan, Runner, SamplerKind, series};
-use checker::history::{Anomaly, Kind, What, history_of, judge};
-use checker::narrate::ReplayedTrace;
 use checker::properties::REGISTERED;
 use models::config::{ClientConfig, ClientKind, Config, ConsumerConfig, Reset};
 use models::message::Command;
@@ -15,6 +13,8 @@ use models::terms::ids::{Node, Partition};
 use models::{Kafka, World};
 use sim_core::trace::{Decision, perform};
 use sim_core::{Action, Offer, Registered, Scratch};
+use sim_explain::history::{Anomaly, Kind, What, history_of, judge};
+use sim_explain::narrate::ReplayedTrace;
 
 /// Maximum number of steps until clients observe a loss.
 const SUFFIX_MAX: usize = 500;

@@ -2,10 +2,6 @@
 
 use std::path::Path;
 
-use checker::causality::{
-    AlternativeRules, Causality, Cause, Finding, Judge, counterfactuals, explain, first_failure, table, why,
-};
-use checker::narrate::{Diff, Glyphs, Layout, LogsView, Messages, ReplayedTrace, page};
 use models::Kafka;
 use models::config::{
     Balance, BrokerConfig, ClientConfig, ClientKind, Config, ConsumerConfig, Flush, MessageFormat, PartitionConfig,
@@ -20,6 +16,10 @@ use models::terms::faults::{Fault, Faults};
 use models::terms::ids::{BrokerId, ClientId, Node, Partition, TopicIndex};
 use sim_core::trace::{Decision, perform};
 use sim_core::{Action, Purpose, Scratch, Seeded, Stream};
+use sim_explain::causality::{
+    AlternativeRules, Causality, Cause, Finding, Judge, counterfactuals, explain, first_failure, table, why,
+};
+use sim_explain::narrate::{Diff, Glyphs, Layout, LogsView, Messages, ReplayedTrace, page};
 
 const T_0: Partition = Partition(0);
 const PRODUCER: Node = Node::Client(ClientId(0));

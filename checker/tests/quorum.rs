@@ -2,12 +2,12 @@
 
 use std::ops::ControlFlow;
 
-use checker::quorum::rule_tests::{self, RuleTest};
-use checker::quorum::{Draw, Granularity, QuorumModel, Reduced, Sampled, Searched, Voters};
 use models::consensus::net::{Faults, Kind, Layer};
 use models::consensus::raft::{Config, Flushing, Rules};
 use models::consensus::zab;
 use sim_search::engine::{BfsOptions, SearchVerdict};
+use sim_specs::quorum::rule_tests::{self, RuleTest};
+use sim_specs::quorum::{Draw, Granularity, QuorumModel, Reduced, Sampled, Searched, Voters};
 
 /// Maximum number of states in the searches of this file.
 const MAX_STATES: u64 = 1_000_000;

@@ -4,10 +4,10 @@ use std::fs::File;
 use std::io::Read;
 use std::path::Path;
 
-use checker::causality::Causality;
-use checker::narrate::ReplayedTrace;
 use page::report::TraceInput;
 use page::{PathLesson, Session, Size, orders_topic};
+use sim_explain::causality::Causality;
+use sim_explain::narrate::ReplayedTrace;
 use sim_formats::scenario::schema::Scenario;
 
 use crate::args::Lang;

@@ -27,14 +27,8 @@ const SINGLE_IMPORTER: &[(&str, &str)] = &[
         "real/conform",
         "the tests of `scenarios` also compare its recordings with the model",
     ),
-    (
-        "ops/live",
-        "it alone needs the packages for TLS, SASL and key stores",
-    ),
-    (
-        ".ci/unit-tests",
-        "Cargo has one level of optimisation for each package",
-    ),
+    ("ops/live", "it alone needs the packages for TLS, SASL and key stores"),
+    (".ci/unit-tests", "Cargo has one level of optimisation for each package"),
 ];
 
 #[test]

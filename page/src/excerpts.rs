@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 use sim_cluster::play::{Played, play_recorded};
 use sim_cluster::{AfterViolation, Entry, Intervention};
 use sim_core::words::joined;
-use sim_stream::Stream;
+use sim_explain::stream::Stream;
 
 use crate::bugs::BugPage;
 use crate::path::lesson_runs;

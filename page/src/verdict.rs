@@ -5,8 +5,7 @@ use std::collections::BTreeSet;
 use models::message::Acks;
 use serde::Serialize;
 use sim_cluster::timeline::{Gone, NodeState, PartitionState, Process, Timeline, Track};
-
-use sim_stream::availability::{Obstacle, Stall};
+use sim_explain::stream::availability::{Obstacle, Stall};
 
 use crate::history::{self, Cause, link_name, node_name};
 use crate::loss;

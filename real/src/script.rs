@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 use std::fmt::{Display, Write};
 
-use checker::narrate::{ReplayedTrace, Step, metadata_change, short};
 use models::config::Config;
 use models::fact::Fact;
 use models::message::{Acks, Command as Order, Records};
@@ -11,6 +10,7 @@ use models::state::slots::{Slot, Value};
 use models::terms::actions::{Event, Timer};
 use models::terms::ids::{BrokerId, Node, Partition, RecordId};
 use sim_core::Action;
+use sim_explain::narrate::{ReplayedTrace, Step, metadata_change, short};
 use sim_formats::names::name;
 use sim_formats::recording::TopicPartition;
 use sim_formats::scenario::schema::Scenario;

@@ -1,14 +1,14 @@
 //! Finds the causes of every regression trace in the catalogue. They must include the safeguard on its card, and
 //! counterfactual reruns must work.
 
-use checker::causality::{AlternativeRules, Causality, Explanation, Finding, Judge, counterfactuals, explain};
-use checker::narrate::ReplayedTrace;
 use models::config::TimeModel;
 use models::rules::PRESETS;
 use scenarios::bugs::{Bug, Catalogue};
 use sim_cluster::compare::under_preset;
 use sim_diagnosis::cause::{Evidence, diagnose};
 use sim_diagnosis::search::{Coverage, Effort};
+use sim_explain::causality::{AlternativeRules, Causality, Explanation, Finding, Judge, counterfactuals, explain};
+use sim_explain::narrate::ReplayedTrace;
 use sim_formats::build::build;
 use sim_formats::trace::TraceFile;
 

@@ -130,7 +130,7 @@ impl Cluster {
     ///
     /// # Errors
     /// If the cluster has ended.
-    pub fn stream(&self, partition: &str) -> Result<sim_stream::Stream, Error> {
+    pub fn stream(&self, partition: &str) -> Result<sim_explain::stream::Stream, Error> {
         let partition = partition.to_owned();
         self.call(move |server| crate::timeline::stream(server, &partition))
     }

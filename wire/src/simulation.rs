@@ -19,8 +19,8 @@ use sim_cluster::external::{ExternalRequest, OFFSETS_TOPIC, RELAY, Reply, Reques
 use sim_cluster::timeline::Timeline;
 use sim_cluster::{Cluster, Entry, state};
 use sim_core::{Instant, Span};
+use sim_explain::stream::Stream;
 use sim_formats::scenario::schema::Scenario;
-use sim_stream::Stream;
 use sim_tools::tools::ToolOutput;
 use sim_tools::tools::java_hash::string_hash;
 use uuid::Uuid;

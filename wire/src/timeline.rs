@@ -1,7 +1,7 @@
 //! The last minutes of a cluster as a timeline, with the records and groups of real clients.
 
 use sim_cluster::timeline::{Group, Timeline, shortened};
-use sim_stream::Stream;
+use sim_explain::stream::Stream;
 
 use crate::coordinators::Coordinators;
 use crate::server::Server;

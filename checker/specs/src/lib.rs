@@ -1,13 +1,23 @@
-//! Published specifications of Kafka's replication and of two-phase commit, restated as systems with their exact state counts.
+//! Models that are smaller than a cluster, each with the guards that it needs. `sim spec` searches them.
 //!
-//! They share no code with the model of a cluster, so their counts test the search itself.
+//! | module | job |
+//! |---|---|
+//! | [`replication`], [`isr_negotiation`], [`two_phase_commit`] | published specifications, with their exact state counts |
+//! | [`mechanisms`] | single mechanisms, such as idempotence or a rebalance, with the handlers of `models` |
+//! | [`storage`] | the files of one log: compaction, retention and recovery |
+//! | [`quorum`] | the metadata quorum and the ZooKeeper ensemble |
+//!
+//! The published specifications share no code with the model of a cluster, so their counts test the search itself.
 
 mod bounds;
 pub mod isr_negotiation;
+pub mod mechanisms;
+pub mod quorum;
 mod replicas;
 pub mod replication;
 mod report;
 mod specification;
+pub mod storage;
 pub mod two_phase_commit;
 
 use std::ops::ControlFlow;

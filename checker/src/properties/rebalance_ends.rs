@@ -49,7 +49,7 @@ fn judge(group: &str, unowned: Option<&String>) -> Result<(), Failure> {
 }
 
 /// Checks a quiescent world whose partitions accept writes: each partition that a running member subscribes to has an owner in its group.
-pub(crate) fn check_world(world: &World<'_>) -> Result<(), Failure> {
+pub fn check_world(world: &World<'_>) -> Result<(), Failure> {
     let config = world.config();
     let (Some(quiet), Some(coordination)) = (Quiet::new(world), &config.coordination) else {
         return Ok(());

@@ -71,7 +71,7 @@ pub fn subscriber(client: &Client) -> Option<&Subscriber> {
 }
 
 /// Returns the log of a replica, if the world has room for it.
-pub(crate) fn log<'w>(world: &'w World<'_>, id: BrokerId, partition: Partition) -> Option<&'w Log> {
+pub fn log<'w>(world: &'w World<'_>, id: BrokerId, partition: Partition) -> Option<&'w Log> {
     let slot = Slot::Log(id, partition);
     match world.has(slot).then(|| world.get(slot))? {
         Value::Log(log) => Some(log),
@@ -80,7 +80,7 @@ pub(crate) fn log<'w>(world: &'w World<'_>, id: BrokerId, partition: Partition) 
 }
 
 /// Returns the process of a broker.
-pub(crate) fn life<'w>(world: &'w World<'_>, id: BrokerId) -> &'w Life {
+pub fn life<'w>(world: &'w World<'_>, id: BrokerId) -> &'w Life {
     match world.get(Slot::Life(id)) {
         Value::Life(life) => life,
         other => panic!("the slot of a life holds {other:?}"),

@@ -49,7 +49,7 @@ pub(crate) fn hanging(batches: &[Batch], has_owner: impl Fn(i64) -> bool) -> imp
 }
 
 /// Checks a quiescent world whose coordinators and partitions accept writes. An ongoing transaction ends with its timeout.
-pub(crate) fn check_world(world: &World<'_>) -> Result<(), Failure> {
+pub fn check_world(world: &World<'_>) -> Result<(), Failure> {
     Quiet::new(world)
         .and_then(|quiet| unfinished(&quiet))
         .map_or(Ok(()), Err)

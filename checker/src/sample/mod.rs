@@ -3,10 +3,8 @@
 //! | module | job |
 //! |---|---|
 //! | [`strategy`] | selection of the next action, one file per strategy |
-//! | [`cluster`] | many runs of a cluster on several threads; results in the order of the seeds |
 //! | [`system`] | runs of any [`System`](sim_search::System), and shrinking of their violations |
 
-pub mod cluster;
 pub mod strategy;
 pub mod system;
 

@@ -1,5 +1,5 @@
 //! Random walks through any [`System`], and shrinking of the violations that they find. They are independent of Kafka;
-//! clusters are sampled by [`cluster`](crate::sample::cluster).
+//! clusters are sampled by [`cluster`](crate::explore).
 
 use std::fmt::{self, Display, Formatter};
 use std::ops::{ControlFlow, Range};

@@ -1,9 +1,9 @@
 //! `--history` of `sim run` and `sim replay`: operations of clients with their results, and the anomalies among them.
 
-use checker::history::{Anomaly, ClientEvent, history_of, judge};
-use checker::narrate::ReplayedTrace;
 use serde_json::{Value, json};
 use sim_cluster::irregularities::Irregularity;
+use sim_explain::history::{Anomaly, ClientEvent, history_of, judge};
+use sim_explain::narrate::ReplayedTrace;
 
 use crate::process::output::{Output, Tone};
 use crate::report::each;

@@ -1,6 +1,5 @@
 //! `sim describe`: prints the state of the cluster at a place, in the format of Kafka's own tools.
 
-use checker::narrate::LogsView;
 use models::World;
 use models::state::slots;
 use models::terms::ids::BrokerId;
@@ -8,6 +7,7 @@ use serde_json::{Value, json};
 use sim_cluster::play::{Entry, Options, Until, play};
 use sim_cluster::view::{Seen, View, dialect, quorum_text};
 use sim_core::words::joined;
+use sim_explain::narrate::LogsView;
 use sim_formats::build::ClusterSetup;
 use sim_formats::scenario::schema::Scenario;
 use sim_text::input::diagnostic::{Diagnostic, Kind};

@@ -2,14 +2,14 @@
 
 use std::collections::BTreeSet;
 
-use checker::causality::{AlternativeRules, Causality, Explanation, Judge, counterfactuals, paragraph, table, why};
-use checker::narrate::{Layout, ReplayedTrace, Step, entry, short};
 use models::terms::ids::{Node, RecordId};
 use serde_json::{Value, json};
 use sim_core::Action;
 use sim_diagnosis::answer::Cause;
 use sim_diagnosis::cause::{Diagnosis, diagnose};
 use sim_diagnosis::search::Effort;
+use sim_explain::causality::{AlternativeRules, Causality, Explanation, Judge, counterfactuals, paragraph, table, why};
+use sim_explain::narrate::{Layout, ReplayedTrace, Step, entry, short};
 use sim_text::input::quote::quoted;
 use wire::Purpose;
 

@@ -2,7 +2,6 @@
 
 use std::path::Path;
 
-use checker::causality::Causality;
 use models::config::{Config, TimeModel};
 use page::report::{Analysis, CounterfactualInput, ObservedInput, data, explained_trace, observed_trace, traces_html};
 use scenarios::bugs::record::Record;
@@ -11,6 +10,7 @@ use sim_core::words::joined;
 use sim_diagnosis::answer::timed;
 use sim_diagnosis::case::Case;
 use sim_diagnosis::known::identify;
+use sim_explain::causality::Causality;
 use sim_formats::build::build;
 use sim_formats::scenario::changes::changed;
 use sim_steps::Steps;

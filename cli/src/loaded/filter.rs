@@ -2,13 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use checker::narrate::{ReplayedTrace, Step, entry};
 use models::config::Config;
 use models::message::Lane;
 use models::state::slots::Slot;
 use models::terms::ids::{BrokerId, ClientId, Node, Partition, RecordId};
 use sim_cluster::play;
 use sim_core::Action;
+use sim_explain::narrate::{ReplayedTrace, Step, entry};
 use sim_formats::trace::TraceStep;
 
 use crate::exit::CallError;

@@ -2,9 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use checker::causality::{Causality, Explanation, Finding, Paragraph, explain};
 use checker::losses::{Acknowledged, Fate};
-use checker::narrate::{ReplayedTrace, Stuck};
 use models::config::{Config, TimeModel, UncleanElection};
 use models::rules::PRESETS;
 use models::settle::next_harmless;
@@ -18,6 +16,8 @@ use sim_cluster::play::{ClientLog, reproduce};
 use sim_core::trace::{Decision, perform};
 use sim_core::{Action, Scratch};
 use sim_diagnosis::answer::{Outcome, timed};
+use sim_explain::causality::{Causality, Explanation, Finding, Paragraph, explain};
+use sim_explain::narrate::{ReplayedTrace, Stuck};
 use sim_formats::build::{ClusterSetup, build};
 use sim_formats::trace::{Parting, Reach, TraceFile, TraceStep, Violated};
 use sim_text::input::diagnostic::{Diagnostic, Kind};

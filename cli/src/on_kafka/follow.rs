@@ -1,6 +1,5 @@
 //! `sim replay` and `sim run` with `--kafka` for a run of the model: Kafka's classes follow it, and are judged by the same property.
 
-use checker::narrate::Layout;
 use models::config::TimeModel;
 use real::classes::Duration;
 use real::plane::brokers::Walks;
@@ -14,6 +13,7 @@ use sim_classes::run::Run;
 use sim_classes::setup::Setup;
 use sim_classes::steps::{judge, settle_under_faults};
 use sim_diagnosis::answer::Verdict;
+use sim_explain::narrate::Layout;
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::trace::{TraceFile, Violated};
 use sim_steps::judge::OneOrder;

@@ -3,11 +3,11 @@
 mod follow;
 mod told;
 
-use checker::narrate::{Diff, Layout, Messages};
 use real::classes::Duration;
 use sim_classes::observed::ObservedRun;
 use sim_classes::steps::{ask_model, without_faults};
 use sim_diagnosis::answer::timed;
+use sim_explain::narrate::{Diff, Layout, Messages};
 use sim_formats::scenario::schema::Scenario;
 use sim_formats::trace::TraceFile;
 use sim_steps::{Steps, Verdict};

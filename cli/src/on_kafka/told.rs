@@ -1,8 +1,8 @@
 //! Tells the steps of a run of Kafka's classes in the columns of a trace.
 
-use checker::narrate::{Layout, Messages, ReplayedTrace};
 use sim_classes::narrate::{entry, has_error, is_quiet, log};
 use sim_classes::observed::ObservedRun;
+use sim_explain::narrate::{Layout, Messages, ReplayedTrace};
 
 use crate::answers::steps::report::ToldStep;
 

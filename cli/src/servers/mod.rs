@@ -4,7 +4,6 @@ pub mod report;
 
 use std::path::Path;
 
-use checker::narrate::ReplayedTrace;
 use models::config::TimeModel;
 use real::Kafka;
 use real::classes::{Classes, OLDEST};
@@ -14,6 +13,7 @@ use real::servers::saved::SavedStorms;
 use real::servers::{Journal, Played, Servers, Setup, scenario_of};
 use sim_classes::untrusted::is_version;
 use sim_diagnosis::answer::Expected;
+use sim_explain::narrate::ReplayedTrace;
 use sim_formats::scenario::schema::{Expectation, Scenario};
 use sim_formats::trace::TraceFile;
 use sim_steps::judge::OneOrder;

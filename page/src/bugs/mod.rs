@@ -14,11 +14,11 @@ mod runs;
 mod steps;
 mod tour;
 
-use checker::causality::Outcome;
 use models::rules::plane;
 use scenarios::findings::Finding;
 use serde::Serialize;
 use sim_diagnosis::known::Status;
+use sim_explain::causality::Outcome;
 
 use crate::viewer::Size;
 use crate::viewer::browse::{self, Conclusion, Excerpt, TitledRun};

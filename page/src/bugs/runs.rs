@@ -1,13 +1,13 @@
 //! Plays the trace of a bug, and the same steps with its fix.
 
-use checker::causality::{AlternativeRules, Causality, Finding, Judge, Outcome, explain, under};
-use checker::narrate::ReplayedTrace;
 use checker::quiescence::{Alone, Order, let_alone};
 use models::Kafka;
 use models::terms::actions::Event;
 use sim_core::trace::Decision;
 use sim_core::{Action, Enabled, Scratch};
 use sim_diagnosis::answer::story::Story;
+use sim_explain::causality::{AlternativeRules, Causality, Finding, Judge, Outcome, explain, under};
+use sim_explain::narrate::ReplayedTrace;
 use sim_formats::build::{ClusterSetup, build};
 use sim_formats::scenario::changes::{changed, switch_in};
 use sim_formats::scenario::schema::Scenario;

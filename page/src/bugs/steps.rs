@@ -1,10 +1,10 @@
 //! Lists the steps of a bug's story beside its pictures.
 
-use checker::narrate::{ReplayedTrace, Step, notes, short};
 use serde::Serialize;
 use sim_core::words::joined;
 use sim_diagnosis::answer::story::{Event, Story, StoryStep};
-use sim_stream::Fact;
+use sim_explain::narrate::{ReplayedTrace, Step, notes, short};
+use sim_explain::stream::Fact;
 
 use crate::viewer::captions;
 use crate::viewer::footage::Footage;

@@ -5,11 +5,11 @@ use serde::Serialize;
 use sim_cluster::play::play_recorded;
 use sim_cluster::{AfterViolation, Entry as Logged};
 use sim_core::words::joined;
+use sim_explain::stream::Party;
 use sim_formats::scenario::changes::changed;
 use sim_formats::scenario::event::{AdminCommand, Event};
 use sim_formats::scenario::schema::Scenario;
 use sim_formats::trace::TraceFile;
-use sim_stream::Party;
 
 use super::entry::Entry;
 use super::fix::Fix;

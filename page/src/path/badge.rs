@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use models::terms::ids::BrokerId;
 use serde::Deserialize;
-use sim_stream::Program;
+use sim_explain::stream::Program;
 
 use crate::viewer::captions::{self, Mood, duration};
 use crate::viewer::film::{Camera, Film};

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use models::terms::ids::BrokerId;
 use serde::Deserialize;
-use sim_stream::availability::Writes;
-use sim_stream::{Fact, Party, Program, QuorumRole, Step};
+use sim_explain::stream::availability::Writes;
+use sim_explain::stream::{Fact, Party, Program, QuorumRole, Step};
 
 use crate::viewer::footage::Footage;
 use crate::viewer::scene::{Position, Scene};

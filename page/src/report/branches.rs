@@ -1,10 +1,10 @@
 //! Runs the counterfactuals of `sim explain` and keeps their steps, so that the page can show each one as a timeline.
 
-use checker::causality::{
+use models::config::Config;
+use sim_explain::causality::{
     AlternativeRules, Causality, Counterfactual, Explanation, Judge, Outcome, TraceChange, counterfactuals,
 };
-use checker::narrate::ReplayedTrace;
-use models::config::Config;
+use sim_explain::narrate::ReplayedTrace;
 
 use super::cells::CellTracker;
 use super::course::CourseBuilder;

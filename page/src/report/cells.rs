@@ -2,7 +2,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use checker::narrate::{PartitionLogs, ReplayedTrace, ReplicaLog, Step, metadata_change, stage};
 use models::config::Config;
 use models::state::log::{Batch, Log};
 use models::state::slots::{Slot, Value};
@@ -11,6 +10,7 @@ use models::{World, authority};
 use serde_json::{Value as Json, json};
 use sim_cluster::state::{life, log};
 use sim_cluster::view::{Seen, View, dialect, quorum_text};
+use sim_explain::narrate::{PartitionLogs, ReplayedTrace, ReplicaLog, Step, metadata_change, stage};
 use sim_formats::build::ClusterSetup;
 use sim_tools::tools::describe::Filter;
 

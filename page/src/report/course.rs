@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use checker::causality::{Causality, Cause, principal};
-use checker::narrate::{self, ReplayedTrace, Step};
 use models::message::Lane;
 use models::state::slots::Slot;
 use models::terms::ids::Node;
 use sim_core::Action;
+use sim_explain::causality::{Causality, Cause, principal};
+use sim_explain::narrate::{self, ReplayedTrace, Step};
 use sim_formats::build::ClusterSetup;
 
 use super::cells::CellTracker;

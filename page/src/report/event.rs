@@ -1,12 +1,12 @@
 //! Names the action of a step by a word and its subjects, from which the page makes a sentence in other languages.
 
-use checker::narrate::Step;
 use models::config::Config;
 use models::message::Command;
 use models::state::slots::Slot;
 use models::terms::actions::{BatchTimer, CoordinatorTimer, Event, Timer};
 use models::terms::ids::{BrokerId, Node};
 use sim_core::Action;
+use sim_explain::narrate::Step;
 
 use super::lanes::name;
 

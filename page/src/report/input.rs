@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use checker::causality::{Causality, Explanation, Paragraph};
-use checker::narrate::{ReplayedTrace, Step};
 use models::config::Config;
+use sim_explain::causality::{Causality, Explanation, Paragraph};
+use sim_explain::narrate::{ReplayedTrace, Step};
 use sim_formats::build::ClusterSetup;
 use sim_formats::trace::TraceFile;
 

@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use checker::narrate::ReplayedTrace;
 use models::config::Config;
 use models::state::slots::Slot;
 use models::terms::ids::Node;
+use sim_explain::narrate::ReplayedTrace;
 
 use super::data::Lane;
 

@@ -2,14 +2,14 @@
 
 use std::collections::BTreeSet;
 
-use checker::narrate::Entry;
-use checker::steps::ReplicaRole;
 use models::config::Config;
 use models::terms::ids::{BrokerId, Node};
 use serde_json::json;
+use sim_explain::narrate::Entry;
+use sim_explain::steps::ReplicaRole;
+use sim_explain::stream::{Cause, Fact, Party, Stream};
 use sim_formats::scenario::schema::Scenario;
 use sim_formats::trace::Violated;
-use sim_stream::{Cause, Fact, Party, Stream};
 
 use super::cells::CellTracker;
 use super::course::kind;
@@ -157,7 +157,7 @@ fn cells(scene: &Scene, partition: &str) -> Cells {
 }
 
 /// Returns the brokers and the partition that a step concerns, as `--only` names them.
-fn filters(footage: &Footage, step: &sim_stream::Step) -> Vec<String> {
+fn filters(footage: &Footage, step: &sim_explain::stream::Step) -> Vec<String> {
     let delivered = step
         .delivered()
         .filter_map(|id| footage.flights.get(&id))

@@ -42,7 +42,7 @@ fn shoot(film: &mut Film, title: &str, footage: Footage, steps: Range<usize>, st
 /// Returns a trace as an SVG file that plays it. `language` is `en` or `ko`.
 pub fn animated_svg(
     input: &TraceInput<'_, '_>,
-    explanation: Option<&checker::causality::Explanation>,
+    explanation: Option<&sim_explain::causality::Explanation>,
     language: &'static str,
 ) -> String {
     let partition = trace_partition(input.setup, input.replayed, explanation);

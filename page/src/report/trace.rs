@@ -1,8 +1,8 @@
 //! Converts a trace to the data of a report: its steps, its story, and its counterfactuals.
 
-use checker::causality::{self, Loss};
 use models::config::Config;
 use models::terms::ids::Node;
+use sim_explain::causality::{self, Loss};
 use sim_formats::trace::TraceFile;
 
 use super::branches::branches;

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use serde::Serialize;
-use sim_stream::Fact;
+use sim_explain::stream::Fact;
 
 use super::captions::Mood;
 use super::draw::{Axis, Framing, Layout, Size};
@@ -267,13 +267,14 @@ fn excerpt(
 /// Returns true if the picture of a scene changes while nothing happens: a ring runs down, or an outage grows.
 fn is_timer_running(camera: &Camera<'_>) -> bool {
     let scene = &camera.scene;
-    let is_silent =
-        |timer: &sim_stream::Timer| scene.is_silent(timer.subject, &timer.owner) && timer.deadline_us > scene.position;
-    scene.writes != sim_stream::availability::Writes::Ok || scene.timers.values().any(is_silent)
+    let is_silent = |timer: &sim_explain::stream::Timer| {
+        scene.is_silent(timer.subject, &timer.owner) && timer.deadline_us > scene.position
+    };
+    scene.writes != sim_explain::stream::availability::Writes::Ok || scene.timers.values().any(is_silent)
 }
 
 /// Returns the first acknowledged record that is lost in these steps.
-pub(crate) fn first_lost(steps: &[sim_stream::Step]) -> Option<&str> {
+pub(crate) fn first_lost(steps: &[sim_explain::stream::Step]) -> Option<&str> {
     steps.iter().flat_map(|step| &step.facts).find_map(|fact| match fact {
         Fact::Lost { record, .. } => Some(record.as_str()),
         _ => None,

@@ -1,14 +1,14 @@
 //! Words the steps and the state of a scene, in English and Korean.
 
 use checker::losses::CopyLossCause;
-use checker::steps::ReplicaRole;
 use models::decisions::partition_change::Choice;
 use models::terms::actions::{Event, Timer};
 use models::terms::ids::{BrokerId, Node};
 use serde::Serialize;
 use sim_core::words::joined;
-use sim_stream::availability::Writes;
-use sim_stream::{Cause, Fact, Field, Message, Party, State, Step};
+use sim_explain::steps::ReplicaRole;
+use sim_explain::stream::availability::Writes;
+use sim_explain::stream::{Cause, Fact, Field, Message, Party, State, Step};
 
 use super::footage::Footage;
 use super::scene::{Scene, is_group_change};

@@ -1,7 +1,7 @@
 //! Finds the consumers of a partition: clients that fetch from it, and groups that have committed an offset for it.
 
 use sim_cluster::timeline::{Group, Track};
-use sim_stream::{Cause, Step, Stream};
+use sim_explain::stream::{Cause, Step, Stream};
 
 use super::scene::{Position, fetch_of, position_of};
 

@@ -3,7 +3,7 @@
 use checker::damage::effect_clause;
 use models::terms::disks::{DirectoryChange, DiskEffect, DiskEvent, FileFault};
 use models::terms::ids::BrokerId;
-use sim_stream::Directories;
+use sim_explain::stream::Directories;
 
 use crate::words::{Words, say, subject};
 

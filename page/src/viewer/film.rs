@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use models::message::Lane;
 use models::terms::ids::{BrokerId, LeaderEpoch, Node};
 use serde::Serialize;
-use sim_stream::Party;
+use sim_explain::stream::Party;
 
 use super::captions::{self, Mood};
 use super::draw::{self, Axis, Framing, Layout, MemberTile, Row};

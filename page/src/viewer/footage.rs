@@ -3,19 +3,21 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
-use checker::causality::Explanation;
 use checker::losses::Reason;
-use checker::narrate::ReplayedTrace;
 use checker::properties::{self, Losses};
-use checker::steps::ReplicaRole;
 use models::terms::actions::Event;
 use models::terms::ids::{BrokerId, LeaderEpoch, Offset};
 use serde::Serialize;
 use sim_cluster::timeline::{Group, Track, shortened};
+use sim_explain::causality::Explanation;
+use sim_explain::narrate::ReplayedTrace;
+use sim_explain::steps::ReplicaRole;
+use sim_explain::stream::availability::Writes;
+use sim_explain::stream::{
+    Cause, Change, Fact, Field, Message, MessageId, Party, Recorder, Selection, State, Step, Stream,
+};
 use sim_formats::build::ClusterSetup;
 use sim_formats::scenario::schema::{Control, Scenario};
-use sim_stream::availability::Writes;
-use sim_stream::{Cause, Change, Fact, Field, Message, MessageId, Party, Recorder, Selection, State, Step, Stream};
 use sim_tools::tools::release::KafkaRelease;
 
 use super::consumers::{self, Consumer, GroupOffset};

@@ -4,13 +4,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use checker::damage::Flaws;
 use checker::losses::{CopyLossCause, LostCopy};
-use checker::steps::{LeaderState, ProcessStage, ProcessState, ReplicaRole, ReplicaState};
 use models::decisions::partition_change::Choice;
 use models::terms::actions::Event;
 use models::terms::disks::{Damage, DiskEffect, FileFault};
 use models::terms::ids::{BrokerId, LeaderEpoch, Offset};
-use sim_stream::availability::Writes;
-use sim_stream::{
+use sim_explain::steps::{LeaderState, ProcessStage, ProcessState, ReplicaRole, ReplicaState};
+use sim_explain::stream::availability::Writes;
+use sim_explain::stream::{
     Cause, Change, ControlPlane, Decision, Directories, Fact, Field, LocalTier, Log, Message, MessageId, Party,
     Program, Record, RemoteTier, State, Step, Timer, TimerKind, Versions,
 };
@@ -174,7 +174,7 @@ pub struct Scene {
     pub election: Option<Election>,
     pub writes: Writes,
     pub control: ControlPlane,
-    pub quorum: Vec<sim_stream::QuorumReplica>,
+    pub quorum: Vec<sim_explain::stream::QuorumReplica>,
     /// The number of ZooKeeper servers that are down. Without Zab, the model only counts them.
     pub servers_down: u8,
     pub store: Option<RemoteTier>,

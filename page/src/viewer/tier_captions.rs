@@ -3,7 +3,7 @@
 use models::terms::BrokerId;
 use models::terms::tiered::TierFact;
 use sim_core::words::joined;
-use sim_stream::RemoteTier;
+use sim_explain::stream::RemoteTier;
 
 use crate::words::{Words, say, subject};
 

@@ -1,13 +1,13 @@
 //! Describes the steps of Kafka's classes in the words and the columns of a trace of the model.
 
 use checker::damage::effect_clause;
-use checker::narrate::{Entry, Line, Note, Subject, decision};
 use models::config::Config;
 use models::fact::{DiskFact, Fact, Stored};
 use models::metadata::BrokerState;
 use models::terms::disks::DiskEffect;
 use models::terms::{Acks, BrokerId, Choice, Node, Partition};
 use sim_core::words::{joined, plural};
+use sim_explain::narrate::{Entry, Line, Note, Subject, decision};
 use sim_steps::pattern::listed;
 
 use crate::action::{Action, Api};

@@ -1,6 +1,5 @@
 //! Plans the messages of a trace that the relay passes one by one: writes, fetches and ISR proposals.
 
-use checker::narrate::{Step, metadata_change};
 use models::fact::Fact;
 use models::message::{Acks, FetchResult, Msg, RequestedState};
 use models::state::slots::{Slot, Value};
@@ -8,6 +7,7 @@ use models::terms::actions::Timer;
 use models::terms::ids::{BrokerId, Node, Partition, RecordId, TopicId};
 use models::terms::{Mark, PartitionResult};
 use sim_core::{Action, Op};
+use sim_explain::narrate::{Step, metadata_change};
 use sim_formats::recording::TopicPartition;
 
 use super::of_trace::{LAG_MS, Link, ModelState, Planner, wait};

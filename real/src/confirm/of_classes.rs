@@ -2,7 +2,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use checker::narrate::ReplayedTrace;
 use models::config::{ClientKind, Config};
 use models::fact::Fact;
 use models::message::{Command as Given, Election};
@@ -12,6 +11,7 @@ use sim_classes::cluster::{Call, CallStage, Cluster, PendingId, Session, Stage};
 use sim_classes::event::Event;
 use sim_classes::narrate::{entry, is_quiet};
 use sim_classes::observed::{ObservedRun, ObservedStep};
+use sim_explain::narrate::ReplayedTrace;
 use sim_formats::names::name;
 use sim_tools::command::process::ProcessChange;
 

@@ -2,7 +2,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use checker::narrate::{self, ReplayedTrace, metadata_change, short};
 use models::config::{Config, Control, UncleanElection};
 use models::fact::Fact;
 use models::levels::Release;
@@ -17,6 +16,7 @@ use models::terms::disks::{DirectoryChange, DiskEvent};
 use models::terms::ids::{BrokerId, Node, Partition, RecordId, TopicId, TopicIndex};
 use models::{authority_of, authority_slot};
 use sim_core::{Action, Span};
+use sim_explain::narrate::{self, ReplayedTrace, metadata_change, short};
 use sim_formats::names::name;
 use sim_formats::recording::TopicPartition;
 use sim_formats::scenario::schema::Scenario;

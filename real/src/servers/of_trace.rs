@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use checker::narrate::{ReplayedTrace, Step, metadata_change, short};
 use models::config::ClientKind;
 use models::message::Command as Order;
 use models::state::broker::Stage;
@@ -10,6 +9,7 @@ use models::state::slots::{Slot, Value};
 use models::terms::actions::{Event as Fault, Timer};
 use models::terms::ids::{BrokerId, Node};
 use sim_core::Action;
+use sim_explain::narrate::{ReplayedTrace, Step, metadata_change, short};
 use sim_formats::scenario::event::Event;
 use sim_formats::scenario::schema::{Client, Scenario};
 use sim_tools::command::Command;

@@ -1,8 +1,8 @@
 //! Plays the run of a file of steps, and judges its expectations by what the servers have done.
 
-use checker::narrate::ReplayedTrace;
 use models::state::slots::{Slot, Value};
 use sim_core::Action;
+use sim_explain::narrate::ReplayedTrace;
 use sim_formats::scenario::event::Isolation;
 use sim_steps::judge::{KafkaRun, OneOrder};
 use sim_steps::pattern::{Event, Pattern, Who};

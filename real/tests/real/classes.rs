@@ -22,8 +22,8 @@ use sim_classes::narrate::entry;
 use sim_classes::sentence::sentence;
 use sim_classes::setup::Setup;
 use sim_classes::steps::{self, InModel, Played};
+use sim_explain::stream::Fact;
 use sim_steps::{Steps, Verdict};
-use sim_stream::Fact;
 
 const FORGOTTEN_PROPOSAL: &str = include_str!("forgotten-proposal.steps");
 const SMALL: &str = "the classes of Kafka 4.4.0, brokers 1 and 2\n";

@@ -1,6 +1,5 @@
 //! Tests the plans for traces, and their text.
 
-use checker::narrate::ReplayedTrace;
 use models::message::Command;
 use models::terms::actions::Event;
 use models::terms::disks::{
@@ -11,6 +10,7 @@ use real::confirm::plan::{Act, Subject, Symptom};
 use real::confirm::{Obstacle, Plan, findings, findings_for_servers, limits};
 use sim_core::Action;
 use sim_core::trace::Decision;
+use sim_explain::narrate::ReplayedTrace;
 use sim_formats::trace::TraceFile;
 
 fn plan_of(text: &str) -> Result<Plan, Obstacle> {

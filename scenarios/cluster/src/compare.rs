@@ -6,7 +6,6 @@ mod apart;
 use std::collections::BTreeMap;
 
 use checker::losses::Acknowledged;
-use checker::narrate::{Diff, Layout, ReplayedTrace, Step, entry};
 use checker::watch::{Violation, Watch};
 use models::config::TimeModel;
 use models::settle::next_harmless;
@@ -14,6 +13,7 @@ use models::{Kafka, World};
 use serde::{Deserialize, Serialize};
 use sim_core::trace::Decision;
 use sim_core::{Action, Enabled, Recorded, Scratch, Span};
+use sim_explain::narrate::{Diff, Layout, ReplayedTrace, Step, entry};
 use sim_formats::build::{Refusal, build};
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::schema::{Control, NodeId, Scenario};
@@ -21,7 +21,6 @@ use sim_text::input::diagnostic::{Diagnostic, Kind};
 
 use crate::losses::{Loss, losses};
 use crate::play::{About, Entry, Options, Played, play};
-
 pub use apart::{Counted, Difference, acts_apart, steps_apart};
 
 /// One set of rules with the resulting history.

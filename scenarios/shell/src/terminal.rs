@@ -1,12 +1,12 @@
 //! Executes the commands of a shell on the cluster.
 
-use checker::causality::{Causality, why};
-use checker::narrate::ReplayedTrace;
 use sim_cluster::losses::{Loss, State};
 use sim_cluster::play::event_lines;
 use sim_cluster::view::Seen;
 use sim_cluster::{After, Cluster, ProcessState};
 use sim_core::{Instant, Span};
+use sim_explain::causality::{Causality, why};
+use sim_explain::narrate::ReplayedTrace;
 use sim_formats::build::{Refusal, build_for_shell};
 use sim_formats::scenario::schema::{NodeId, Scenario};
 use sim_tools::command::Command;

@@ -3,9 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use checker::causality::{Causality, Finding, explain};
 use checker::explore::Found;
-use checker::narrate::ReplayedTrace;
 use checker::properties::applies::Need;
 use checker::properties::find;
 use checker::shrink::Shrinker;
@@ -18,6 +16,8 @@ use sim_core::trace::{Decision, perform};
 use sim_core::words::joined;
 use sim_diagnosis::answer::{Harm, timed};
 use sim_diagnosis::cause::{Cause, Causes, causes};
+use sim_explain::causality::{Causality, Finding, explain};
+use sim_explain::narrate::ReplayedTrace;
 use sim_formats::build::{ClusterSetup, Refusal, build, is_hosted};
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::event::AdminCommand;

@@ -2,16 +2,16 @@
 
 use std::ops::ControlFlow;
 
-use checker::spec::groups::COMMITS_ADVANCE;
-use checker::spec::handover::OWNS_ONCE;
-use checker::spec::idempotence::{IN_ORDER, ONCE};
-use checker::spec::moves::KEPT;
-use checker::spec::tiered::READABLE;
-use checker::spec::transactions::{ATOMIC, ENDS};
 use sim_specs::Guard;
-use sim_storage::cleaner::{KEEPS_NEWEST, READS_NEWEST, START_COMMITTED};
-use sim_storage::recovery::{CHECKED, DURABLE};
-use sim_storage::timestamps::KEEPS_YOUNG;
+use sim_specs::mechanisms::groups::COMMITS_ADVANCE;
+use sim_specs::mechanisms::handover::OWNS_ONCE;
+use sim_specs::mechanisms::idempotence::{IN_ORDER, ONCE};
+use sim_specs::mechanisms::moves::KEPT;
+use sim_specs::mechanisms::tiered::READABLE;
+use sim_specs::mechanisms::transactions::{ATOMIC, ENDS};
+use sim_specs::storage::cleaner::{KEEPS_NEWEST, READS_NEWEST, START_COMMITTED};
+use sim_specs::storage::recovery::{CHECKED, DURABLE};
+use sim_specs::storage::timestamps::KEEPS_YOUNG;
 
 use crate::small_models::{
     COMPACTION, DIRECTORIES, GROUPS, HANDOVER, IDEMPOTENCE, RECOVERY, RETENTION, SmallModel, TIERED, TIMESTAMPS,

@@ -1,9 +1,9 @@
 //! Tests rules of the metadata quorum on the quorum's own model, if no scenario of the catalogue can show them.
 //! Such rules need voter changes, permanently cut links, or controllers that fail alone.
 
-use checker::quorum::rule_tests::{self, Answer, RuleTest};
 use sim_formats::scenario::names::switch_value;
 use sim_search::engine::SearchError;
+use sim_specs::quorum::rule_tests::{self, Answer, RuleTest};
 
 use super::{Bug, Catalogue};
 

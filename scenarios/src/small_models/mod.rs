@@ -2,17 +2,17 @@
 
 mod model;
 
-use checker::spec::groups::{Delivery, Failover, Groups};
-use checker::spec::handover::Handover;
-use checker::spec::idempotence::Idempotence;
-use checker::spec::moves::Moves;
-use checker::spec::small::SmallSystem;
-use checker::spec::tiered::Tiered;
-use checker::spec::transactions::{Faults, Transactions};
 use sim_specs::Guard;
-use sim_storage::cleaner::{Cleaner, Policy};
-use sim_storage::recovery::Recovery;
-use sim_storage::timestamps::Timestamps;
+use sim_specs::mechanisms::groups::{Delivery, Failover, Groups};
+use sim_specs::mechanisms::handover::Handover;
+use sim_specs::mechanisms::idempotence::Idempotence;
+use sim_specs::mechanisms::moves::Moves;
+use sim_specs::mechanisms::small::SmallSystem;
+use sim_specs::mechanisms::tiered::Tiered;
+use sim_specs::mechanisms::transactions::{Faults, Transactions};
+use sim_specs::storage::cleaner::{Cleaner, Policy};
+use sim_specs::storage::recovery::Recovery;
+use sim_specs::storage::timestamps::Timestamps;
 
 use model::Wording;
 pub use model::{Bound, BoundKind, Parameters, SmallModel};

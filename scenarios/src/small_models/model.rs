@@ -2,9 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use checker::spec::small::SmallSystem;
 use sim_search::System;
 use sim_specs::Guard;
+use sim_specs::mechanisms::small::SmallSystem;
 
 /// A small model: one row of [`ALL`](super::ALL).
 #[derive(Clone, Copy, Debug)]

@@ -1,7 +1,7 @@
 //! Gives the sentences that say more than a state their exact meaning: "becomes", "stays" and "again".
 
 use models::terms::ids::BrokerId;
-use sim_stream::View;
+use sim_explain::stream::View;
 
 use crate::conditions::Situation;
 use crate::pattern::{Aspect, Change, Clause, Condition, Event, IsrSize, Listing, Needs, Pattern, Who};

@@ -1,6 +1,5 @@
 //! Decides whether a state fits a condition, and says what holds in its place.
 
-use checker::steps::{ProcessStage, ReplicaRole};
 use models::config::Control;
 use models::message::Command;
 use models::settle::{ends_a_fault, needs_nobody};
@@ -8,8 +7,9 @@ use models::state::slots::{Slot, Value};
 use models::terms::ids::{BrokerId, Node, Partition, RecordId};
 use models::{Kafka, authority};
 use sim_core::{Candidate, Enabled};
+use sim_explain::steps::{ProcessStage, ReplicaRole};
+use sim_explain::stream::{Decision, Log, View};
 use sim_formats::build::commands;
-use sim_stream::{Decision, Log, View};
 
 use crate::pattern::{ANY_RECORD, Condition, IsrSize, Listing, Position, Who, listed};
 use crate::roles::{first_partition, is_same_set};

@@ -2,7 +2,6 @@
 
 use checker::damage::event_sentence;
 use checker::losses::CopyLossCause;
-use checker::steps::ReplicaRole;
 use models::config::Config;
 use models::message::Command;
 use models::state::slots::Slot;
@@ -12,10 +11,11 @@ use models::terms::faults::Fault;
 use models::terms::ids::{BrokerId, Node, Partition};
 use models::terms::migration::MigrationCommand;
 use sim_core::Action;
+use sim_explain::steps::ReplicaRole;
+use sim_explain::stream::{API_NAMES, Fact, Field, Message, Observed, View};
 use sim_formats::build::commands;
 use sim_formats::scenario::event::{AdminCommand, ElectionKind};
 use sim_formats::scenario::schema::Scenario;
-use sim_stream::{API_NAMES, Fact, Field, Message, Observed, View};
 
 use crate::events::{
     Trial, error_of, field, first_words, happening, is_cluster_metadata, is_loss_of_entries, removed_records,

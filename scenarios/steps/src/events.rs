@@ -1,7 +1,6 @@
 //! Decides whether a step fits the pattern of an event.
 
 use checker::losses::{CopyLossCause, Removal};
-use checker::steps::ReplicaRole;
 use models::authority;
 use models::decisions::partition_change::Choice;
 use models::fact::Fact;
@@ -15,8 +14,9 @@ use models::terms::ids::{BrokerId, Node, Partition, RecordId};
 use models::terms::migration::MigrationCommand;
 use models::terms::tiered::TierFact;
 use sim_core::{Action, Op};
+use sim_explain::steps::ReplicaRole;
+use sim_explain::stream::{Field, Message, Observed, Packet, Party, View};
 use sim_formats::build::commands;
-use sim_stream::{Field, Message, Observed, Packet, Party, View};
 
 use crate::conditions::Situation;
 use crate::disks::needs_stopped_broker;
@@ -495,7 +495,7 @@ impl<'t, 'c> Trial<'t, 'c> {
     }
 
     /// Returns each record that a log of these brokers gains, with its broker and its offset.
-    pub(crate) fn appended(&self, who: &Who) -> Vec<(BrokerId, sim_stream::Record)> {
+    pub(crate) fn appended(&self, who: &Who) -> Vec<(BrokerId, sim_explain::stream::Record)> {
         let written = self.written(who, of_log);
         let mut appended = Vec::new();
         for (broker, partition) in written {

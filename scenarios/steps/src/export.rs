@@ -8,13 +8,13 @@ use models::config::TimeModel;
 use models::rules::{RELEASES, plane};
 use sim_core::Scratch;
 use sim_core::trace::Decision;
+use sim_explain::stream::View;
 use sim_formats::build::ClusterSetup;
 use sim_formats::preset::of_release;
 use sim_formats::scenario::changes::switch_of;
 use sim_formats::scenario::load::to_ron;
 use sim_formats::scenario::schema::{Acks, Client, Control, Expectation, Faults, Scenario};
 use sim_formats::trace::TraceFile;
-use sim_stream::View;
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 use sim_tools::tools::release::KafkaRelease;
 

@@ -1,10 +1,10 @@
 //! Describes a line that does not happen: what Kafka does in its place, and what is possible there.
 
-use checker::narrate::{ReplayedTrace, sentence};
 use checker::quiescence::{Alone, Order, let_alone};
 use models::Kafka;
 use sim_core::trace::Decision;
 use sim_core::{Enabled, Scratch};
+use sim_explain::narrate::{ReplayedTrace, sentence};
 
 use crate::conditions::Situation;
 use crate::describe::{Describer, Weight};

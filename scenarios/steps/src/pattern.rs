@@ -5,8 +5,8 @@ use models::terms::disks::{DirectoryChange, DirectoryIndex, FileFault};
 use models::terms::faults::Fault;
 use models::terms::ids::{BrokerId, ControllerId, ServerId};
 use models::terms::tiered::TierFact;
+use sim_explain::stream::Field;
 use sim_formats::scenario::event::AdminCommand;
-use sim_stream::Field;
 
 use crate::disks::{budget_of_directory, budget_of_file};
 

@@ -2,7 +2,7 @@
 
 use models::config::{ClientKind, Config};
 use models::terms::ids::{BrokerId, Node, Partition, RecordId};
-use sim_stream::View;
+use sim_explain::stream::View;
 
 use crate::pattern::Who;
 

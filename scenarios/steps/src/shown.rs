@@ -9,10 +9,10 @@ use models::terms::actions::Event as Environment;
 use models::terms::disks::DiskEvent;
 use sim_core::trace::Decision;
 use sim_core::{Action, Scratch};
+use sim_explain::stream::{Observed, View};
 use sim_formats::scenario::event::{AdminCommand, ElectionKind};
 use sim_formats::scenario::schema::{Faults, PartitionIndex, Scenario};
 use sim_formats::trace::{Run, TraceFile};
-use sim_stream::{Observed, View};
 use sim_text::input::diagnostic::Diagnostic;
 
 use crate::conditions::{Situation, is_down};

@@ -5,10 +5,10 @@ use models::rules::RELEASES;
 use models::terms::disks::DirectoryChange;
 use models::terms::{BrokerId, Code};
 use sim_core::Scratch;
+use sim_explain::stream::View;
 use sim_formats::scenario::event::AdminCommand;
 use sim_formats::scenario::ron_options;
 use sim_formats::scenario::schema::{Acks, Scenario};
-use sim_stream::View;
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 
 use crate::conditions::Situation;

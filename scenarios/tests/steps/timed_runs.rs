@@ -4,11 +4,11 @@ use models::terms::{Event, Node, Timer};
 use proptest::prelude::*;
 use proptest::sample::select;
 use sim_cluster::play::{AfterViolation, play_recorded};
+use sim_explain::stream::{Cause, Fact, Party, State, Stream};
 use sim_formats::build::names;
 use sim_formats::scenario::load::load;
 use sim_steps::pattern::listed;
 use sim_steps::{Certainty, STEPS_MAX, Verdict};
-use sim_stream::{Cause, Fact, Party, State, Stream};
 
 use super::parse;
 

@@ -364,7 +364,7 @@ impl Server {
     }
 
     /// Returns the last steps of a partition.
-    pub(crate) fn stream(&mut self, partition: &str) -> &mut sim_stream::Stream {
+    pub(crate) fn stream(&mut self, partition: &str) -> &mut sim_explain::stream::Stream {
         self.components.simulation.stream(partition)
     }
 

@@ -91,7 +91,8 @@ impl<'s> Modules<'s> {
     fn crate_folder(&self, name: &str) -> Option<String> {
         let package = name.replace('_', "-");
         let nested = package.strip_prefix("sim-").map(|rest| format!("/{rest}"));
-        let is_its_folder = |folder: &&str| *folder == package || nested.as_ref().is_some_and(|end| folder.ends_with(end));
+        let is_its_folder =
+            |folder: &&str| *folder == package || nested.as_ref().is_some_and(|end| folder.ends_with(end));
         let mut folders = self.sources.keys().filter_map(|path| path.strip_suffix("/src/lib.rs"));
         folders.find(is_its_folder).map(str::to_owned)
     }

@@ -13,10 +13,10 @@ mod uniform;
 
 pub use class_uniform::ClassUniform;
 pub use fault_plan::{Planned, plan_in_time};
-pub(super) use guided::{EVENTS_MAX, StateArchive};
+pub(crate) use guided::{EVENTS_MAX, StateArchive};
 pub use pct::Pct;
 pub use pos::Pos;
 pub use quorum_swarm::QuorumSwarm;
 pub use swarm::Swarm;
-pub(super) use timed::TimedRun;
+pub(crate) use timed::TimedRun;
 pub use uniform::Uniform;

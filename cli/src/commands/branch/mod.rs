@@ -3,11 +3,11 @@
 mod script;
 mod session;
 
-use checker::narrate::ReplayedTrace;
 use models::Kafka;
 use models::config::TimeModel;
 use sim_core::trace::Decision;
 use sim_core::{Action, Recorded, Scratch};
+use sim_explain::narrate::ReplayedTrace;
 use sim_formats::trace::{Run, TraceFile, what};
 use sim_text::input::quote::quoted;
 

@@ -2,8 +2,8 @@
 
 mod rust_test;
 
-use checker::causality::Causality;
 use page::report::{data, export};
+use sim_explain::causality::Causality;
 
 use super::Call;
 use crate::args::{Export, Target};

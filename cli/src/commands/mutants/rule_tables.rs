@@ -1,9 +1,9 @@
 //! Prints the trials of `sim mutants` that run on the model of the metadata quorum or on a small model.
 
-use checker::quorum::rule_tests::Answer;
 use scenarios::bugs::guard_trials::GuardTrial;
 use scenarios::bugs::quorum_trials::QuorumTrial;
 use serde_json::{Value, json};
+use sim_specs::quorum::rule_tests::Answer;
 
 use crate::process::output::{Output, Tone, grouped};
 

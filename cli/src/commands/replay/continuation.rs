@@ -1,7 +1,6 @@
 //! `sim replay --continue`: runs the cluster until it is quiescent, or searches for a further violation from the last step.
 
 use checker::explore::{Found, Plan, SamplerKind, explore_from};
-use checker::narrate::ReplayedTrace;
 use checker::watch::Violation;
 use models::Kafka;
 use models::config::TimeModel;
@@ -10,6 +9,7 @@ use scenarios::builtin;
 use sim_core::Scratch;
 use sim_core::trace::Decision;
 use sim_diagnosis::answer::{SearchEnd, SearchGoal};
+use sim_explain::narrate::ReplayedTrace;
 use sim_text::input::quote::quoted;
 
 use super::report::{self, StepSelection};

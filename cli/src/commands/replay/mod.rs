@@ -5,7 +5,7 @@ mod renew;
 mod report;
 mod story;
 
-use checker::narrate::ReplayedTrace;
+use sim_explain::narrate::ReplayedTrace;
 use sim_formats::trace::TraceFile;
 use wire::Purpose;
 

@@ -4,11 +4,11 @@
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
-use checker::narrate::{Layout, Messages, ReplayedTrace, entry};
 use serde::Serialize;
 use serde_json::{Value, json};
 use sim_diagnosis::answer::text::Line;
 use sim_diagnosis::answer::{Outcome, Verdict, timed};
+use sim_explain::narrate::{Layout, Messages, ReplayedTrace, entry};
 use sim_formats::trace::{Parting, TraceStep};
 
 use crate::answers::history::History;
@@ -282,7 +282,7 @@ fn selected_steps(
     replayed_trace: &ReplayedTrace<'_>,
     shown: &StepSelection<'_>,
 ) -> Vec<JsonStep> {
-    let object = |replayed_trace: &ReplayedTrace<'_>, step: &checker::narrate::Step, requests| {
+    let object = |replayed_trace: &ReplayedTrace<'_>, step: &sim_explain::narrate::Step, requests| {
         let told = entry(replayed_trace, step);
         JsonStep {
             step: step.number,

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 
-use checker::narrate::{ReplayedTrace, sentence};
 use models::fact::Fact;
 use models::rules::plane;
 use models::terms::RecordId;
@@ -13,6 +12,7 @@ use sim_diagnosis::answer::text::Line;
 use sim_diagnosis::answer::{Cause, Outcome, phrases, timed};
 use sim_diagnosis::cause::first_step_changed_by;
 use sim_diagnosis::gaps::race_behind;
+use sim_explain::narrate::{ReplayedTrace, sentence};
 use sim_formats::fixes::version::line_of;
 use sim_formats::scenario::schema::Scenario;
 use sim_steps::Steps;

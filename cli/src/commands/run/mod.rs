@@ -7,7 +7,6 @@ mod verify;
 
 use std::path::Path;
 
-use checker::narrate::ReplayedTrace;
 use models::config::TimeModel;
 use serde_json::{Value, json};
 use sim_cluster::play::{AfterViolation, Entry, Options, Played, Show, Table as ShellOutput, Until, play_and};
@@ -15,6 +14,7 @@ use sim_diagnosis::answer::text::Line;
 use sim_diagnosis::answer::timed::late_directory::{self, ProlongedOutage, TimedRun};
 use sim_diagnosis::answer::timed::text::cut_short;
 use sim_diagnosis::answer::{Answer, Expected, Threshold, Verdict, timed};
+use sim_explain::narrate::ReplayedTrace;
 use sim_formats::scenario::schema::{Expectation, Scenario};
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 use sim_text::input::numbers::seconds;

@@ -2,8 +2,8 @@
 
 use std::cell::RefCell;
 
-use checker::narrate::{Layout, entry, sentence};
 use sim_diagnosis::answer::phrases;
+use sim_explain::narrate::{Layout, entry, sentence};
 use sim_formats::scenario::schema::Scenario;
 use sim_formats::trace::TraceFile;
 use sim_steps::{Obstacle, RunNotes, Steps, Verdict};

@@ -1,12 +1,12 @@
 //! `sim spec raft` and `sim spec zab`: search a quorum within bounds, with all rules or without some.
 
-use checker::quorum::{Granularity, QuorumModel, Reduced, Voters};
 use models::consensus::net::{Faults, Kind, Layer};
 use models::consensus::raft::Flushing;
 use models::consensus::{raft, zab};
 use models::rules::{NotASwitch, Switch};
 use sim_diagnosis::answer::{SearchEnd, SearchGoal};
 use sim_search::engine::BfsOptions;
+use sim_specs::quorum::{Granularity, QuorumModel, Reduced, Voters};
 use sim_text::input::spelling::did_you_mean;
 use sim_text::renamed::{current_name, released_name};
 
@@ -198,7 +198,7 @@ fn needs_controllers(rules: &raft::Rules) -> bool {
 
 /// Returns true if the call needs a client: for a rule that is off, or for a property.
 fn needs_client(args: &Spec, rules: &zab::Rules) -> bool {
-    let of_client = checker::quorum::zab::OF_CLIENT;
+    let of_client = sim_specs::quorum::zab::OF_CLIENT;
     let asked = args.property.as_deref().is_some_and(|name| of_client.contains(&name));
     asked || rules.seen_zxid_checked == Switch::Off || rules.session_owner_checked == Switch::Off
 }

@@ -2,13 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use checker::quorum::{Granularity, Reduced, Searched, Step, Voters};
 use models::consensus::net::{Faults, Layer};
 use models::consensus::raft::Flushing;
 use serde_json::{Value, json};
 use sim_core::Budget;
 use sim_diagnosis::answer::{SearchEnd, Verdict};
 use sim_search::engine::{SearchReport, SearchVerdict, Stopped};
+use sim_specs::quorum::{Granularity, Reduced, Searched, Step, Voters};
 use sim_text::renamed::current_name;
 
 use crate::answers::pairs;
@@ -34,8 +34,8 @@ pub(super) struct Bounds {
 /// Returns the properties of a model with their descriptions.
 pub(super) fn properties(variant: &str) -> &'static [(&'static str, &'static str)] {
     match variant {
-        "raft" => checker::quorum::raft::ABOUT,
-        _ => checker::quorum::zab::ABOUT,
+        "raft" => sim_specs::quorum::raft::ABOUT,
+        _ => sim_specs::quorum::zab::ABOUT,
     }
 }
 

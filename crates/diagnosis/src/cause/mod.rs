@@ -19,11 +19,11 @@ mod text;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use checker::causality::{AlternativeRules, Explanation, Judge, under};
-use checker::narrate::ReplayedTrace;
 use models::config::TimeModel;
 use serde::Serialize;
 use sim_cluster::compare::{Side, follow};
+use sim_explain::causality::{AlternativeRules, Explanation, Judge, under};
+use sim_explain::narrate::ReplayedTrace;
 use sim_formats::build::build;
 use sim_formats::scenario::changes::{changed, is_switch};
 use sim_formats::scenario::config_value::ConfigValue;
@@ -33,7 +33,6 @@ use sim_formats::trace::TraceFile;
 use crate::case::{Case, checking};
 use crate::known::{Known, KnownKind, has_fix, identify, newest_preset};
 use crate::search::{Coverage, Effort};
-
 pub use confirm::Refutation;
 use confirm::{Origin, SmallScenario};
 pub use parting::{Parting, first_step_changed_by};

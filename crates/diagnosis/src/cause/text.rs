@@ -1,7 +1,7 @@
 //! Prints causes in words, in the columns of an explanation.
 
-use checker::causality::paragraph;
 use sim_core::words::{counted, grouped, truncated_list};
+use sim_explain::causality::paragraph;
 
 use super::{Cause, Causes, Diagnosis, Evidence, Refutation};
 use crate::answer::{self, Outcome};

@@ -1,8 +1,8 @@
 //! Draws the card of each broker with its role, and the frames around the members of the ISR.
 
-use checker::steps::{ProcessStage, ReplicaRole};
 use models::broker::Disk;
 use models::terms::ids::BrokerId;
+use sim_explain::steps::{ProcessStage, ReplicaRole};
 
 use super::frame::{Frame, Layer};
 use super::layout::Row;

@@ -1,7 +1,7 @@
 //! Draws the control plane: the controller's state of the partition, ZooKeeper, and the session that runs out next.
 
 use sim_core::words::joined;
-use sim_stream::{Timer, TimerKind};
+use sim_explain::stream::{Timer, TimerKind};
 
 use super::frame::{Frame, Layer};
 use super::layout::Row;

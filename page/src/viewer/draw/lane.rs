@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use sim_stream::{Message, Party};
+use sim_explain::stream::{Message, Party};
 
 use super::frame::Frame;
 use super::layout::{Layout, Row};

@@ -1,7 +1,7 @@
 //! The places of rows and columns. They depend on the whole run, so that no row ever moves.
 
 use serde::{Deserialize, Serialize};
-use sim_stream::{Party, State};
+use sim_explain::stream::{Party, State};
 
 use super::shapes::Rect;
 use crate::viewer::footage::Footage;

@@ -1,9 +1,9 @@
 //! Draws the log of each replica: its records, its holes, its high watermark, and a leader's bars for its followers.
 
 use checker::losses::CopyLossCause;
-use checker::steps::LeaderState;
 use models::terms::ids::{BrokerId, Offset};
-use sim_stream::{Party, Timer, TimerKind};
+use sim_explain::steps::LeaderState;
+use sim_explain::stream::{Party, Timer, TimerKind};
 
 use super::control::time_left;
 use super::frame::{Frame, Layer};

@@ -1,7 +1,7 @@
 //! Draws the controllers of a KRaft quorum with their metadata logs, or the servers of ZooKeeper.
 
 use serde::Serialize;
-use sim_stream::{QuorumReplica, QuorumRole};
+use sim_explain::stream::{QuorumReplica, QuorumRole};
 
 use super::control::card;
 use super::frame::Frame;

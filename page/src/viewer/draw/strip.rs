@@ -1,7 +1,7 @@
 //! Draws the strip of time: one band for the leader, and one for the fate of writes.
 
 use models::terms::ids::{BrokerId, LeaderEpoch};
-use sim_stream::availability::Writes;
+use sim_explain::stream::availability::Writes;
 
 use super::frame::Frame;
 use super::layout::Layout;

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use models::terms::ids::LeaderEpoch;
-use sim_stream::Record;
+use sim_explain::stream::Record;
 
 use super::frame::Frame;
 use super::shapes::{Font, Rect, Svg, Tone};

@@ -1,7 +1,7 @@
 //! Draws the release or the mode of each broker, and the levels or the migration state of the cluster.
 
 use models::terms::migration::Mode;
-use sim_stream::Program;
+use sim_explain::stream::Program;
 
 use super::control::{card, named_values};
 use super::frame::Frame;

@@ -2,9 +2,9 @@
 
 use models::fact::{Fact, Stored};
 use models::terms::{BrokerId, Choice, Node, RecordId};
+use sim_explain::stream::{Field, History, View};
 use sim_steps::pattern::{self, ANY_RECORD, ClassesEvent, Condition, Event, MessagePattern, Who};
 use sim_steps::{Situation, is_same_set};
-use sim_stream::{Field, History, View};
 
 use super::meaning::Names;
 use crate::action::Action;

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use models::config::{ClientKind, Config};
 use models::message::Lane;
 use models::terms::{Acks, BrokerId, ClientId, Node, Offset, Partition, RecordId};
-use sim_stream::{Cause, Fact, Field, Message, MessageId, Party, Step};
+use sim_explain::stream::{Cause, Fact, Field, Message, MessageId, Party, Step};
 
 use crate::action::{Action, Api, Link};
 use crate::cluster::{Call, CallStage, Cluster, PendingId};

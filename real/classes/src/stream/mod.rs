@@ -9,7 +9,7 @@ use models::state::slots::Slot;
 use models::terms::actions::{Event as Fault, Timer as ModelTimer};
 use models::terms::{Node, Partition, RecordId, Thread};
 use sim_core::{Action as ModelAction, Op, Scratch};
-use sim_stream::{Cause, Fact, Party, Recorder, Selection, Step, Stream};
+use sim_explain::stream::{Cause, Fact, Party, Recorder, Selection, Step, Stream};
 
 use crate::action::Action;
 use crate::observed::{ObservedRun, ObservedStep, Promise};

@@ -1,9 +1,9 @@
 //! Tests of files of steps, and of the streams of their runs.
 
 use checker::losses::CopyLossCause;
+use sim_explain::stream::availability::{Obstacle, Stall, Writes};
+use sim_explain::stream::{Fact, State};
 use sim_steps::{Steps, Verdict};
-use sim_stream::availability::{Obstacle, Stall, Writes};
-use sim_stream::{Fact, State};
 
 use super::{BOTH_STORE_M1, LEADER_COMMITS, ONE, P, TWO, prepared};
 use crate::setup::Setup;

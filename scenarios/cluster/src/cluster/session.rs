@@ -7,11 +7,11 @@ use models::terms::ids::TopicIndex;
 use models::{Kafka, World};
 use sim_core::trace::Decision;
 use sim_core::{Instant, Shared, Span, Timed};
+use sim_explain::stream::{Selection, Stream};
 use sim_formats::build::{ClusterSetup, NEVER, Refusal, SETTLE_MAX, SettleDetector, build_session};
 use sim_formats::scenario::schema::{Control, Scenario, Start};
 use sim_formats::scenario::settings::{Release, node_setting};
 use sim_formats::trace::what;
-use sim_stream::{Selection, Stream};
 use sim_text::input::numbers::seconds;
 use sim_tools::command::ProduceResult;
 use sim_tools::tools::configs::ClusterConfigs;
@@ -270,7 +270,9 @@ impl<'c, 'w> Cluster<'c, Journal<'c, 'w>> {
             let name = |record| record_name(simulation, record);
             let world = simulation.core.world();
             let clock = Some(simulation.clock());
-            Box::new(sim_stream::Recorder::new(selection, world, clock, actions, &name))
+            Box::new(sim_explain::stream::Recorder::new(
+                selection, world, clock, actions, &name,
+            ))
         });
         &mut simulation.stream.insert(recorder).stream
     }

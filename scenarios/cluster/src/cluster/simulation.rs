@@ -6,7 +6,7 @@ use models::Kafka;
 use models::state::log::Batch;
 use models::terms::ids::{BrokerId, Node};
 use sim_core::{Action, Instant, Span};
-use sim_stream::{Clock, Recorder as StreamRecorder};
+use sim_explain::stream::{Clock, Recorder as StreamRecorder};
 
 use crate::agenda::{Agenda, Task};
 use crate::clients::{Producers, ends_stale_reads};

@@ -6,7 +6,7 @@ use models::state::slots::{Slot, Value};
 use models::terms::ids::Partition;
 use models::{Kafka, World, authority_slot};
 use sim_core::{Action, Span};
-use sim_stream::availability::{self, Stall, Writes};
+use sim_explain::stream::availability::{self, Stall, Writes};
 
 use super::outages::{Outage, Periods};
 use crate::state::life;

@@ -6,7 +6,7 @@ use models::World;
 use models::terms::ids::BrokerId;
 use models::world::migration::MigrationView;
 use sim_core::Span;
-use sim_stream::availability::has_majority;
+use sim_explain::stream::availability::has_majority;
 use sim_tools::command::tools::{Tool, ToolCall};
 use sim_tools::command::unavailable::{Needed, controller_timeout};
 use sim_tools::tools::topics::{AdminCall, Failure, Timeout, TimeoutPhase, failed};

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use checker::losses::{LostCopy, Reason};
 use serde::Serialize;
-use sim_stream::availability::Stall;
+use sim_explain::stream::availability::Stall;
 
 pub(crate) use record::{Recorder, record_name};
 pub use track::Track;

@@ -11,8 +11,8 @@ use models::terms::actions::Event;
 use models::terms::ids::{BrokerId, Node, Offset, Partition, RecordId};
 use models::{Kafka, World, authority_slot};
 use sim_core::{Action, Op};
+use sim_explain::stream::availability::{self, Obstacle, Writes};
 use sim_formats::internal_topics::{GROUP_OFFSETS, TRANSACTION_STATE};
-use sim_stream::availability::{self, Obstacle, Writes};
 
 use super::{
     Election, Gone, Group, LOGS_MAX, Link, LogEnd, NodeState, PartitionFilm, PartitionState, Process, RECORDS_MAX,

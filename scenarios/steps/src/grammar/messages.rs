@@ -1,6 +1,6 @@
 //! Reads the phrase for a request or a response, such as "a Fetch from broker 2 with offset 1" or "that request".
 
-use sim_stream::{API_NAMES, Field};
+use sim_explain::stream::{API_NAMES, Field};
 
 use super::context::{Cast, Story};
 use super::phrases::{self, Found};

@@ -4,7 +4,7 @@ use models::terms::actions::Event as Environment;
 use models::{Kafka, World};
 use sim_core::trace::Decision;
 use sim_core::{Action, Enabled, Offer, Recorded, Scratch};
-use sim_stream::{History, Observed, View};
+use sim_explain::stream::{History, Observed, View};
 
 use super::Run;
 use crate::conditions::{Situation, keeps_busy};

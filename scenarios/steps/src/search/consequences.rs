@@ -10,7 +10,7 @@ use models::terms::ids::{BrokerId, Brokers, ClientId, Node, Partition};
 use models::terms::{Disk, Election, Fault, Lane};
 use models::{Kafka, World, authority, authority_slot};
 use sim_core::{Action, Model};
-use sim_stream::View;
+use sim_explain::stream::View;
 
 use super::stage::Stage;
 use super::stalls::replicas;

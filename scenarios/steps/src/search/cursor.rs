@@ -3,7 +3,7 @@
 use models::{Kafka, World};
 use sim_core::trace::Decision;
 use sim_core::{Action, Chooser, Recorded, Scratch};
-use sim_stream::{History, Observed};
+use sim_explain::stream::{History, Observed};
 
 use super::stage::Stage;
 

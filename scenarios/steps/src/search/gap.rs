@@ -11,8 +11,8 @@ use models::terms::ids::{BrokerId, ClientId, Node, Partition, RecordId};
 use models::terms::migration::MigrationCommand;
 use models::{Kafka, World};
 use sim_core::{Action, Candidate, Enabled};
+use sim_explain::stream::View;
 use sim_formats::scenario::event::AdminCommand;
-use sim_stream::View;
 
 use super::consequences::{Consequence, produce_timeouts};
 use super::question::{Leeway, Question};

@@ -4,7 +4,7 @@ use models::Kafka;
 use models::message::{Command, Msg};
 use models::state::slots::Slot;
 use sim_core::{Action, Candidate, Enabled, Scratch};
-use sim_stream::{Observed, Packet, View};
+use sim_explain::stream::{Observed, Packet, View};
 
 use super::consequences::Consequence;
 use super::gap::Gap;

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use models::{Kafka, World};
 use sim_core::trace::Decision;
 use sim_core::{Action, Candidate, Scratch};
-use sim_stream::{History, Observed};
+use sim_explain::stream::{History, Observed};
 
 use super::cursor::Cursor;
 use super::goal::{Goal, Progress};

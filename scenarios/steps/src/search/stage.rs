@@ -7,8 +7,8 @@ use models::World;
 use models::state::slots::{Slot, Value};
 use models::terms::ids::{Partition, RecordId};
 use sim_core::Budget;
+use sim_explain::stream::{History, View};
 use sim_formats::build::ClusterSetup;
-use sim_stream::{History, View};
 
 use super::stalls::Stalls;
 use crate::pattern::Clause;

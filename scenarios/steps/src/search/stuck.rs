@@ -3,7 +3,7 @@
 use models::{Kafka, World};
 use sim_core::trace::Decision;
 use sim_core::{Action, Candidate, Chooser, Enabled, Scratch};
-use sim_stream::{History, Observed, View};
+use sim_explain::stream::{History, Observed, View};
 
 use super::consequences::Consequence;
 use super::cursor::Cursor;

@@ -8,7 +8,7 @@ use rustc_hash::FxHashMap;
 use sim_core::rng::{Purpose, Stream};
 use sim_core::trace::Decision;
 use sim_core::{Action, Seeded};
-use sim_stream::History;
+use sim_explain::stream::History;
 
 use super::cursor::Cursor;
 use super::goal::{Goal, Permit, Progress};

@@ -1,6 +1,6 @@
 //! The sentences for any request or response of Kafka, by its name.
 
-use sim_stream::Field;
+use sim_explain::stream::Field;
 
 use super::sentence::{Sentence, one};
 use crate::grammar::Captures;

@@ -13,13 +13,13 @@ mod timers;
 
 use std::sync::LazyLock;
 
-use crate::grammar::Template;
+pub use sim_explain::stream::API_NAMES;
 
+use crate::grammar::Template;
 pub use crate::header::PHRASES;
 pub use crate::timers::{NamedTimer, TIMERS};
 pub(crate) use sentence::Meaning;
 pub use sentence::Sentence;
-pub use sim_stream::API_NAMES;
 
 /// The sentences about one subject.
 pub struct Chapter {

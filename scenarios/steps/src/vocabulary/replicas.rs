@@ -1,7 +1,7 @@
 //! The sentences for what happens to records, leaders, the ISR and segments.
 
 use models::terms::ids::BrokerId;
-use sim_stream::Field;
+use sim_explain::stream::Field;
 
 use super::sentence::{Sentence, each_record, one};
 use crate::grammar::Captures;

@@ -4,7 +4,7 @@ use models::state::slots::{Slot, Value};
 use models::{Kafka, World};
 use sim_core::rng::{Purpose, Stream};
 use sim_core::{Action, Candidate, Enabled, Seeded, outcome};
-use sim_stream::{History, Observed, View};
+use sim_explain::stream::{History, Observed, View};
 
 use crate::events::Trial;
 use crate::pattern::{Condition, Event};

@@ -9,8 +9,8 @@ use models::{Kafka, World};
 use rustc_hash::{FxBuildHasher, FxHashMap};
 use sim_core::chooser::ChoiceEnumerator;
 use sim_core::{Chooser, Effects, Model, Offer, Op, Scratch, outcome};
+use sim_explain::stream::{History, Observed, View};
 use sim_search::symbolic::source::{ModelSource, Outcome, Place, SlotChange};
-use sim_stream::{History, Observed, View};
 
 use crate::search::consequences::bytes_of_messages;
 use crate::search::stage::Stage;
