@@ -1,6 +1,7 @@
 //! Tests `sim autopsy`, and the commands that take its files. The crate `autopsy` has the tests of the answers.
 
-use std::io::{BufRead, BufReader};
+use std::io::{BufRead, BufReader, Read, Write};
+use std::net::TcpStream;
 use std::process::Stdio;
 
 use crate::folder::Folder;
@@ -76,23 +77,35 @@ fn a_branch_of_a_saved_incident_refuses_what_the_script_cannot_do() {
 }
 
 #[test]
-fn a_watch_prints_a_danger_while_it_goes_on() {
+fn a_watch_prints_a_danger_and_serves_metrics_while_it_goes_on() {
     let folder = Folder::with_scenarios();
     let mut command = folder.command(&[
         "autopsy",
         "incident/__cluster_metadata-0",
         "--watch",
+        "--metrics=0",
         "--format",
         "json",
     ]);
-    let mut watch = command.stdout(Stdio::piped()).stderr(Stdio::null()).spawn().unwrap();
+    let mut watch = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
     let line = BufReader::new(watch.stdout.take().unwrap())
         .lines()
         .next()
         .unwrap()
         .unwrap();
+
+    let mut hints = BufReader::new(watch.stderr.as_mut().unwrap()).lines().map(Result::unwrap);
+    let hint = hints.find(|hint| hint.contains("http://")).unwrap();
+    let (_, url) = hint.split_once("http://").unwrap();
+    let mut client = TcpStream::connect(url.trim_end_matches("/metrics")).unwrap();
+    client.write_all(b"GET /metrics HTTP/1.1\r\nHost: x\r\n\r\n").unwrap();
+    let mut response = String::new();
+    client.read_to_string(&mut response).unwrap();
+
     watch.kill().unwrap();
     watch.wait().unwrap();
+    assert!(response.starts_with("HTTP/1.1 200 OK"), "{response}");
+    assert!(response.contains("\nsim_partition_at_risk{"), "{response}");
     assert!(
         line.contains(r#""record":76,"partition":"clicks-0","verdict":"maybe-lost""#),
         "{line}"

@@ -2,7 +2,6 @@
 
 use std::time::Duration;
 
-use autopsy::metrics::Server;
 use autopsy::watch::{Danger, Watch};
 use autopsy::world::Incident;
 use autopsy::{Answer, History, Options};
@@ -12,6 +11,7 @@ use sim_formats::scenario::load::to_ron;
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 use sim_text::input::quote::quoted;
 
+use crate::metrics_server::MetricsServer;
 use super::Call;
 use crate::args::Autopsy;
 use crate::evidence::ClusterEvidence;
@@ -147,7 +147,7 @@ fn print_saved(out: &mut Output, saved: &Saved) {
 fn watch(call: &mut Call<'_>, args: &Autopsy, options: &Options) -> CommandResult {
     let (mut watch, mut dangers) = Watch::start(&args.paths, options)?;
     let bind = |address| {
-        Server::bind(address).map_err(|why| CallError::io(format!("cannot listen at {address}: {}", why.kind())))
+        MetricsServer::bind(address).map_err(|why| CallError::io(format!("cannot listen at {address}: {}", why.kind())))
     };
     let server = args.metrics.map(bind).transpose()?;
     if let Some(server) = &server {

@@ -1,9 +1,5 @@
 //! Tests the judge with records that no controller has written, and the watch with a log that grows.
 
-use std::io::{Read, Write};
-use std::time::Duration;
-
-use autopsy::metrics::Server;
 use autopsy::watch::Watch;
 use autopsy::{Options, Verdict};
 
@@ -99,21 +95,15 @@ fn a_watch_may_begin_before_the_first_record() {
 }
 
 #[test]
-fn the_server_has_the_distance_of_each_partition_to_a_loss() {
+fn the_metrics_have_the_distance_of_each_partition_to_a_loss() {
     let history = read(&files("11", &["__cluster_metadata-0"])).unwrap();
-    let server = Server::bind(([127, 0, 0, 1], 0).into()).unwrap();
-    let mut client = std::net::TcpStream::connect(server.address()).unwrap();
-    client.write_all(b"GET /metrics HTTP/1.1\r\nHost: x\r\n\r\n").unwrap();
-    server.serve(&history, Duration::from_secs(60));
-    let mut response = String::new();
-    client.read_to_string(&mut response).unwrap();
+    let metrics = autopsy::metrics::text(&history);
     for line in [
-        "HTTP/1.1 200 OK",
         "sim_partition_faults_to_loss{topic=\"payments\",partition=\"0\"} 1",
         "sim_partition_at_risk{topic=\"payments\",partition=\"0\"} 1",
         "sim_wrong_decisions_total 1",
     ] {
-        assert!(response.lines().any(|other| other == line), "{line}\n{response}");
+        assert!(metrics.lines().any(|other| other == line), "{line}\n{metrics}");
     }
 }
 

@@ -3,8 +3,7 @@
 use std::net::TcpListener;
 use std::sync::mpsc::Receiver;
 
-pub use sim_http::{HTML, JSON, PendingRequest, Request, Response};
-
+pub use crate::http::{HTML, JSON, PendingRequest, Request, Response};
 use super::plain;
 use crate::exit::CallError;
 
@@ -27,11 +26,11 @@ pub(super) fn bind(wanted: u16) -> Result<(TcpListener, u16), CallError> {
 
 /// Accepts connections until the program ends, and returns their requests.
 pub(super) fn listen(listener: TcpListener) -> Receiver<PendingRequest> {
-    let options = sim_http::Options {
+    let options = crate::http::Options {
         headers: HEADERS,
         refuse: |status, why| (HTML, refused(status, why)),
     };
-    sim_http::listen(listener, options)
+    crate::http::listen(listener, options)
 }
 
 pub(super) fn refused(status: u16, why: &str) -> Response {
