@@ -1,6 +1,6 @@
 //! Defines the errors that end a command without an answer.
 
-pub use sim_diagnosis::answer::Exit;
+pub use scenarios::diagnosis::answer::Exit;
 pub use sim_text::input::diagnostic::reason;
 use sim_text::input::diagnostic::{Diagnostic, Kind, Mark, MarkStyle, Place, Severity, SourceLine};
 use sim_text::input::spelling::{Listing, did_you_mean, unknown_name};

@@ -1,6 +1,6 @@
 //! Turns `--expect` and `--fail-on` into an expectation.
 
-use sim_diagnosis::answer::{Claim, Expected};
+use scenarios::diagnosis::answer::{Claim, Expected};
 use sim_formats::scenario::schema::{self, Scenario};
 
 use crate::args::{Expect, FailOn};

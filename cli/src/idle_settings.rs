@@ -1,7 +1,7 @@
 //! Decides which settings of `--set` have no effect on a command.
 
 use models::config::TimeModel;
-use sim_diagnosis::kinds::has_rack_faults;
+use scenarios::diagnosis::kinds::has_rack_faults;
 use sim_formats::build::build;
 use sim_formats::scenario::schema::Scenario;
 use sim_formats::scenario::settings::node_setting;

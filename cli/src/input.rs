@@ -122,7 +122,7 @@ pub fn apply_overrides(
     change: impl FnOnce(&mut Scenario) -> Result<(), CallError>,
     out: &mut Output,
 ) -> Result<Scenario, CallError> {
-    scenarios::expected_bug(&scenario).map_err(|problem| with_position(*problem, given))?;
+    scenarios::diagnosis::catalogue::expected_bug(&scenario).map_err(|problem| with_position(*problem, given))?;
     let before = scenario.clone();
     if let Some(name) = settings.named_preset() {
         scenario.set_release(name);

@@ -2,8 +2,8 @@
 
 use models::config::TimeModel;
 use models::terms::faults::Fault;
+use scenarios::diagnosis::answer::phrases;
 use sim_advisor::racks;
-use sim_diagnosis::answer::phrases;
 use sim_formats::build::{CONSUMER_FAULTS, names};
 use sim_formats::scenario::RACE;
 use sim_formats::scenario::schema::{Clock, Faults, Scenario, Start};

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use sim_diagnosis::kinds::has_rack_faults;
+use scenarios::diagnosis::kinds::has_rack_faults;
 use sim_formats::scenario::schema::{Client, NodeId, Scenario, Topic};
 
 use crate::args::RackWord;

@@ -1,7 +1,7 @@
 //! The answer of a command: one type that has its text and its JSON.
 
+use scenarios::diagnosis::answer::Verdict;
 use serde_json::{Map, Value, json};
-use sim_diagnosis::answer::Verdict;
 
 use crate::exit::Exit;
 use crate::process::output::{Format, Output};

@@ -7,7 +7,7 @@ use std::time::{Duration, Instant};
 use checker::exact::ExactProgress;
 use scenarios::ask::Host;
 use scenarios::ask::host::{Progress, Stop};
-use sim_diagnosis::answer::Outcome;
+use scenarios::diagnosis::answer::Outcome;
 
 use crate::answers::search_report::progress_line;
 use crate::call::Call;

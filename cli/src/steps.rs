@@ -4,9 +4,9 @@ use std::path::Path;
 
 use models::rules::RELEASES;
 use scenarios::builtin;
+use scenarios::diagnosis::gaps::{self, Gap};
+use scenarios::diagnosis::known;
 use sim_cluster::compare::under_preset;
-use sim_diagnosis::gaps::{self, Gap};
-use sim_diagnosis::known;
 use sim_formats::fixes::LaterRules;
 use sim_formats::scenario::schema::Scenario;
 use sim_formats::scenario::validate::needed_plane;

@@ -88,13 +88,15 @@ fn a_watch_prints_a_danger_and_serves_metrics_while_it_goes_on() {
         "json",
     ]);
     let mut watch = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
-    let line = BufReader::new(watch.stdout.take().unwrap())
+    let line = BufReader::new(watch.stdout.as_mut().unwrap())
         .lines()
         .next()
         .unwrap()
         .unwrap();
 
-    let mut hints = BufReader::new(watch.stderr.as_mut().unwrap()).lines().map(Result::unwrap);
+    let mut hints = BufReader::new(watch.stderr.as_mut().unwrap())
+        .lines()
+        .map(Result::unwrap);
     let hint = hints.find(|hint| hint.contains("http://")).unwrap();
     let (_, url) = hint.split_once("http://").unwrap();
     let mut client = TcpStream::connect(url.trim_end_matches("/metrics")).unwrap();

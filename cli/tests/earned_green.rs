@@ -1,7 +1,7 @@
 //! Tests that a green verdict names what it has not exercised, and that a loss is accepted only under its premise.
 
+use scenarios::diagnosis::known::unexplained_omissions;
 use serde_json::{Value, json};
-use sim_diagnosis::known::unexplained_omissions;
 use sim_formats::trace::TraceFile;
 
 use crate::folder::root;

@@ -3,10 +3,10 @@
 use checker::losses::Premise;
 use real::servers::answer::{Criteria, summary};
 use real::servers::{Journal, Played};
-use sim_diagnosis::answer::{
+use scenarios::diagnosis::answer::{
     Answer, Cause, Claim, Doubt, Expected, Extent, Harm, Origin, Outcome, SearchEnd, SearchGoal, Violation,
 };
-use sim_diagnosis::known::{self, Known};
+use scenarios::diagnosis::known::{self, Known};
 use sim_formats::scenario::schema::{Expectation, FailOn, Scenario};
 use sim_steps::Verdict;
 

@@ -186,6 +186,10 @@ pub fn copy(from: &Path, to: &Path) {
         let entry = entry.expect("it stays while it is read");
         let (path, kind) = (entry.path(), entry.file_type().expect("it stays while it is read"));
         let target = to.join(entry.file_name());
+        // The crates in `scenarios` are no input of `sim`.
+        if path.join("Cargo.toml").exists() {
+            continue;
+        }
         if kind.is_dir() {
             copy(&path, &target);
         } else {

@@ -321,9 +321,12 @@ fn a_loss_without_elr_keeps_its_name_if_elr_is_turned_on_too_late() {
     let text = include_str!("verdicts/elr-on-too-late.trace.ron");
     let trace = sim_formats::trace::TraceFile::parse("trace", text).unwrap();
     let decisions = trace.decisions();
-    let case = sim_diagnosis::case::Case {
+    let case = scenarios::diagnosis::case::Case {
         found: trace.built().unwrap().violation_of(&decisions).unwrap(),
         scenario: trace.scenario,
     };
-    assert_eq!(sim_diagnosis::known::identify(&case).unwrap().name, "without-elr");
+    assert_eq!(
+        scenarios::diagnosis::known::identify(&case).unwrap().name,
+        "without-elr"
+    );
 }

@@ -1,14 +1,14 @@
 //! Tests that `explore` and `check` say what can happen to a record and why, and that a known cause hides no other one.
 
 use proptest::prelude::*;
+use scenarios::diagnosis::answer::Harm;
+use scenarios::diagnosis::case::{Case, checking};
+use scenarios::diagnosis::judge::Judge;
+use scenarios::diagnosis::remaining::Remaining;
+use scenarios::diagnosis::search::{Effort, search_from};
+use scenarios::diagnosis::small::small_scenario;
 use serde_json::{Value, json};
 use sim_cluster::compare::{Plane, under_preset};
-use sim_diagnosis::answer::Harm;
-use sim_diagnosis::case::{Case, checking};
-use sim_diagnosis::judge::Judge;
-use sim_diagnosis::remaining::Remaining;
-use sim_diagnosis::search::{Effort, search_from};
-use sim_diagnosis::small::small_scenario;
 use sim_formats::scenario::changes::changed;
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::ron_options;
@@ -263,7 +263,7 @@ fn a_scenario_expects_a_bug_by_name_and_fails_on_another_one() {
 
 #[test]
 fn no_name_of_a_bug_is_taken_for_a_misspelt_property() {
-    for bug in sim_diagnosis::known::catalogue() {
+    for bug in scenarios::diagnosis::known::catalogue() {
         let text = include_str!("outcomes/expected.ron")
             .replace(r#"Violates("no-committed-loss")"#, &format!("Violates({:?})", bug.name));
         let loaded = sim_formats::scenario::load::load("claim.ron", text.as_bytes(), &sim_formats::build::names());
@@ -286,8 +286,8 @@ fn a_race_is_found_with_other_ids_partitions_and_controllers() {
         ("(kill: 2)", false),
     ] {
         let scenario = ron_options().from_str(&scenario.replace("FAULTS", faults)).unwrap();
-        let mut survey = sim_diagnosis::survey::Survey::new(Judge::of(&scenario), scenarios::catalogued, 0);
-        survey.search_for_narrow_loss(sim_diagnosis::survey::RaceLength::THOROUGH);
+        let mut survey = scenarios::diagnosis::survey::Survey::new(Judge::of(&scenario), 0);
+        survey.search_for_narrow_loss(scenarios::diagnosis::survey::RaceLength::THOROUGH);
         assert_eq!(
             survey.loss().and_then(|loss| loss.cause.name()),
             is_lost.then_some("forgotten-proposal"),
@@ -401,7 +401,7 @@ const BEFORE_A_LOSS: [&str; 9] = [
 /// Returns `None` if no release has it.
 fn around(name: &str, case: &Case) -> Option<Scenario> {
     let mut scenario = checking(&case.scenario, &["no-committed-loss"]);
-    if let Some(bug) = sim_diagnosis::known::named(name)
+    if let Some(bug) = scenarios::diagnosis::known::named(name)
         && !bug.is_in_release(&scenario)
     {
         let has_same_plane = |preset: &&String| preset.starts_with("zk") == scenario.preset.starts_with("zk");

@@ -40,7 +40,7 @@ fn the_crash_of_broker_10_does_not_hide_that_of_broker_1() {
 #[test]
 fn the_code_of_an_answer_searches_no_text_for_words() {
     for folder in [
-        "crates/diagnosis/src/",
+        "scenarios/src/diagnosis/",
         "scenarios/src/ask/",
         "cli/src/answers/",
         "cli/src/commands/check/",

@@ -3,8 +3,8 @@
 use std::path::{Path, PathBuf};
 
 use proptest::test_runner::TestCaseResult;
+use scenarios::diagnosis::answer::{self, timed};
 use sim_core::Span;
-use sim_diagnosis::answer::{self, timed};
 use sim_formats::scenario::schema::Scenario;
 use wire::{Cluster, Options};
 

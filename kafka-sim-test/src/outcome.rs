@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 use std::path::PathBuf;
 
 use proptest::test_runner::TestCaseError;
+use scenarios::diagnosis::answer::{self, Harm, timed};
 use sim_cluster::losses::Loss;
-use sim_diagnosis::answer::{self, Harm, timed};
 
 use crate::player::Played;
 use crate::script::Script;

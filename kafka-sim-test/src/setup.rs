@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use sim_diagnosis::known::{self, KnownKind};
+use scenarios::diagnosis::known::{self, KnownKind};
 use sim_formats::build::names;
 use sim_formats::scenario::load::{check, load_file};
 use sim_formats::scenario::schema::{Control, Faults, Scenario, Topic};

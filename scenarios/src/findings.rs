@@ -2,12 +2,10 @@
 
 use std::sync::LazyLock;
 
-use sim_diagnosis::known::Status;
-
-pub use crate::bugs::evidence::{Control, OnServers, Translation};
-pub use crate::bugs::evidence::{Finding, Harm, Needs, Unlisted};
+pub use crate::bugs::evidence::{Control, Finding, Harm, Needs, OnServers, Translation, Unlisted};
 use crate::bugs::record::Record;
 pub use crate::builtin::Account;
+use crate::diagnosis::known::Status;
 
 static FINDINGS: LazyLock<Vec<Finding>> = LazyLock::new(|| {
     let finding = |record: &Record| {

@@ -1,4 +1,4 @@
-//! The built-in bugs, labs and worlds, and helpers for regression tests.
+//! Asks whether a cluster can lose a record, and explains the answer. It also has the built-in bugs, labs and worlds.
 //!
 //! | module | job |
 //! |---|---|
@@ -6,8 +6,9 @@
 //! | [`ask`] | the searches of `sim explore` and `sim check` as functions |
 //! | [`bugs`] | the catalogue of real bugs: cards, budgets, trials |
 //! | [`builtin`] | scenarios that are embedded in the program |
+//! | [`diagnosis`] | the stages of a search, the cause of each violation, and the wording of the answer |
 //! | [`findings`] | the bugs that the newest releases still have, ranked |
-//! | `lab` | lessons: scenarios, steps in two languages, expected tables (feature `full`, on by default) |
+//! | `lab` | lessons: scenarios, steps in two languages, expected tables (feature `labs`, on by default) |
 //! | [`small_models`] | the bounds and guards of each small model of `sim spec` |
 //! | [`testing`] | seeds and traces as ordinary tests: `sim_test!`, `replay_all!` |
 //!
@@ -19,13 +20,12 @@ pub mod arbitrary;
 pub mod ask;
 pub mod bugs;
 pub mod builtin;
-mod catalogued;
+pub mod diagnosis;
 pub mod findings;
-#[cfg(feature = "full")]
+#[cfg(feature = "labs")]
 pub mod lab;
 pub mod small_models;
 pub mod testing;
 
-pub use catalogued::{catalogued, expected_bug};
 pub use sim_cluster::play as player;
 pub use sim_formats::{build, scenario, trace};

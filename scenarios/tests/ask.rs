@@ -7,7 +7,7 @@ use std::thread::{self, ThreadId};
 use scenarios::ask::host::{Progress, Stop};
 use scenarios::ask::{self, Host, Question};
 use scenarios::builtin;
-use sim_diagnosis::answer::{Exit, Harm, Outcome, Verdict};
+use scenarios::diagnosis::answer::{Exit, Harm, Outcome, Verdict};
 use sim_formats::scenario::schema::{Client, FailOn, Faults, Scenario, Start};
 
 /// Returns the tour under Kafka 4.4 with one crash.

@@ -4,9 +4,9 @@
 use models::config::TimeModel;
 use models::rules::PRESETS;
 use scenarios::bugs::{Bug, Catalogue};
+use scenarios::diagnosis::cause::{Evidence, diagnose};
+use scenarios::diagnosis::search::{Coverage, Effort};
 use sim_cluster::compare::under_preset;
-use sim_diagnosis::cause::{Evidence, diagnose};
-use sim_diagnosis::search::{Coverage, Effort};
 use sim_explain::causality::{AlternativeRules, Causality, Explanation, Finding, Judge, counterfactuals, explain};
 use sim_explain::narrate::ReplayedTrace;
 use sim_formats::build::build;

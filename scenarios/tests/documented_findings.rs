@@ -3,8 +3,8 @@
 use std::path::{Path, PathBuf};
 
 use scenarios::bugs::record::Record;
+use scenarios::diagnosis::known::Status;
 use scenarios::findings::{self, Control, Finding, OnServers, Standing};
-use sim_diagnosis::known::Status;
 
 /// The lines of `docs/findings.md` between which all text is generated.
 const START: &str = "<!-- The test `documented_findings` writes these sections from scenarios/bugs/. -->\n";

@@ -3,14 +3,14 @@
 use std::path::{Path, PathBuf};
 
 use scenarios::bugs::Catalogue;
+use scenarios::diagnosis::answer::Outcome;
+use scenarios::diagnosis::case::Case;
+use scenarios::diagnosis::judge::Judge;
+use scenarios::diagnosis::known::{self, identify};
+use scenarios::diagnosis::search::{Effort, search};
+use scenarios::diagnosis::small::small_scenario;
+use scenarios::diagnosis::sweep::clusters;
 use sim_cluster::compare::under_preset;
-use sim_diagnosis::answer::Outcome;
-use sim_diagnosis::case::Case;
-use sim_diagnosis::judge::Judge;
-use sim_diagnosis::known::{self, identify};
-use sim_diagnosis::search::{Effort, search};
-use sim_diagnosis::small::small_scenario;
-use sim_diagnosis::sweep::clusters;
 use sim_formats::build::names;
 use sim_formats::scenario::changes::changed;
 use sim_formats::scenario::config_value::ConfigValue;

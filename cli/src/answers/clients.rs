@@ -2,8 +2,8 @@
 
 use std::fmt::Write;
 
+use scenarios::diagnosis::answer::{self, SearchEnd};
 use sim_core::words::{counted, grouped};
-use sim_diagnosis::answer::{self, SearchEnd};
 use wire::judge::evidence::Flow;
 use wire::judge::verdict::{Finding, Verdict};
 

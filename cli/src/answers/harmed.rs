@@ -1,7 +1,7 @@
 //! Reports the acknowledged records that harm to files has cost in a trace, for each command that shows one.
 
+use scenarios::diagnosis::case::Case;
 use sim_cluster::losses::{Loss, of_harmed_files};
-use sim_diagnosis::case::Case;
 
 use crate::process::output::Output;
 

@@ -1,8 +1,8 @@
 //! Saves and prints judged violations, for `sim explore`, `sim check` and `sim sweep`.
 
+use scenarios::diagnosis::judge::Judged;
+use scenarios::diagnosis::known::{Known, kind_text};
 use serde_json::{Value, json};
-use sim_diagnosis::judge::Judged;
-use sim_diagnosis::known::{Known, kind_text};
 use sim_formats::scenario::schema::Scenario;
 
 use super::search_report::print_wrapped;

@@ -3,10 +3,10 @@
 use std::fmt::Display;
 
 use clap::ValueEnum;
+use scenarios::diagnosis::answer::text::Line;
+use scenarios::diagnosis::answer::{Answer, Cause, Outcome, SearchStage, Verdict, phrases};
+use scenarios::diagnosis::case::Case;
 use serde_json::{Value, json};
-use sim_diagnosis::answer::text::Line;
-use sim_diagnosis::answer::{Answer, Cause, Outcome, SearchStage, Verdict, phrases};
-use sim_diagnosis::case::Case;
 use sim_text::input::quote::quoted;
 
 use super::pairs::{faults_json, joined_or};

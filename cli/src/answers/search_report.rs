@@ -1,8 +1,8 @@
 //! The parts of an answer that `sim check` and `sim spec` share.
 
+use scenarios::diagnosis::assumptions::Assumption;
+use scenarios::diagnosis::gaps::Gap;
 use serde_json::{Value, json};
-use sim_diagnosis::assumptions::Assumption;
-use sim_diagnosis::gaps::Gap;
 use sim_search::engine::{Counted, SearchReport, SearchVerdict};
 use sim_text::input::wrap;
 

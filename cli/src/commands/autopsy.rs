@@ -11,11 +11,11 @@ use sim_formats::scenario::load::to_ron;
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 use sim_text::input::quote::quoted;
 
-use crate::metrics_server::MetricsServer;
 use super::Call;
 use crate::args::Autopsy;
 use crate::evidence::ClusterEvidence;
 use crate::exit::{CallError, CommandResult, Exit};
+use crate::metrics_server::MetricsServer;
 use crate::process::interrupt;
 use crate::process::output::Output;
 use crate::report::{self, Report, sparse};

@@ -215,7 +215,7 @@ fn play_until(call: &mut Call<'_>, scenario: &Scenario, args: &Describe, at: Opt
         until,
     };
     let played = play(scenario, &options, None).map_err(|problem| input::with_position(*problem, &args.input))?;
-    if let Some(sentence) = sim_diagnosis::answer::timed::text::cut_short(&played) {
+    if let Some(sentence) = scenarios::diagnosis::answer::timed::text::cut_short(&played) {
         call.out.problems(&[Diagnostic::warning(Kind::Scenario, sentence)]);
     }
     let named = played.entries.iter().find_map(|entry| match entry {

@@ -3,11 +3,11 @@
 use std::collections::BTreeSet;
 
 use models::terms::ids::{Node, RecordId};
+use scenarios::diagnosis::answer::Cause;
+use scenarios::diagnosis::cause::{Diagnosis, diagnose};
+use scenarios::diagnosis::search::Effort;
 use serde_json::{Value, json};
 use sim_core::Action;
-use sim_diagnosis::answer::Cause;
-use sim_diagnosis::cause::{Diagnosis, diagnose};
-use sim_diagnosis::search::Effort;
 use sim_explain::causality::{AlternativeRules, Causality, Explanation, Judge, counterfactuals, paragraph, table, why};
 use sim_explain::narrate::{Layout, ReplayedTrace, Step, entry, short};
 use sim_text::input::quote::quoted;
@@ -219,7 +219,7 @@ impl Report for ExplainReport<'_> {
     /// - `refuted`: The rejected causes, each with `rule` and `value`.
     /// - `known`: The known bug or accepted risk that explains the trace, or null.
     ///
-    /// Each cause also has the fields of [`Cause`](sim_diagnosis::cause::Cause).
+    /// Each cause also has the fields of [`Cause`](scenarios::diagnosis::cause::Cause).
     fn json(&self) -> Value {
         let sections = each(&self.sections, |(name, text)| json!({ "name": name, "text": text }));
         let mut json = json!({ "trace": self.args.trace, "sections": sections });

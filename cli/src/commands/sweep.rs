@@ -1,8 +1,8 @@
 //! `sim sweep`: searches all small combinations of commands and faults, and says what a changed switch cures and what it breaks.
 
+use scenarios::diagnosis::answer::Verdict;
+use scenarios::diagnosis::sweep::{self, Changes, Conclusion, Effect, Sweep, Swept};
 use serde_json::{Value, json};
-use sim_diagnosis::answer::Verdict;
-use sim_diagnosis::sweep::{self, Changes, Conclusion, Effect, Sweep, Swept};
 use sim_formats::scenario::changes::{changed, is_switch, switch_of};
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::schema::Scenario;

@@ -291,7 +291,9 @@ fn validate_file(file: &str, content: &mut Content) -> (&'static str, Vec<Diagno
 
 fn scenario(file: &str, bytes: &[u8]) -> (&'static str, Vec<Diagnostic>) {
     match load::load(file, bytes, &names()) {
-        Ok(loaded) => match scenarios::expected_bug(&loaded.scenario).and_then(|_| build(&loaded.scenario, None)) {
+        Ok(loaded) => match scenarios::diagnosis::catalogue::expected_bug(&loaded.scenario)
+            .and_then(|_| build(&loaded.scenario, None))
+        {
             Ok(_) => ("scenario", loaded.warnings),
             Err(problem) => (
                 "scenario",

@@ -3,6 +3,7 @@
 use models::config::TimeModel;
 use real::classes::Duration;
 use real::plane::brokers::Walks;
+use scenarios::diagnosis::answer::Verdict;
 use serde_json::{Value, json};
 use sim_classes::Error;
 use sim_classes::action::Action;
@@ -12,7 +13,6 @@ use sim_classes::observed::ObservedRun;
 use sim_classes::run::Run;
 use sim_classes::setup::Setup;
 use sim_classes::steps::{judge, settle_under_faults};
-use sim_diagnosis::answer::Verdict;
 use sim_explain::narrate::Layout;
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::trace::{TraceFile, Violated};

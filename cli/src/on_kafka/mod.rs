@@ -4,9 +4,9 @@ mod follow;
 mod told;
 
 use real::classes::Duration;
+use scenarios::diagnosis::answer::timed;
 use sim_classes::observed::ObservedRun;
 use sim_classes::steps::{ask_model, without_faults};
-use sim_diagnosis::answer::timed;
 use sim_explain::narrate::{Diff, Layout, Messages};
 use sim_formats::scenario::schema::Scenario;
 use sim_formats::trace::TraceFile;

@@ -11,8 +11,8 @@ use real::confirm::{Confirmation, Plan, controls, findings, findings_for_servers
 use real::servers::answer::Criteria;
 use real::servers::saved::SavedStorms;
 use real::servers::{Journal, Played, Servers, Setup, scenario_of};
+use scenarios::diagnosis::answer::Expected;
 use sim_classes::untrusted::is_version;
-use sim_diagnosis::answer::Expected;
 use sim_explain::narrate::ReplayedTrace;
 use sim_formats::scenario::schema::{Expectation, Scenario};
 use sim_formats::trace::TraceFile;

@@ -8,10 +8,10 @@ use real::confirm::{Confirmation, Plan};
 use real::servers::answer::{Criteria, summary, verdict_of_plan};
 use real::servers::saved::Reproduction;
 use real::servers::{Journal, Outcome, PartitionState, Played};
+use scenarios::diagnosis::answer::text::Line;
+use scenarios::diagnosis::answer::{Answer, Cause, Verdict};
+use scenarios::diagnosis::known;
 use serde_json::{Value, json};
-use sim_diagnosis::answer::text::Line;
-use sim_diagnosis::answer::{Answer, Cause, Verdict};
-use sim_diagnosis::known;
 use sim_steps::Steps;
 use sim_steps::judge::OneOrder;
 

@@ -3,8 +3,8 @@
 use std::collections::VecDeque;
 use std::path::Path;
 
+use scenarios::diagnosis::answer::timed::late_directory::{self, ProlongedOutage, TimedRun};
 use sim_core::words::labelled_list;
-use sim_diagnosis::answer::timed::late_directory::{self, ProlongedOutage, TimedRun};
 use sim_formats::scenario::schema::Scenario;
 use sim_shell::EnteredCommand;
 use sim_shell::notes::Notes;

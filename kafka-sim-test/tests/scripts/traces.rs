@@ -1,7 +1,7 @@
 //! Checks that the trace of a failed property shows that failure, with the user's settings and few steps.
 
 use kafka_sim_test::prelude::*;
-use sim_diagnosis::answer::timed;
+use scenarios::diagnosis::answer::timed;
 use sim_formats::trace::TraceFile;
 
 use crate::saved_file;

@@ -15,7 +15,6 @@ use crate::answer::{Condition, PartitionHealth};
 use crate::history::History;
 use crate::time::SECOND;
 
-
 type Gauge = fn(&PartitionHealth<'_>, &[Condition]) -> usize;
 
 /// The metrics of each partition: name, help, value.

@@ -1,5 +1,7 @@
 //! Tests the judge with records that no controller has written, and the watch with a log that grows.
 
+use std::io::Write;
+
 use autopsy::watch::Watch;
 use autopsy::{Options, Verdict};
 

@@ -1,9 +1,9 @@
 //! The rows of the list of bugs, from the records of the catalogue.
 
 use scenarios::bugs::record::Record;
+use scenarios::diagnosis::known::Status;
 use scenarios::findings::{self, Finding};
 use serde::Serialize;
-use sim_diagnosis::known::Status;
 use sim_formats::trace::TraceFile;
 
 use crate::words::{capitalized, verbatim};

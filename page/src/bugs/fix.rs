@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use models::rules::{NEWEST, NEWEST_WITH_ZOOKEEPER, plane, releases};
 use scenarios::builtin::traces;
+use scenarios::diagnosis::known::Status;
 use serde::Serialize;
 use sim_core::words::joined;
-use sim_diagnosis::known::Status;
 use sim_formats::scenario::changes::{is_switch, switch_in, switch_of};
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::names::switch_value;

@@ -15,9 +15,9 @@ mod steps;
 mod tour;
 
 use models::rules::plane;
+use scenarios::diagnosis::known::Status;
 use scenarios::findings::Finding;
 use serde::Serialize;
-use sim_diagnosis::known::Status;
 use sim_explain::causality::Outcome;
 
 use crate::viewer::Size;

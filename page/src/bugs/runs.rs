@@ -3,9 +3,9 @@
 use checker::quiescence::{Alone, Order, let_alone};
 use models::Kafka;
 use models::terms::actions::Event;
+use scenarios::diagnosis::answer::story::Story;
 use sim_core::trace::Decision;
 use sim_core::{Action, Enabled, Scratch};
-use sim_diagnosis::answer::story::Story;
 use sim_explain::causality::{AlternativeRules, Causality, Finding, Judge, Outcome, explain, under};
 use sim_explain::narrate::ReplayedTrace;
 use sim_formats::build::{ClusterSetup, build};

@@ -1,8 +1,8 @@
 //! Lists the steps of a bug's story beside its pictures.
 
+use scenarios::diagnosis::answer::story::{Event, Story, StoryStep};
 use serde::Serialize;
 use sim_core::words::joined;
-use sim_diagnosis::answer::story::{Event, Story, StoryStep};
 use sim_explain::narrate::{ReplayedTrace, Step, notes, short};
 use sim_explain::stream::Fact;
 

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use checker::losses::Premise;
 use checker::watch::Violation;
 use models::message::Command;
-use sim_diagnosis::mark::Mark;
+use scenarios::diagnosis::mark::Mark;
 use sim_formats::build::commands;
 use sim_formats::scenario::schema::Faults;
 

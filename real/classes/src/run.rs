@@ -12,23 +12,22 @@ use models::message::Command;
 use models::state::ledger::Ledger;
 use models::terms::{BrokerId, ClientId, Fault, Faults, LeaderEpoch, Node, Partition, Records};
 use rustc_hash::FxHasher;
+use scenarios::diagnosis::answer::NO_EXCEPTION;
+use scenarios::diagnosis::mark::Mark;
+use scenarios::diagnosis::skips::Skips;
 use sim_core::Failure;
-use sim_diagnosis::answer::NO_EXCEPTION;
-use sim_diagnosis::mark::Mark;
-use sim_diagnosis::skips::Skips;
 
+pub use crate::action::Cost;
 use crate::action::{Action, Api, Setting};
 use crate::clients::{Client, Source};
 use crate::cluster::{Cluster, PendingId, Race};
 use crate::event::{self, Event};
 use crate::exceptions::is_reaction_to_disks;
 use crate::harness::Harness;
+pub use crate::history::History;
 use crate::judge::{Facts, Judge, Thread};
 use crate::setup::Setup;
 use crate::{Error, FailedRun, order};
-
-pub use crate::action::Cost;
-pub use crate::history::History;
 
 /// A cluster in a JVM, with its history.
 pub struct Run<'r> {

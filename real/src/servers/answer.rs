@@ -2,9 +2,11 @@
 
 use std::collections::BTreeSet;
 
+use scenarios::diagnosis::answer::{
+    self, Answer, Cause, Doubt, Exit, Expected, Extent, Harm, Origin, Verdict, Violation,
+};
+use scenarios::diagnosis::survey::ALLOWABLE;
 use sim_core::words::counted;
-use sim_diagnosis::answer::{self, Answer, Cause, Doubt, Exit, Expected, Extent, Harm, Origin, Verdict, Violation};
-use sim_diagnosis::survey::ALLOWABLE;
 use sim_formats::scenario::schema::{Expectation, FailOn, Scenario};
 
 use super::outcome::{LoggedException, Outcome};

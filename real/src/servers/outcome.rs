@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use scenarios::diagnosis::answer::{Allowed, Harm};
+use scenarios::diagnosis::known::{self, Known};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
-use sim_diagnosis::answer::{Allowed, Harm};
-use sim_diagnosis::known::{self, Known};
 use sim_formats::recording::{NodeId, Process};
 use sim_formats::scenario::schema::Scenario;
 use sim_tools::command::Command;

@@ -147,7 +147,7 @@ mod tests {
     #[test]
     fn a_new_finding_reproduces_after_it_has_got_a_name() {
         let mut recognised = run("aa", "Lost");
-        recognised.outcomes[0].bug = sim_diagnosis::known::named("full-disk");
+        recognised.outcomes[0].bug = scenarios::diagnosis::known::named("full-disk");
         assert_eq!(recognised.outcomes[0].identity(), "lost: full-disk");
         assert_eq!(saved().compare(&recognised), Reproduction::Same);
     }

@@ -5,10 +5,10 @@ use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use models::terms::tiered::StoreHealth;
+use scenarios::diagnosis::answer::Harm;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use sim_core::rng::{Purpose, Stream};
-use sim_diagnosis::answer::Harm;
 use sim_formats::recording::{NodeId, Process, ProduceResult, TopicPartition};
 use sim_formats::scenario::event::{ConsumerChange, Event};
 use sim_text::input::time_span::TimeSpan;

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use models::config::TimeModel;
 use models::state::{Slot, Value};
 use models::terms::BrokerId;
-use sim_diagnosis::answer::Allowed;
+use scenarios::diagnosis::answer::Allowed;
 use sim_formats::build::{ClusterSetup, build, model_acks};
 use sim_formats::recording::{Head, Mode, NodeId, Process, TopicPartition};
 use sim_formats::scenario::event::{Disk, Event};

@@ -2,15 +2,15 @@
 
 use std::time::Duration;
 
-use sim_diagnosis::answer::story::Story;
-use sim_diagnosis::answer::{Exit, Extent};
-use sim_diagnosis::case::Case;
-use sim_diagnosis::kinds::{Kind, description, kinds};
 use sim_formats::build::{ClusterSetup, Refusal};
 
 use super::host::Host;
 use super::question::Question;
 use super::search::Findings;
+use crate::diagnosis::answer::story::Story;
+use crate::diagnosis::answer::{Exit, Extent};
+use crate::diagnosis::case::Case;
+use crate::diagnosis::kinds::{Kind, description, kinds};
 
 /// Above this size, a single start of the whole cluster takes too long for a search.
 pub(super) const PARTITIONS_SEARCHED_MAX: usize = 200;

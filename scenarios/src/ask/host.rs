@@ -6,9 +6,10 @@ use std::time::Duration;
 use checker::exact::ExactProgress;
 use models::Kafka;
 use sim_core::trace::Decision;
-use sim_diagnosis::answer::Outcome;
 use sim_search::engine::SearchReport;
 use sim_search::symbolic::SymbolicReport;
+
+use crate::diagnosis::answer::Outcome;
 
 /// The program around a search. `()` lets each search run to its end, and shows nothing.
 pub trait Host: Sync {

@@ -5,8 +5,6 @@ use checker::explore::{Run, SamplerKind};
 use models::Kafka;
 use models::terms::Event;
 use sim_core::Action;
-use sim_diagnosis::answer::{Expected, Harm};
-use sim_diagnosis::case::first_error;
 use sim_formats::build::{ClusterSetup, Refusal};
 use sim_formats::scenario::schema::{Scenario, Start};
 use sim_formats::workload::{self, IDEMPOTENCE, IN_FLIGHT, RETRIES};
@@ -16,6 +14,8 @@ use sim_text::input::diagnostic::{Diagnostic, Kind};
 use sim_text::input::quote::quoted;
 
 use crate::bugs::trial::TrialLimits;
+use crate::diagnosis::answer::{Expected, Harm};
+use crate::diagnosis::case::first_error;
 
 /// The default number of plays of a script. A play takes a hundred times as long as a run without a clock.
 const PLAYS: u64 = 200;
@@ -253,7 +253,7 @@ fn validate(scenario: &Scenario) -> Result<(), Refusal> {
     if let Some(error) = first_error(scenario) {
         return Err(Box::new(error));
     }
-    crate::expected_bug(scenario)?;
+    crate::diagnosis::catalogue::expected_bug(scenario)?;
     if scenario.script.is_empty() {
         refuse_ignored_fields(scenario, &scenario.name)?;
     }

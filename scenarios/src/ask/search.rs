@@ -2,13 +2,13 @@
 
 use std::sync::{Mutex, PoisonError};
 
-use sim_diagnosis::answer::{Answer, Exit, Outcome};
-use sim_diagnosis::judge::Judge;
-use sim_diagnosis::survey::RaceGoal;
 use sim_formats::build::ClusterSetup;
 
 use super::host::{Host, Stop};
 use super::question::{Question, Strategy};
+use crate::diagnosis::answer::{Answer, Exit, Outcome};
+use crate::diagnosis::judge::Judge;
+use crate::diagnosis::survey::RaceGoal;
 
 /// The answer to a [`Question`].
 #[non_exhaustive]

@@ -14,8 +14,6 @@ use models::{Kafka, World};
 use sim_core::Scratch;
 use sim_core::trace::{Decision, perform};
 use sim_core::words::joined;
-use sim_diagnosis::answer::{Harm, timed};
-use sim_diagnosis::cause::{Cause, Causes, causes};
 use sim_explain::causality::{Causality, Finding, explain};
 use sim_explain::narrate::ReplayedTrace;
 use sim_formats::build::{ClusterSetup, Refusal, build, is_hosted};
@@ -30,6 +28,8 @@ use sim_text::input::diagnostic::{Diagnostic, Kind};
 
 use super::card::{Budgets, Layer};
 use super::validate::{ineffective, with_beyond};
+use crate::diagnosis::answer::{Harm, timed};
+use crate::diagnosis::cause::{Cause, Causes, causes};
 
 /// The draft of `story.md`, below its title.
 const STORY: &str = "Say in a few sentences what Kafka does wrong, and what a user suffers. `sim list bugs` shows this paragraph.\n\n\

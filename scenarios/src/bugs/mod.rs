@@ -44,7 +44,7 @@ use crate::builtin::{Builtin, FOLDERS};
 
 pub use bug::Bug;
 use card::Budgets;
-#[cfg(feature = "full")]
+#[cfg(feature = "labs")]
 pub(crate) use read::parse;
 pub(crate) use read::{FileText, scenario};
 use read::{budgets, card, regression};

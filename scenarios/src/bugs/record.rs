@@ -8,8 +8,6 @@ use indexmap::IndexMap;
 use models::rules::{NEWEST, NEWEST_WITH_ZOOKEEPER, plane, releases};
 use serde::Deserialize;
 use sim_core::words::prose_list;
-use sim_diagnosis::known::{Signature, Status};
-use sim_diagnosis::unmodelled::Condition;
 use sim_formats::fixes::version::{first_of, last_of};
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::ron_options;
@@ -18,6 +16,8 @@ use super::affected::{Affected, span};
 use super::card::{Card, Kind, Layer, Releases, Sampling, Tier};
 use super::evidence::Finding;
 use crate::builtin::{BugFolder, FOLDERS};
+use crate::diagnosis::known::{Signature, Status};
+use crate::diagnosis::unmodelled::Condition;
 
 /// Folder of the catalogue in the repository.
 pub const FOLDER: &str = "scenarios/bugs";

@@ -7,12 +7,12 @@ use checker::exact::{self, ExactOptions, ExactProgress};
 use checker::reduction::Steps;
 use models::Kafka;
 use sim_core::trace::Decision;
-use sim_diagnosis::case::shortened;
 use sim_formats::build::ClusterSetup;
 use sim_search::engine::{BfsOptions, SearchError, SearchReport, SearchVerdict, Stopped};
 use sim_search::interned::Graph;
 
 use super::limits::{ProgressCallback, Reduction, TrialError, TrialLimits};
+use crate::diagnosis::case::shortened;
 
 /// Maximum number of replays that shorten the trace of a search.
 const TRIES_MAX: u64 = 2_000;

@@ -7,7 +7,6 @@ use models::config::TimeModel;
 use models::terms::faults::Fault;
 use sim_core::Scratch;
 use sim_core::trace::perform;
-use sim_diagnosis::small::{limit_records, records_sent, times_given};
 use sim_formats::build::{Refusal, build};
 use sim_formats::scenario::event::AdminCommand;
 use sim_formats::scenario::schema::{Faults, NodeId, Scenario, Topic};
@@ -16,6 +15,7 @@ use sim_formats::trace::{TraceFile, what_is_spent};
 use super::Bug;
 use super::card::Layer;
 use super::validate::fault;
+use crate::diagnosis::small::{limit_records, records_sent, times_given};
 
 /// The parts of a scenario that stay in its small world.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -1,9 +1,10 @@
 //! Turns the `story.steps` of a bug into its `story.trace.ron`, so that a replay needs no search.
 
-use sim_diagnosis::answer::{Outcome, timed};
-use sim_diagnosis::case::checking;
 use sim_formats::trace::TraceFile;
 use sim_steps::{Played, Steps};
+
+use crate::diagnosis::answer::{Outcome, timed};
+use crate::diagnosis::case::checking;
 
 /// Returns the run of a story as it is stored. Its violation is the damage, and not the invariant that breaks on the way there.
 pub fn stored_trace(name: &str, steps: &Steps, played: Played) -> TraceFile {

@@ -7,8 +7,6 @@ use models::consensus::raft;
 use models::rules;
 use models::rules::preset;
 use models::terms::faults::Fault;
-use sim_diagnosis::case::first_error;
-use sim_diagnosis::known::has_fix;
 use sim_formats::build::{names, not_applicable, properties, step_properties};
 use sim_formats::scenario::changes::{changed, is_switch, switch_of, switches};
 use sim_formats::scenario::config_value::ConfigValue;
@@ -23,6 +21,8 @@ use super::Bug;
 use super::card::{Budgets, Kind as BugKind};
 use super::read::FileText;
 use crate::builtin;
+use crate::diagnosis::case::first_error;
+use crate::diagnosis::known::has_fix;
 
 /// Returns all problems of an entry, each with its position in the card or the scenario.
 pub fn validate_entry(bug: &Bug, budgets: &Budgets, card: &FileText, scenario: &FileText) -> Vec<Diagnostic> {

@@ -8,9 +8,6 @@ use checker::shrink::Minimal;
 use checker::witness::Reached;
 use models::config::TimeModel;
 use sim_cluster::play::{AfterViolation, Options, Until, play_and};
-use sim_diagnosis::answer::text::Line;
-use sim_diagnosis::answer::{Answer, Claim, Exit, Expected, Extent, Outcome, timed};
-use sim_diagnosis::case::{Case, checking};
 use sim_formats::build::{Refusal, build};
 use sim_formats::scenario::schema::{Expectation, FailOn, Scenario, Start};
 use sim_formats::trace::{Run, TraceFile};
@@ -19,7 +16,10 @@ use super::{ScenarioErrors, Subject};
 use crate::ask::explore::{Explored, ViolatingRun};
 use crate::ask::question::{Repeats, Strategy};
 use crate::ask::{self, Question};
-use crate::expected_bug;
+use crate::diagnosis::answer::text::Line;
+use crate::diagnosis::answer::{Answer, Claim, Exit, Expected, Extent, Outcome, timed};
+use crate::diagnosis::case::{Case, checking};
+use crate::diagnosis::catalogue::expected_bug;
 
 /// Seeds that met the expectation of the scenario.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -4,8 +4,8 @@ use indexmap::IndexMap;
 use scenarios::bugs::affected::Control;
 use scenarios::bugs::record::Record;
 use scenarios::bugs::story::stored_trace;
+use scenarios::diagnosis::known::Status;
 use sim_cluster::play::reproduce;
-use sim_diagnosis::known::Status;
 use sim_formats::fixes::version::first_of;
 use sim_formats::scenario::changes::{is_switch, switch_of};
 use sim_formats::scenario::config_value::ConfigValue;
@@ -73,7 +73,11 @@ fn known_row(record: &Record) -> String {
 #[test]
 fn the_known_bugs_of_a_search_are_current() {
     let rows = String::from_iter(Record::all().iter().map(known_row));
-    keep_current("crates/diagnosis/known.ron", &format!("// {GENERATED}\n[\n{rows}]\n")).unwrap();
+    keep_current(
+        "scenarios/src/diagnosis/known.ron",
+        &format!("// {GENERATED}\n[\n{rows}]\n"),
+    )
+    .unwrap();
 }
 
 #[test]

@@ -2,8 +2,8 @@
 
 pub mod report;
 
+use scenarios::diagnosis::answer::{self, Answer, timed};
 use serde_json::{Value, json};
-use sim_diagnosis::answer::{self, Answer, timed};
 use sim_formats::trace::Violated;
 use sim_steps::judge::OneOrder;
 use sim_steps::{Certainty, Obstacle, Orders, Played, Steps, Verdict};

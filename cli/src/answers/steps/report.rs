@@ -2,12 +2,12 @@
 
 use std::ops::RangeInclusive;
 
+use scenarios::diagnosis::answer::text::Line as Paragraph;
+use scenarios::diagnosis::answer::{self, Expected, timed};
+use scenarios::diagnosis::gaps;
 use serde_json::{Value, json};
 use sim_classes::steps::InModel;
 use sim_cluster::losses::Loss;
-use sim_diagnosis::answer::text::Line as Paragraph;
-use sim_diagnosis::answer::{self, Expected, timed};
-use sim_diagnosis::gaps;
 use sim_formats::scenario::schema::Control;
 use sim_formats::trace::Violated;
 use sim_steps::pattern::{Clause, Event, Happening, Pattern, Who};

@@ -6,12 +6,12 @@ mod layout;
 mod print;
 mod results;
 
+use scenarios::diagnosis::answer::{SearchEnd, SearchGoal};
 use serde_json::Value;
 use sim_advisor::audit::{
     Answer, Change, Condition, Effects, Group, Question, Release, answers, single_failures, warnings,
 };
 use sim_advisor::survival::{Cluster, Reassignment, Survival};
-use sim_diagnosis::answer::{SearchEnd, SearchGoal};
 use sim_text::input::diagnostic::Kind;
 use sim_tools::command::tools::values::Plan;
 use sim_tools::coverage::Gap;
@@ -52,7 +52,7 @@ pub fn run(call: &mut Call<'_>, args: &Audit) -> CommandResult {
         cluster.voters.as_ref(),
     )?;
     let release = Release::of(&cluster.base)?;
-    let survival = Survival::of(cluster, scenarios::catalogued)?;
+    let survival = Survival::of(cluster)?;
     let answered = answer_questions(call, args, &layout, cluster.groups(), single.brokers.len())?;
     let is_partial =
         !sim_advisor::rules::untried_mechanisms(&cluster.base, &cluster.topics).is_empty() || layout.is_in_doubt;
@@ -104,9 +104,7 @@ fn reassignment(call: &mut Call<'_>, cluster: &Cluster, file: &str) -> Result<Re
         });
     }
     let mut reassignment = Reassignment::of(cluster, &plan.targets).map_err(|problem| problem.in_file(file))?;
-    let losses = in_parallel(&reassignment.moves, call.settings.jobs(), |one| {
-        one.search(cluster, scenarios::catalogued)
-    });
+    let losses = in_parallel(&reassignment.moves, call.settings.jobs(), |one| one.search(cluster));
     for (one, loss) in reassignment.moves.iter_mut().zip(losses) {
         one.is_searched = loss.is_some();
         one.loss = loss.transpose()?.flatten();

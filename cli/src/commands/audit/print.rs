@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
+use scenarios::diagnosis::answer::text::{Line, under};
+use scenarios::diagnosis::answer::{Outcome, phrases};
 use sim_advisor::audit::{Answer, FaultKind, Impact, Limits, Question, Weakness};
 use sim_advisor::survival::{Advice, Table};
 use sim_core::words::{joined, labelled_list, prose_list};
-use sim_diagnosis::answer::text::{Line, under};
-use sim_diagnosis::answer::{Outcome, phrases};
 use sim_formats::scenario::schema::{Acks, Control, Faults};
 use sim_text::input::quote::quoted;
 use sim_text::input::spelling::listed;

@@ -3,10 +3,10 @@
 use models::terms::faults::Fault;
 use scenarios::ask::check::Checked;
 use scenarios::ask::{Findings, Question};
+use scenarios::diagnosis::answer::Answer;
+use scenarios::diagnosis::answer::text::Line;
 use serde::Serialize;
 use sim_core::Budget;
-use sim_diagnosis::answer::Answer;
-use sim_diagnosis::answer::text::Line;
 use sim_text::renamed::current_name;
 
 use crate::answers::known::SavedViolation;

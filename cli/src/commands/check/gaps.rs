@@ -4,8 +4,8 @@ use checker::properties::no_acked_loss;
 use models::config::TimeModel;
 use models::terms::faults::Fault;
 use scenarios::ask::check::AcceptedLoss;
-use sim_diagnosis::answer::Outcome;
-use sim_diagnosis::answer::text::Line;
+use scenarios::diagnosis::answer::Outcome;
+use scenarios::diagnosis::answer::text::Line;
 use sim_formats::build::left_out;
 use sim_search::engine::SearchVerdict;
 

@@ -2,8 +2,8 @@
 
 use models::config::TimeModel;
 use scenarios::ask::check::{AcceptedLoss, Cycles, Verdict};
+use scenarios::diagnosis::search::Coverage;
 use serde_json::{Value, json};
-use sim_diagnosis::search::Coverage;
 use sim_formats::build::{left_out, uncounted_losses};
 
 use super::answer::{Bounds, CheckReport};

@@ -4,8 +4,9 @@ use checker::properties::applies::summary;
 use checker::witness;
 use models::rules::{Features, Reads, Truncation};
 use scenarios::ask::check::{Cycles, SymbolicExtent, Verdict};
+use scenarios::diagnosis::answer;
+use scenarios::diagnosis::answer::text::Line;
 use serde_json::Value;
-use sim_diagnosis::answer::{self, text::Line};
 use sim_search::engine::SearchVerdict;
 use sim_search::search::Traces;
 

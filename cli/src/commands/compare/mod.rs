@@ -6,6 +6,7 @@ mod searched;
 use std::collections::BTreeSet;
 
 use models::config::TimeModel;
+use scenarios::diagnosis::answer::{Answer, Outcome, timed};
 use serde_json::{Value, json};
 use sim_cluster::compare::{
     Counted, Difference, Plane, Row, Side, Unserved, acts_apart, follow_and_settle, side_of, steps_apart, under_preset,
@@ -13,7 +14,6 @@ use sim_cluster::compare::{
 use sim_cluster::losses::{Loss, LostRecord, State, names};
 use sim_cluster::play::{Options, Until, play};
 use sim_core::Span;
-use sim_diagnosis::answer::{Answer, Outcome, timed};
 use sim_formats::preset::{for_control, of_release};
 use sim_formats::scenario::schema::Scenario;
 use sim_formats::scenario::validate::needed_plane;

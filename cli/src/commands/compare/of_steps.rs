@@ -1,7 +1,7 @@
 //! `sim compare` with a file of steps: plays them under each release, or under the named sets of rules, and prints one table.
 
+use scenarios::diagnosis::answer::{SearchEnd, SearchGoal, timed};
 use serde_json::{Value, json};
-use sim_diagnosis::answer::{SearchEnd, SearchGoal, timed};
 use sim_formats::preset::releases_of;
 use sim_formats::scenario::schema::Scenario;
 use sim_steps::{Played, Steps, Verdict};

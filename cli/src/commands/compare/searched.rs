@@ -1,9 +1,9 @@
 //! Compares the sides of a scenario that has a fault budget and no script, by searching each of them.
 
 use models::config::TimeModel;
+use scenarios::diagnosis::answer::text::{Comparison, Line, release_title};
+use scenarios::diagnosis::answer::{Answer, Extent};
 use serde_json::{Value, json};
-use sim_diagnosis::answer::text::{Comparison, Line, release_title};
-use sim_diagnosis::answer::{Answer, Extent};
 use sim_formats::build::build;
 use sim_formats::fixes::LaterRules;
 use sim_formats::scenario::schema::{Faults, Scenario};

@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 
 use real::plane::{Difference, Field, Part};
+use scenarios::diagnosis::answer::{SearchEnd, SearchGoal};
 use serde::Serialize;
 use serde_json::{Value, json};
 use sim_classes::follow::Followed;
-use sim_diagnosis::answer::{SearchEnd, SearchGoal};
 
 use crate::args::ComparedPart;
 use crate::exit::Exit;

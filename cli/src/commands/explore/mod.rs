@@ -16,7 +16,7 @@ use std::time::{Duration, Instant};
 
 use models::config::TimeModel;
 use scenarios::ask;
-use sim_diagnosis::answer::Answer;
+use scenarios::diagnosis::answer::Answer;
 use sim_formats::build::build;
 use sim_formats::scenario::schema::Scenario;
 use sim_formats::workload::KEYS;

@@ -8,10 +8,10 @@ use models::terms::faults::Fault;
 use scenarios::ask::explore::{Coverage, FirstViolation, SmallWorldSearch, ViolatingRun};
 use scenarios::ask::question::Strategy;
 use scenarios::bugs::embedded_bug;
+use scenarios::diagnosis::answer::text::{Comparison, Line};
+use scenarios::diagnosis::answer::{Outcome, Verdict};
 use serde_json::{Value, json};
 use sim_cluster::losses::Loss;
-use sim_diagnosis::answer::text::{Comparison, Line};
-use sim_diagnosis::answer::{Outcome, Verdict};
 use sim_formats::build::uncounted_losses;
 use sim_text::input::quote::quoted;
 

@@ -3,9 +3,9 @@
 use checker::shrink::Minimal;
 use scenarios::ask::Findings;
 use scenarios::ask::explore::{Explored, ViolatingRun};
+use scenarios::diagnosis::answer::{Answer, Exit, Outcome};
+use scenarios::diagnosis::case::Case;
 use sim_cluster::play::Played;
-use sim_diagnosis::answer::{Answer, Exit, Outcome};
-use sim_diagnosis::case::Case;
 use sim_formats::scenario::load::to_ron;
 use sim_formats::scenario::schema::{Faults, Scenario};
 use sim_text::input::quote::quoted;

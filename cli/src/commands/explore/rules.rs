@@ -2,7 +2,7 @@
 
 use models::config::TimeModel;
 use scenarios::ask::Question;
-use sim_diagnosis::answer::text::release_title;
+use scenarios::diagnosis::answer::text::release_title;
 use sim_formats::fixes::LaterRules;
 use sim_formats::scenario::schema::{Client, Faults, Scenario};
 use sim_text::input::diagnostic::{Diagnostic, Kind};

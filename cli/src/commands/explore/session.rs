@@ -1,6 +1,6 @@
 //! `sim explore SESSION`: keeps the requests of real clients, and moves one fault in each run.
 
-use sim_diagnosis::answer::Verdict;
+use scenarios::diagnosis::answer::Verdict;
 
 use crate::args::Explore;
 use crate::commands::Call;

@@ -4,7 +4,7 @@ use models::config::TimeModel;
 use models::rules::NEWEST;
 use scenarios::ask::question::{Repeats, Strategy};
 use scenarios::builtin;
-use sim_diagnosis::answer::Claim;
+use scenarios::diagnosis::answer::Claim;
 use sim_formats::scenario::schema::{Faults, Scenario};
 
 use super::Call;

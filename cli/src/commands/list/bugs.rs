@@ -2,9 +2,9 @@
 
 use scenarios::bugs::record::Record;
 use scenarios::builtin::RENAMED;
+use scenarios::diagnosis::known::{self, Status};
 use scenarios::findings::Finding;
 use sim_core::words::joined;
-use sim_diagnosis::known::{self, Status};
 use sim_text::input::wrap;
 
 use super::item::{Form, Item, SERVERS_KEY};

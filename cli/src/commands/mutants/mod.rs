@@ -12,7 +12,7 @@ use scenarios::bugs::guard_trials::{self, GuardTest, GuardTrial};
 use scenarios::bugs::quorum_trials::{QuorumTrial, uncovered_rules};
 use scenarios::bugs::trial::{Reduction, TrialError, TrialLimits, trial};
 use scenarios::bugs::{Bug, Catalogue};
-use sim_diagnosis::answer::{SearchEnd, SearchGoal};
+use scenarios::diagnosis::answer::{SearchEnd, SearchGoal};
 
 use super::Call;
 use crate::args::{Mutants, Reduce};

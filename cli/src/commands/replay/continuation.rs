@@ -6,9 +6,9 @@ use models::Kafka;
 use models::config::TimeModel;
 use models::state::slots::Value;
 use scenarios::builtin;
+use scenarios::diagnosis::answer::{SearchEnd, SearchGoal};
 use sim_core::Scratch;
 use sim_core::trace::Decision;
-use sim_diagnosis::answer::{SearchEnd, SearchGoal};
 use sim_explain::narrate::ReplayedTrace;
 use sim_text::input::quote::quoted;
 

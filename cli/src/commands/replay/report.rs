@@ -4,10 +4,10 @@
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
+use scenarios::diagnosis::answer::text::Line;
+use scenarios::diagnosis::answer::{Outcome, Verdict, timed};
 use serde::Serialize;
 use serde_json::{Value, json};
-use sim_diagnosis::answer::text::Line;
-use sim_diagnosis::answer::{Outcome, Verdict, timed};
 use sim_explain::narrate::{Layout, Messages, ReplayedTrace, entry};
 use sim_formats::trace::{Parting, TraceStep};
 

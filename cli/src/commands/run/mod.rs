@@ -8,12 +8,12 @@ mod verify;
 use std::path::Path;
 
 use models::config::TimeModel;
+use scenarios::diagnosis::answer::text::Line;
+use scenarios::diagnosis::answer::timed::late_directory::{self, ProlongedOutage, TimedRun};
+use scenarios::diagnosis::answer::timed::text::cut_short;
+use scenarios::diagnosis::answer::{Answer, Expected, Threshold, Verdict, timed};
 use serde_json::{Value, json};
 use sim_cluster::play::{AfterViolation, Entry, Options, Played, Show, Table as ShellOutput, Until, play_and};
-use sim_diagnosis::answer::text::Line;
-use sim_diagnosis::answer::timed::late_directory::{self, ProlongedOutage, TimedRun};
-use sim_diagnosis::answer::timed::text::cut_short;
-use sim_diagnosis::answer::{Answer, Expected, Threshold, Verdict, timed};
 use sim_explain::narrate::ReplayedTrace;
 use sim_formats::scenario::schema::{Expectation, Scenario};
 use sim_text::input::diagnostic::{Diagnostic, Kind};

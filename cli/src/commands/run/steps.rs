@@ -2,7 +2,7 @@
 
 use std::cell::RefCell;
 
-use sim_diagnosis::answer::phrases;
+use scenarios::diagnosis::answer::phrases;
 use sim_explain::narrate::{Layout, entry, sentence};
 use sim_formats::scenario::schema::Scenario;
 use sim_formats::trace::TraceFile;

@@ -3,9 +3,9 @@
 use std::net::TcpListener;
 use std::sync::mpsc::Receiver;
 
-pub use crate::http::{HTML, JSON, PendingRequest, Request, Response};
 use super::plain;
 use crate::exit::CallError;
+pub use crate::http::{HTML, JSON, PendingRequest, Request, Response};
 
 /// The headers of each response. The page loads nothing, and asks only this server.
 const HEADERS: &str = "\

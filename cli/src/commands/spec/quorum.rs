@@ -4,7 +4,7 @@ use models::consensus::net::{Faults, Kind, Layer};
 use models::consensus::raft::Flushing;
 use models::consensus::{raft, zab};
 use models::rules::{NotASwitch, Switch};
-use sim_diagnosis::answer::{SearchEnd, SearchGoal};
+use scenarios::diagnosis::answer::{SearchEnd, SearchGoal};
 use sim_search::engine::BfsOptions;
 use sim_specs::quorum::{Granularity, QuorumModel, Reduced, Voters};
 use sim_text::input::spelling::did_you_mean;

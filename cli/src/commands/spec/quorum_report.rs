@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use models::consensus::net::{Faults, Layer};
 use models::consensus::raft::Flushing;
+use scenarios::diagnosis::answer::{SearchEnd, Verdict};
 use serde_json::{Value, json};
 use sim_core::Budget;
-use sim_diagnosis::answer::{SearchEnd, Verdict};
 use sim_search::engine::{SearchReport, SearchVerdict, Stopped};
 use sim_specs::quorum::{Granularity, Reduced, Searched, Step, Voters};
 use sim_text::renamed::current_name;

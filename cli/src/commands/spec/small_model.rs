@@ -1,7 +1,7 @@
 //! `sim spec` for a small model: reads its bounds and guards from the flags, searches it, and prints the report.
 
+use scenarios::diagnosis::answer::{SearchEnd, SearchGoal};
 use scenarios::small_models::{BoundKind, Parameters, SmallModel};
-use sim_diagnosis::answer::{SearchEnd, SearchGoal};
 use sim_specs::Guard;
 use sim_text::renamed::{current_name, released_name};
 

@@ -3,9 +3,9 @@
 use std::fmt::Write;
 use std::path::PathBuf;
 
+use scenarios::diagnosis::answer::Verdict;
 use serde_json::{Value, json};
 use sim_core::words::{counted, prose_list};
-use sim_diagnosis::answer::Verdict;
 use sim_text::input::quote::quoted;
 use wire::judge::verdict::{Finding, Kind};
 use wire::trial::{Fault, Outcome, Played};

@@ -1,9 +1,9 @@
 //! `sim test --kafka`: lets the JVM of whole servers run a Java program, and gives each run to the judges of `sim test`.
 
 use real::servers::Setup;
+use scenarios::diagnosis::answer::Verdict;
 use serde::Deserialize;
 use serde_json::{Value, json};
-use sim_diagnosis::answer::Verdict;
 use sim_formats::scenario::schema::Scenario;
 use wire::trial::{Outcome, Trial};
 

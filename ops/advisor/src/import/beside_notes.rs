@@ -7,7 +7,7 @@
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
-use sim_diagnosis::case::first_error;
+use scenarios::diagnosis::case::first_error;
 use sim_formats::scenario::nodes::has_quorum;
 use sim_formats::scenario::schema::{Control, Scenario};
 

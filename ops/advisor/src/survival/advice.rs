@@ -1,7 +1,7 @@
 //! Tries the usual changes against the weakest row, and keeps those that mend it without a greater concern.
 
+use scenarios::diagnosis::survey::price_of;
 use sim_core::words::joined;
-use sim_diagnosis::survey::price_of;
 use sim_formats::build::Refusal;
 use sim_formats::scenario::schema::Acks;
 use sim_formats::workload::{ACKS, REPLICATION};

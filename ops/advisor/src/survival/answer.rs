@@ -1,7 +1,6 @@
 //! Joins the tables, the advice and the bugs into one answer.
 
-use sim_diagnosis::answer::Outcome;
-use sim_diagnosis::catalogue::Catalogue;
+use scenarios::diagnosis::answer::Outcome;
 use sim_formats::build::Refusal;
 use sim_formats::trace::TraceFile;
 
@@ -26,10 +25,10 @@ pub struct Survival {
 impl Survival {
     /// # Errors
     /// If the cluster cannot be simulated.
-    pub fn of(cluster: &Cluster, catalogue: Catalogue) -> Result<Self, Refusal> {
+    pub fn of(cluster: &Cluster) -> Result<Self, Refusal> {
         let mut simulator = Simulator::new(&cluster.base)?;
         let tables = tables(cluster, &mut simulator, &|_| true)?;
-        let (bugs, races) = bugs::of(&tables, &simulator, catalogue);
+        let (bugs, races) = bugs::of(&tables, &simulator);
         let mut survival = Self {
             tables,
             advice: Vec::new(),

@@ -2,11 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use sim_diagnosis::answer::{Harm, Outcome};
-use sim_diagnosis::catalogue::Catalogue;
-use sim_diagnosis::judge::Judge;
-use sim_diagnosis::survey::Survey;
-use sim_diagnosis::within_reach::bugs_within_reach;
+use scenarios::diagnosis::answer::{Harm, Outcome};
+use scenarios::diagnosis::judge::Judge;
+use scenarios::diagnosis::survey::Survey;
+use scenarios::diagnosis::within_reach::bugs_within_reach;
 use sim_formats::scenario::schema::{Client, Faults, Scenario};
 
 use super::Table;
@@ -25,11 +24,7 @@ pub(super) fn searchable(trial: &Trial<'_>, faults: Faults) -> Scenario {
 }
 
 /// Returns the losses that need at most one delay, and the names of the bugs that may need more.
-pub(super) fn of(
-    tables: &[Table],
-    simulator: &Simulator<'_>,
-    catalogue: Catalogue,
-) -> (Vec<Outcome>, Vec<&'static str>) {
+pub(super) fn of(tables: &[Table], simulator: &Simulator<'_>) -> (Vec<Outcome>, Vec<&'static str>) {
     let mut losses: Vec<Outcome> = Vec::new();
     let mut races = BTreeSet::new();
     let mut searched = BTreeSet::new();
@@ -52,13 +47,13 @@ pub(super) fn of(
                 ..Faults::default()
             };
             let scenario = searchable(&trial, faults);
-            let suspects = bugs_within_reach(&scenario, catalogue);
+            let suspects = bugs_within_reach(&scenario);
             races.extend(suspects.iter().copied());
             // Two faults take longer than the rest of the audit, so they are searched only for a suspect, and not with a cut link.
             if scenario.faults.power + scenario.faults.wipe > 0
                 || scenario.faults.cut == 0 && !suspects.is_empty() && searched.insert(suspects)
             {
-                let mut survey = Survey::new(Judge::of(&scenario), catalogue, 0);
+                let mut survey = Survey::new(Judge::of(&scenario), 0);
                 survey.search_with_few_delays(|harm| harm == Harm::Lost);
                 let is_new =
                     |loss: &&Outcome| !loss.cause.is_allowed() && losses.iter().all(|known| !known.is_like(loss));

@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::sync::{Arc, OnceLock};
 
-use sim_diagnosis::answer::{Allowed, Cause, Outcome, timed};
+use scenarios::diagnosis::answer::{Allowed, Cause, Outcome, timed};
 use sim_formats::build::Refusal;
 use sim_formats::scenario::event::{Disk, StopKind};
 use sim_formats::scenario::schema::{Acks, Control, Scenario};

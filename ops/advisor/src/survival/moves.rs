@@ -6,10 +6,9 @@ use models::config::TimeModel;
 use models::metadata::Assignment;
 use models::rules::{ReassignmentCompletion, release_named};
 use models::terms::ids::Brokers;
-use sim_diagnosis::answer::{Harm, Outcome};
-use sim_diagnosis::catalogue::Catalogue;
-use sim_diagnosis::judge::Judge;
-use sim_diagnosis::survey::{RaceLength, Survey};
+use scenarios::diagnosis::answer::{Harm, Outcome};
+use scenarios::diagnosis::judge::Judge;
+use scenarios::diagnosis::survey::{RaceLength, Survey};
 use sim_formats::build::{Refusal, build};
 use sim_formats::scenario::event::AdminCommand;
 use sim_formats::scenario::schema::{Acks, Client, Control, Faults, NodeId, PartitionIndex};
@@ -276,7 +275,7 @@ impl Move {
     ///
     /// # Errors
     /// If the cluster cannot be simulated.
-    pub fn search(&self, cluster: &Cluster, catalogue: Catalogue) -> Result<Option<Outcome>, Refusal> {
+    pub fn search(&self, cluster: &Cluster) -> Result<Option<Outcome>, Refusal> {
         let trial = Simulator::new(&cluster.base)?.trial(&self.partitions[0], &self.condition);
         let (topic, number) = trial.name();
         let target: Vec<NodeId> = self.target.iter().copied().map(NodeId).collect();
@@ -314,7 +313,7 @@ impl Move {
         build(&scenario, Some(TimeModel::Free))?;
         Ok((0..=1).find_map(|crashes| {
             scenario.faults.kill = crashes;
-            let mut survey = Survey::new(Judge::of(&scenario), catalogue, 0).counting_delays(true);
+            let mut survey = Survey::new(Judge::of(&scenario), 0).counting_delays(true);
             survey.search_with_few_delays(|harm| harm == Harm::Lost);
             survey.search_for_narrow_loss(RaceLength::THOROUGH);
             survey.loss().cloned()

@@ -1,8 +1,8 @@
 //! Words what a cluster survives.
 
+use scenarios::diagnosis::answer::text::{Line, under};
+use scenarios::diagnosis::answer::{Cause, Outcome, phrases};
 use sim_core::words::{counted, joined, labelled_list, plural, prose_list};
-use sim_diagnosis::answer::text::{Line, under};
-use sim_diagnosis::answer::{Cause, Outcome, phrases};
 use sim_formats::build::model_acks;
 use sim_formats::scenario::schema::{Acks, Control};
 use sim_text::input::wrap;

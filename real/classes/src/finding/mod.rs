@@ -6,9 +6,9 @@ use std::collections::BTreeSet;
 
 use checker::watch::Violation;
 use models::terms::Fault;
-use sim_diagnosis::answer::{Cause, NO_EXCEPTION, Outcome, timed};
-use sim_diagnosis::known::{self, Known, KnownKind, Signature};
-use sim_diagnosis::mark::Mark;
+use scenarios::diagnosis::answer::{Cause, NO_EXCEPTION, Outcome, timed};
+use scenarios::diagnosis::known::{self, Known, KnownKind, Signature};
+use scenarios::diagnosis::mark::Mark;
 
 use crate::Error;
 use crate::exceptions::class_of;

@@ -33,9 +33,9 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use models::config::{ClientKind, Config};
 use models::{Kafka, World};
+use scenarios::diagnosis::answer::Verdict;
 use sim_core::trace::Decision;
 use sim_core::{Offer, Recorded, Scratch};
-use sim_diagnosis::answer::Verdict;
 use sim_tools::tools::java_hash::string_hash;
 
 use crate::Error;
@@ -43,15 +43,14 @@ use crate::action::Action;
 use crate::harness::Harness;
 use crate::run::Run;
 use crate::setup::Setup;
-use driver::Driver;
-use mapping::{Mapping, Memory};
-use model::Model;
-use sharing::OneCheckpoint;
-
 pub use bridge::Bridge;
 pub use compare::{Aspect, Mismatch};
+use driver::Driver;
 pub use known::Cause;
+use mapping::{Mapping, Memory};
+use model::Model;
 pub use seeds::ways_to_rare_states;
+use sharing::OneCheckpoint;
 
 /// The sizes in a batch of the harness: its header, its first record, and each further one.
 const HEADER_BYTES: i64 = 61;

@@ -1,9 +1,9 @@
 //! Makes an answer of the findings of a search.
 
+use scenarios::diagnosis::answer::{self, Answer, Doubt, Expected, Extent, Harm, Origin, Violation};
+use scenarios::diagnosis::case::property_names;
+use scenarios::diagnosis::witnesses::required_witnesses;
 use sim_core::words::counted;
-use sim_diagnosis::answer::{self, Answer, Doubt, Expected, Extent, Harm, Origin, Violation};
-use sim_diagnosis::case::property_names;
-use sim_diagnosis::witnesses::required_witnesses;
 use sim_formats::scenario::schema::{Faults, Scenario};
 
 use super::plan::Outcome;

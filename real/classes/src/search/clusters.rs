@@ -2,9 +2,9 @@
 //!
 //! Each leaves some kinds of faults and commands out, so that its runs combine the others often (Groce et al., "Swarm Testing", 2012).
 
+use scenarios::diagnosis::case::{checking, property_names};
+use scenarios::diagnosis::remaining::NO_PROMISED_LOSS;
 use sim_core::Stream;
-use sim_diagnosis::case::{checking, property_names};
-use sim_diagnosis::remaining::NO_PROMISED_LOSS;
 use sim_formats::build::{MIN_ISR, UNCLEAN, names};
 use sim_formats::scenario::load::load;
 use sim_formats::scenario::schema::Scenario;

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::ops::ControlFlow;
 
-use sim_diagnosis::known::KnownKind;
+use scenarios::diagnosis::known::KnownKind;
 
 use super::jobs::share_with;
 use super::plan::{Caller, Outcome, Plan};

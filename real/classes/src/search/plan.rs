@@ -5,7 +5,7 @@ use std::ops::ControlFlow;
 
 use checker::witness::Reached;
 use models::message::Command;
-use sim_diagnosis::known::Known;
+use scenarios::diagnosis::known::Known;
 
 use crate::Error;
 use crate::action::{Action, Setting};

@@ -3,7 +3,7 @@
 use models::config::Config;
 use models::terms::disks::{DirectoryChange, DirectoryIndex, DiskEvent};
 use models::terms::{BrokerId, Node, Partition};
-use sim_diagnosis::case::property_names;
+use scenarios::diagnosis::case::property_names;
 use sim_formats::build::commands;
 use sim_steps::Steps;
 use sim_steps::pattern::{

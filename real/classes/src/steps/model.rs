@@ -3,8 +3,8 @@
 use std::fmt;
 
 use models::terms::Node;
-use sim_diagnosis::case::Case;
-use sim_diagnosis::known::{self, Known};
+use scenarios::diagnosis::case::Case;
+use scenarios::diagnosis::known::{self, Known};
 use sim_formats::scenario::changes::changed;
 use sim_formats::scenario::load::to_ron;
 use sim_steps::pattern::listed;

@@ -1,6 +1,6 @@
 //! Takes the lines of a file one by one, and inserts nothing between them.
 
-use sim_diagnosis::case::property_names;
+use scenarios::diagnosis::case::property_names;
 use sim_formats::build::{build, names};
 use sim_formats::scenario::schema::Scenario;
 use sim_steps::pattern::{Clause, Condition, Pattern};

@@ -5,7 +5,7 @@ use std::fmt::Write;
 use checker::watch::Violation;
 use models::config::ClientKind;
 use models::terms::ClientId;
-use sim_diagnosis::answer::STEP_ENDS;
+use scenarios::diagnosis::answer::STEP_ENDS;
 use sim_formats::scenario::load::to_ron;
 use sim_formats::scenario::schema::{Expectation, Scenario};
 use sim_steps::{EXACT_LINES_MAX, Steps, Verdict};

@@ -1,16 +1,16 @@
 //! What a search of all states has found, and how much that says.
 
 use sim_core::words::{counted, grouped};
-use sim_diagnosis::answer::{Doubt, Extent};
-use sim_diagnosis::case::Case;
-use sim_diagnosis::search::Coverage;
-use sim_diagnosis::witnesses::RECORD_ACKED;
 use sim_formats::build::ClusterSetup;
 use sim_search::engine::{SearchVerdict, Stopped};
 
 use super::{Cycles, PastKnown, SearchOutcome, UncheckedLoss, Verdict, Verdicts};
 use crate::ask::host::Stop;
 use crate::ask::search::Search;
+use crate::diagnosis::answer::{Doubt, Extent};
+use crate::diagnosis::case::Case;
+use crate::diagnosis::search::Coverage;
+use crate::diagnosis::witnesses::RECORD_ACKED;
 
 /// The runs and the counts behind an answer of [`check`](super::check).
 pub struct Checked {

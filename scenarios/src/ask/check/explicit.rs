@@ -5,7 +5,6 @@ use checker::exact::{self, ExactProgress, Question as Cluster};
 use models::Kafka;
 use models::state::slots::Slot;
 use sim_core::Registered;
-use sim_diagnosis::gaps::Exercise;
 use sim_formats::build::Refusal;
 use sim_search::engine::{BfsOptions, SearchVerdict};
 use sim_search::interned::{Graph, Interned};
@@ -16,6 +15,7 @@ use super::{AcceptedLoss, Cycles, Reductions, SearchOutcome, symbolic};
 use crate::ask::Question;
 use crate::ask::host::Progress;
 use crate::ask::search::Search;
+use crate::diagnosis::gaps::Exercise;
 
 /// Maximum states of a search that keeps whole states in memory.
 const WHOLE_STATES_MAX: u64 = 2_000_000;

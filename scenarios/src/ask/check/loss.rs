@@ -6,12 +6,12 @@ use models::Kafka;
 use models::config::TimeModel;
 use sim_core::trace::Decision;
 use sim_core::{Registered, register};
-use sim_diagnosis::case::{Case, checking, shortened};
-use sim_diagnosis::known::{Known, identify};
 use sim_formats::build::{build, left_out};
 use sim_formats::scenario::schema::Scenario;
 
 use crate::ask::Question;
+use crate::diagnosis::case::{Case, checking, shortened};
+use crate::diagnosis::known::{Known, identify};
 
 /// A run that loses an acknowledged record, and violates no selected property.
 pub struct UncheckedLoss {

@@ -5,12 +5,12 @@ use models::Kafka;
 use models::state::slots::Slot;
 use models::terms::faults::Fault;
 use sim_core::trace::Decision;
-use sim_diagnosis::case::shortened;
-use sim_diagnosis::gaps::Exercise;
 use sim_search::engine::{Counted, SearchReport, SearchVerdict};
 use sim_search::search::Traces;
 
 use crate::ask::search::Search;
+use crate::diagnosis::case::shortened;
+use crate::diagnosis::gaps::Exercise;
 
 /// The result of a search.
 pub struct SearchOutcome {

@@ -1,18 +1,18 @@
 //! Names the known bug of a violation, and goes on past it with a bounded search.
 
 use checker::explore::Found;
-use sim_diagnosis::answer::{Answer, Extent, Outcome};
-use sim_diagnosis::case::{Case, shortened};
-use sim_diagnosis::gaps::Gap;
-use sim_diagnosis::judge::Judged;
-use sim_diagnosis::remaining::Remaining;
-use sim_diagnosis::search::{Coverage, Effort, Searched, search_from};
 use sim_formats::build::Refusal;
 use sim_search::engine::SearchVerdict;
 use sim_search::search::Traces;
 
 use super::{Cycles, SearchOutcome, symbolic};
 use crate::ask::search::Search;
+use crate::diagnosis::answer::{Answer, Extent, Outcome};
+use crate::diagnosis::case::{Case, shortened};
+use crate::diagnosis::gaps::Gap;
+use crate::diagnosis::judge::Judged;
+use crate::diagnosis::remaining::Remaining;
+use crate::diagnosis::search::{Coverage, Effort, Searched, search_from};
 
 /// The bounds of each search past a known bug. It takes some seconds.
 const EFFORT: Effort = Effort {

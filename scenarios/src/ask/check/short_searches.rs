@@ -7,18 +7,16 @@ use checker::explore::Found;
 use checker::properties::no_acked_loss;
 use models::Kafka;
 use sim_core::Registered;
-use sim_diagnosis::answer::Doubt;
-use sim_diagnosis::answer::{Answer, Extent, Harm, Origin, Outcome, Violation};
-use sim_diagnosis::assumptions::assumptions_of;
-use sim_diagnosis::gaps::Gap;
-use sim_diagnosis::gaps::lacks_timeouts;
-use sim_diagnosis::judge::Judged;
-use sim_diagnosis::survey::Survey;
 
 use super::monitor::Monitor;
 use super::{AcceptedLoss, Checked};
 use crate::ask::host::Progress;
 use crate::ask::search::Search;
+use crate::diagnosis::answer::{Answer, Doubt, Extent, Harm, Origin, Outcome, Violation};
+use crate::diagnosis::assumptions::assumptions_of;
+use crate::diagnosis::gaps::{Gap, lacks_timeouts};
+use crate::diagnosis::judge::Judged;
+use crate::diagnosis::survey::Survey;
 
 pub(super) struct ShortSearches<'s> {
     search: &'s Search<'s>,
@@ -35,7 +33,7 @@ impl<'s> ShortSearches<'s> {
         let is_open = !question.expected.expects_violation();
         let may_search = is_open && options.is_unbounded();
         let has_all_runs = !options.kills_only_brokers && options.bounds.max_depth.is_none();
-        let mut survey = Survey::new(search.judge, crate::catalogued, question.first_seed)
+        let mut survey = Survey::new(search.judge, question.first_seed)
             .counting_delays(may_search)
             .announcing(announce);
         if may_search {

@@ -1,12 +1,12 @@
 //! Decides the verdicts of safety and of liveness. A verdict holds only if nothing that it depends on is open.
 
-use sim_diagnosis::gaps::{Gaps, unmodelled_bugs};
-use sim_diagnosis::witnesses::required_witnesses;
 use sim_formats::build::ClusterSetup;
 use sim_formats::scenario::schema::Scenario;
 use sim_search::engine::{Counted, SearchVerdict};
 
 use super::{Cycles, SearchOutcome};
+use crate::diagnosis::gaps::{Gaps, unmodelled_bugs};
+use crate::diagnosis::witnesses::required_witnesses;
 
 /// Stands among the missing witnesses if a scenario has only its first state.
 const SECOND_STATE: &str = "a second state";

@@ -8,21 +8,21 @@ use checker::properties::applies::{NotApplicable, summary};
 use checker::shrink::Minimal;
 use sim_cluster::play::Played;
 use sim_core::words::counted;
-use sim_diagnosis::answer::{Answer, Doubt, Extent, Outcome, SearchStage, Violation};
-use sim_diagnosis::case::Case;
-use sim_diagnosis::gaps::{Exercise, Gap, Gaps, unmodelled_bugs};
-use sim_diagnosis::judge::Judged;
-use sim_diagnosis::known::Known;
-use sim_diagnosis::remaining::Remaining;
-use sim_diagnosis::survey::{Proof, Survey};
-use sim_diagnosis::triage::Group;
-use sim_diagnosis::witnesses::{RECORD_ACKED, required_witnesses};
 
 use super::SmallWorldSearch;
 use crate::ask::Question;
 use crate::ask::host::Stop;
 use crate::ask::question::Strategy;
 use crate::ask::search::Search;
+use crate::diagnosis::answer::{Answer, Doubt, Extent, Outcome, SearchStage, Violation};
+use crate::diagnosis::case::Case;
+use crate::diagnosis::gaps::{Exercise, Gap, Gaps, unmodelled_bugs};
+use crate::diagnosis::judge::Judged;
+use crate::diagnosis::known::Known;
+use crate::diagnosis::remaining::Remaining;
+use crate::diagnosis::survey::{Proof, Survey};
+use crate::diagnosis::triage::Group;
+use crate::diagnosis::witnesses::{RECORD_ACKED, required_witnesses};
 
 /// The shortest exploration of a seed has so many events.
 const EVENTS_MIN: u64 = 10_000;

@@ -9,14 +9,13 @@ mod stages;
 
 use models::config::TimeModel;
 use sim_core::words::counted;
-use sim_diagnosis::answer::{Exit, Extent};
 use sim_formats::build::{Refusal, build};
 
-use super::Question;
-use super::by_kind;
 use super::host::{Host, Stop};
 use super::question::{Repeats, Strategy};
 use super::search::{Findings, Search};
+use super::{Question, by_kind};
+use crate::diagnosis::answer::{Exit, Extent};
 pub use explored::{Coverage, Explored, FirstViolation, NotablePlays, Play, ViolatingRun};
 pub use seeds::STEPS_MAX;
 pub use small_world::SmallWorldSearch;

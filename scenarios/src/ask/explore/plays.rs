@@ -3,14 +3,14 @@
 use checker::explore::{Part, Run};
 use checker::properties::no_acked_loss;
 use sim_cluster::play::{FailingPlay, Played, Removable, Script};
-use sim_diagnosis::answer::{Answer, Harm, timed};
-use sim_diagnosis::witnesses::RECORD_ACKED;
 use sim_formats::build::Refusal;
 use sim_formats::scenario::load::event_to_ron;
 use sim_formats::scenario::schema::Scenario;
 
 use super::{Explored, FirstViolation, NotablePlays, Play, ViolatingRun, seeds};
 use crate::ask::search::{Findings, Search};
+use crate::diagnosis::answer::{Answer, Harm, timed};
+use crate::diagnosis::witnesses::RECORD_ACKED;
 
 pub(super) fn explore(search: &Search<'_>) -> Result<Findings<Explored>, Refusal> {
     let (question, plan) = (search.question, seeds::plan(search));

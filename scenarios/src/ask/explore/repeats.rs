@@ -1,9 +1,6 @@
 //! Runs some seeds a second time, for the outcomes that violate no selected property.
 
 use checker::explore::{Plan, Run, RunOutcome, Runner};
-use sim_diagnosis::answer::Harm;
-use sim_diagnosis::remaining::Remaining;
-use sim_diagnosis::survey::Survey;
 use sim_explorer::Options;
 use sim_formats::build::ClusterSetup;
 use sim_formats::scenario::schema::{Acks, Client};
@@ -11,6 +8,9 @@ use sim_formats::scenario::schema::{Acks, Client};
 use super::{Explored, seeds};
 use crate::ask::question::{Repeats, Strategy};
 use crate::ask::search::Search;
+use crate::diagnosis::answer::Harm;
+use crate::diagnosis::remaining::Remaining;
+use crate::diagnosis::survey::Survey;
 
 /// The first seeds with about so many events run a second time.
 const REPEATED_EVENTS: u64 = 20_000;

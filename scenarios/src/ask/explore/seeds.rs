@@ -6,11 +6,6 @@ use std::sync::{Mutex, PoisonError};
 use checker::explore::{Found, FromState, OnViolation, Part, Plan, SeedRunner, Source, Tried, explore_source};
 use models::config::Config;
 use models::settle::settled;
-use sim_diagnosis::answer::{Claim, Outcome};
-use sim_diagnosis::case::Case;
-use sim_diagnosis::judge::{Judge, Judged};
-use sim_diagnosis::survey::Proof;
-use sim_diagnosis::triage::{self, Triage, TriageLog};
 use sim_explorer::Explorer;
 use sim_formats::build::Refusal;
 
@@ -20,6 +15,11 @@ use crate::ask::Question;
 use crate::ask::host::Progress;
 use crate::ask::question::Strategy;
 use crate::ask::search::Search;
+use crate::diagnosis::answer::{Claim, Outcome};
+use crate::diagnosis::case::Case;
+use crate::diagnosis::judge::{Judge, Judged};
+use crate::diagnosis::survey::Proof;
+use crate::diagnosis::triage::{self, Triage, TriageLog};
 
 /// Maximum steps of a run, unless the scenario sets another limit.
 pub const STEPS_MAX: u64 = 1_000;

@@ -1,16 +1,16 @@
 //! The stages of the search without a script. They take turns, so that a cheap one does not wait for an expensive one.
 
 use checker::properties::Harm;
-use sim_diagnosis::answer::{Answer, Outcome, SearchStage};
-use sim_diagnosis::assumptions::assumptions_of;
-use sim_diagnosis::case::property_names;
-use sim_diagnosis::survey::{RaceGoal, RaceLength, Survey};
 use sim_formats::build::Refusal;
 
 use super::seeds::Seeds;
 use super::{Coverage, Explored, repeats};
 use crate::ask::question::{Repeats, Strategy};
 use crate::ask::search::{Findings, Search};
+use crate::diagnosis::answer::{Answer, Outcome, SearchStage};
+use crate::diagnosis::assumptions::assumptions_of;
+use crate::diagnosis::case::property_names;
+use crate::diagnosis::survey::{RaceGoal, RaceLength, Survey};
 
 /// The events of the first turn. Each later turn has as many as all before it, up to a limit that keeps the shares fair at a deadline.
 const EVENTS_OF_FIRST_TURN: u64 = 50_000;
@@ -23,7 +23,7 @@ const EVENTS_BEFORE_FEW_DELAYS: u64 = 3_200_000;
 pub(super) fn explore(search: &Search<'_>) -> Result<Findings<Explored>, Refusal> {
     let question = search.question;
     let announce = |outcome: &Outcome| search.announce(outcome);
-    let mut survey = Survey::new(search.judge, crate::catalogued, question.first_seed)
+    let mut survey = Survey::new(search.judge, question.first_seed)
         .asking(question.sampling.also_asked)
         .counting_delays(question.sampling.strategy == Strategy::Default)
         .announcing(&announce);

@@ -1,12 +1,12 @@
 //! What a search of Kafka's classes has not covered.
 
 use models::terms::Fault;
+use scenarios::diagnosis::answer::STEP_ENDS;
+use scenarios::diagnosis::known::unexplained_omissions;
 use sim_classes::finding::Finding;
 use sim_classes::run::Cost;
 use sim_classes::search::Outcome;
 use sim_classes::setup::Setup;
-use sim_diagnosis::answer::STEP_ENDS;
-use sim_diagnosis::known::unexplained_omissions;
 use sim_formats::scenario::schema::Scenario;
 
 /// Kafka's classes cannot tell whether the settings allow a violation of this property.
@@ -86,7 +86,7 @@ pub fn of_search(scenario: &Scenario, setup: &Setup, outcome: &Outcome) -> Vec<G
         gaps.push(gap(
             "omitted",
             property,
-            sim_diagnosis::gaps::Gap::Omitted(property.to_owned()).to_string(),
+            scenarios::diagnosis::gaps::Gap::Omitted(property.to_owned()).to_string(),
         ));
     }
     gaps

@@ -9,14 +9,14 @@ use real::Kafka;
 use real::classes::{Duration, OLDEST};
 use real::servers::{DEFAULT_SCENARIO, storms};
 use scenarios::builtin::FOR_KAFKA_CLASSES;
+use scenarios::diagnosis::answer::{Claim, Expected};
+use scenarios::diagnosis::case::{checking, property_names};
+use scenarios::diagnosis::judge::Judge;
+use scenarios::diagnosis::known;
+use scenarios::diagnosis::survey::Survey;
 use sim_classes::search::{Corpus, Plan, Searched, search};
 use sim_classes::setup::Setup;
 use sim_classes::{Error, FailureKind};
-use sim_diagnosis::answer::{Claim, Expected};
-use sim_diagnosis::case::{checking, property_names};
-use sim_diagnosis::judge::Judge;
-use sim_diagnosis::known;
-use sim_diagnosis::survey::Survey;
 use sim_formats::build::names;
 use sim_formats::scenario::load::load;
 use sim_formats::scenario::schema::{FailOn, Scenario};
@@ -156,7 +156,7 @@ fn scenario(call: &mut Call<'_>, args: &Explore, default: (&str, &str)) -> Resul
 
 /// Returns the properties of a scenario, and those of the harms that its settings allow.
 fn all_harms(setup: &Setup) -> Result<Vec<&'static str>, CallError> {
-    let open = Survey::new(Judge::of(setup.scenario()), scenarios::catalogued, 0).open_properties();
+    let open = Survey::new(Judge::of(setup.scenario()), 0).open_properties();
     if open.contains(&"no-sent-loss") {
         let refusal = CallError::usage("--fail-on any cannot watch the records of acks=0 in real Kafka classes");
         return Err(refusal.help("without --kafka, the model shows their loss"));

@@ -1,13 +1,13 @@
 //! The answer of `sim explore --kafka`. Its JSON has the keys of a search of the model.
 
+use scenarios::diagnosis::answer::text::{Line, under};
+use scenarios::diagnosis::answer::{self, Answer, Expected, Extent, Verdict, phrases};
+use scenarios::diagnosis::case::property_names;
 use serde_json::{Value, json};
 use sim_classes::finding::{Control, Finding};
 use sim_classes::search::Outcome;
 use sim_classes::setup::Setup;
 use sim_classes::steps::ask_model;
-use sim_diagnosis::answer::text::{Line, under};
-use sim_diagnosis::answer::{self, Answer, Expected, Extent, Verdict, phrases};
-use sim_diagnosis::case::property_names;
 use sim_formats::build::uncounted_losses;
 use sim_formats::scenario::schema::{FailOn, Scenario};
 use sim_text::input::quote::quoted;
