@@ -65,8 +65,6 @@ pub struct Sampling {
     pub shard: (u64, u64),
     /// The runs of all parts, which replace the seeds.
     pub saved_runs: Option<Vec<Run>>,
-    /// Whether the default strategy looks for all outcomes even if one violation is expected.
-    pub asks_for_all: bool,
     /// Whether a violation is shrunk.
     pub shrinks: bool,
     /// Whether a seed that meets a known bug runs again with its fix. Otherwise that violation ends the search.
@@ -76,15 +74,13 @@ pub struct Sampling {
     pub also_asked: &'static [Harm],
     /// Whether the default strategy searches for a change that prevents the worst outcome.
     pub seeks_remedy: bool,
-    /// Whether the default strategy only looks briefly for one loss, and does not simplify it.
-    pub is_brief: bool,
     /// With limits, the small world of a bug of the catalogue is searched if the seeds miss that bug.
     pub small_world: Option<TrialLimits>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Strategy {
-    /// The explorer, between the short searches.
+    /// All stages take turns: the runs with few delays, the races, the seeds and a proof.
     Default,
     /// The explorer alone.
     Explorer,
@@ -182,13 +178,11 @@ impl Question {
                 sampler: SamplerKind::Swarm,
                 shard: (0, 1),
                 saved_runs: None,
-                asks_for_all: false,
                 shrinks: true,
                 passes_known_bugs: true,
                 repeats: Repeats::Some,
                 also_asked: &[],
                 seeks_remedy: true,
-                is_brief: false,
                 small_world: Some(TrialLimits::default()),
             },
             exhaustive: Exhaustive {
@@ -202,17 +196,11 @@ impl Question {
         }
     }
 
-    /// Whether [`explore`](super::explore()) has its short searches beside the seeds.
-    pub(super) fn has_short_searches(&self) -> bool {
-        self.sampling.strategy == Strategy::Default
-            && (self.sampling.asks_for_all || !self.expected.expects_violation())
-    }
-
     /// Returns the seed at a place among those of the search.
     #[doc(hidden)]
     pub fn seed_at(&self, place: u64) -> u64 {
         // Otherwise the searches of two neighbouring seeds would have nearly all their runs in common.
-        if self.has_short_searches() {
+        if self.sampling.strategy == Strategy::Default {
             return self.first_seed.wrapping_mul(SEEDS_APART).wrapping_add(place);
         }
         self.first_seed.wrapping_add(place)

@@ -8,7 +8,7 @@ use super::host::{Host, Stop};
 use super::question::{Question, Strategy};
 use crate::diagnosis::answer::{Answer, Exit, Outcome};
 use crate::diagnosis::judge::Judge;
-use crate::diagnosis::survey::RaceGoal;
+use crate::diagnosis::survey::{RaceGoal, Survey};
 
 /// The answer to a [`Question`].
 #[non_exhaustive]
@@ -56,6 +56,11 @@ impl<'s> Search<'s> {
             judge,
             announced: Mutex::default(),
         }
+    }
+
+    /// Returns a survey without outcomes.
+    pub fn survey(&self) -> Survey<'s> {
+        Survey::new(self.judge, self.question.first_seed).asking(self.question.sampling.also_asked)
     }
 
     /// Tells the host about an outcome that it does not know yet, because the search goes on after it.

@@ -36,7 +36,6 @@ pub(super) fn question(call: &Call<'_>, args: &Explore, scenario: Scenario) -> Q
     question.exhaustive.bytes_max = settings.search_memory();
     question.exhaustive.bounds.max_states = Some(settings.number("max-states"));
     let has_script = !question.scenario.script.is_empty();
-    let is_release = models::rules::plane(&question.scenario.preset).is_some();
     let sampling = &mut question.sampling;
     if !has_script {
         sampling.strategy = strategy(settings, args);
@@ -56,8 +55,6 @@ pub(super) fn question(call: &Call<'_>, args: &Explore, scenario: Scenario) -> Q
     sampling.sampler = sampler(call);
     sampling.shard = args.shard.unwrap_or((0, 1));
     sampling.shrinks = !args.no_shrink;
-    // The tour expects a loss under old rules, but a user who names a release or faults has a question of their own.
-    sampling.asks_for_all = is_tour(args) && args.expect.is_none() && (is_release || !args.faults.is_empty());
     // The small world of a bug has the faults of the catalogue.
     sampling.small_world = (args.shard.is_none() && args.faults.is_empty()).then(|| trials::limits(settings));
     if args.property.is_empty() {

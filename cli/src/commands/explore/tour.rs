@@ -2,7 +2,7 @@
 
 use models::config::TimeModel;
 use models::rules::NEWEST;
-use scenarios::ask::question::{Repeats, Strategy};
+use scenarios::ask::question::Strategy;
 use scenarios::builtin;
 use scenarios::diagnosis::answer::Claim;
 use sim_formats::scenario::schema::{Faults, Scenario};
@@ -52,9 +52,7 @@ pub fn rows(call: &mut Call<'_>, args: &Explore) -> Result<Vec<RuleSet>, CallErr
 fn brief_row(call: &Call<'_>, args: &Explore, label: &str, scenario: Scenario) -> RuleSet {
     let mut question = question(call, args, scenario);
     question.seeds = 1;
-    question.sampling.is_brief = true;
-    question.sampling.repeats = Repeats::None;
-    question.sampling.asks_for_all = false;
+    question.sampling.seeks_remedy = false;
     RuleSet::new(label, question)
 }
 
@@ -64,10 +62,9 @@ fn row_of(call: &mut Call<'_>, args: &Explore, stop: builtin::RuleSet) -> Result
     let mut question = question(call, args, scenario);
     // The table has no room for advice.
     question.sampling.seeks_remedy = false;
-    // With the faults of the tour, a row that expects a loss shows only that loss.
-    question.sampling.asks_for_all &= !args.faults.is_empty();
     // The user's faults need not suffice for the loss that this row has with the faults of the tour.
-    if question.sampling.asks_for_all
+    if !args.faults.is_empty()
+        && args.expect.is_none()
         && question.sampling.strategy == Strategy::Default
         && question.expected.expects_violation()
     {

@@ -15,6 +15,7 @@ use crate::ask::host::Stop;
 use crate::ask::question::Strategy;
 use crate::ask::search::Search;
 use crate::diagnosis::answer::{Answer, Doubt, Extent, Outcome, SearchStage, Violation};
+use crate::diagnosis::assumptions::assumptions_of;
 use crate::diagnosis::case::Case;
 use crate::diagnosis::gaps::{Exercise, Gap, Gaps, unmodelled_bugs};
 use crate::diagnosis::judge::Judged;
@@ -184,6 +185,7 @@ impl Explored {
     pub(super) fn add_violation_that_seeds_missed(&mut self, question: &Question, survey: &mut Survey<'_>) {
         let weight = |judged: &Judged| {
             (
+                question.expected.accepts(judged.case.property()),
                 judged.known.is_none(),
                 Some(judged.name()) != question.expected.tolerated,
             )
@@ -203,6 +205,22 @@ impl Explored {
                 },
             );
         }
+    }
+
+    /// Returns the answer for a scenario without a script, with the outcomes that the survey has collected.
+    pub(super) fn answer(&mut self, search: &Search<'_>, survey: &Survey<'_>) -> Answer {
+        let watched = match &self.coverage {
+            Coverage::Proved(proof) => proof.watched.clone(),
+            Coverage::NoPropertyApplies | Coverage::Seeds => survey.open_properties(),
+        };
+        let events_of_races = survey.stage_events().get(&SearchStage::Races).copied().unwrap_or(0);
+
+        let mut answer = self.conclude(search, events_of_races, |extent| survey.answer(extent, &watched));
+        if answer.denies_losses() {
+            answer.assumptions = assumptions_of(&search.question.scenario, &search.built.config);
+        }
+        answer.stages = survey.stage_events().clone();
+        answer
     }
 
     /// Returns the answer that `with_extent` makes, with its violations and its gaps.
@@ -305,7 +323,7 @@ impl Explored {
             gaps.main_question = None;
         }
         // Its proof and its short searches have these timeouts.
-        if search.question.has_short_searches() {
+        if search.question.sampling.strategy == Strategy::Default {
             gaps.all.retain(|gap| *gap != Gap::Timeouts);
         }
         gaps.all.extend(unmodelled_bugs(scenario));

@@ -4,6 +4,7 @@ mod explored;
 mod plays;
 mod repeats;
 mod seeds;
+mod seeds_only;
 mod small_world;
 mod stages;
 
@@ -25,7 +26,11 @@ pub use small_world::SmallWorldSearch;
 /// # Errors
 /// If the scenario cannot be simulated.
 pub fn explore(question: &Question, host: &dyn Host) -> Result<Findings<Explored>, Refusal> {
-    if !question.has_short_searches() || !question.scenario.script.is_empty() {
+    // An expected violation may need several partitions, so its absence from a single partition would say nothing.
+    if question.sampling.strategy != Strategy::Default
+        || !question.scenario.script.is_empty()
+        || question.expected.expects_violation()
+    {
         return explore_whole(question, host);
     }
     let built = build(&question.scenario, Some(TimeModel::Free))?;
@@ -61,13 +66,17 @@ fn explore_whole(question: &Question, host: &dyn Host) -> Result<Findings<Explor
     let built = build(&question.scenario, Some(pace))?;
     let is_overdue = || host.stop() >= Some(Stop::Overdue);
     let mut search = Search::new(question, &built, host, &is_overdue);
-    // A harmless bug of an old release must not end the search for a loss.
-    if question.has_short_searches() {
-        search.judge.knows_fixed_bugs = true;
-    }
+
     // A script decides what happens, so only its random faults are searched.
     if has_script {
         return plays::explore(&search);
     }
-    stages::explore(&search)
+    match question.sampling.strategy {
+        Strategy::Default => {
+            // A harmless bug of an old release must not end the search for a loss.
+            search.judge.knows_fixed_bugs = true;
+            stages::take_turns(&search)
+        }
+        Strategy::Explorer | Strategy::SingleRuns => seeds_only::explore(&search),
+    }
 }

@@ -17,46 +17,62 @@ const REPEATED_EVENTS: u64 = 20_000;
 /// So many of the seeds that have lost a record run again, until one of them gives a trace.
 const LOSING_SEEDS_MAX: usize = 20;
 
-/// Adds the outcomes of the seeds. `has_searched_records` says that a short search has looked for those that the settings allow.
-pub(super) fn add_outcomes(
-    search: &Search<'_>,
-    survey: &mut Survey<'_>,
-    explored: &Explored,
-    has_searched_records: bool,
-) {
-    let (question, repeats) = (search.question, search.question.sampling.repeats);
-    let runs = if repeats == Repeats::None {
-        &[]
-    } else {
-        explored.counted_runs()
-    };
-    let repeats_first = repeats != Repeats::None && !has_searched_records && explored.tried.first.is_none();
+/// Adds the outcomes of the seeds, if no other stage has searched for those that the settings allow.
+pub(super) fn add_outcomes(search: &Search<'_>, survey: &mut Survey<'_>, explored: &Explored) {
+    let question = search.question;
+    if question.sampling.repeats == Repeats::All {
+        survey.search_for_harms();
+    }
+
+    let repeats_first = question.sampling.repeats != Repeats::None && explored.tried.first.is_none();
     if repeats_first {
-        let mut events = 0;
-        let is_early = |run: &&Run| {
-            events += run.events;
-            repeats == Repeats::All || events - run.events < REPEATED_EVENTS
-        };
-        let first: Vec<&Run> = runs.iter().take_while(is_early).collect();
+        let first = first_runs(search, explored);
         survey.search_with(survey.open_properties(), &|remaining, built| {
             repeat(search, &first, remaining, built)
         });
     }
-    let losing: Vec<&Run> = runs.iter().filter(|run| run.lost > 0).take(LOSING_SEEDS_MAX).collect();
+
+    add_losses(search, survey, explored);
+    let has_lost = !losing_runs(search, explored).is_empty();
+    // A few single runs can miss even the plain loss of a producer that does not wait for the followers.
+    let mut writes = question.scenario.clients.iter().filter_map(Client::writes);
+    if !has_lost && repeats_first && writes.any(|(acks, _)| acks != Acks::All) {
+        survey.search_for_losses();
+    }
+
+    explored.violations().for_each(|judged| survey.add(judged));
+    if has_lost && survey.loss().is_none() {
+        survey.search_with_few_delays(|harm| harm == Harm::Lost);
+    }
+}
+
+/// Looks for a trace of the losses that the seeds have seen, although no selected property forbids them.
+pub(super) fn add_losses(search: &Search<'_>, survey: &mut Survey<'_>, explored: &Explored) {
+    let losing = losing_runs(search, explored);
     if !losing.is_empty() {
         survey.search_with(survey.open_losses(), &|remaining, built| {
             repeat(search, &losing, remaining, built)
         });
-    }
-    // A few single runs can miss even the plain loss of a producer that does not wait for the followers.
-    let mut writes = question.scenario.clients.iter().filter_map(Client::writes);
-    if !losing.is_empty() || repeats_first && writes.any(|(acks, _)| acks != Acks::All) {
         survey.search_for_losses();
     }
-    explored.violations().for_each(|judged| survey.add(judged));
-    if !losing.is_empty() && !has_searched_records && survey.loss().is_none() {
-        survey.search_with_few_delays(|harm| harm == Harm::Lost);
+}
+
+fn first_runs<'e>(search: &Search<'_>, explored: &'e Explored) -> Vec<&'e Run> {
+    let repeats_all = search.question.sampling.repeats == Repeats::All;
+    let mut events = 0;
+    let is_early = |run: &&Run| {
+        events += run.events;
+        repeats_all || events - run.events < REPEATED_EVENTS
+    };
+    explored.counted_runs().iter().take_while(is_early).collect()
+}
+
+fn losing_runs<'e>(search: &Search<'_>, explored: &'e Explored) -> Vec<&'e Run> {
+    if search.question.sampling.repeats == Repeats::None {
+        return Vec::new();
     }
+    let losing = explored.counted_runs().iter().filter(|run| run.lost > 0);
+    losing.take(LOSING_SEEDS_MAX).collect()
 }
 
 /// Runs these seeds in a cluster that checks other properties, until the first violation.

@@ -85,9 +85,26 @@ impl<'s> Seeds<'s> {
         }
     }
 
-    /// Whether a seed has met a violation that ends the search, or the host has ended it.
+    /// Whether a seed or the small world has a violation that ends the search, or the host has ended it.
     pub fn has_ended(&self) -> bool {
-        self.part.first.is_some() && self.plan.on_violation == OnViolation::Stop || self.part.interrupted
+        let has_final_run = self.part.first.is_some() && self.plan.on_violation == OnViolation::Stop;
+        has_final_run || self.small_world.iter().any(SmallWorldSearch::has_found) || self.part.interrupted
+    }
+
+    /// Returns the number of seeds that have run.
+    pub fn count(&self) -> u64 {
+        self.part.runs.len() as u64
+    }
+
+    /// Searches the small world of the expected bug, unless a seed has found a violation or that search has run.
+    pub fn search_small_world(&mut self) -> Result<(), Refusal> {
+        if self.part.first.is_none()
+            && self.small_world.is_none()
+            && let Some((bug, limits)) = small_world::bug_to_search(self.search.question, &self.plan)
+        {
+            self.small_world = small_world::search(self.search, &bug, limits)?;
+        }
+        Ok(())
     }
 
     /// Returns the events of the seeds up to the one that has ended the search.
@@ -110,7 +127,7 @@ impl<'s> Seeds<'s> {
 
     /// Runs further seeds, as long as all seeds together stay within `allowance` events. Returns whether none is left.
     pub fn resume(&mut self, allowance: u64) -> bool {
-        let (question, first_place) = (self.search.question, self.part.runs.len() as u64);
+        let (question, first_place) = (self.search.question, self.count());
         let mut allowed = 0;
         let fitting = (0..self.plan.runs).take_while(|place| {
             allowed += sim_explorer::events_of_seed(question.seed_at(*place));
@@ -222,7 +239,7 @@ fn sample_or_search(
         return Ok((part, None));
     }
     let searched = small_world::search(search, &bug, limits)?;
-    if question.has_deadline && searched.as_ref().is_none_or(|searched| searched.found.is_none()) {
+    if question.has_deadline && !searched.iter().any(SmallWorldSearch::has_found) {
         let again = sample(search, plan, source);
         // The search may have left too little time even for the first seeds.
         let events = |part: &Part| part.runs.iter().map(|run| run.events).sum::<u64>();

@@ -30,6 +30,12 @@ pub struct SmallWorldSearch {
     pub found: Option<(Scenario, Found)>,
 }
 
+impl SmallWorldSearch {
+    pub(super) fn has_found(&self) -> bool {
+        self.found.is_some()
+    }
+}
+
 /// Prints the result as a sentence.
 impl Display for SmallWorldSearch {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
