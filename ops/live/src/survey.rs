@@ -16,12 +16,12 @@
 //! JSON. The exit code is then 3 instead of 0.
 
 use std::collections::BTreeMap;
-use std::sync::{Mutex, PoisonError};
 use std::time::Instant;
 
 use kafka_protocol::messages::{ApiKey, ApiVersionsResponse, DescribeQuorumRequest, ListPartitionReassignmentsRequest};
 use models::rules::FeatureRelease;
 use sim_formats::preset::{INTER_BROKER_PROTOCOL, preset_of};
+use sim_search::in_order::map_in_order;
 use sim_text::input::spelling::listed;
 use sim_tools::ids::BrokerId;
 use sim_tools::tools::ControlPlane;
@@ -116,7 +116,7 @@ fn bootstrap<'c>(servers: &str, config: &'c ClientConfig, end: Instant) -> Resul
         .split(',')
         .map(parse)
         .collect::<Result<Vec<_>, _>>()?;
-    let attempts = in_parallel(&addresses, |address| {
+    let attempts = map_in_order(&addresses, THREADS_MAX, |address| {
         let mut client = Client::connect(address, config, end)?;
         brokers::read(&mut client).map(|brokers| (client, brokers))
     });
@@ -160,7 +160,7 @@ struct Visits<'c> {
 fn visit<'c>(source: &mut Client<'c>, brokers: &Brokers, config: &'c ClientConfig, end: Instant) -> Visits<'c> {
     let running: Vec<_> = brokers.running().enumerate().collect();
     let ask_all = || {
-        in_parallel(&running, |(at, broker)| {
+        map_in_order(&running, THREADS_MAX, |(at, broker)| {
             let mut client = match Client::connect(&brokers::address(broker), config, end) {
                 Ok(client) => client,
                 Err(why) => return (((broker.id, Err(why.clone())), Err(why)), None),
@@ -321,23 +321,4 @@ impl Snapshot {
 fn preset_of_level(level: i16) -> Option<&'static str> {
     let release = FeatureRelease::of_metadata_version(level.try_into().ok()?)?;
     Some(release.preset.name)
-}
-
-/// Returns the result for each item, in their order.
-fn in_parallel<T: Sync, R: Send>(items: &[T], work: impl Fn(&T) -> R + Sync) -> Vec<R> {
-    let queue = Mutex::new(items.iter().enumerate());
-    let next = || queue.lock().unwrap_or_else(PoisonError::into_inner).next();
-    let drain = || {
-        std::iter::from_fn(next)
-            .map(|(at, item)| (at, work(item)))
-            .collect::<Vec<_>>()
-    };
-    let results: BTreeMap<usize, R> = std::thread::scope(|scope| {
-        let threads: Vec<_> = items.iter().take(THREADS_MAX).map(|_| scope.spawn(drain)).collect();
-        threads
-            .into_iter()
-            .flat_map(|thread| thread.join().expect("a request does not panic"))
-            .collect()
-    });
-    results.into_values().collect()
 }

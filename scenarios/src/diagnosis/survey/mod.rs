@@ -6,13 +6,12 @@
 //! | `bounded` | all runs with few delays |
 //! | `exact` | all states of a small scenario |
 //! | `harm` | from a broken invariant on to its harm, and from a harm to fewer faults |
-//! | `races`, `in_order` | rounds of runs that are guided towards a loss, on several threads |
+//! | `races` | rounds of runs that are guided towards a loss, on several threads |
 //! | `remedy` | a setting or a release that prevents the first outcome |
 
 mod bounded;
 mod exact;
 mod harm;
-mod in_order;
 mod races;
 mod remedy;
 

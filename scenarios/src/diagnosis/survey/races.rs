@@ -13,9 +13,9 @@ use sim_core::{Purpose, Stream};
 use sim_explorer::{Delay, Flaw, Options, RoundEnd, search_races};
 use sim_formats::scenario::changes::changed;
 use sim_formats::scenario::schema::Scenario;
+use sim_search::in_order::run_in_order;
 
 use super::Survey;
-use super::in_order::run_in_order;
 use crate::diagnosis::answer::{Cause, Outcome};
 use crate::diagnosis::assumptions::{Assumption, assumptions_of};
 use crate::diagnosis::case::checking;

@@ -11,10 +11,10 @@ pub(crate) mod compare;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::ControlFlow;
 use std::sync::Mutex;
-use std::sync::atomic::{AtomicUsize, Ordering};
 
 use sim_formats::build::Refusal;
 use sim_formats::scenario::schema::Scenario;
+use sim_search::in_order::run_in_order;
 
 use crate::diagnosis::answer::{Exit, Verdict};
 use crate::diagnosis::gaps::Gap;
@@ -112,26 +112,20 @@ impl Sweep<'_> {
     /// If a thread panics.
     pub fn run(&self, watch: &mut Watcher<'_>) -> Result<Swept, Refusal> {
         let cells = cells(self.clusters);
-        let next = AtomicUsize::new(0);
-        let shared = Mutex::new((BTreeMap::new(), watch));
-        std::thread::scope(|scope| {
-            for _ in 0..self.jobs.max(1) {
-                scope.spawn(|| {
-                    let positions = std::iter::repeat_with(|| next.fetch_add(1, Ordering::Relaxed));
-                    for (position, cell) in positions.map_while(|position| Some((position, cells.get(position)?))) {
-                        let result = self.search(position, cell);
-                        let (results, watch) =
-                            &mut *shared.lock().expect("no thread panics while it holds the results");
-                        if watch(results.len(), cells.len()).is_break() || result.is_err() {
-                            next.store(cells.len(), Ordering::Relaxed);
-                        }
-                        results.insert(position, result);
-                    }
-                });
-            }
-        });
-        let (results, _) = shared.into_inner().expect("no thread has panicked");
-        let results: Vec<Compared> = results.into_values().collect::<Result<_, _>>()?;
+        let progress = Mutex::new((0, watch));
+        let search_cell = |position: u64, _: &(dyn Fn() -> bool + Sync)| {
+            let result = self.search(position as usize, &cells[position as usize]);
+            let (searched, watch) = &mut *progress.lock().expect("no thread panics while it reports progress");
+            let is_last = watch(*searched, cells.len()).is_break() || result.is_err();
+            *searched += 1;
+            (result, is_last)
+        };
+
+        let results = run_in_order(0..cells.len() as u64, self.jobs, search_cell, |(_, is_last)| *is_last);
+        let results: Vec<Compared> = results
+            .into_iter()
+            .map(|(result, _)| result)
+            .collect::<Result<_, _>>()?;
         Ok(Swept::of(cells.len(), results))
     }
 

@@ -5,6 +5,16 @@ use std::ops::Range;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Mutex, PoisonError};
 
+/// Returns the result of `work` for each item, in the order of the items.
+pub fn map_in_order<I: Sync, T: Send>(items: &[I], jobs: usize, work: impl Fn(&I) -> T + Sync) -> Vec<T> {
+    run_in_order(
+        0..items.len() as u64,
+        jobs,
+        |number, _| work(&items[number as usize]),
+        |_| false,
+    )
+}
+
 /// Returns the results of the tasks in their order, up to the first one for which `is_last` returns true.
 ///
 /// A task gets its number, and a function that returns true once its result is no longer needed.
