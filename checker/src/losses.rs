@@ -248,9 +248,10 @@ impl Acknowledged {
                 let record = (removal.partition, stored.record);
                 let is_harmed = !self.spread.harms(removal.partition, stored.record).is_empty();
                 let replica = (removal.broker, removal.partition);
-                let cause = match is_harmed && self.spread.was_committed_at(replica, stored.offset) {
-                    true => removal.cause.clone().below_high_watermark(),
-                    false => removal.cause.clone(),
+                let cause = if is_harmed && self.spread.was_committed_at(replica, stored.offset) {
+                    removal.cause.clone().below_high_watermark()
+                } else {
+                    removal.cause.clone()
                 };
                 self.copies.note_removal(record, removal.broker, cause);
             }

@@ -117,12 +117,11 @@ impl Watch {
         for at in 0..self.states.len() {
             let ((property, bound), mut general) = (self.states[at], 0);
             for instance in (property.instances)(config) {
-                let is_new = match instance.slots.iter().any(|slot| partition_of(*slot).is_some()) {
-                    true => instance.slots.iter().any(|slot| world.index(*slot) >= known),
-                    false => {
-                        general += 1;
-                        general > bound
-                    }
+                let is_new = if instance.slots.iter().any(|slot| partition_of(*slot).is_some()) {
+                    instance.slots.iter().any(|slot| world.index(*slot) >= known)
+                } else {
+                    general += 1;
+                    general > bound
                 };
                 if is_new {
                     self.add(world, instance);

@@ -123,9 +123,10 @@ fn on_the_diagram(config: &Config, rest: AtRest<Kafka>) -> bool {
 }
 
 fn rests(world: &World<'_>, goes_on: fn(&Offer<Kafka>) -> bool) -> Result<(), Failure> {
-    match is_busy(world, goes_on) {
-        true => Err(Failure::new("the cluster", "it is busy")),
-        false => Ok(()),
+    if is_busy(world, goes_on) {
+        Err(Failure::new("the cluster", "it is busy"))
+    } else {
+        Ok(())
     }
 }
 

@@ -108,9 +108,10 @@ impl Survival<'_> {
     fn add(&self, steps: &mut Steps<Self>, next: State, text: String, perform: impl FnOnce(&mut Run<'_>)) {
         let mut run = self.run(&next);
         perform(&mut run);
-        let mut outcomes: Vec<&str> = match run.broken.contains(&ENDLESS) {
-            true => vec![ENDLESS],
-            false => violated(&run).into_iter().map(outcome).collect(),
+        let mut outcomes: Vec<&str> = if run.broken.contains(&ENDLESS) {
+            vec![ENDLESS]
+        } else {
+            violated(&run).into_iter().map(outcome).collect()
         };
         let loss = ["loses", "spreads", ENDLESS]
             .into_iter()
@@ -221,9 +222,10 @@ fn cell(config: &Config, parts: &[Part], hits_leader: bool) -> String {
     let mut found: Vec<_> = fewest_stops.into_iter().collect();
     found.sort_by_key(|(_, stops)| *stops);
     let words: Vec<String> = found.iter().map(|(word, stops)| format!("{word} ({stops})")).collect();
-    match words.is_empty() {
-        true => "survives".to_owned(),
-        false => words.join(", "),
+    if words.is_empty() {
+        "survives".to_owned()
+    } else {
+        words.join(", ")
     }
 }
 
@@ -250,9 +252,10 @@ fn the_table_of_the_manual_is_what_the_search_finds() {
         return fs::write(path, [&page[..start], &table, &page[end..]].concat()).expect("the page can be written");
     }
     for (label, directories, parts) in rows() {
-        let expected = match CHECKED_ROWS.contains(&label) {
-            true => row(label, directories, &parts),
-            false => format!("| {label} | "),
+        let expected = if CHECKED_ROWS.contains(&label) {
+            row(label, directories, &parts)
+        } else {
+            format!("| {label} | ")
         };
         assert!(page.contains(&expected), "the table lacks {expected}");
     }

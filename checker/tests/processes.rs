@@ -55,9 +55,12 @@ fn world(features: Features, records: u16, faults: &[(Fault, u8)]) -> Config {
 fn run(config: &Config, bounds: &BfsOptions, states: usize) -> Result<(Found, usize), SearchError> {
     let steps = Steps::new(config, REGISTERED).expect("a KRaft cluster without a clock");
     let space = interned(config, REGISTERED, STEP).with_steps_at_once(Box::new(steps));
-    let report = search(bounds, &space, &mut |come| match come.states < states {
-        true => ControlFlow::Continue(()),
-        false => ControlFlow::Break(()),
+    let report = search(bounds, &space, &mut |come| {
+        if come.states < states {
+            ControlFlow::Continue(())
+        } else {
+            ControlFlow::Break(())
+        }
     })?;
     let values = space.values_per_slot().iter().map(|(_, count)| count).sum();
     Ok((SearchReport { memory: 0, ..report }, values))

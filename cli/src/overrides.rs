@@ -61,9 +61,10 @@ pub fn set(scenario: &mut Scenario, word: &str) -> Result<(), CallError> {
     // `sim list settings` and our hints print `max` for a setting without a limit.
     let is_unlimited = value == "max" && topic_setting(key).or_else(|| node_setting(key)).is_some();
     let value = if is_unlimited { &i64::MAX.to_string() } else { value };
-    match scenario.set(key, value) {
-        true => Ok(()),
-        false => Err(unknown(key)),
+    if scenario.set(key, value) {
+        Ok(())
+    } else {
+        Err(unknown(key))
     }
 }
 

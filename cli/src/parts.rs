@@ -62,9 +62,10 @@ fn shared_arguments(words: impl Iterator<Item = String>) -> Vec<String> {
         if std::mem::take(&mut is_value) {
             continue;
         }
-        match OWN.contains(&flag) {
-            true => is_value = !word.contains('='),
-            false => common.push(word),
+        if OWN.contains(&flag) {
+            is_value = !word.contains('=');
+        } else {
+            common.push(word);
         }
     }
     common

@@ -454,9 +454,12 @@ fn read_file(path: &Path, shown: &str) -> Result<File, CallError> {
     let bytes = fs::read(path).map_err(|why| refuse(format!("cannot read the settings: {}", reason(&why))))?;
     let text = encoding::decode(shown, Kind::Io, &bytes)?;
     // A link that came with a folder can lead to any file, so no error may quote it.
-    parse_file(&text, shown).map_err(|refusal| match path.is_symlink() {
-        true => refuse("this is a link to a file that has no valid settings".to_owned()).into(),
-        false => refusal,
+    parse_file(&text, shown).map_err(|refusal| {
+        if path.is_symlink() {
+            refuse("this is a link to a file that has no valid settings".to_owned()).into()
+        } else {
+            refusal
+        }
     })
 }
 

@@ -43,9 +43,10 @@ fn every_console_block_prints_what_it_says() {
         let results: Vec<(Documented, Ran)> = commands
             .into_iter()
             .map(|documented| {
-                let ran = match documented.is_by_cargo {
-                    true => folder.by_cargo(&documented.command),
-                    false => folder.line(&documented.command),
+                let ran = if documented.is_by_cargo {
+                    folder.by_cargo(&documented.command)
+                } else {
+                    folder.line(&documented.command)
                 };
                 (documented, ran)
             })

@@ -111,9 +111,10 @@ fn each_scenario_of_the_repository_omits_a_property_only_for_a_known_defect() {
         if !text.contains("omit:") {
             continue;
         }
-        let scenario = match path.ends_with(".trace.ron") {
-            true => TraceFile::parse(path, &text).unwrap().scenario,
-            false => sim_formats::scenario::ron_options().from_str(&text).unwrap(),
+        let scenario = if path.ends_with(".trace.ron") {
+            TraceFile::parse(path, &text).unwrap().scenario
+        } else {
+            sim_formats::scenario::ron_options().from_str(&text).unwrap()
         };
         assert_eq!(unexplained_omissions(&scenario).next(), None, "{path}");
         omissions += scenario.omit.len();

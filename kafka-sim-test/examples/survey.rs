@@ -35,9 +35,10 @@ fn main() {
         }
     }
     for (ending, (count, shortest)) in &endings {
-        match ending.is_empty() {
-            true => println!("{count} scripts pass"),
-            false => println!("{count} scripts end with {ending}; the shortest is {shortest:?}"),
+        if ending.is_empty() {
+            println!("{count} scripts pass");
+        } else {
+            println!("{count} scripts end with {ending}; the shortest is {shortest:?}");
         }
     }
 }

@@ -83,9 +83,10 @@ impl Model {
     /// It also takes `replication.factor`, and the producer's `acks`, `enable.idempotence` and `retries`. A script waits for each
     /// response, so `max.in.flight.requests.per.connection` can only be 1.
     pub fn set(mut self, name: &str, value: &str) -> Self {
-        match PRODUCER.iter().any(|(key, _)| *key == name) {
-            true => self.producer.push((name.to_owned(), value.to_lowercase())),
-            false => self.setup.set(name, value),
+        if PRODUCER.iter().any(|(key, _)| *key == name) {
+            self.producer.push((name.to_owned(), value.to_lowercase()));
+        } else {
+            self.setup.set(name, value);
         }
         self.called(format!("set({name:?}, {value:?})"))
     }

@@ -204,9 +204,10 @@ fn program(modules: &[&str]) -> String {
         let text: String = lines
             .flat_map(|line| [line.trim_start_matches("export "), "\n"])
             .collect();
-        program += &match names.is_empty() {
-            true => format!("{{\n{text}}}\n"),
-            false => format!("const {{ {names} }} = (() => {{\n{text}return {{ {names} }};\n}})();\n"),
+        program += &if names.is_empty() {
+            format!("{{\n{text}}}\n")
+        } else {
+            format!("const {{ {names} }} = (() => {{\n{text}return {{ {names} }};\n}})();\n")
         };
     }
     program

@@ -148,9 +148,10 @@ pub fn stranded_copy(all: &[Gone]) -> Option<Words> {
 fn describe_copies(stays: &[RecordLifetime], partition: &PartitionFilm, value: &str) -> Words {
     let ids: Vec<u32> = stays.iter().map(|stay| stay.broker).collect();
     let (Words { en, ko }, have) = (brokers(&ids), plural(ids.len(), "has", "have"));
-    match ids.len() < partition.logs.len() {
-        true => say!("only {en} {have} {value}", "레코드 {value}: {ko}에만 기록됩니다"),
-        false => say!("{en} {have} {value}", "레코드 {value}: {ko}에 기록됩니다"),
+    if ids.len() < partition.logs.len() {
+        say!("only {en} {have} {value}", "레코드 {value}: {ko}에만 기록됩니다")
+    } else {
+        say!("{en} {have} {value}", "레코드 {value}: {ko}에 기록됩니다")
     }
 }
 

@@ -140,14 +140,15 @@ fn no_incident() -> Words {
 }
 
 fn unknown_format(text: &str) -> Words {
-    match text.contains("What happened") || text.contains("What to do now") {
-        true => say!(
+    if text.contains("What happened") || text.contains("What to do now") {
+        say!(
             "The sentences of an autopsy do not list the replicas. Paste the output of `sim autopsy FOLDER --format json`.",
             "분석 문장에는 복제본 목록이 없습니다. `sim autopsy FOLDER --format json`의 출력을 붙여 넣으세요."
-        ),
-        false => say!(
+        )
+    } else {
+        say!(
             "This text names no broker. Paste the output of `kafka-topics --describe`: its rows have Topic, Partition, Leader, Replicas and Isr.",
             "브로커를 찾지 못했습니다. `kafka-topics --describe`의 출력을 붙여 넣으세요. 각 줄에 Topic, Partition, Leader, Replicas, Isr가 있어야 합니다."
-        ),
+        )
     }
 }

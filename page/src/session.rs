@@ -168,12 +168,13 @@ impl Session {
             .map(|step| step.at)
             .chain([self.until])
             .chain(self.orders);
-        match self.steps.len() + self.interventions.len() > STEPS_MAX || times.any(|time| time > TIME_MAX) {
-            true => Err(say!(
+        if self.steps.len() + self.interventions.len() > STEPS_MAX || times.any(|time| time > TIME_MAX) {
+            Err(say!(
                 "A session has at most {STEPS_MAX} commands and ten years.",
                 "세션은 명령 {STEPS_MAX}개와 10년을 넘을 수 없습니다."
-            )),
-            false => Ok(()),
+            ))
+        } else {
+            Ok(())
         }
     }
 

@@ -51,20 +51,19 @@ pub fn verdicts(film: &Timeline, has_migration: bool, lacks_server: &Track<bool>
     all.extend(film.nodes.values().flat_map(times));
     all.extend(film.partitions.iter().flat_map(|partition| times(&partition.state)));
     let of_nodes = film.nodes.keys().flat_map(|id| history::of_node(film, *id));
-    let of_servers = lacks_server
-        .changes()
-        .iter()
-        .skip(1)
-        .map(|(at, is_down)| match is_down {
-            true => Cause::new(*at, say!("a ZooKeeper server goes down", "ZooKeeper 서버가 꺼집니다")),
-            false => Cause::new(
+    let of_servers = lacks_server.changes().iter().skip(1).map(|(at, is_down)| {
+        if *is_down {
+            Cause::new(*at, say!("a ZooKeeper server goes down", "ZooKeeper 서버가 꺼집니다"))
+        } else {
+            Cause::new(
                 *at,
                 say!(
                     "all ZooKeeper servers run again",
                     "ZooKeeper 서버가 모두 다시 실행됩니다"
                 ),
-            ),
-        });
+            )
+        }
+    });
     let faults: Vec<Cause> = of_nodes.chain(history::of_links(film)).chain(of_servers).collect();
     let (mut verdicts, mut trouble) = (Track::<Verdict>::default(), 0);
     for time in all {

@@ -116,9 +116,10 @@ fn is_intact(file: &Path, size: u64) -> bool {
 fn files_in(folder: &Path, prefix: &str) -> Vec<(u64, String)> {
     let of_entry = |path: PathBuf| {
         let name = format!("{prefix}{}", name_of(&path));
-        match path.is_dir() {
-            true => files_in(&path, &format!("{name}/")),
-            false => Vec::from_iter(stamp(&path).map(|(size, _)| (size, name))),
+        if path.is_dir() {
+            files_in(&path, &format!("{name}/"))
+        } else {
+            Vec::from_iter(stamp(&path).map(|(size, _)| (size, name)))
         }
     };
     entries(folder).flat_map(of_entry).collect()

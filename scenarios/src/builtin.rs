@@ -142,9 +142,10 @@ impl Builtin {
 
     /// Returns the path of the file in the repository.
     pub fn file(&self) -> String {
-        match EXAMPLES.contains(self) {
-            true => format!("scenarios/{}.ron", self.folder),
-            false => format!("scenarios/{}/scenario.ron", self.folder),
+        if EXAMPLES.contains(self) {
+            format!("scenarios/{}.ron", self.folder)
+        } else {
+            format!("scenarios/{}/scenario.ron", self.folder)
         }
     }
 

@@ -128,9 +128,10 @@ fn shown(line: &str, width: usize, keeps_spaces: bool) -> Vec<String> {
         }
     }
     let lines = cells.chunks(width).map(|cells| cells.iter().collect::<String>());
-    match keeps_spaces {
-        true => lines.collect(),
-        false => lines.map(|line| line.trim_end().to_owned()).collect(),
+    if keeps_spaces {
+        lines.collect()
+    } else {
+        lines.map(|line| line.trim_end().to_owned()).collect()
     }
 }
 

@@ -8,9 +8,10 @@ use sim_formats::scenario::load::load;
 
 /// Returns a scenario with three brokers, one partition, min.insync.replicas=2, and this script.
 fn scenario(preset: &str, script: &str, more: &str) -> sim_formats::scenario::schema::Scenario {
-    let control = match preset.starts_with("zk-") {
-        true => "ZooKeeper(ensemble: 1)",
-        false => "Kraft(controllers: [101])",
+    let control = if preset.starts_with("zk-") {
+        "ZooKeeper(ensemble: 1)"
+    } else {
+        "Kraft(controllers: [101])"
     };
     let text = format!(
         r#"(

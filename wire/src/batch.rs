@@ -73,9 +73,10 @@ impl Batch {
         let is_numbered = batch
             .producer
             .map_or(!batch.is_transactional(), |(_, numbered)| numbered.first >= 0);
-        match is_numbered && batch.attributes & CONTROL == 0 {
-            true => Ok(batch),
-            false => Err(ResponseError::InvalidRecord),
+        if is_numbered && batch.attributes & CONTROL == 0 {
+            Ok(batch)
+        } else {
+            Err(ResponseError::InvalidRecord)
         }
     }
 

@@ -80,9 +80,10 @@ impl<'s> Coordinators<'s> {
     }
 
     fn loaded(self, replica: PartitionReplica) -> Result<PartitionReplica, ResponseError> {
-        match self.0.cluster().is_loading(replica.broker, replica.partition) {
-            true => Err(ResponseError::CoordinatorLoadInProgress),
-            false => Ok(replica),
+        if self.0.cluster().is_loading(replica.broker, replica.partition) {
+            Err(ResponseError::CoordinatorLoadInProgress)
+        } else {
+            Ok(replica)
         }
     }
 

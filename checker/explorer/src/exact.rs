@@ -46,9 +46,12 @@ pub fn search_exactly_until(plan: &Plan<'_>, work: u64, bytes_max: u64, is_stopp
         max_work: Some(work),
         ..ExactOptions::default()
     };
-    let (report, _) = exact::symbolic(&question, &options, &mut |_| match is_stopped() {
-        true => ControlFlow::Break(()),
-        false => ControlFlow::Continue(()),
+    let (report, _) = exact::symbolic(&question, &options, &mut |_| {
+        if is_stopped() {
+            ControlFlow::Break(())
+        } else {
+            ControlFlow::Continue(())
+        }
     });
     match report.verdict {
         SearchVerdict::Holds => Exact::Holds(report.states),

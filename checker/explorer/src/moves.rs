@@ -193,9 +193,10 @@ impl<'c, 's> Walk<'c, 's> {
             if self.departures.held.contains(&free.id) {
                 return;
             }
-            match self.performed.get(free.id.index()).is_none_or(|times| *times < most) {
-                true => self.ready.push(free),
-                false => rest = Rest::Spinning,
+            if self.performed.get(free.id.index()).is_none_or(|times| *times < most) {
+                self.ready.push(free);
+            } else {
+                rest = Rest::Spinning;
             }
         });
         rest

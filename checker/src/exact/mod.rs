@@ -147,9 +147,10 @@ pub fn search_with_cycles(
             }
             (next_work, next_states) = (next_work * 10, next_states * 4);
         }
-        match last.is_final() || failure.is_some() {
-            true => ControlFlow::Break(()),
-            false => watch(ExactProgress::Symbolic(progress)),
+        if last.is_final() || failure.is_some() {
+            ControlFlow::Break(())
+        } else {
+            watch(ExactProgress::Symbolic(progress))
         }
     });
     failure.map_or(Ok(()), Err)?;

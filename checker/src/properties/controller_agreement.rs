@@ -50,9 +50,10 @@ impl Property<Kafka> for ControllerAgreement {
         }
         let known = &at.controller.controller.cluster;
         let (told, all) = (at.controller.told().0 as usize, &at.committed.ledger.committed);
-        let agrees = match told == all.len() {
-            true => *known == at.committed.cluster,
-            false => *known == after(config, at.committed, told),
+        let agrees = if told == all.len() {
+            *known == at.committed.cluster
+        } else {
+            *known == after(config, at.committed, told)
         };
         if agrees {
             return Ok(());

@@ -56,9 +56,10 @@ impl ExcusedLosses {
     pub(super) fn may_include_marker(&self, config: &Config, leader: &OneReplica<'_>, offsets: Range<Offset>) -> bool {
         let is_data = |record: RecordId| config.client_ids().any(|id| config.records_of(id).contains(&record.0));
         // A leader in between can have had a shorter log, and so have written the marker at any earlier offset.
-        let start = match has_leader_between(leader, &offsets) {
-            true => Offset::ZERO,
-            false => offsets.start,
+        let start = if has_leader_between(leader, &offsets) {
+            Offset::ZERO
+        } else {
+            offsets.start
         };
         if !self.is_within(start..offsets.end) {
             return false;

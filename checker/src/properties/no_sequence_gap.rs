@@ -33,9 +33,10 @@ impl Property<Kafka> for NoSequenceGap {
     const CLAIM: &'static str = ABOUT.claim;
 
     fn keys(config: &Config) -> Vec<(BrokerId, Partition)> {
-        match config.coordination.is_some() || !config.senders.is_empty() {
-            true => replicas(config),
-            false => Vec::new(),
+        if config.coordination.is_some() || !config.senders.is_empty() {
+            replicas(config)
+        } else {
+            Vec::new()
         }
     }
 

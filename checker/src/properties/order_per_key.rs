@@ -28,9 +28,10 @@ impl Property<Kafka> for OrderPerKey {
     const CLAIM: &'static str = ABOUT.claim;
 
     fn keys(config: &Config) -> Vec<(BrokerId, Partition)> {
-        match config.senders.is_empty() {
-            true => of_idempotent(config),
-            false => replicas(config),
+        if config.senders.is_empty() {
+            of_idempotent(config)
+        } else {
+            replicas(config)
         }
     }
 

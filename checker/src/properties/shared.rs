@@ -47,9 +47,10 @@ pub fn replicas(config: &Config) -> Vec<(BrokerId, Partition)> {
 
 /// Returns all replicas, if there is an idempotent producer.
 pub fn of_idempotent(config: &Config) -> Vec<(BrokerId, Partition)> {
-    match config.idempotent.is_empty() {
-        true => Vec::new(),
-        false => replicas(config),
+    if config.idempotent.is_empty() {
+        Vec::new()
+    } else {
+        replicas(config)
     }
 }
 
@@ -216,9 +217,10 @@ impl OneReplica<'_> {
     }
 
     fn lacks(&self, offset: Offset, record: RecordId, was: &str, role: &str) -> Failure {
-        let found = match self.hides(offset) {
-            true => format!("starts at offset {}", self.log.start()),
-            false => found(self.log, offset),
+        let found = if self.hides(offset) {
+            format!("starts at offset {}", self.log.start())
+        } else {
+            found(self.log, offset)
         };
         let broker = self.broker;
         Failure::new(
@@ -315,9 +317,10 @@ impl<'w, 'm> Quiet<'w, 'm> {
         if is_disturbed(world) {
             return None;
         }
-        let obstacle = match ledger(world.get(Slot::Ledger)).is_told_late() {
-            true => Some(Exercised::OutdatedBrokers),
-            false => (!is_governed(world)).then_some(Exercised::NoController),
+        let obstacle = if ledger(world.get(Slot::Ledger)).is_told_late() {
+            Some(Exercised::OutdatedBrokers)
+        } else {
+            (!is_governed(world)).then_some(Exercised::NoController)
         };
         let Some(obstacle) = obstacle else {
             return Some(Self(world));

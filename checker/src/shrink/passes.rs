@@ -95,9 +95,10 @@ pub fn shrink<E: Experiment>(experiment: &E, found: &E::Failing, tries_max: u64)
         found: state.best,
         passes: passes.into(),
         tries: state.tries,
-        minimal: match state.tries < tries_max {
-            true => Minimal::Proved,
-            false => Minimal::Unknown,
+        minimal: if state.tries < tries_max {
+            Minimal::Proved
+        } else {
+            Minimal::Unknown
         },
     }
 }

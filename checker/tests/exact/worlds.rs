@@ -205,9 +205,12 @@ impl Case {
         });
         // A search has room for 32 properties, so only the worlds without liveness have those of the other outcomes.
         let of_outcomes = ["no-promised-loss", "no-read-loss", "no-duplicate", "no-sent-loss"];
-        applying.filter(move |entry| match self.has_liveness {
-            true => !of_outcomes.contains(&entry.about.name),
-            false => entry.end.is_none(),
+        applying.filter(move |entry| {
+            if self.has_liveness {
+                !of_outcomes.contains(&entry.about.name)
+            } else {
+                entry.end.is_none()
+            }
         })
     }
 
@@ -287,9 +290,10 @@ fn same_states(question: &Question<'_>, explicit: &SearchReport<Decision<Kafka>>
 }
 
 fn same<T: PartialEq + std::fmt::Debug>(what: &str, symbolic: T, explicit: T) -> Result<(), String> {
-    match symbolic == explicit {
-        true => Ok(()),
-        false => Err(format!("{what}: {symbolic:?} in the symbolic search, but {explicit:?}")),
+    if symbolic == explicit {
+        Ok(())
+    } else {
+        Err(format!("{what}: {symbolic:?} in the symbolic search, but {explicit:?}"))
     }
 }
 

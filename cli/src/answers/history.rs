@@ -80,9 +80,10 @@ impl History {
             }
         }
         if wrong().next().is_none() {
-            match self.in_logs.is_empty() {
-                true => out.line("The clients saw no anomaly."),
-                false => writeln!(out, "The clients saw no anomaly, but {}.", self.in_logs.join("; ")),
+            if self.in_logs.is_empty() {
+                out.line("The clients saw no anomaly.");
+            } else {
+                writeln!(out, "The clients saw no anomaly, but {}.", self.in_logs.join("; "));
             }
         }
     }

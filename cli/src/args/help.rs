@@ -249,9 +249,10 @@ fn values(arg: &Arg, extent: Extent) -> String {
         }
     };
     let words: Vec<String> = shown.map(described).collect();
-    match words.is_empty() {
-        true => String::new(),
-        false => format!(". One of: {}", words.join(", ")),
+    if words.is_empty() {
+        String::new()
+    } else {
+        format!(". One of: {}", words.join(", "))
     }
 }
 
@@ -274,9 +275,12 @@ fn table(heading: &str, rows: &[(String, String)], width: usize) -> String {
 
 /// Wraps prose. An indented line is a command, and stays whole.
 fn paragraph(text: &str, width: usize) -> String {
-    let lines = text.lines().flat_map(|line| match line.starts_with(' ') {
-        true => vec![line.to_owned()],
-        false => wrap::lines(line, width),
+    let lines = text.lines().flat_map(|line| {
+        if line.starts_with(' ') {
+            vec![line.to_owned()]
+        } else {
+            wrap::lines(line, width)
+        }
     });
     lines.map(|line| line + "\n").collect()
 }

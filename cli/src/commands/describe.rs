@@ -263,11 +263,12 @@ fn text(args: &Describe, state: &State) -> Result<String, CallError> {
         return Ok(LogsView::of(&world).to_string());
     }
     if args.quorum {
-        return match state.built.config.has_quorum() {
-            true => Ok(quorum_text(&state.built, &world)),
-            false => Err(CallError::usage(
+        return if state.built.config.has_quorum() {
+            Ok(quorum_text(&state.built, &world))
+        } else {
+            Err(CallError::usage(
                 "--quorum needs a cluster with a quorum of controllers",
-            )),
+            ))
         };
     }
     let seen = viewpoint(args, &state.built)?;

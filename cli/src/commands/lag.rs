@@ -211,9 +211,10 @@ fn of_scenario(call: &mut Call<'_>, name: &str) -> Result<Vec<(i64, Snapshot)>, 
     let mut tables: Vec<(i64, Snapshot)> = labelled.collect();
     tables.push((seconds(played.time), snapshot(&played.groups)));
     tables.retain(|(_, table)| !table.is_empty());
-    match tables.is_empty() {
-        true => Err(CallError::io(format!("{name} has no consumer groups"))),
-        false => Ok(tables),
+    if tables.is_empty() {
+        Err(CallError::io(format!("{name} has no consumer groups")))
+    } else {
+        Ok(tables)
     }
 }
 

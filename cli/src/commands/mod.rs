@@ -59,9 +59,10 @@ pub fn call(mut verb: Option<Verb>, settings: Settings, out: &mut Output) -> Com
         let stand_in = call.settings.named_preset().and_then(sim_formats::preset::stand_in);
         // Nothing stands above the verdict of a search.
         let is_search = matches!(verb, Verb::Explore(_) | Verb::Check(_));
-        match is_search {
-            true => last_hint = stand_in,
-            false => stand_in.iter().for_each(|sentence| call.out.hint(sentence)),
+        if is_search {
+            last_hint = stand_in;
+        } else {
+            stand_in.iter().for_each(|sentence| call.out.hint(sentence));
         }
         if let Verb::Explore(Explore { racks, .. }) | Verb::Check(Check { racks, .. }) = verb {
             call.settings.racks.clone_from(racks);

@@ -132,9 +132,10 @@ fn classes_data(
 /// Replays and explains a trace, and returns its data for the page.
 fn trace_data(opened: &LoadedTrace) -> Result<data::Trace, CallError> {
     // An explanation looks back at the values of all steps.
-    let replayed = match opened.trace.header.violated.is_some() || opened.followed().is_some() {
-        true => opened.replayed()?,
-        false => opened.outline()?,
+    let replayed = if opened.trace.header.violated.is_some() || opened.followed().is_some() {
+        opened.replayed()?
+    } else {
+        opened.outline()?
     };
     let causality = Causality::of(&replayed);
     let counterfactuals = CounterfactualInput {

@@ -51,9 +51,10 @@ pub fn for_table(call: &mut Call<'_>, file: &str, text: &str) -> Result<Scenario
     overrides::warn_of_topic_settings(call);
     let base = default_cluster(call, None, false);
     let base = input::apply_overrides(base, "the cluster", &call.settings, |_| Ok(()), call.out)?;
-    match DescribedFeatures::is_in(text) {
-        true => input::with_features(base, file, text, &call.settings, call.out),
-        false => Ok(base),
+    if DescribedFeatures::is_in(text) {
+        input::with_features(base, file, text, &call.settings, call.out)
+    } else {
+        Ok(base)
     }
 }
 
@@ -71,14 +72,15 @@ fn without_topics(
 fn default_cluster(call: &Call<'_>, brokers: Option<&Brokers>, needs_zookeeper: bool) -> Scenario {
     let has_zookeeper = needs_zookeeper || call.settings.preset().is_some_and(|preset| plane(preset) == Some("zk"));
     let ids = brokers.map_or_else(|| vec![1, 2, 3], |brokers| brokers.0.clone());
-    let control = match has_zookeeper {
-        true => Control::ZooKeeper {
+    let control = if has_zookeeper {
+        Control::ZooKeeper {
             ensemble: 1,
             protocol: None,
             session: None,
-        },
+        }
+    } else {
         // The id of the controller is greater than the id of each broker.
-        false => Control::kraft([ids.iter().max().unwrap_or(&0).saturating_add(100)]),
+        Control::kraft([ids.iter().max().unwrap_or(&0).saturating_add(100)])
     };
     let mut scenario = Scenario::new("shell", control, ids);
     if has_zookeeper {

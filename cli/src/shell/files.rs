@@ -25,12 +25,11 @@ pub fn given(call: &mut Call<'_>, from: &[String], notes: &str) -> Result<Scenar
     let mut files = input::empty_files(&call.settings);
     files.scale_as_in(notes);
     for given in from {
-        let names = match Path::new(given).is_dir() {
-            true => {
-                let read = |name: &str| text_near(Path::new(given), Path::new(name));
-                beside_notes::cluster_files(Path::new(given), notes, &read).map_err(CallError::io)?
-            }
-            false => vec![given.clone()],
+        let names = if Path::new(given).is_dir() {
+            let read = |name: &str| text_near(Path::new(given), Path::new(name));
+            beside_notes::cluster_files(Path::new(given), notes, &read).map_err(CallError::io)?
+        } else {
+            vec![given.clone()]
         };
         names.iter().try_for_each(|name| add(&mut files, name))?;
     }

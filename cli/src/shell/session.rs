@@ -61,9 +61,10 @@ impl Session {
     /// Runs all lines of a source. `.save` writes into `folder`.
     pub fn run(mut self, out: &mut Output, mut source: Source, folder: &str) -> CommandResult {
         out.gaps.extend(sim_cluster::switch_gaps(self.scenario()));
-        match source.is_notes() {
-            true => out.hold(),
-            false => out.name_gaps("# "),
+        if source.is_notes() {
+            out.hold();
+        } else {
+            out.name_gaps("# ");
         }
         let undo = match &source {
             Source::Notes(lines) if lines.iter().all(|line| line.own().as_deref() != Some(&[".back"])) => Undo::Never,

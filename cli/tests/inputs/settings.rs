@@ -102,9 +102,10 @@ impl Case {
             .into_iter()
             .filter(|_| self.name.contains("clean") && self.name != "cleanup.policy");
         let settings: Vec<String> = periods.chain(given).chain(compaction).map(entry).collect();
-        let control = match self.preset.starts_with("zk") {
-            true => "ZooKeeper(ensemble: 1)",
-            false => "Kraft(controllers: [101])",
+        let control = if self.preset.starts_with("zk") {
+            "ZooKeeper(ensemble: 1)"
+        } else {
+            "Kraft(controllers: [101])"
         };
         format!(
             r#"(name: "ways", preset: "{}", control: {control}, brokers: [1, 2, 3], settings: {{{}}}, {topic})"#,

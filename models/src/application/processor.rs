@@ -128,9 +128,10 @@ fn commit(own: &Processor, network: &mut Network, cx: &mut Context<'_>, me: Clie
         return;
     };
     let commit = Commit {
-        sender: match coordination.rules.txn_offset_fencing.is_on() {
-            true => own.subscriber.member.sender(&config.member_settings(me)),
-            false => Sender::default(),
+        sender: if coordination.rules.txn_offset_fencing.is_on() {
+            own.subscriber.member.sender(&config.member_settings(me))
+        } else {
+            Sender::default()
         },
         producer: Some(producer.id),
         offsets: vec![(

@@ -155,9 +155,10 @@ pub(super) fn abandon(own: &mut Numbering, cx: &mut Context<'_>, code: Option<Co
 }
 
 fn on_acknowledged(own: &mut Numbering, cx: &mut Context<'_>, me: ClientId, at: usize, base: Offset) {
-    let batch = match cx.config().coordination().rules.renumber_in_order.is_on() {
-        true => own.batches.remove(at),
-        false => remove_from_heap(&mut own.batches, at),
+    let batch = if cx.config().coordination().rules.renumber_in_order.is_on() {
+        own.batches.remove(at)
+    } else {
+        remove_from_heap(&mut own.batches, at)
     };
     cx.announce(Fact::Acked {
         partition: batch.partition,

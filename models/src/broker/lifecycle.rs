@@ -100,9 +100,10 @@ pub fn on_snapshot(mut at: BrokerSide<'_>, cx: &mut Context<'_>, cluster: &Clust
         life.life.stage = Stage::Loaded;
         life.life.timers.cancel(Timer::Retry);
         // Kafka asks to be unfenced only after it has loaded its logs, and by then it has usually reported their directories.
-        match cx.config().pace == TimeModel::Clock && cx.config().reports_directories(at.me) {
-            true => cx.arm(&mut life.life.timers, Timer::Heartbeat, Since::Now),
-            false => beat(life, cx, RequestedState::Serve),
+        if cx.config().pace == TimeModel::Clock && cx.config().reports_directories(at.me) {
+            cx.arm(&mut life.life.timers, Timer::Heartbeat, Since::Now);
+        } else {
+            beat(life, cx, RequestedState::Serve);
         }
     }
     at.note_reported_directories();

@@ -206,9 +206,10 @@ impl Coordination {
 
     /// Returns the version of the protocol of transactions.
     pub fn version(&self) -> txn::Version {
-        match self.rules.txn_epoch_bump.is_on() {
-            true => txn::Version::Two,
-            false => txn::Version::One,
+        if self.rules.txn_epoch_bump.is_on() {
+            txn::Version::Two
+        } else {
+            txn::Version::One
         }
     }
 }

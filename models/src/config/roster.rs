@@ -205,9 +205,10 @@ impl Roster {
             Node::Broker(id) => id,
             Node::Controller | Node::Client(_) | Node::ZooKeeper | Node::Server(_) => return alloc::vec![node],
         };
-        match self.combined.contains(&broker) {
-            true => alloc::vec![Node::Broker(broker), Node::Voter(ControllerId(broker.0))],
-            false => alloc::vec![node],
+        if self.combined.contains(&broker) {
+            alloc::vec![Node::Broker(broker), Node::Voter(ControllerId(broker.0))]
+        } else {
+            alloc::vec![node]
         }
     }
 }

@@ -90,9 +90,10 @@ impl Origin {
     pub(crate) fn supplied(cx: &mut Context<'_>, mut partitions: impl Iterator<Item = Partition>) -> Self {
         let config = cx.config();
         let is_chosen = partitions.any(|partition| config.placed(partition).placement == Placement::Chosen);
-        match is_chosen && config.placement_order == PlacementOrder::Kafka {
-            true => cx.supplied(supplied::PLACEMENT).map_or(Self::FirstBroker, Self::Drawn),
-            false => Self::FirstBroker,
+        if is_chosen && config.placement_order == PlacementOrder::Kafka {
+            cx.supplied(supplied::PLACEMENT).map_or(Self::FirstBroker, Self::Drawn)
+        } else {
+            Self::FirstBroker
         }
     }
 }
@@ -211,9 +212,10 @@ pub struct Placer<'r> {
 impl<'r> Placer<'r> {
     /// Returns the placer of a cluster's controller.
     pub fn of(config: &'r Config) -> Self {
-        let algorithm = match config.has_zookeeper() {
-            true => Algorithm::Alternating,
-            false => Algorithm::Striped,
+        let algorithm = if config.has_zookeeper() {
+            Algorithm::Alternating
+        } else {
+            Algorithm::Striped
         };
         let (racks, order) = (&config.racks, config.placement_order);
         Self {

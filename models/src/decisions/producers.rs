@@ -225,9 +225,10 @@ fn numbered(stamp: Stamp, records: usize) -> Numbered {
 
 /// Returns the error of a leader for a failed check of a [`ProducerEntry`].
 pub fn code(error: CoordinatorError) -> Code {
-    match error == CoordinatorError::TransactionCoordinatorFenced {
-        true => Code::TransactionCoordinatorFenced,
-        false => Code::InvalidProducerEpoch,
+    if error == CoordinatorError::TransactionCoordinatorFenced {
+        Code::TransactionCoordinatorFenced
+    } else {
+        Code::InvalidProducerEpoch
     }
 }
 

@@ -27,9 +27,10 @@ pub fn place(batch: Numbered, stored: impl IntoIterator<Item = Numbered>) -> Seq
     if batch.epoch < newest.epoch {
         return Sequence::Fenced;
     }
-    let expected = match batch.epoch == newest.epoch {
-        true => newest.last.checked_add(1).unwrap_or(0),
-        false => 0,
+    let expected = if batch.epoch == newest.epoch {
+        newest.last.checked_add(1).unwrap_or(0)
+    } else {
+        0
     };
     if batch.first == expected {
         Sequence::Next

@@ -66,9 +66,10 @@ fn copy_batches(source: &Log, copy: &mut Log, most: usize) -> bool {
         .last()
         .filter(|last| source.batch_covering(last.base) != Some(last))
     {
-        match last.end() <= source.start() {
-            true => copy.begin_at(source.start()),
-            false => copy.truncate(last.base),
+        if last.end() <= source.start() {
+            copy.begin_at(source.start());
+        } else {
+            copy.truncate(last.base);
         }
     }
     let first_local = source.start().max(source.local_base());

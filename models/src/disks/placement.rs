@@ -26,9 +26,10 @@ pub(crate) fn on_place(mut at: DiskSide<'_>, cx: &mut Context<'_>) {
     let topic = cx.config().placed(partition).topic;
     let state = cluster.partition(partition);
     let is_assigned = state.is_some_and(|state| state.replicas.contains(&at.me));
-    let is_removed = match cx.config().has_zookeeper() {
-        true => !is_assigned && at.replica.role == Role::Offline && at.log.is_blank(),
-        false => !is_assigned && (state.is_some() || cluster.is_gone(topic)),
+    let is_removed = if cx.config().has_zookeeper() {
+        !is_assigned && at.replica.role == Role::Offline && at.log.is_blank()
+    } else {
+        !is_assigned && (state.is_some() || cluster.is_gone(topic))
     };
     let is_of_earlier_topic = is_assigned && !at.log.is_blank() && at.log.topic() != cluster.topic_id(topic);
     if is_removed || is_of_earlier_topic && !cx.config().has_zookeeper() {

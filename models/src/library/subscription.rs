@@ -44,9 +44,10 @@ pub fn validate(position: Offset, end: EpochEnd) -> Validation {
 /// Differs from Kafka: a member of a group refreshes its metadata after every retriable error of a leader. After
 /// `UNKNOWN_LEADER_EPOCH`, the Java client only repeats the fetch.
 pub fn remedy(error: Code) -> FetchErrorAction {
-    match error == Code::OffsetOutOfRange {
-        true => FetchErrorAction::Reset,
-        false => FetchErrorAction::FindLeader,
+    if error == Code::OffsetOutOfRange {
+        FetchErrorAction::Reset
+    } else {
+        FetchErrorAction::FindLeader
     }
 }
 

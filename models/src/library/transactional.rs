@@ -133,9 +133,10 @@ impl Transactional {
     /// `beginTransaction`: sends no request.
     pub fn begin(&mut self) -> Result<(), CallResult> {
         self.check()?;
-        match core::mem::replace(&mut self.has_begun, true) {
-            true => Err(CallResult::InTransaction),
-            false => Ok(()),
+        if core::mem::replace(&mut self.has_begun, true) {
+            Err(CallResult::InTransaction)
+        } else {
+            Ok(())
         }
     }
 
@@ -203,9 +204,10 @@ impl Transactional {
             true => self.check_records(host)?,
             false => host.drop_records(),
         }
-        match self.is_started {
-            true => self.ask(host, request),
-            false => Ok(()),
+        if self.is_started {
+            self.ask(host, request)
+        } else {
+            Ok(())
         }
     }
 

@@ -186,12 +186,13 @@ impl PartitionSide<'_> {
         assert!((self.log.start()..=self.log.end()).contains(&self.log.high_watermark()));
         self.schedule_log_tasks(cx);
         // No leader has reached the epoch of a damaged batch, so the next response begins with it again.
-        match batches
+        if batches
             .first()
             .is_some_and(|first| first.base >= self.log.end() && self.is_damaged_epoch(first.epoch))
         {
-            true => self.retry_in_vain(cx),
-            false => self.fetch(cx),
+            self.retry_in_vain(cx);
+        } else {
+            self.fetch(cx);
         }
     }
 

@@ -335,9 +335,12 @@ impl PartitionSide<'_> {
         if let Role::Leader(leading) = &mut self.replica.role {
             // By these epochs, the controller refuses a member that has restarted since its fetch and may have lost its
             // log (KIP-903). Kafka: `Partition.addBrokerEpochToIsr`.
-            let broker_epoch = |id: BrokerId| match id == self.me {
-                true => Some(local_broker_epoch),
-                false => leading.peer(id).and_then(|peer| peer.epoch),
+            let broker_epoch = |id: BrokerId| {
+                if id == self.me {
+                    Some(local_broker_epoch)
+                } else {
+                    leading.peer(id).and_then(|peer| peer.epoch)
+                }
             };
             let members = isr
                 .iter()

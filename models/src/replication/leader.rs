@@ -375,9 +375,10 @@ impl PartitionSide<'_> {
 
     /// The error for a request that only a leader serves. Kafka: `ReplicaManager.getPartitionOrError`.
     pub(super) fn why_not_leader(&self) -> Code {
-        match self.replica.has_failed_log {
-            true => Code::StorageError,
-            false => reader::why_not_leader(self.cluster(), self.partition),
+        if self.replica.has_failed_log {
+            Code::StorageError
+        } else {
+            reader::why_not_leader(self.cluster(), self.partition)
         }
     }
 

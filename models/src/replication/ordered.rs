@@ -43,9 +43,12 @@ impl OrderedSide<'_> {
     /// Differs from Kafka: a replica counts as new in the first leader epoch, and while a reassignment adds it. In Kafka, only the
     /// first `LeaderAndIsr` request says that, so a later one creates no log while a directory is offline.
     fn is_offline(&self, cx: &Context<'_>, state: &PartitionState) -> bool {
-        let is_new = || match state.adding.contains(&self.me) {
-            true => cx.config().rules(self.me).added_replica_is_new().is_on(),
-            false => state.leader_epoch == LeaderEpoch::default(),
+        let is_new = || {
+            if state.adding.contains(&self.me) {
+                cx.config().rules(self.me).added_replica_is_new().is_on()
+            } else {
+                state.leader_epoch == LeaderEpoch::default()
+            }
         };
         let directories = self.life.directories.as_ref().filter(|all| all.has_offline());
         self.replica.has_failed_log

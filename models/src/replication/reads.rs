@@ -71,9 +71,10 @@ fn read_committed(
     (epoch, from): (Option<LeaderEpoch>, Offset),
     start: Offset,
 ) {
-    let stable = match cx.config().coordination().rules.last_stable_offset.is_on() {
-        true => producers::last_stable_offset(at.log.batches(), at.log.high_watermark()),
-        false => at.log.high_watermark(),
+    let stable = if cx.config().coordination().rules.last_stable_offset.is_on() {
+        producers::last_stable_offset(at.log.batches(), at.log.high_watermark())
+    } else {
+        at.log.high_watermark()
     };
     let result = at.visible(store, cx, client, (epoch, from), start..stable);
     let rereads = !cx.config().coordination().rules.stable_offset_once.is_on() && cx.arrival() == Arrival::InOrder;
@@ -183,9 +184,10 @@ impl PartitionSide<'_> {
 
     fn take(&self, cx: &mut Context<'_>, read: &Slice) {
         let high_watermark = self.log.high_watermark();
-        let result = Ok(match reads_committed(cx, read.client) {
-            true => self.without_aborted(self.reader(cx).between(read.from, high_watermark, high_watermark)),
-            false => self.reader(cx).between(read.from, self.log.end(), read.end),
+        let result = Ok(if reads_committed(cx, read.client) {
+            self.without_aborted(self.reader(cx).between(read.from, high_watermark, high_watermark))
+        } else {
+            self.reader(cx).between(read.from, self.log.end(), read.end)
         });
         let (partition, from) = (self.partition, read.from);
         let answer = Msg::ReadAnswer {

@@ -55,9 +55,12 @@ pub fn on_idempotent_produce(
     stamp: Stamp,
 ) {
     let (config, me) = (cx.config(), at.me);
-    let stored = |log: &Log| match config.rules(me).producer_state().is_on() {
-        true => producers::admit(log.batches(), log.start(), stamp, &config.coordination().rules),
-        false => Ok(None),
+    let stored = |log: &Log| {
+        if config.rules(me).producer_state().is_on() {
+            producers::admit(log.batches(), log.start(), stamp, &config.coordination().rules)
+        } else {
+            Ok(None)
+        }
     };
     let (records, header) = ([record].into_iter().collect(), Box::new(Header::Data(stamp)));
     produce(at, cx, client, (&records, Some(header), Acks::All), stored);

@@ -220,19 +220,22 @@ impl Rules {
                 (2, 4..=7) => OffsetExpiry::InRebalance,
                 _ => OffsetExpiry::Unused,
             },
-            unknown_producer: match release >= (2, 5) {
-                true => UnknownProducer::Accepted,
-                false => UnknownProducer::Refused,
+            unknown_producer: if release >= (2, 5) {
+                UnknownProducer::Accepted
+            } else {
+                UnknownProducer::Refused
             },
             txn_verification: since((3, 6)),
             txn_epoch_bump: since((4, 0)),
-            marker_epoch: match release >= (4, 2) {
-                true => MarkerEpoch::GreaterOrRetry,
-                false => MarkerEpoch::AtLeast,
+            marker_epoch: if release >= (4, 2) {
+                MarkerEpoch::GreaterOrRetry
+            } else {
+                MarkerEpoch::AtLeast
             },
-            sync_timeout: match release >= (2, 8) {
-                true => SyncTimeout::Rebalance,
-                false => SyncTimeout::Session,
+            sync_timeout: if release >= (2, 8) {
+                SyncTimeout::Rebalance
+            } else {
+                SyncTimeout::Session
             },
             instance_ignorable: since((3, 3)),
             txn_offset_fencing: since((2, 5)),
@@ -243,26 +246,30 @@ impl Rules {
             failed_expiry_ends: since((2, 0)),
             failed_fence_keeps_epoch: since((2, 6)),
             renumber_in_order: since((2, 3)),
-            inflight_by_epoch: match release >= (2, 5) {
-                true => since((3, 0)),
+            inflight_by_epoch: if release >= (2, 5) {
+                since((3, 0))
+            } else {
                 // These producers take a new id after an expiry, and drop the set of their batches.
-                false => Switch::On,
+                Switch::On
             },
-            missed_deadline: match release >= (2, 5) {
-                true => MissedDeadline::Renumbers,
+            missed_deadline: if release >= (2, 5) {
+                MissedDeadline::Renumbers
+            } else {
                 // These producers never renumber a batch in flight (KIP-360).
-                false => MissedDeadline::Expires,
+                MissedDeadline::Expires
             },
-            unload_without_zk: match release >= (1, 1) {
-                true => since((2, 4)),
+            unload_without_zk: if release >= (1, 1) {
+                since((2, 4))
+            } else {
                 // The ZooKeeper client of these releases repeats a read in the next session.
-                false => Switch::On,
+                Switch::On
             },
             static_rebalance: since((2, 5)),
-            older_claims: match release >= (2, 8) {
-                true => since((3, 4)),
+            older_claims: if release >= (2, 8) {
+                since((3, 4))
+            } else {
                 // The assignor of these releases reads no generations.
-                false => Switch::On,
+                Switch::On
             },
             ..Self::NEWEST
         }

@@ -315,10 +315,11 @@ impl Failures {
                 return;
             }
             let is_excused = self.excuse(promises, known.offset, known.record);
-            let gives_way = match stored.offset < promises.purged {
+            let gives_way = if stored.offset < promises.purged {
                 // A deleted record stays deleted if this commit is overruled, or is that of its own retry.
-                true => is_excused.is_some() && known.record != stored.record,
-                false => is_excused.is_some() || overruled.is_some(),
+                is_excused.is_some() && known.record != stored.record
+            } else {
+                is_excused.is_some() || overruled.is_some()
             };
             if gives_way {
                 promises.gave_way.insert(stored.offset);

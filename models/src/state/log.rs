@@ -404,9 +404,10 @@ impl Log {
     fn truncate_in_segments(&mut self, to: Offset) {
         let is_in_batch = self.batch_covering(to).is_some_and(|batch| batch.base < to);
         self.saved_start = self.saved_start.min(self.start);
-        match self.has_irregular_files() {
-            true => self.truncate_files(to),
-            false => self.truncate_journal(to),
+        if self.has_irregular_files() {
+            self.truncate_files(to);
+        } else {
+            self.truncate_journal(to);
         }
         self.segments_mut().gap_end = Offset::ZERO;
         if !is_in_batch && self.end() < to {

@@ -21,9 +21,10 @@ impl Grow for Kafka {
     fn added(world: &World<'_>, larger: &Config) -> Vec<(Slot, Value)> {
         let smaller = world.config();
         assert!(is_extension(smaller, larger), "a larger configuration only appends");
-        let mut added = match larger.brokers.len() == smaller.brokers.len() {
-            true => slots::of_part(larger, &Part::beyond(smaller, larger)),
-            false => slots::layout(larger),
+        let mut added = if larger.brokers.len() == smaller.brokers.len() {
+            slots::of_part(larger, &Part::beyond(smaller, larger))
+        } else {
+            slots::layout(larger)
         };
         added.retain(|(slot, _)| !world.has(*slot));
         let is_suspended = |id| life(world, id).is_some_and(|life| life.timers.is_frozen());

@@ -298,9 +298,10 @@ fn resume_copies(cluster: &mut impl Preparation, down: &[BrokerId]) {
     for partition in world.config().all_partitions() {
         let placed = world.config().placed(partition);
         let Some(start) = &placed.start else { continue };
-        let resumed = match world.config().pace == TimeModel::Clock && !start.has_stuck_followers {
-            true => &placed.assignment,
-            false => &start.adding,
+        let resumed = if world.config().pace == TimeModel::Clock && !start.has_stuck_followers {
+            &placed.assignment
+        } else {
+            &start.adding
         };
         for id in resumed.iter().filter(|id| !down.contains(id)) {
             if let Value::Replica(replica) = &mut values[world.index(Slot::Replica(*id, partition))]

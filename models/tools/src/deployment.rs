@@ -142,9 +142,10 @@ impl Instance {
 
     /// Returns the ports on which it serves clients and brokers. A row without listeners has none.
     pub fn listening(&self) -> Vec<u16> {
-        let listeners = match self.listeners.is_empty() {
-            true => &self.advertised,
-            false => &self.listeners,
+        let listeners = if self.listeners.is_empty() {
+            &self.advertised
+        } else {
+            &self.listeners
         };
         listeners.iter().filter_map(|one| Address::of(one).port).collect()
     }

@@ -68,9 +68,10 @@ impl DecisionContext<'_> {
     pub fn decide(&self, input: &Input) -> Option<(PartitionState, Choice)> {
         let (state, reads) = (self.state, Reads::default());
         let rules = Rules::new(&self.rules.features, &reads);
-        let unclean = match rules.unclean_setting().is_on() {
-            true => self.unclean,
-            false => UncleanElection::Refused,
+        let unclean = if rules.unclean_setting().is_on() {
+            self.unclean
+        } else {
+            UncleanElection::Refused
         };
         let gone = match input {
             Input::Leave(id) | Input::Recover(id) => Some(*id),

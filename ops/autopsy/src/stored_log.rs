@@ -154,9 +154,10 @@ impl StoredSegment {
             // The active segment is never cleaned.
             None => last.offsets.start > self.expected && !self.follows_damage,
         };
-        match has_wrong_epoch || has_wrong_offset {
-            true => segment.note(Damage::Misplaced, Some(last.clone())),
-            false => segment.settle_pending(None),
+        if has_wrong_epoch || has_wrong_offset {
+            segment.note(Damage::Misplaced, Some(last.clone()));
+        } else {
+            segment.settle_pending(None);
         }
         segment
     }

@@ -42,9 +42,10 @@ impl Time {
 
     /// Returns the time of day, with the date if `today` is another day.
     pub fn seen_from(self, today: Time) -> String {
-        match self.0.div_euclid(DAY) == today.0.div_euclid(DAY) {
-            true => self.clock(),
-            false => format!("{} {}", self.date(), self.clock()),
+        if self.0.div_euclid(DAY) == today.0.div_euclid(DAY) {
+            self.clock()
+        } else {
+            format!("{} {}", self.date(), self.clock())
         }
     }
 

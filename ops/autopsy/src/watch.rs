@@ -108,12 +108,13 @@ impl Watch {
             return None;
         }
         log.is_unreadable = !has_segment;
-        let (verdict, sentence) = match has_segment {
-            true => (Verdict::Healthy, "The metadata log can be read again."),
-            false => (
+        let (verdict, sentence) = if has_segment {
+            (Verdict::Healthy, "The metadata log can be read again.")
+        } else {
+            (
                 Verdict::Unknown,
                 "The metadata log cannot be read, so no later danger is seen.",
-            ),
+            )
         };
         Some(Danger {
             time: log.last,

@@ -81,9 +81,10 @@ impl Address {
 
 impl fmt::Display for Address {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self.host.contains(':') {
-            true => write!(f, "[{}]:{}", self.host, self.port),
-            false => write!(f, "{}:{}", self.host, self.port),
+        if self.host.contains(':') {
+            write!(f, "[{}]:{}", self.host, self.port)
+        } else {
+            write!(f, "{}:{}", self.host, self.port)
         }
     }
 }
@@ -208,9 +209,10 @@ fn round_trip(stream: &mut (impl Read + Write), frame: &[u8]) -> Result<Bytes, F
         _ => return Err(Failure::Malformed),
     };
     let mut body = Vec::new();
-    match stream.take(length).read_to_end(&mut body)? as u64 == length {
-        true => Ok(body.into()),
-        false => Err(Failure::Closed),
+    if stream.take(length).read_to_end(&mut body)? as u64 == length {
+        Ok(body.into())
+    } else {
+        Err(Failure::Closed)
     }
 }
 

@@ -50,9 +50,10 @@ pub(crate) fn read(client: &mut Client<'_>, cluster_id: &str) -> Result<QuorumTa
     // A node with a new disk is a voter and an observer at once. The tables have one time for each id: that of the voter.
     let times: FetchTimes = all().rev().map(times).collect();
     // Before 3.9 the response has neither addresses nor directories, and the tool prints only ids.
-    let edition = match response.nodes.is_empty() {
-        true => KafkaRelease::Kraft3_8,
-        false => KafkaRelease::NEWEST,
+    let edition = if response.nodes.is_empty() {
+        KafkaRelease::Kraft3_8
+    } else {
+        KafkaRelease::NEWEST
     };
     Ok(QuorumTables {
         leader: state.leader_id.0,

@@ -87,9 +87,10 @@ pub fn read(servers: &str, config: &ClientConfig) -> Result<Snapshot, Error> {
                 stored: visits.stored,
             };
             // Without ZooKeeper, this check would only wait for a second timeout.
-            let visible = match snapshot.is_zookeeper_silent {
-                true => Err(Failure::TimedOut),
-                false => visibility::check(&mut source, &listing, &witnesses),
+            let visible = if snapshot.is_zookeeper_silent {
+                Err(Failure::TimedOut)
+            } else {
+                visibility::check(&mut source, &listing, &witnesses)
             };
             snapshot.note(
                 Part::Topics,

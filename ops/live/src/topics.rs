@@ -188,8 +188,9 @@ pub(crate) fn probe(
     let topic = |name: &&str| TopicRequest::default().with_name(StrBytes::from_string((*name).to_owned()).into());
     let request = DescribeTopicPartitionsRequest::default().with_topics(names.iter().map(topic).collect());
     let topics = client.send(&request)?.topics;
-    match topics.is_empty() {
-        true => Err(EMPTY_PAGE),
-        false => Ok(topics.iter().map(|topic| Failure::check(topic.error_code)).collect()),
+    if topics.is_empty() {
+        Err(EMPTY_PAGE)
+    } else {
+        Ok(topics.iter().map(|topic| Failure::check(topic.error_code)).collect())
     }
 }

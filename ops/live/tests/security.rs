@@ -27,11 +27,12 @@ fn listener_with(own: &str, needs_certificate: bool) -> Listener {
     roots.add(certificate("ca.pem")).unwrap();
     #[allow(deprecated)]
     let provider = Arc::new(rustls::crypto::ring::default_provider());
-    let verifier = match needs_certificate {
-        true => WebPkiClientVerifier::builder_with_provider(roots.into(), Arc::clone(&provider))
+    let verifier = if needs_certificate {
+        WebPkiClientVerifier::builder_with_provider(roots.into(), Arc::clone(&provider))
             .build()
-            .unwrap(),
-        false => WebPkiClientVerifier::no_client_auth(),
+            .unwrap()
+    } else {
+        WebPkiClientVerifier::no_client_auth()
     };
     let key = PrivateKeyDer::from_pem_slice(stored(own).as_bytes()).unwrap();
     let config = ServerConfig::builder_with_provider(provider)

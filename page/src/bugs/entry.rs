@@ -109,8 +109,9 @@ impl Entry {
 /// Begins a title with a capital letter, unless its first word is the name of a setting.
 fn sentence_case(title: &str) -> String {
     let first_word = title.split(' ').next().unwrap_or_default();
-    match first_word.contains(['.', '=', '_']) {
-        true => title.to_owned(),
-        false => capitalized(verbatim(title)).en,
+    if first_word.contains(['.', '=', '_']) {
+        title.to_owned()
+    } else {
+        capitalized(verbatim(title)).en
     }
 }

@@ -267,9 +267,10 @@ fn heading(entry: &Entry, comparison: &Comparison) -> (Words, Words) {
     let (release, differences) = (release(&scenario.preset), differences(scenario));
     let (changes, count) = (listed_changes(&differences), differences.len());
     let property = &comparison.violated.property;
-    let Words { en, ko } = match changes.is_empty() {
-        true => say!("{release}", "{release}"),
-        false => say!("{release} with {changes}", "{release}, {changes}"),
+    let Words { en, ko } = if changes.is_empty() {
+        say!("{release}", "{release}")
+    } else {
+        say!("{release} with {changes}", "{release}, {changes}")
     };
     match entry.group() {
         _ if !is_altered(entry, scenario) => {

@@ -130,9 +130,10 @@ impl Tour {
                 }
                 let place = camera.shoot(&mut film, framing);
                 if is_last {
-                    let (mood, Words { en, ko }) = match is_acknowledged {
-                        true => captions::verdict(camera.footage, &camera.scene, framing.followed, true),
-                        false => (Mood::Good, say!("Not acknowledged", "확인 응답 없음")),
+                    let (mood, Words { en, ko }) = if is_acknowledged {
+                        captions::verdict(camera.footage, &camera.scene, framing.followed, true)
+                    } else {
+                        (Mood::Good, say!("Not acknowledged", "확인 응답 없음"))
                     };
                     let shot = &mut film.reels[camera.reel()].shots[place];
                     (shot.mood, shot.verdict) = (mood, film.texts.values.len());

@@ -11,9 +11,10 @@ const STEP_US: usize = 1_000;
 fn cell(text: &str) -> String {
     let is_formula = text.starts_with(['=', '+', '-', '@', '\t', '\r', '\n', '＝', '＋', '－', '＠']);
     let sign = if is_formula { "'" } else { "" };
-    match is_formula || text.contains([',', '"', '\n', '\r']) {
-        true => format!("\"{sign}{}\"", text.replace('"', "\"\"")),
-        false => text.to_owned(),
+    if is_formula || text.contains([',', '"', '\n', '\r']) {
+        format!("\"{sign}{}\"", text.replace('"', "\"\""))
+    } else {
+        text.to_owned()
     }
 }
 

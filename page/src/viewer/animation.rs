@@ -217,9 +217,10 @@ fn keyframes(stays: &BTreeSet<Stay>, count: usize, pace: Pace) -> String {
             0 => "0%{opacity:1}".to_owned(),
             _ => format!("0%{{opacity:0}}{}{{opacity:1}}", percent(from * pace.shot_ms + delay)),
         };
-        let leaves = match *to == count {
-            true => "100%{opacity:1}".to_owned(),
-            false => format!("{},100%{{opacity:0}}", percent(to * pace.shot_ms + delay)),
+        let leaves = if *to == count {
+            "100%{opacity:1}".to_owned()
+        } else {
+            format!("{},100%{{opacity:0}}", percent(to * pace.shot_ms + delay))
         };
         rules.insert(stay_name(*stay), appears + &leaves);
         let (sent, arrived) = (percent(from * pace.shot_ms), percent(from * pace.shot_ms + FLIGHT_MS));

@@ -97,9 +97,12 @@ pub(crate) fn concluded(
     let end = all.len().min(first + BEATS_MAX);
     // Each run begins and ends where the stops beyond this excerpt leave it.
     let index_before = |stops: &[Stop], run| stops.iter().rfind(|stop| stop.run == run).map_or(0, |stop| stop.index);
-    let range = |run: usize| match end == all.len() {
-        true => index_before(&all[..first], run)..whole[run].end,
-        false => index_before(&all[..first], run)..index_before(&all[..end], run),
+    let range = |run: usize| {
+        if end == all.len() {
+            index_before(&all[..first], run)..whole[run].end
+        } else {
+            index_before(&all[..first], run)..index_before(&all[..end], run)
+        }
     };
     let ranges: Vec<Range<usize>> = (0..runs.len()).map(range).collect();
     let conclusions = if end == all.len() { conclusions } else { &[] };

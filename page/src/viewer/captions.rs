@@ -31,9 +31,10 @@ pub fn party(party: &Party) -> Words {
 
 /// Returns `Fetch`, or `Fetch response`.
 pub fn message_name(message: &Message) -> String {
-    match message.response {
-        true => format!("{} response", message.api),
-        false => message.api.clone(),
+    if message.response {
+        format!("{} response", message.api)
+    } else {
+        message.api.clone()
     }
 }
 

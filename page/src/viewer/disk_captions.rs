@@ -54,8 +54,9 @@ pub fn trouble(directories: &Directories) -> Option<Words> {
         (None, index) => (index?, "full", "가득 참"),
     };
     let number = u16::from(index.0) + 1;
-    Some(match directories.has_several {
-        true => say!("dir {number} {en}", "디스크 {number} {ko}"),
-        false => say!("disk {en}", "디스크 {ko}"),
+    Some(if directories.has_several {
+        say!("dir {number} {en}", "디스크 {number} {ko}")
+    } else {
+        say!("disk {en}", "디스크 {ko}")
     })
 }

@@ -31,9 +31,10 @@ pub fn event(broker: BrokerId, event: TierFact) -> Words {
 }
 
 pub fn health(store: &RemoteTier) -> Words {
-    match store.is_up {
-        true => say!("the remote store works", "원격 저장소가 동작합니다"),
-        false => say!("the remote store is down", "원격 저장소에 장애가 납니다"),
+    if store.is_up {
+        say!("the remote store works", "원격 저장소가 동작합니다")
+    } else {
+        say!("the remote store is down", "원격 저장소에 장애가 납니다")
     }
 }
 

@@ -209,9 +209,10 @@ impl Producer {
         (self.next, self.batches_left, self.attempts) = (self.next + count, self.batches_left - 1, 0);
         if let Some(sequence) = &mut self.sequence {
             // Kafka's producer does not know whether a failed batch was stored, so it begins a new epoch (KIP-360).
-            (sequence.epoch, sequence.first) = match is_stored {
-                true => (sequence.epoch, sequence.first + count),
-                false => (sequence.epoch + 1, 0),
+            (sequence.epoch, sequence.first) = if is_stored {
+                (sequence.epoch, sequence.first + count)
+            } else {
+                (sequence.epoch + 1, 0)
             };
         }
     }

@@ -10,9 +10,10 @@ pub(crate) fn bad_number(edition: KafkaRelease, words: &Words) -> Option<ToolOut
     match words.program.as_str() {
         "kafka-topics" if words.has("--create") || words.has("--alter") => {
             let (message, mut stderr) = first_failure::<i32>(words, ["partitions", "replication-factor"])?;
-            let logger = match edition.release() >= Release::V3_7 {
-                true => "org.apache.kafka.tools.TopicCommand",
-                false => "kafka.admin.TopicCommand$",
+            let logger = if edition.release() >= Release::V3_7 {
+                "org.apache.kafka.tools.TopicCommand"
+            } else {
+                "kafka.admin.TopicCommand$"
             };
             stderr[0].insert_str(0, "ERROR ");
             stderr.push(format!(" ({logger})"));

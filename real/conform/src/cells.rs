@@ -176,9 +176,12 @@ impl Row {
 
     /// The whole row in one text, for one that the recording does not have.
     pub(crate) fn text(&self) -> String {
-        let cell = |(field, value): &(String, String)| match field.is_empty() {
-            true => value.clone(),
-            false => format!("{field} {value}"),
+        let cell = |(field, value): &(String, String)| {
+            if field.is_empty() {
+                value.clone()
+            } else {
+                format!("{field} {value}")
+            }
         };
         let cells: Vec<String> = self.counted().map(cell).collect();
         let text = cells.join(", ");

@@ -137,9 +137,10 @@ fn with_folders(mut row: Row, folders: &[Folder]) -> Row {
             row = row.with(format!("{prefix}{}.log", segment.base), contents);
         }
     }
-    match folders.is_empty() {
-        true => row.with("", "(no folder)"),
-        false => row,
+    if folders.is_empty() {
+        row.with("", "(no folder)")
+    } else {
+        row
     }
 }
 

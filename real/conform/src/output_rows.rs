@@ -152,9 +152,10 @@ fn topic_row(line: usize, text: &str) -> Option<Row> {
         .collect::<Option<_>>()?;
     let value = |name: &str| fields.iter().find(|(n, _)| n == name).map(|(_, v)| v.as_str());
     let topic = value("Topic")?;
-    let name = match text.starts_with('\t') {
-        true => format!("{topic}-{}", value("Partition")?),
-        false => topic.to_owned(),
+    let name = if text.starts_with('\t') {
+        format!("{topic}-{}", value("Partition")?)
+    } else {
+        topic.to_owned()
     };
     let mut row = Row::new(line, Kind::Table, name, &[Thing::Topic(topic.to_owned())]);
     for (name, value) in &fields {

@@ -16,9 +16,10 @@ use super::tally::Touched;
 /// If it is not modelled.
 pub(crate) fn call(command: &ToolRun, head: &Head) -> Result<ToolCall, String> {
     let mut call = ToolCall::try_from(command.words.clone())?;
-    let (kind, node) = match command.words.has("--bootstrap-controller") {
-        true => ("controller", head.controller_at(&call.bootstrap)),
-        false => ("broker", head.broker_at(&call.bootstrap)),
+    let (kind, node) = if command.words.has("--bootstrap-controller") {
+        ("controller", head.controller_at(&call.bootstrap))
+    } else {
+        ("broker", head.broker_at(&call.bootstrap))
     };
     if call.tool.is_admin() && node.is_none() {
         return Err(format!("there is no {kind} at `{}`", call.bootstrap));

@@ -23,12 +23,13 @@ const MASKED: [&str; 5] = [
 
 /// Adds a cell for each field.
 fn with_fields(row: Row, fields: &Fields) -> Row {
-    fields
-        .iter()
-        .fold(row, |row, (name, value)| match MASKED.contains(&name.as_str()) {
-            true => row.with(name, masked(&scalar(value))),
-            false => row.with(name, scalar(value)),
-        })
+    fields.iter().fold(row, |row, (name, value)| {
+        if MASKED.contains(&name.as_str()) {
+            row.with(name, masked(&scalar(value)))
+        } else {
+            row.with(name, scalar(value))
+        }
+    })
 }
 
 /// Returns a copy of `row` for each item of a list, or one that says that the list is empty.

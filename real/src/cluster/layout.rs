@@ -269,12 +269,13 @@ impl Layout {
         // Controllers advertise their listeners since KIP-853.
         let advertising = roles().filter(|(role, ..)| *role == "broker" || self.head.version.line() >= (3, 9));
         let advertised = advertising.map(|(_, name, listener)| format!("{name}://{}", self.relayed(*listener)));
-        let mut settings = match self.has_kraft_role(node) {
-            true => vec![
+        let mut settings = if self.has_kraft_role(node) {
+            vec![
                 ("node.id", node.to_string()),
                 ("process.roles", list(roles().map(|(role, ..)| role))),
-            ],
-            false => vec![("broker.id", node.to_string())],
+            ]
+        } else {
+            vec![("broker.id", node.to_string())]
         };
         let mode = self.mode(node);
         if mode != NodeMode::Kraft {

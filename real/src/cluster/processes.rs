@@ -298,9 +298,10 @@ impl Cluster {
                 Process::ZooKeeper(id) => self.layout.configure_zookeeper(*id)?,
             });
         }
-        let names = match processes.iter().all(|process| matches!(process, Process::ZooKeeper(_))) {
-            true => format!("zookeeper {}", list(processes).replace("zk", "")),
-            false => list(processes),
+        let names = if processes.iter().all(|process| matches!(process, Process::ZooKeeper(_))) {
+            format!("zookeeper {}", list(processes).replace("zk", ""))
+        } else {
+            list(processes)
         };
         self.transcript.add(format!("== start {names}"));
         for (process, file) in processes.iter().zip(files) {

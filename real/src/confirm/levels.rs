@@ -24,9 +24,10 @@ pub(super) fn at_start(scenario: &Scenario) -> Result<Vec<Act>, String> {
             }
             continue;
         }
-        let kind = match level > default {
-            true => UpdateKind::Upgrade,
-            false => UpdateKind::Downgrade,
+        let kind = if level > default {
+            UpdateKind::Upgrade
+        } else {
+            UpdateKind::Downgrade
         };
         acts.push(update(&[(feature, level)], kind));
     }

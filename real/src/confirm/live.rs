@@ -342,12 +342,13 @@ impl LiveCluster {
     }
 
     fn deliver(&self, route: (Lane, NodeId, NodeId)) -> Result<(), Error> {
-        match self.cluster.relay.deliver(route) {
-            true => Ok(()),
-            false => Err(Error::new(format!(
+        if self.cluster.relay.deliver(route) {
+            Ok(())
+        } else {
+            Err(Error::new(format!(
                 "the connection of broker {} has ended before its response arrived",
                 route.1
-            ))),
+            )))
         }
     }
 

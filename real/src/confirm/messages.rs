@@ -217,9 +217,12 @@ impl Planner {
     ) -> bool {
         let has_records =
             matches!(message, Msg::Fetched(fetched) if matches!(fetched.result, FetchResult::Records { .. }));
-        let has_effect = |later: &&Step| match has_records {
-            true => later.change(Slot::Log(follower, partition)).is_some(),
-            false => !later.is_idle(),
+        let has_effect = |later: &&Step| {
+            if has_records {
+                later.change(Slot::Log(follower, partition)).is_some()
+            } else {
+                !later.is_idle()
+            }
         };
         let later = delivery(model, queue, message).filter(has_effect);
         let act = Act::Fetched {

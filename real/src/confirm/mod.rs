@@ -250,11 +250,12 @@ fn wait(
         observed = cluster.observe(subject);
         observed == expected || cluster.disturbance().is_some()
     })?;
-    match observed == expected {
-        true => Ok(()),
-        false => Err(Error::new(format!(
+    if observed == expected {
+        Ok(())
+    } else {
+        Err(Error::new(format!(
             "{subject} should be `{expected}`, and Kafka has `{observed}`"
-        ))),
+        )))
     }
 }
 

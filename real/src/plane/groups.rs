@@ -96,12 +96,13 @@ impl Histories {
     /// If the plane does not respond.
     pub fn compare_last(&self, plane: &mut dyn ControlPlane, steps: &[Step]) -> Result<RunComparison, Error> {
         let compared = self.compare(plane, steps)?;
-        Ok(match compared.decisions == steps.len() as u64 {
-            true => RunComparison {
+        Ok(if compared.decisions == steps.len() as u64 {
+            RunComparison {
                 decisions: 1,
                 ..compared
-            },
-            false => RunComparison::default(),
+            }
+        } else {
+            RunComparison::default()
         })
     }
 
@@ -131,9 +132,10 @@ fn first_difference(model: &str, kafka: &str) -> String {
         None if part == "-" => "no response",
         None => part,
     });
-    match model == kafka {
-        true => model.to_owned(),
-        false => format!("{model} instead of {kafka}"),
+    if model == kafka {
+        model.to_owned()
+    } else {
+        format!("{model} instead of {kafka}")
     }
 }
 

@@ -82,9 +82,10 @@ impl Members {
                     _ => {}
                 }
                 self.senders.insert(at, number);
-                match member.is_classic {
-                    true => member.classic(stream, at),
-                    false => member.heartbeat(stream, at),
+                if member.is_classic {
+                    member.classic(stream, at)
+                } else {
+                    member.heartbeat(stream, at)
                 }
             }
         };
@@ -140,13 +141,14 @@ impl Member {
     }
 
     fn sender(&self) -> Sender {
-        match self.id.is_empty() {
-            true => Sender::default(),
-            false => Sender {
+        if self.id.is_empty() {
+            Sender::default()
+        } else {
+            Sender {
                 member: self.id.clone(),
                 instance: self.instance.clone(),
                 generation: self.generation,
-            },
+            }
         }
     }
 
@@ -168,9 +170,10 @@ impl Member {
 
     fn leave(&mut self, stream: &mut Stream) -> Request {
         let is_for_a_while = self.instance.is_some() && stream.below(3) > 0;
-        let request = match self.is_classic {
-            true => Request::Leave(self.sender()),
-            false => Request::ConsumerHeartbeat(ConsumerHeartbeat {
+        let request = if self.is_classic {
+            Request::Leave(self.sender())
+        } else {
+            Request::ConsumerHeartbeat(ConsumerHeartbeat {
                 member: self.id.clone(),
                 epoch: if is_for_a_while {
                     STATIC_LEAVE_EPOCH
@@ -179,7 +182,7 @@ impl Member {
                 },
                 client: self.client(),
                 ..ConsumerHeartbeat::default()
-            }),
+            })
         };
         self.restart();
         request

@@ -177,9 +177,10 @@ impl Process {
                 host: String::new(),
             },
             topics: topics.iter().map(|name| (*name).to_owned()).collect::<BTreeSet<_>>(),
-            strategy: match self.kind.is_classic {
-                true => Strategy::Classic(vec![Assignor::CooperativeSticky]),
-                false => Strategy::Consumer(None),
+            strategy: if self.kind.is_classic {
+                Strategy::Classic(vec![Assignor::CooperativeSticky])
+            } else {
+                Strategy::Consumer(None)
             },
             library: Library::Java,
             session: Span::from_s(30),

@@ -151,13 +151,13 @@ fn steps(text: &str) -> Vec<Step> {
 
 /// Splits the list of records that `kafka-storage` prints, so that a difference names one feature.
 fn parts(line: &str) -> Vec<String> {
-    match line.starts_with("Bootstrap metadata") {
-        true => line
-            .split(['(', ')'])
+    if line.starts_with("Bootstrap metadata") {
+        line.split(['(', ')'])
             .filter(|part| part.starts_with("name="))
             .map(str::to_owned)
-            .collect(),
-        false => vec![line.to_owned()],
+            .collect()
+    } else {
+        vec![line.to_owned()]
     }
 }
 
@@ -187,9 +187,10 @@ fn align<'s>(first: &'s [Step], second: &'s [Step]) -> Vec<(&'s Step, &'s Step)>
     let mut lengths = vec![vec![0_u32; second.len() + 1]; first.len() + 1];
     for (row, old) in first.iter().enumerate().rev() {
         for (column, new) in second.iter().enumerate().rev() {
-            lengths[row][column] = match old.0 == new.0 {
-                true => lengths[row + 1][column + 1] + 1,
-                false => lengths[row + 1][column].max(lengths[row][column + 1]),
+            lengths[row][column] = if old.0 == new.0 {
+                lengths[row + 1][column + 1] + 1
+            } else {
+                lengths[row + 1][column].max(lengths[row][column + 1])
             };
         }
     }

@@ -208,9 +208,10 @@ fn stuck(watch: &Watch, world: &World<'_>, mut been: Vec<(u64, usize)>, run: &[D
     been.dedup_by_key(|(state, _)| *state);
     let last = been.pop().map(|(state, _)| state);
     let start = been.iter().find(|(state, _)| Some(*state) == last);
-    match start.is_some_and(|(_, start)| is_fair(world, &run[*start..])) {
-        true => watch.in_the_end(world),
-        false => watch.for_good(world),
+    if start.is_some_and(|(_, start)| is_fair(world, &run[*start..])) {
+        watch.in_the_end(world)
+    } else {
+        watch.for_good(world)
     }
 }
 

@@ -117,9 +117,10 @@ pub(crate) fn reserve_topic(context: &mut dyn Driver<'_>, topic: &Topic) -> Resu
         controlled(context.world()).topic(index).is_some()
             || plan.all(|(built, scenario)| built.fits(scenario, index, wanted))
     };
-    match has_too_many_replicas || names::topic(config, &topic.name).is_some_and(fits) {
-        true => Ok(()),
-        false => context.grow(Extension::Topic(placed)),
+    if has_too_many_replicas || names::topic(config, &topic.name).is_some_and(fits) {
+        Ok(())
+    } else {
+        context.grow(Extension::Topic(placed))
     }
 }
 

@@ -158,9 +158,10 @@ impl ClusterSettings {
 
     /// Refuses a feature that came after the cluster's release.
     pub(crate) fn require(&self, feature: &str, (major, minor): (u32, u32)) -> Result<(), NotModelled> {
-        match self.version() >= (major, minor) {
-            true => Ok(()),
-            false => Err(NotModelled(format!("{feature} needs Kafka {major}.{minor}"))),
+        if self.version() >= (major, minor) {
+            Ok(())
+        } else {
+            Err(NotModelled(format!("{feature} needs Kafka {major}.{minor}")))
         }
     }
 

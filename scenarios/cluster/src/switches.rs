@@ -44,9 +44,10 @@ pub fn switch_gaps(scenario: &Scenario) -> Vec<Gap> {
     let changed = pairs.filter_map(|(wanted, own)| (wanted != own).then_some(wanted));
     let gap = |(switch, value): (&str, &str)| Gap {
         name: format!("{switch}={value}"),
-        reason: match OF_KAFKA_PRODUCER.contains(&switch) {
-            true => "under a clock, followed only for a `KafkaProducer`".to_owned(),
-            false => "followed only by a search without a clock".to_owned(),
+        reason: if OF_KAFKA_PRODUCER.contains(&switch) {
+            "under a clock, followed only for a `KafkaProducer`".to_owned()
+        } else {
+            "followed only by a search without a clock".to_owned()
         },
     };
     changed

@@ -32,9 +32,10 @@ impl Scenario {
     /// all producers. It returns false and changes nothing if Kafka refuses such a value, or if the value reaches nothing.
     #[must_use]
     pub fn set(&mut self, key: &str, value: &str) -> bool {
-        match KEYS.contains(&key) {
-            true => set(self, &[(key, value)]).is_ok(),
-            false => self.set_on_cluster(key, value),
+        if KEYS.contains(&key) {
+            set(self, &[(key, value)]).is_ok()
+        } else {
+            self.set_on_cluster(key, value)
         }
     }
 }

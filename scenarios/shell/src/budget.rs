@@ -57,9 +57,10 @@ impl Budget {
 
     /// Ends the command if it has more than `most` of something.
     pub(super) fn limit(&self, count: usize, most: usize, what: &str) -> Result<(), String> {
-        match count > most {
-            true => Err(self.exceed(format!("the command exceeds the limit of {most} {what}"))),
-            false => self.check(),
+        if count > most {
+            Err(self.exceed(format!("the command exceeds the limit of {most} {what}")))
+        } else {
+            self.check()
         }
     }
 

@@ -95,9 +95,10 @@ impl Script<'_> {
             self.shell.status = 0;
             return (commands.into_iter()).try_for_each(|words| self.cluster_program(words, comment));
         }
-        let read = match name == "cat" || filters::is_tool(&name) {
-            true => self.read_node_files(&name, args, comment)?,
-            false => Vec::new(),
+        let read = if name == "cat" || filters::is_tool(&name) {
+            self.read_node_files(&name, args, comment)?
+        } else {
+            Vec::new()
         };
         let is_local = self
             .builtin(&name, args)
@@ -436,9 +437,10 @@ impl Script<'_> {
         let names: Vec<&String> = args.iter().filter(|word| !word.starts_with('-')).collect();
         let mut words = line.trim();
         for (at, name) in names.iter().enumerate() {
-            let (first, others) = match at + 1 == names.len() {
-                true => (words, ""),
-                false => words.split_once(char::is_whitespace).unwrap_or((words, "")),
+            let (first, others) = if at + 1 == names.len() {
+                (words, "")
+            } else {
+                words.split_once(char::is_whitespace).unwrap_or((words, ""))
             };
             self.shell.variables.insert((*name).clone(), first.to_owned());
             words = others.trim_start();
@@ -448,12 +450,11 @@ impl Script<'_> {
 
     fn cat(&mut self, args: &[String]) -> Flow<()> {
         let files: Vec<&String> = args.iter().filter(|word| !word.starts_with('-')).collect();
-        let text = match files.is_empty() {
-            true => self.read_all().unwrap_or_default(),
-            false => {
-                let texts: Result<Vec<String>, String> = files.iter().map(|file| self.file(file)).collect();
-                texts?.concat()
-            }
+        let text = if files.is_empty() {
+            self.read_all().unwrap_or_default()
+        } else {
+            let texts: Result<Vec<String>, String> = files.iter().map(|file| self.file(file)).collect();
+            texts?.concat()
         };
         self.print(Stream::Output, text);
         Ok(())

@@ -68,9 +68,12 @@ fn compares(predicate: &BinaryPredicate, left: &str, right: &str, budget: &Budge
     use BinaryPredicate as Is;
     let number = |text: &str| text.trim().parse::<i64>().map_err(|_| format!("`{text}` is no number"));
     let numbers = || Ok::<_, String>((number(left)?, number(right)?));
-    let is_like = || match right.contains(['*', '?', '[', '(', '\\']) {
-        true => Pattern::glob(right, budget)?.is_match(left),
-        false => Ok(left == right),
+    let is_like = || {
+        if right.contains(['*', '?', '[', '(', '\\']) {
+            Pattern::glob(right, budget)?.is_match(left)
+        } else {
+            Ok(left == right)
+        }
     };
     Ok(match predicate {
         Is::StringExactlyMatchesString => left == right,

@@ -366,9 +366,10 @@ impl Script<'_> {
         if let Some(error) = self.missing(call, &targets) {
             return Ok(error);
         }
-        let ending = match call.is_compose {
-            true => call.has('s', "--stop").then_some("stop"),
-            false => call.has('f', "--force").then_some("kill"),
+        let ending = if call.is_compose {
+            call.has('s', "--stop").then_some("stop")
+        } else {
+            call.has('f', "--force").then_some("kill")
         };
         let existing = self.containers()?;
         let runs = |row: &Instance| {

@@ -100,9 +100,12 @@ fn choices_of(member: &BraceExpressionMember, budget: &Budget) -> Result<Vec<Str
     let steps = |start: i64, end: i64, increment: i64| {
         let step = increment.unsigned_abs().max(1);
         let count = (start.abs_diff(end) / step).saturating_add(1);
-        let at = move |turn: u64| match start <= end {
-            true => start.wrapping_add_unsigned(turn * step),
-            false => start.wrapping_sub_unsigned(turn * step),
+        let at = move |turn: u64| {
+            if start <= end {
+                start.wrapping_add_unsigned(turn * step)
+            } else {
+                start.wrapping_sub_unsigned(turn * step)
+            }
         };
         let fits = budget.words(usize::try_from(count).unwrap_or(usize::MAX));
         fits.map(|()| (0..count).map(at))
@@ -359,9 +362,10 @@ impl Script<'_> {
                 ..
             } => {
                 let value = self.value(parameter);
-                match is_missing(&value, test_type) {
-                    true => self.text(default_value.as_deref().unwrap_or_default(), unset)?,
-                    false => value.unwrap_or_default(),
+                if is_missing(&value, test_type) {
+                    self.text(default_value.as_deref().unwrap_or_default(), unset)?
+                } else {
+                    value.unwrap_or_default()
                 }
             }
             Expr::AssignDefaultValues {
@@ -398,10 +402,13 @@ impl Script<'_> {
                 test_type,
                 alternative_value,
                 ..
-            } => match is_missing(&self.value(parameter), test_type) {
-                true => String::new(),
-                false => self.text(alternative_value.as_deref().unwrap_or_default(), unset)?,
-            },
+            } => {
+                if is_missing(&self.value(parameter), test_type) {
+                    String::new()
+                } else {
+                    self.text(alternative_value.as_deref().unwrap_or_default(), unset)?
+                }
+            }
             _ => String::new(),
         })
     }

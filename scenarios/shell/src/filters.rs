@@ -59,9 +59,10 @@ fn grep(program: &str, args: &[String], read: &Read<'_>, budget: &Budget) -> Res
         .iter()
         .filter_map(|(flag, value)| value.filter(|_| *flag == 'e'))
         .collect();
-    let patterns = match given.is_empty() {
-        true => vec![others.next().ok_or_else(|| format!("{program} needs a pattern"))?],
-        false => given,
+    let patterns = if given.is_empty() {
+        vec![others.next().ok_or_else(|| format!("{program} needs a pattern"))?]
+    } else {
+        given
     };
     let is_extended = program == "egrep" || call.has('E') || call.has('P');
     let form = |pattern: &&str| match (program == "fgrep" || call.has('F'), is_extended) {
@@ -116,9 +117,12 @@ fn grep_output(
         let next = found.get(found.partition_point(|hit| hit.saturating_add(after) < *at));
         next.is_some_and(|hit| *hit <= at.saturating_add(before))
     };
-    let line = |at: usize| match call.has('n') {
-        true => format!("{}:{}", at + 1, lines[at]),
-        false => lines[at].to_owned(),
+    let line = |at: usize| {
+        if call.has('n') {
+            format!("{}:{}", at + 1, lines[at])
+        } else {
+            lines[at].to_owned()
+        }
     };
     Ok(match (before, after) {
         (0, 0) => FilterOutput::lines(found.iter().copied().map(line)),
@@ -208,9 +212,12 @@ fn unique(args: &[String], read: &Read<'_>) -> Result<FilterOutput, String> {
     let lines: Vec<&str> = text.lines().collect();
     let runs = lines.chunk_by(|one, next| one == next).map(|run| (run[0], run.len()));
     let is_wanted = |(_, count): &(&str, usize)| (!call.has('d') || *count > 1) && (!call.has('u') || *count == 1);
-    let line = |(line, count): (&str, usize)| match call.has('c') {
-        true => format!("{count:>7} {line}"),
-        false => line.to_owned(),
+    let line = |(line, count): (&str, usize)| {
+        if call.has('c') {
+            format!("{count:>7} {line}")
+        } else {
+            line.to_owned()
+        }
     };
     Ok(FilterOutput::lines(runs.filter(is_wanted).map(line)))
 }

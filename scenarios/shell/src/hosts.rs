@@ -53,9 +53,12 @@ impl Script<'_> {
         let pattern = pattern.map_or("", String::as_str);
         let is_any = ["kafka", "Kafka", "java", "kafka.Kafka", r"kafka\.Kafka"].contains(&pattern);
         let local = self.local_broker();
-        let is_meant = |id: &NodeId| match is_any {
-            true => local.is_none_or(|local| local == *id),
-            false => self.shell.nodes.node(pattern) == Some(*id),
+        let is_meant = |id: &NodeId| {
+            if is_any {
+                local.is_none_or(|local| local == *id)
+            } else {
+                self.shell.nodes.node(pattern) == Some(*id)
+            }
         };
         self.running().into_iter().filter(is_meant).collect()
     }

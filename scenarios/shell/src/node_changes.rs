@@ -135,9 +135,10 @@ impl Script<'_> {
     pub(super) fn check_redirection(&self, file: &str) -> Flow<()> {
         self.check_not_in_copy(">", &[file])?;
         let is_data = |path: DataPath| path.is_of_kafka() && is_data_file(last_name(file));
-        match self.data_path(file, "").is_some_and(is_data) {
-            true => Err(refused(format!("> cannot change {file} here: {INSTEAD}"))),
-            false => Ok(()),
+        if self.data_path(file, "").is_some_and(is_data) {
+            Err(refused(format!("> cannot change {file} here: {INSTEAD}")))
+        } else {
+            Ok(())
         }
     }
 
@@ -267,9 +268,10 @@ impl Script<'_> {
     /// Returns the path that a copy gets. A target that is certainly a folder gets the name of the source in it.
     fn destination(&self, from: &str, to: &str) -> String {
         let is_folder = to.ends_with('/') || [".", "..", "~", "/tmp"].contains(&to);
-        match is_folder && !from.ends_with("/.") {
-            true => format!("{}/{}", to.trim_end_matches('/'), last_name(from)),
-            false => to.to_owned(),
+        if is_folder && !from.ends_with("/.") {
+            format!("{}/{}", to.trim_end_matches('/'), last_name(from))
+        } else {
+            to.to_owned()
         }
     }
 

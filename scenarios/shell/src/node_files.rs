@@ -268,9 +268,12 @@ impl Script<'_> {
         let line = |(path, text): (&String, &String)| {
             let whole = joined(HOME, path);
             let (own_folder, name) = split(&whole);
-            (own_folder == folder).then(|| match is_long {
-                true => format!("-rw-r--r-- 1 user user {} {name}", text.len()),
-                false => name.to_owned(),
+            (own_folder == folder).then(|| {
+                if is_long {
+                    format!("-rw-r--r-- 1 user user {} {name}", text.len())
+                } else {
+                    name.to_owned()
+                }
             })
         };
         self.shell.files.iter().filter_map(line).collect()

@@ -72,9 +72,10 @@ pub(super) fn script(text: &str, budget: &Budget) -> Result<Result<Program, Pars
         budget.spend(line.len().saturating_pow(2) / 16)?;
     }
     // Without an end of line, it never finishes a here-document with an empty delimiter.
-    let text = match text.ends_with('\n') && !text.ends_with("\\\n") {
-        true => text.to_owned(),
-        false => format!("{text}\n\n"),
+    let text = if text.ends_with('\n') && !text.ends_with("\\\n") {
+        text.to_owned()
+    } else {
+        format!("{text}\n\n")
     };
     let options = ParserOptions::default();
     let Ok(tokens) = uncached_tokenize_str(&text, &options.tokenizer_options()) else {
@@ -248,9 +249,10 @@ fn check_number<T: std::str::FromStr>(text: &str) -> Result<(), String> {
         .split(|letter: char| !letter.is_ascii_digit())
         .next()
         .unwrap_or_default();
-    match digits.is_empty() || digits.parse::<T>().is_ok() {
-        true => Ok(()),
-        false => Err(format!("the number {digits} is too large for a range or a folder")),
+    if digits.is_empty() || digits.parse::<T>().is_ok() {
+        Ok(())
+    } else {
+        Err(format!("the number {digits} is too large for a range or a folder"))
     }
 }
 

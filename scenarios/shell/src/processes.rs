@@ -199,11 +199,12 @@ fn stop(cluster: &mut dyn Processes, processes: &[Process], names: &[String], gr
     let processes = &without_permanent(cluster, ProcessChange::Stop, processes, names)?;
     let signal = |cluster: &mut dyn Processes, change, targets: Vec<Process>| {
         let names = if targets == *processes { names } else { &[] };
-        match targets.is_empty() {
-            true => Ok(()),
-            false => cluster
+        if targets.is_empty() {
+            Ok(())
+        } else {
+            cluster
                 .apply(&ProcessCommand::Change(change, targets, names.to_vec()))
-                .map(drop),
+                .map(drop)
         }
     };
     // Docker resumes a paused container, so that it can handle the signal.

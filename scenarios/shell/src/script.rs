@@ -402,9 +402,10 @@ impl<'s> Script<'s> {
                 words.join(" ")
             }
         };
-        match assignment.append {
-            true => self.shell.variables.append(name, &value),
-            false => self.shell.variables.insert(name.clone(), value),
+        if assignment.append {
+            self.shell.variables.append(name, &value);
+        } else {
+            self.shell.variables.insert(name.clone(), value);
         }
         self.shell.status = 0;
         Ok(())
@@ -420,9 +421,10 @@ impl<'s> Script<'s> {
             match redirect {
                 IoRedirect::HereDocument(_, document) => {
                     self.budget.spend(document.doc.value.len())?;
-                    let text = match document.requires_expansion {
-                        true => self.document(&document.doc.value)?,
-                        false => document.doc.value.clone(),
+                    let text = if document.requires_expansion {
+                        self.document(&document.doc.value)?
+                    } else {
+                        document.doc.value.clone()
                     };
                     found.input = Some(text);
                 }

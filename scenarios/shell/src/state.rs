@@ -218,11 +218,12 @@ impl Shell {
             .cloned()
             .or_else(|| (self.read_file)(name))
             .or_else(beside_notes);
-        content.ok_or_else(|| match name.contains("server") && name.ends_with(".properties") {
-            true => {
+        content.ok_or_else(|| {
+            if name.contains("server") && name.ends_with(".properties") {
                 format!("there is no file {name}: `kafka-configs --describe --all --broker 1` prints the settings")
+            } else {
+                format!("there is no file {name}")
             }
-            false => format!("there is no file {name}"),
         })
     }
 

@@ -70,9 +70,10 @@ impl<const MOST: usize> Store<MOST> {
     }
 
     fn resize(&mut self, bytes: usize) -> bool {
-        match bytes <= MOST {
-            true => self.bytes = bytes,
-            false => self.has_refused = true,
+        if bytes <= MOST {
+            self.bytes = bytes;
+        } else {
+            self.has_refused = true;
         }
         bytes <= MOST
     }

@@ -66,9 +66,12 @@ impl PendingWait {
         let (begin, before) = (cluster.now(), Observation::of(cluster));
         let has_settled = cluster.settle_except_throttled();
         let waited = cluster.now().saturating_since(begin);
-        (waited >= PRINTED_MIN).then(|| match has_settled {
-            true => format!("# waited {} until {}", seconds(waited), before.reasons(cluster)),
-            false => format!("# waited {}, but the cluster has not settled", seconds(waited)),
+        (waited >= PRINTED_MIN).then(|| {
+            if has_settled {
+                format!("# waited {} until {}", seconds(waited), before.reasons(cluster))
+            } else {
+                format!("# waited {}, but the cluster has not settled", seconds(waited))
+            }
         })
     }
 }

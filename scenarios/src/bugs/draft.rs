@@ -104,14 +104,13 @@ pub fn draft(
     if let (None, Some(other)) = (given.layer, alternative) {
         guesses.push(format!("layer {layer}, but it may be {other}"));
     }
-    let safeguard = match given.safeguard.is_empty() {
-        true => {
-            let (safeguard, doubt) = told.causes.as_ref().map(safeguard).unwrap_or_default();
-            guesses.extend(doubt);
-            guesses.extend(told.causes.as_ref().and_then(unconfirmed));
-            safeguard
-        }
-        false => given.safeguard.clone(),
+    let safeguard = if given.safeguard.is_empty() {
+        let (safeguard, doubt) = told.causes.as_ref().map(safeguard).unwrap_or_default();
+        guesses.extend(doubt);
+        guesses.extend(told.causes.as_ref().and_then(unconfirmed));
+        safeguard
+    } else {
+        given.safeguard.clone()
     };
     Ok(Draft {
         card: card((name, layer), trace, &safeguard, &beyond),

@@ -188,9 +188,10 @@ pub fn card_problems(path: &Path) -> Vec<Diagnostic> {
     let name = whole.parent().and_then(Path::file_name).unwrap_or_default();
     let catalogue = whole.parent().and_then(Path::parent).unwrap_or(folder);
     let own = catalogue.join(BUDGETS_FILE);
-    let known = match own.exists() {
-        true => budgets(&FileText::on_disk(&own)),
-        false => budgets(&FileText::given(format!("{FOLDER}/{BUDGETS_FILE}"), BUDGETS)),
+    let known = if own.exists() {
+        budgets(&FileText::on_disk(&own))
+    } else {
+        budgets(&FileText::given(format!("{FOLDER}/{BUDGETS_FILE}"), BUDGETS))
     };
     let entry = known.map_err(|problem| vec![*problem]).and_then(|budgets| {
         let folder = Folder {

@@ -51,9 +51,12 @@ impl FileText {
         let bytes = fs::read(path).map_err(|why| unreadable(&file, reason(&why)));
         let text = bytes.and_then(|bytes| encoding::decode(&file, Kind::Scenario, &bytes));
         // A link in a stranger's folder can lead to any file, which the errors of the parser would quote.
-        let text = text.and_then(|text| match path.is_symlink() && !is_ours(&text) {
-            true => Err(unreadable(&file, "it is a link to another kind of file")),
-            false => Ok(text),
+        let text = text.and_then(|text| {
+            if path.is_symlink() && !is_ours(&text) {
+                Err(unreadable(&file, "it is a link to another kind of file"))
+            } else {
+                Ok(text)
+            }
         });
         FileText { file, text }
     }

@@ -105,15 +105,14 @@ pub fn under(
     }
     let despite_safeguard = (explore.found > 0 || by_search) && !bug.card.safeguard.is_empty() && {
         other.scenario = control(&other);
-        match by_search {
-            true => search(&other, &small, on_progress)?.found,
-            false => {
-                let as_long = TrialLimits {
-                    events: explore.events,
-                    ..*limits
-                };
-                explored(&other, sampler(bug, limits), &as_long, on_progress)?.found > 0
-            }
+        if by_search {
+            search(&other, &small, on_progress)?.found
+        } else {
+            let as_long = TrialLimits {
+                events: explore.events,
+                ..*limits
+            };
+            explored(&other, sampler(bug, limits), &as_long, on_progress)?.found > 0
         }
     };
     Ok(Some(ReleaseResult {

@@ -54,9 +54,10 @@ pub fn search(
         }
         SearchVerdict::Holds | SearchVerdict::Violated { .. } | SearchVerdict::Inconclusive(_) => {}
     }
-    match is_interrupted {
-        false => Ok(report),
-        true => Err(TrialError::Interrupted),
+    if is_interrupted {
+        Err(TrialError::Interrupted)
+    } else {
+        Ok(report)
     }
 }
 

@@ -246,9 +246,10 @@ impl Marks {
         let mut registered = lossy_members_of_isrs(before);
         registered.retain(|id| !ledger(after).is_lossy(*id));
         let has_lossy_member = !registered.is_empty() && after.config().has_zookeeper();
-        let is_lossy_without_elr = match is_kraft_without_elr(after) {
-            true => self.damaged.iter().any(|(_, id)| registered.contains(id)),
-            false => is_kraft_without_elr(before) && has_lossy_last_member(before),
+        let is_lossy_without_elr = if is_kraft_without_elr(after) {
+            self.damaged.iter().any(|(_, id)| registered.contains(id))
+        } else {
+            is_kraft_without_elr(before) && has_lossy_last_member(before)
         };
         let is_broken = self.found.contains(&Mark::WipedVoter) && is_quorum_broken(after);
         let conditions = [
@@ -457,10 +458,13 @@ fn admits(before: &World<'_>, after: &World<'_>, condition: impl Fn(BrokerId, Pa
 }
 
 fn admits_offline_replica(before: &World<'_>, after: &World<'_>) -> bool {
-    admits(before, after, |id, partition| match after.config().has_zookeeper() {
-        // ZooKeeper does not store which replicas are offline.
-        true => matches!(before.get(Slot::Replica(id, partition)), Value::Replica(it) if it.has_failed_log),
-        false => authority(after).is_in_offline_directory(partition, id),
+    admits(before, after, |id, partition| {
+        if after.config().has_zookeeper() {
+            // ZooKeeper does not store which replicas are offline.
+            matches!(before.get(Slot::Replica(id, partition)), Value::Replica(it) if it.has_failed_log)
+        } else {
+            authority(after).is_in_offline_directory(partition, id)
+        }
     })
 }
 

@@ -120,9 +120,10 @@ pub fn grade(question: &Question, given: &str, language: Language) -> Grade {
     };
     match question {
         Question::Cell { answer, found, .. } => {
-            let is_right = match SETS.contains(&found.column.to_lowercase().as_str()) {
-                true => set(answer) == set(given),
-                false => words(answer) == words(given),
+            let is_right = if SETS.contains(&found.column.to_lowercase().as_str()) {
+                set(answer) == set(given)
+            } else {
+                words(answer) == words(given)
             };
             plain(is_right, answer.clone())
         }

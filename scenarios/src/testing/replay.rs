@@ -88,9 +88,10 @@ fn repeat(path: &Path) -> Result<(), Box<Diagnostic>> {
         Box::new(Diagnostic::error(Kind::Io, sentence).in_file(&file))
     })?;
     let text = encoding::decode(&file, Kind::Trace, &bytes)?;
-    match has_ending(path, ENDING) {
-        true => repeat_text(&file, &text),
-        false => play_steps(&file, &text),
+    if has_ending(path, ENDING) {
+        repeat_text(&file, &text)
+    } else {
+        play_steps(&file, &text)
     }
 }
 
@@ -131,9 +132,10 @@ impl fmt::Display for Folder {
         for unfit in &self.unfit {
             write!(f, "\n{}\n{}", unfit.path.display(), unfit.problem)?;
             let file = quoted(&unfit.path.display().to_string());
-            match has_ending(&unfit.path, ENDING) {
-                true => writeln!(f, "  repeat    sim replay {file} --diff")?,
-                false => writeln!(f, "  repeat    sim run {file}")?,
+            if has_ending(&unfit.path, ENDING) {
+                writeln!(f, "  repeat    sim replay {file} --diff")?;
+            } else {
+                writeln!(f, "  repeat    sim run {file}")?;
             }
         }
         Ok(())

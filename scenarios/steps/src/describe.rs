@@ -425,9 +425,10 @@ fn is_record(name: &str) -> bool {
 }
 
 fn kind(message: &Message) -> String {
-    match message.response {
-        true => format!("the {} response", message.api),
-        false => message.api.clone(),
+    if message.response {
+        format!("the {} response", message.api)
+    } else {
+        message.api.clone()
     }
 }
 

@@ -244,9 +244,10 @@ impl Steps {
         whole.faults.admin.extend(self.commands());
         let problems = load::check(&whole, &names()).into_iter();
         let errors: Vec<Diagnostic> = problems.filter(|problem| problem.severity == Severity::Error).collect();
-        match errors.is_empty() {
-            true => Ok(()),
-            false => Err(errors.into_iter().map(|problem| problem.in_file(&self.file)).collect()),
+        if errors.is_empty() {
+            Ok(())
+        } else {
+            Err(errors.into_iter().map(|problem| problem.in_file(&self.file)).collect())
         }
     }
 

@@ -200,9 +200,12 @@ fn way_to(condition: &Condition, scenario: &Scenario, opening: &[Clause]) -> Vec
     let session = |id: &BrokerId| Event::timer(SESSION, Who::Anyone, Who::Broker(*id));
     // A follower lags only behind a record, and a leader does not lag.
     let has_records = opening.iter().any(|clause| !clause.records().is_empty());
-    let removal = |id: &BrokerId| match has_records && Some(id) != replicas.first() {
-        true => Event::timer(LAG, Who::Anyone, Who::Broker(*id)),
-        false => session(id),
+    let removal = |id: &BrokerId| {
+        if has_records && Some(id) != replicas.first() {
+            Event::timer(LAG, Who::Anyone, Who::Broker(*id))
+        } else {
+            session(id)
+        }
     };
     match condition {
         Condition::Leads {

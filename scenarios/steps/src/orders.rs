@@ -287,14 +287,15 @@ impl<'p, 'c> Player<'p, 'c> {
         let is_passing = |at: &usize| self.steps.clauses[*at].event().is_none() && !self.steps.clauses[*at].is_harm();
         let can_pass = claim.deciding_fate() == Fate::Happens && claim.clauses.iter().any(is_passing);
         of_opposite.take_if(|exists| *exists && can_pass && claim.needs == Needs::Never);
-        let holds = match needs_all_orders {
-            true => Orders::of(of_opposite, deciding.exists()),
-            false => match Orders::of(deciding.exists(), of_opposite) {
+        let holds = if needs_all_orders {
+            Orders::of(of_opposite, deciding.exists())
+        } else {
+            match Orders::of(deciding.exists(), of_opposite) {
                 Orders::Sometimes if can_pass && self.ask(ending(End::Met), divisor).exists() == Some(false) => {
                     Orders::UntilSettled
                 }
                 orders => orders,
-            },
+            }
         };
         let verdict = match deciding.exists() {
             None => Verdict::Inconclusive,

@@ -276,9 +276,10 @@ impl Reader<'_> {
                 return Err(self.problem(Some(row), message));
             }
         }
-        match lines.is_empty() {
-            true => Err(self.problem(None, "this file has no steps")),
-            false => Ok(ReadLines { lines, denial, ..read }),
+        if lines.is_empty() {
+            Err(self.problem(None, "this file has no steps"))
+        } else {
+            Ok(ReadLines { lines, denial, ..read })
         }
     }
 

@@ -69,9 +69,12 @@ impl Steps {
             (None, None) if played.expected.is_empty() => self.summary_of_whole_run(violated),
             (None, None) => {
                 let has_harm = self.plain_clauses().iter().any(|at| self.clauses[*at].is_harm());
-                let passed = |(at, it): (usize, &Expected)| match at == 0 && has_harm {
-                    true => it.text.clone(),
-                    false => it.to_string(),
+                let passed = |(at, it): (usize, &Expected)| {
+                    if at == 0 && has_harm {
+                        it.text.clone()
+                    } else {
+                        it.to_string()
+                    }
                 };
                 violation
                     + &played

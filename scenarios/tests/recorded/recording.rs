@@ -172,9 +172,10 @@ fn broker_ids(list: &str) -> BTreeSet<BrokerId> {
 
 /// `3.9.1 · zk · brokers 1,2,3 · 1 zookeeper`
 fn edition(head: &str) -> KafkaRelease {
-    let control_plane = match head.contains(" · zk · ") {
-        true => ControlPlane::ZooKeeper,
-        false => ControlPlane::Kraft,
+    let control_plane = if head.contains(" · zk · ") {
+        ControlPlane::ZooKeeper
+    } else {
+        ControlPlane::Kraft
     };
     let mut numbers = head.split(['.', ' ']).map(|number| number.parse().expect("a version"));
     let line = (numbers.next().expect("a version"), numbers.next().expect("a version"));

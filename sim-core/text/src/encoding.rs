@@ -123,9 +123,10 @@ fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Option<String> {
 /// Returns the text of a table or recording with plain spaces and without a byte-order mark.
 pub fn plain(text: &str) -> Cow<'_, str> {
     let text = text.strip_prefix(BYTE_ORDER_MARK).unwrap_or(text);
-    match text.contains(is_odd_space) {
-        false => Cow::Borrowed(text),
-        true => Cow::Owned(text.replace(is_odd_space, " ")),
+    if text.contains(is_odd_space) {
+        Cow::Owned(text.replace(is_odd_space, " "))
+    } else {
+        Cow::Borrowed(text)
     }
 }
 

@@ -55,9 +55,10 @@ pub(super) fn heartbeat(
         owned
     });
     let needs_id = context.version == 0 && request.member_id.is_empty() && request.member_epoch == 0;
-    let member = match needs_id {
-        true => simulation.new_member_uuid(),
-        false => request.member_id.to_string(),
+    let member = if needs_id {
+        simulation.new_member_uuid()
+    } else {
+        request.member_id.to_string()
     };
     let existing = simulation.topic_names(simulation.image(context.broker));
     let Ok(topics) = subscriptions.resolve(&request, &member, existing) else {

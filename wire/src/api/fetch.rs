@@ -290,9 +290,10 @@ fn response(
                 }
                 Ok(_) | Err(_) => {}
             }
-            match has_ids && topic.topic.is_empty() {
-                true => row.with_error_code(ResponseError::UnknownTopicId.code()),
-                false => row,
+            if has_ids && topic.topic.is_empty() {
+                row.with_error_code(ResponseError::UnknownTopicId.code())
+            } else {
+                row
             }
         });
         FetchableTopicResponse::default()

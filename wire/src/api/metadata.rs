@@ -191,9 +191,10 @@ pub(super) fn describe_topics(
     simulation: &Simulation,
 ) -> Reply<DescribeTopicPartitionsResponse> {
     let cache = MetadataCache::new(simulation, context.broker);
-    let mut names = match request.topics.is_empty() {
-        true => cache.all_topics(),
-        false => request.topics.iter().map(|topic| topic.name.to_string()).collect(),
+    let mut names = if request.topics.is_empty() {
+        cache.all_topics()
+    } else {
+        request.topics.iter().map(|topic| topic.name.to_string()).collect()
     };
     names.sort_unstable();
     let from = request.cursor.as_ref();

@@ -170,9 +170,10 @@ fn required_acks(context: &RequestContext, request: &ProduceRequest) -> Result<A
         (-1, Some(Refusal::Retriable | Refusal::TooFewReplicas)) => Err(ResponseError::NotEnoughReplicas),
         (_, Some(Refusal::Retriable)) => Err(ResponseError::NotLeaderOrFollower),
         (_, Some(Refusal::Abortable)) if request.transactional_id.is_some() => {
-            Err(match context.version >= HAS_ABORTABLE_ERROR {
-                true => ResponseError::TransactionAbortable,
-                false => ResponseError::InvalidTxnState,
+            Err(if context.version >= HAS_ABORTABLE_ERROR {
+                ResponseError::TransactionAbortable
+            } else {
+                ResponseError::InvalidTxnState
             })
         }
         (0, _) => Ok(Acks::None),

@@ -41,9 +41,10 @@ pub(super) fn create_on_demand(admin: &mut AdminManager<'_>, name: &str) -> i16 
     if is_off || !simulation.cluster().has_controller() {
         return ResponseError::UnknownTopicOrPartition.code();
     }
-    let pending = match simulation.config().has_zookeeper() {
-        true => ResponseError::LeaderNotAvailable,
-        false => ResponseError::UnknownTopicOrPartition,
+    let pending = if simulation.config().has_zookeeper() {
+        ResponseError::LeaderNotAvailable
+    } else {
+        ResponseError::UnknownTopicOrPartition
     };
     let result = match name {
         _ if simulation.topic(simulation.controller_metadata(), name).is_some() => Ok(()),

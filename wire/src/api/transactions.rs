@@ -121,9 +121,10 @@ pub(super) fn add_partitions(
             let rows = topic_partitions(&topic.name, &topic.partitions).map(|one| {
                 AddPartitionsToTxnPartitionResult::default()
                     .with_partition_index(one.partition)
-                    .with_partition_error_code(match missing.contains(&one) {
-                        true => ResponseError::UnknownTopicOrPartition.code(),
-                        false => result.err().unwrap_or(0),
+                    .with_partition_error_code(if missing.contains(&one) {
+                        ResponseError::UnknownTopicOrPartition.code()
+                    } else {
+                        result.err().unwrap_or(0)
                     })
             });
             AddPartitionsToTxnTopicResult::default()

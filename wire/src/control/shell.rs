@@ -48,9 +48,10 @@ impl Control {
         let shown = shell.run(entered, &mut remote);
         shell.reset_output();
         *shared() = shell;
-        match shown.is_understood && !remote.has_failed {
-            true => Ok(shown.lines.into_iter().map(|line| line + "\n").collect()),
-            false => Err(Error(shown.lines.join("\n"))),
+        if shown.is_understood && !remote.has_failed {
+            Ok(shown.lines.into_iter().map(|line| line + "\n").collect())
+        } else {
+            Err(Error(shown.lines.join("\n")))
         }
     }
 }

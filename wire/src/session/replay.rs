@@ -124,9 +124,10 @@ impl<'s> Replay<'s> {
                 true
             }
             Input::Digest(recorded) => {
-                match *recorded == input::digest(cluster) {
-                    true => self.agreed_until = now,
-                    false => self.differs_from = self.differs_from.or(Some(self.agreed_until)),
+                if *recorded == input::digest(cluster) {
+                    self.agreed_until = now;
+                } else {
+                    self.differs_from = self.differs_from.or(Some(self.agreed_until));
                 }
                 true
             }

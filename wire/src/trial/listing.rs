@@ -133,9 +133,10 @@ impl Listing {
             file.seek(SeekFrom::Start(offset))?;
             file.take(room + 1).read_to_end(&mut bytes)
         });
-        match bytes.len() as u64 > room {
-            true => Err(self.over_limit()),
-            false => Ok(bytes),
+        if bytes.len() as u64 > room {
+            Err(self.over_limit())
+        } else {
+            Ok(bytes)
         }
     }
 

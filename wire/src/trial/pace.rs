@@ -56,15 +56,13 @@ impl Pace {
         self.commits.retain(|(time_ms, _)| now_ms < time_ms + STALE_MS);
         self.commits.push_back((now_ms, count));
         let mut oldest = self.backlog.values().filter_map(VecDeque::front);
-        self.backlog_max = match oldest.any(|(_, fed_ms)| now_ms > fed_ms + BEHIND_MS) {
-            true => {
-                let recent_count: usize = self.commits.iter().map(|(_, count)| count).sum();
-                Some(recent_count.max(2 * count).max(BACKLOG_MIN))
-            }
-            false => self
-                .backlog_max
+        self.backlog_max = if oldest.any(|(_, fed_ms)| now_ms > fed_ms + BEHIND_MS) {
+            let recent_count: usize = self.commits.iter().map(|(_, count)| count).sum();
+            Some(recent_count.max(2 * count).max(BACKLOG_MIN))
+        } else {
+            self.backlog_max
                 .map(|limit| 2 * limit)
-                .filter(|limit| *limit < BACKLOG_UNLIMITED),
+                .filter(|limit| *limit < BACKLOG_UNLIMITED)
         };
     }
 

@@ -190,9 +190,10 @@ impl Runner<'_> {
         self.feeder.is_on = false;
         self.cluster.release(Release::Deliver)?;
         let has_whole_lists = self.listings().all(|listing| !listing.is_broken);
-        let ended = match has_whole_lists {
-            true => self.shut_down(self.program.main),
-            false => Ok(()),
+        let ended = if has_whole_lists {
+            self.shut_down(self.program.main)
+        } else {
+            Ok(())
         };
         for slot in Slot::ALL {
             self.program.kill(slot);

@@ -127,9 +127,10 @@ impl<'t> Runner<'t> {
             Ok(holds)
         })?;
         self.note_session_time()?;
-        match holds {
-            true => Ok(()),
-            false => Err(Error(format!("the cluster has not recovered; not true: {condition}"))),
+        if holds {
+            Ok(())
+        } else {
+            Err(Error(format!("the cluster has not recovered; not true: {condition}")))
         }
     }
 

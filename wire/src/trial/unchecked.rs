@@ -53,9 +53,12 @@ fn confirmations(runner: &Runner<'_>) -> Option<String> {
 fn inputs(runner: &Runner<'_>) -> Vec<String> {
     let given = runner.trial.inputs.iter().map(|input| &input.topic);
     let unused = given.filter(|topic| !runner.feeder.topics.contains_key(*topic));
-    let unused = unused.map(|topic| match runner.traffic.read_topics.contains(topic) {
-        true => format!("--input {topic}. The program writes that topic itself, so no input was given"),
-        false => format!("--input {topic}. Nobody has read that topic, so no input was given"),
+    let unused = unused.map(|topic| {
+        if runner.traffic.read_topics.contains(topic) {
+            format!("--input {topic}. The program writes that topic itself, so no input was given")
+        } else {
+            format!("--input {topic}. Nobody has read that topic, so no input was given")
+        }
     });
     let repeated = runner
         .feeder

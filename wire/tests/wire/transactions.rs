@@ -115,13 +115,13 @@ fn put(cluster: &Cluster, version: i16, (id, epoch): Producer, (value, sequence)
 fn stable(cluster: &Cluster, broker: i32) -> (String, Vec<i64>) {
     let data = Client::to(cluster, broker).fetch(&fetch(0, 1 << 20).with_isolation_level(1));
     let batches = RecordBatchDecoder::decode_all(&mut data.records.unwrap()).unwrap();
-    let words = batches
-        .into_iter()
-        .flat_map(|batch| batch.records)
-        .map(|record| match record.control {
-            true => ["ABORT", "COMMIT"][usize::from(record.key.unwrap()[3])].to_owned(),
-            false => String::from_utf8(record.value.unwrap().to_vec()).unwrap(),
-        });
+    let words = batches.into_iter().flat_map(|batch| batch.records).map(|record| {
+        if record.control {
+            ["ABORT", "COMMIT"][usize::from(record.key.unwrap()[3])].to_owned()
+        } else {
+            String::from_utf8(record.value.unwrap().to_vec()).unwrap()
+        }
+    });
     let aborted = data
         .aborted_transactions
         .unwrap()

@@ -49,9 +49,10 @@ pub(super) fn requests(source: &str) -> Option<String> {
         let mut words = line.split_whitespace();
         let name = words.next()?;
         let (first, last) = words.next()?.split_once("..=")?;
-        let versions = match first == last {
-            true => first.to_owned(),
-            false => format!("{first} to {last}"),
+        let versions = if first == last {
+            first.to_owned()
+        } else {
+            format!("{first} to {last}")
         };
         Some([format!("`{name}`"), versions])
     };

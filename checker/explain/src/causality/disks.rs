@@ -57,12 +57,13 @@ pub(super) fn rules(harms: &[(usize, Harm)], election: Option<Choice>, has_sprea
 
 /// Says whether the loss of a harmed record is a limit or a defect.
 pub(super) fn verdict(harms: &[(usize, Harm)]) -> Paragraph {
-    let (label, words) = match harms.iter().all(|(_, harm)| harm.is_limit()) {
-        true => (
+    let (label, words) = if harms.iter().all(|(_, harm)| harm.is_limit()) {
+        (
             "limit",
             "this is a limit of Kafka: it never compares replicas, and promises nothing about silent damage.",
-        ),
-        false => ("defect", "this is a defect: Kafka itself has removed intact records."),
+        )
+    } else {
+        ("defect", "this is a defect: Kafka itself has removed intact records.")
     };
     Paragraph {
         label,

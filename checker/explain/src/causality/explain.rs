@@ -181,9 +181,10 @@ fn obedient(loss: &Loss) -> Vec<BrokerId> {
 fn headline_of_harm(loss: &Loss, guarantee: &str) -> String {
     let harmed = loss.harms.iter().flat_map(|(_, harm)| harm.brokers.iter().copied());
     let harmed: Vec<BrokerId> = BTreeSet::from_iter(harmed).into_iter().collect();
-    let cause = match loss.harms.iter().all(|(_, harm)| harm.is_limit()) {
-        true => "Silent damage",
-        false => "A defect",
+    let cause = if loss.harms.iter().all(|(_, harm)| harm.is_limit()) {
+        "Silent damage"
+    } else {
+        "A defect"
     };
     let mut obedient = obedient(loss);
     obedient.retain(|id| !harmed.contains(id));

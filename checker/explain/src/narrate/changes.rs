@@ -311,9 +311,10 @@ fn of_replica(subject: Subject, before: &ReplicaState, after: &ReplicaState, lin
     let mut push = |what: String, detail: String| lines.push(Line { subject, what, detail });
     let (old, new) = (role(&before.role), role(&after.role));
     let epoch = |epoch: LeaderEpoch| epoch.0;
-    let detail = match before.leader_epoch == after.leader_epoch {
-        true => String::new(),
-        false => format!("epoch {} -> {}", epoch(before.leader_epoch), epoch(after.leader_epoch)),
+    let detail = if before.leader_epoch == after.leader_epoch {
+        String::new()
+    } else {
+        format!("epoch {} -> {}", epoch(before.leader_epoch), epoch(after.leader_epoch))
     };
     if old != new {
         push(format!("{old} -> {new}"), detail);

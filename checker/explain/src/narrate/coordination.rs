@@ -86,9 +86,10 @@ fn producer(own: &Numbering) -> String {
 pub(super) fn sender(own: &Sender) -> String {
     let mut sending: Vec<_> = own.records().collect();
     sending.sort_unstable();
-    match sending.is_empty() {
-        true => "idle".into(),
-        false => format!("sending {}", records(&sending)),
+    if sending.is_empty() {
+        "idle".into()
+    } else {
+        format!("sending {}", records(&sending))
     }
 }
 

@@ -158,9 +158,10 @@ fn first_difference(own: &Log, leader: &Log) -> Option<Offset> {
     let (mut equal, mut unknown) = (from.0, end.0);
     while equal < unknown {
         let middle = unknown - (unknown - equal) / 2;
-        match is_equal_below(Offset(middle)) {
-            true => equal = middle,
-            false => unknown = middle - 1,
+        if is_equal_below(Offset(middle)) {
+            equal = middle;
+        } else {
+            unknown = middle - 1;
         }
     }
     let mut rest = (equal..end.0).map(Offset);

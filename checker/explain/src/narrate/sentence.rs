@@ -82,9 +82,10 @@ impl StepFormatter<'_, '_> {
             self.names.within(partition)
         );
         let mut brokers = self.replayed.config().brokers.iter();
-        match brokers.any(|broker| Node::Broker(broker.id) == leader && broker.features.isr_broker_epoch.is_on()) {
-            true => sentence + ", with the broker epochs of its current metadata",
-            false => sentence,
+        if brokers.any(|broker| Node::Broker(broker.id) == leader && broker.features.isr_broker_epoch.is_on()) {
+            sentence + ", with the broker epochs of its current metadata"
+        } else {
+            sentence
         }
     }
 

@@ -40,9 +40,10 @@ fn of_upgrade(world: &World<'_>) -> Option<Versions> {
             .running
             .unwrap_or_else(|| config.releases.of_broker(id))
             .to_string();
-        match host.is_unsupported {
-            true => (id, Program::Unsupported(release)),
-            false => (id, Program::Release(release)),
+        if host.is_unsupported {
+            (id, Program::Unsupported(release))
+        } else {
+            (id, Program::Release(release))
         }
     });
     let levels = cluster.levels(config);

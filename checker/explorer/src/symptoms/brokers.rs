@@ -245,9 +245,10 @@ fn add_controller(state: &State<'_>, broker: &Broker<'_>, found: &mut Symptoms<O
     };
     let Some(active) = &controller.active else { return };
     let mut add = |symptom| found.add(OfBroker::Controller(symptom));
-    add(match state.metadata.controller() == Some(broker.id) {
-        true => OfController::Elected,
-        false => OfController::Replaced,
+    add(if state.metadata.controller() == Some(broker.id) {
+        OfController::Elected
+    } else {
+        OfController::Replaced
     });
     if state
         .current

@@ -59,9 +59,12 @@ fn coordinator<'w>(state: &State<'w>, broker: BrokerId, partition: Partition) ->
 pub fn of_coordinator(state: &State<'_>, broker: BrokerId, partition: Partition) -> Symptoms<OfCoordinator> {
     let (own, mut found) = (coordinator(state, broker, partition), Symptoms::new());
     let current = state.metadata.partition(partition).map(|current| current.leader_epoch);
-    found.add_some(own.epoch, |epoch| match Some(epoch) == current {
-        true => OfCoordinator::Current,
-        false => OfCoordinator::Replaced,
+    found.add_some(own.epoch, |epoch| {
+        if Some(epoch) == current {
+            OfCoordinator::Current
+        } else {
+            OfCoordinator::Replaced
+        }
     });
     found.add_if(own.slot.leftover.is_some(), OfCoordinator::Leftover);
     found.add_if(own.slot.loading, OfCoordinator::Loading);

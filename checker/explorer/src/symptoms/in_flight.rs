@@ -111,21 +111,23 @@ impl InFlight {
 fn of_message(state: &State<'_>, from: Node, lane: Lane, message: &Msg) -> Waiting {
     match message {
         Msg::Fetch(fetch) if fetch.partition == state.partition => {
-            match state.log(from).is_some_and(|log| fetch.from > log.end()) {
-                true => Waiting::FetchBeyondEnd,
-                false => Waiting::Fetch(fetch.epoch.and_then(|epoch| state.age(epoch))),
+            if state.log(from).is_some_and(|log| fetch.from > log.end()) {
+                Waiting::FetchBeyondEnd
+            } else {
+                Waiting::Fetch(fetch.epoch.and_then(|epoch| state.age(epoch)))
             }
         }
         Msg::Fetched(fetched) if fetched.partition == state.partition => {
             of_fetch_response(state, fetched, state.log(from))
         }
         Msg::AlterPartition(proposal) if proposal.partition == state.partition => {
-            match state
+            if state
                 .current
                 .is_some_and(|current| current.partition_epoch == proposal.partition_epoch)
             {
-                true => Waiting::IsrProposal,
-                false => Waiting::OldIsrProposal,
+                Waiting::IsrProposal
+            } else {
+                Waiting::OldIsrProposal
             }
         }
         Msg::Altered(response) if response.result.is_ok() => Waiting::IsrAccepted,

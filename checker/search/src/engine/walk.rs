@@ -76,9 +76,10 @@ impl Frontier for Process<'_, '_, '_> {
     }
 
     fn is_expanded(&self) -> bool {
-        match self.walk.strips.is_shared() {
-            true => self.walk.strips.is_expanded(),
-            false => self.walk.now.len() == 0,
+        if self.walk.strips.is_shared() {
+            self.walk.strips.is_expanded()
+        } else {
+            self.walk.now.len() == 0
         }
     }
 
@@ -198,9 +199,10 @@ impl<'x, 's, 'w> Walk<'x, 's, 'w> {
             }
             Ok(is_same)
         });
-        match is_same? {
-            true => Ok(()),
-            false => Err(SearchError::OtherSubject(from.path.clone())),
+        if is_same? {
+            Ok(())
+        } else {
+            Err(SearchError::OtherSubject(from.path.clone()))
         }
     }
 

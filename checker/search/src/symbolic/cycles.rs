@@ -109,9 +109,10 @@ fn remaining_paths(
             paths.push(path.to_vec());
         }
         seen += 1;
-        match paths.len() > most || (seen.is_multiple_of(BETWEEN_CHECKS) && limits.is_interrupted(diagram)) {
-            true => ControlFlow::Break(()),
-            false => ControlFlow::Continue(()),
+        if paths.len() > most || (seen.is_multiple_of(BETWEEN_CHECKS) && limits.is_interrupted(diagram)) {
+            ControlFlow::Break(())
+        } else {
+            ControlFlow::Continue(())
         }
     });
     ended.is_none().then_some(paths)

@@ -111,9 +111,10 @@ impl Run<'_> {
                 self.best.0 = path.expect("an edge has a path");
                 self.reached = reached;
             }
-            match of_label == phase {
-                true => self.search.expand(0, &mut self.root, label),
-                false => self.waiting.entry((turn, of_label)).or_default().push(label),
+            if of_label == phase {
+                self.search.expand(0, &mut self.root, label);
+            } else {
+                self.waiting.entry((turn, of_label)).or_default().push(label);
             }
         }
     }

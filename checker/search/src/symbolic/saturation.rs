@@ -244,9 +244,10 @@ impl<'s> Saturation<'s> {
     #[inline]
     fn apply_to_label(&mut self, level: usize, label: u32, effect: Effect) -> (u32, Effect) {
         let link = self.actions.labels.link(effect);
-        match link.level == level {
-            true => (self.actions.changed(level, label, link.change), link.rest),
-            false => (label, effect),
+        if link.level == level {
+            (self.actions.changed(level, label, link.change), link.rest)
+        } else {
+            (label, effect)
         }
     }
 

@@ -171,9 +171,10 @@ impl Among<'_> {
                 continue;
             }
             self.path.push(*label);
-            match level + 1 == self.diagram.depth() {
-                true => self.found.push(self.path.clone()),
-                false => self.follow(self.diagram.edges(level + 1, child)),
+            if level + 1 == self.diagram.depth() {
+                self.found.push(self.path.clone());
+            } else {
+                self.follow(self.diagram.edges(level + 1, child));
             }
             self.path.pop();
             if self.found.len() == before {

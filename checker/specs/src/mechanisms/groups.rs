@@ -166,9 +166,10 @@ impl Hosted for Failover {
             }
             // Without a further failover, entries are replicated at once.
             (Deliver(Slot::Queue(from, _, Lane::Fetch(_))), _) if left[1] > 0 => {
-                Some(match *from == Node::Broker(hosted::coordinator(world).0) {
-                    true => "the follower of the coordinator receives its entries".into(),
-                    false => "the next fetch of the follower reaches the coordinator".into(),
+                Some(if *from == Node::Broker(hosted::coordinator(world).0) {
+                    "the follower of the coordinator receives its entries".into()
+                } else {
+                    "the next fetch of the follower reaches the coordinator".into()
                 })
             }
             _ => members::describe(world, action),

@@ -30,9 +30,10 @@ pub(in crate::properties) fn check(world: &World<'_>) -> Result<(), Failure> {
     for at in serving_leaders(world) {
         // The log start cannot pass the high watermark, which may wait for more in-sync replicas.
         let old_below = at.store.expired.by_time.min(at.log.high_watermark());
-        let limit = match at.store.settings.expires_by_time {
-            true => old_below.max(at.log.start()),
-            false => at.log.start(),
+        let limit = if at.store.settings.expires_by_time {
+            old_below.max(at.log.start())
+        } else {
+            at.log.start()
         };
         let extents = || at.store.metadata.segments().map(|segment| segment.extent);
         let first_kept = extents()

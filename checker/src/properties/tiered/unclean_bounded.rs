@@ -33,9 +33,10 @@ impl Property<Kafka> for UncleanBounded {
     }
 
     fn check(_config: &Config, at: OneReplica<'_>) -> Result<(), Failure> {
-        match elections_were_clean(at.promises()) {
-            true => Ok(()),
-            false => check_log_start(&at, at.promises().purged),
+        if elections_were_clean(at.promises()) {
+            Ok(())
+        } else {
+            check_log_start(&at, at.promises().purged)
         }
     }
 }

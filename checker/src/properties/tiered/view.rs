@@ -39,9 +39,10 @@ impl TieredReplica<'_> {
         let replica = self.replica();
         // Turning tiered storage off gives the remote records up, also for a broker that has not learned of it yet.
         let is_given_up = self.store.settings.storage == RemoteStorage::Disabled;
-        match self.log.topic() == replica.promises().topic && !is_given_up {
-            true => self.log.start().max(replica.promises().purged)..self.log.local_base(),
-            false => Offset::ZERO..Offset::ZERO,
+        if self.log.topic() == replica.promises().topic && !is_given_up {
+            self.log.start().max(replica.promises().purged)..self.log.local_base()
+        } else {
+            Offset::ZERO..Offset::ZERO
         }
     }
 }

@@ -42,9 +42,10 @@ fn print_bounds(out: &mut Output, args: &Audit, answered: &[GroupResult]) {
         out.line("Without a leader, the faults hit the brokers with all records while they are down.");
     }
     let longest = in_sync().max().unwrap_or(0) + added;
-    let orders = match longest > ALL_ORDERS_MAX {
-        true => format!(", most orders of more than {ALL_ORDERS_MAX} faults and stops"),
-        false => String::new(),
+    let orders = if longest > ALL_ORDERS_MAX {
+        format!(", most orders of more than {ALL_ORDERS_MAX} faults and stops")
+    } else {
+        String::new()
     };
     writeln!(
         out,

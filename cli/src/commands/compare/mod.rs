@@ -204,9 +204,10 @@ fn of_steps(call: &mut Call<'_>, args: &Compare, steps: &Steps) -> CommandResult
         call.ignores(format!("--seed {seed} does not change a steps file"), "remove the flag");
     }
     let scenario = steps::cluster((steps, &args.input), &call.settings, |_| Ok(()), call.out)?;
-    let variants = match names_rules(args) {
-        true => variants(call, args, &Experiment::Script(Box::new(scenario)), steps.is_plain)?,
-        false => steps::under_each_release(&scenario),
+    let variants = if names_rules(args) {
+        variants(call, args, &Experiment::Script(Box::new(scenario)), steps.is_plain)?
+    } else {
+        steps::under_each_release(&scenario)
     };
     of_steps::run(call, args, steps, variants)
 }

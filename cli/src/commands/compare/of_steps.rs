@@ -83,9 +83,10 @@ impl Report for ComparedSteps<'_> {
             let outcomes = side.played.iter().flat_map(|played| timed::of_trace(&played.trace));
             let mut text = self.summary(side);
             for outcome in outcomes {
-                text += &match outcome.is_loss() && text.ends_with(" lost") {
-                    true => format!(" ({})", outcome.short_cause()),
-                    false => format!("; {}", outcome.summary()),
+                text += &if outcome.is_loss() && text.ends_with(" lost") {
+                    format!(" ({})", outcome.short_cause())
+                } else {
+                    format!("; {}", outcome.summary())
                 };
             }
             vec![side.name.clone(), releases, text]

@@ -65,9 +65,10 @@ pub fn run(call: &mut Call<'_>, args: &Explore, name: &str) -> CommandResult {
             ..Differences::default()
         },
     };
-    let compared = match args.exhaustive {
-        true => comparison.search(call, given, release),
-        false => comparison.sample(call, given.as_ref(), &kafka),
+    let compared = if args.exhaustive {
+        comparison.search(call, given, release)
+    } else {
+        comparison.sample(call, given.as_ref(), &kafka)
     };
     // Ctrl-C also ends the Java processes.
     if !interrupt::is_requested() {
@@ -83,10 +84,11 @@ fn preset(call: &Call<'_>, (major, minor): (u32, u32)) -> Result<String, CallErr
         .settings
         .preset()
         .map_or_else(|| format!("kraft-{major}.{minor}"), str::to_owned);
-    match name.starts_with("kraft-") && models::rules::preset(&name).is_some() {
-        true => Ok(name),
-        false => Err(CallError::usage(format!("`{name}` is not a release with KRaft"))
-            .help(format!("name one, such as --release {}", models::rules::NEWEST))),
+    if name.starts_with("kraft-") && models::rules::preset(&name).is_some() {
+        Ok(name)
+    } else {
+        Err(CallError::usage(format!("`{name}` is not a release with KRaft"))
+            .help(format!("name one, such as --release {}", models::rules::NEWEST)))
     }
 }
 
@@ -114,10 +116,11 @@ impl Comparison<'_> {
         let parts: Vec<_> = possible
             .filter(|part| self.args.only.is_none_or(|only| only == *part))
             .collect();
-        match parts.is_empty() {
-            true => Err(CallError::usage("--only names a part that this call cannot compare")
-                .help("groups and brokers need Kafka 4.0 or later, and a scenario has neither groups nor assignors")),
-            false => Ok(parts),
+        if parts.is_empty() {
+            Err(CallError::usage("--only names a part that this call cannot compare")
+                .help("groups and brokers need Kafka 4.0 or later, and a scenario has neither groups nor assignors"))
+        } else {
+            Ok(parts)
         }
     }
 
@@ -125,9 +128,10 @@ impl Comparison<'_> {
         let args = self.args;
         let runs = args.runs.unwrap_or(if args.budget.is_some() { u64::MAX } else { RUNS });
         let parts = self.parts(given.is_some(), kafka.release())?;
-        let mut harness = match parts.contains(&ComparedPart::Brokers) {
-            true => self.start_brokers(call, kafka, runs)?,
-            false => None,
+        let mut harness = if parts.contains(&ComparedPart::Brokers) {
+            self.start_brokers(call, kafka, runs)?
+        } else {
+            None
         };
         for seed in (args.seed..=u64::MAX).take(usize::try_from(runs).unwrap_or(usize::MAX)) {
             for part in &parts {
@@ -279,9 +283,10 @@ impl Comparison<'_> {
     ) -> Result<(), CallError> {
         let shrinks = !self.args.no_shrink;
         self.note(Part::Controller, seed, compared, |plane, found| {
-            let (decisions, difference) = match shrinks {
-                true => runs.shrink(plane, run, found)?,
-                false => (run[..found.0].to_vec(), found.1.clone()),
+            let (decisions, difference) = if shrinks {
+                runs.shrink(plane, run, found)?
+            } else {
+                (run[..found.0].to_vec(), found.1.clone())
             };
             let trace = keep_trace(call, (scenario, seed), &decisions, &format!("difference-{seed}"))?;
             Ok((difference, trace))
@@ -301,9 +306,10 @@ impl Comparison<'_> {
         for found in &compared.differences {
             if !report.count_again(&found.1.kind) && (self.args.keep_going || !report.has_new_difference()) {
                 let cause = found.1.cause();
-                let (difference, trace) = match cause.is_none() || report.shows_known {
-                    true => keep(&mut self.plane, found)?,
-                    false => (found.1.clone(), None),
+                let (difference, trace) = if cause.is_none() || report.shows_known {
+                    keep(&mut self.plane, found)?
+                } else {
+                    (found.1.clone(), None)
                 };
                 report.differences.push(FirstDifference {
                     seed,

@@ -73,9 +73,10 @@ impl Comparison<'_> {
             return Ok(());
         }
         let is_shown = difference.cause.is_none() || report.shows_known;
-        let shortest = match is_shown && !self.args.no_shrink {
-            true => walks.shrink(harness, &followed)?,
-            false => followed.clone(),
+        let shortest = if is_shown && !self.args.no_shrink {
+            walks.shrink(harness, &followed)?
+        } else {
+            followed.clone()
         };
         let name = format!("brokers-difference-{seed}");
         let trace = is_shown.then(|| keep_trace(call, (scenario, seed), &shortest.decisions, &name));

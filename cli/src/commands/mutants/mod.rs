@@ -72,9 +72,10 @@ fn limits_of_call(call: &Call<'_>, args: &Mutants) -> TrialLimits {
         sampler: named.map_or(usual.sampler, |(_, kind, _)| *kind),
         check_states: args.check_max_states,
         control_events: args.control_events,
-        check_reduction: match call.settings.reduces(Reduce::Auto) {
-            true => Reduction::Symbolic,
-            false => usual.check_reduction,
+        check_reduction: if call.settings.reduces(Reduce::Auto) {
+            Reduction::Symbolic
+        } else {
+            usual.check_reduction
         },
         ..usual
     }

@@ -41,9 +41,12 @@ pub fn run(call: &mut Call<'_>, args: &New) -> CommandResult {
     let imported = files
         .scenario(&args.name)
         .map_err(|why| CallError::io(why).help("add server.properties or a table of topics"))?;
-    let for_later_topics = |scenario: &mut Scenario| match scenario.topics.is_empty() {
-        true => overrides::topic_defaults(scenario, &call.settings),
-        false => Ok(()),
+    let for_later_topics = |scenario: &mut Scenario| {
+        if scenario.topics.is_empty() {
+            overrides::topic_defaults(scenario, &call.settings)
+        } else {
+            Ok(())
+        }
     };
     let scenario = input::apply_overrides(
         imported.scenario.clone(),

@@ -61,10 +61,11 @@ fn read(file: &str) -> Result<Vec<u8>, CallError> {
     let bytes = input::bytes(file, Kind::Io, BYTES_MAX)?;
     let has = |name: &[u8]| bytes.windows(name.len()).any(|window| window == name);
     // The name of an export stands behind its length.
-    match bytes.starts_with(b"\0asm") && has(b"\x06answer") && has(b"\x07reserve") {
-        true => Ok(bytes),
-        false => Err(CallError::io(format!("{file} is not the simulator as WebAssembly"))
-            .help("without --wasm, `sim page` compiles it")),
+    if bytes.starts_with(b"\0asm") && has(b"\x06answer") && has(b"\x07reserve") {
+        Ok(bytes)
+    } else {
+        Err(CallError::io(format!("{file} is not the simulator as WebAssembly"))
+            .help("without --wasm, `sim page` compiles it"))
     }
 }
 

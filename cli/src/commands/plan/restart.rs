@@ -55,9 +55,10 @@ pub fn run(call: &mut Call<'_>, args: &Restart) -> CommandResult {
     let voters = nodes.filter(|node| node.is_voter && layout.brokers.contains(&node.id.0));
     layout.voters.extend(voters.map(|node| node.id.0));
     let request = Request {
-        brokers: match args.brokers.is_empty() {
-            true => layout.brokers.clone(),
-            false => args.brokers.iter().copied().collect(),
+        brokers: if args.brokers.is_empty() {
+            layout.brokers.clone()
+        } else {
+            args.brokers.iter().copied().collect()
         },
         together_max: args.together.and_then(|most| usize::try_from(most).ok()),
         keep: usize::from(args.keep),
@@ -239,13 +240,14 @@ fn proof(proof: &Proof, partitions: usize) -> String {
             listed(Vec::from_iter(&proof.below), NAMES_MAX)
         ),
     };
-    let scope = match proof.is_sample && proof.partitions < partitions {
-        true => format!(
+    let scope = if proof.is_sample && proof.partitions < partitions {
+        format!(
             "; {} for all {}, which behave alike",
             counted(proof.partitions, "partition"),
             grouped(partitions)
-        ),
-        false => String::new(),
+        )
+    } else {
+        String::new()
     };
     let writes = counted(proof.acknowledged, "write");
     format!("{writes} acknowledged, {refused} refused; {below}{scope}")
@@ -300,9 +302,10 @@ fn change(change: &Change) -> String {
         Change::BringBack(ids) if ids.is_empty() => "no replica may lead: see `sim plan recover`".to_owned(),
         Change::BringBack(ids) => format!("bring back {}", listed(ids, usize::MAX)),
         Change::AddReplicas { count, min_isr, on } => {
-            let where_to = match on.len() < *count {
-                true => ", which needs more brokers",
-                false => "",
+            let where_to = if on.len() < *count {
+                ", which needs more brokers"
+            } else {
+                ""
             };
             let or = min_isr.map(|min_isr| format!(", or set min.insync.replicas={min_isr}"));
             format!("add {}{where_to}{}", counted(*count, "replica"), or.unwrap_or_default())
@@ -351,12 +354,13 @@ impl Report for RestartReport {
             ]);
         }
         out.list(&rows);
-        let until = match plan.left_out.is_empty() {
-            true => "this prints nothing".to_owned(),
-            false => format!(
+        let until = if plan.left_out.is_empty() {
+            "this prints nothing".to_owned()
+        } else {
+            format!(
                 "no ISR lacks another broker than {}",
                 listed(&plan.left_out, usize::MAX)
-            ),
+            )
         };
         writeln!(out, "\nAfter each round, wait until {until}:");
         print_commands(out, &self.preset);

@@ -108,9 +108,10 @@ pub fn run(call: &mut Call<'_>, args: &Run) -> CommandResult {
 /// Plays the scenario. With `--watch`, prints each step.
 fn play(out: &mut Output, args: &Run, scenario: &Scenario, until: Until) -> Result<Played, CallError> {
     let options = Options { seed: args.seed, until };
-    let after_violation = match args.stop_at_violation {
-        true => AfterViolation::Stop,
-        false => AfterViolation::GoOn,
+    let after_violation = if args.stop_at_violation {
+        AfterViolation::Stop
+    } else {
+        AfterViolation::GoOn
     };
     let played = match (args.watch, out.format) {
         (true, Format::Human) => {

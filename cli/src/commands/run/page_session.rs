@@ -88,8 +88,9 @@ pub fn play(call: &mut Call<'_>, shared: SharedSession) -> CommandResult {
     }
     call.out
         .verbatim(format_args!("# {}: {}\n", time(show.film.end), show.last_words()));
-    Ok(match show.outcomes.iter().all(|outcome| outcome.is_understood) {
-        true => Exit::Expected,
-        false => Exit::Unexpected,
+    Ok(if show.outcomes.iter().all(|outcome| outcome.is_understood) {
+        Exit::Expected
+    } else {
+        Exit::Unexpected
     })
 }

@@ -84,9 +84,12 @@ fn tell(trace: &TraceFile, notes: &RunNotes, given: &str) -> Result<Vec<ToldStep
     let replayed = opened.replayed()?;
     let told = (1..).zip(replayed.steps()).map(|(number, step)| {
         // A trace has this task of the controller as a command.
-        let worded = |text: String| match notes.periodic_elections.contains(&number) {
-            true => text.replacen("operator", "auto.leader.rebalance", 1),
-            false => text,
+        let worded = |text: String| {
+            if notes.periodic_elections.contains(&number) {
+                text.replacen("operator", "auto.leader.rebalance", 1)
+            } else {
+                text
+            }
         };
         ToldStep {
             log: Vec::new(),

@@ -121,9 +121,10 @@ fn subject(args: &Spec) -> Result<(QuorumModel, Bounds), CallError> {
     let mut rules = raft::Rules::NEWEST;
     let off = apply_switches(args, |name, value| rules.set(name, value), &raft::Rules::values())?;
     // Only controllers read how much metadata a process considers committed.
-    let controllers = match args.controllers || needs_controllers(&rules) {
-        true => Layer::Attached,
-        false => Layer::Absent,
+    let controllers = if args.controllers || needs_controllers(&rules) {
+        Layer::Attached
+    } else {
+        Layer::Absent
     };
     let config = raft::Config {
         observers: observers as u8,
@@ -151,9 +152,10 @@ fn subject(args: &Spec) -> Result<(QuorumModel, Bounds), CallError> {
 fn ensemble(args: &Spec, servers: u8, faults: Faults) -> Result<(zab::Config, ChangedSwitches), CallError> {
     let mut rules = zab::Rules::ALL_ON;
     let off = apply_switches(args, |name, value| rules.set(name, value), &zab::Rules::values())?;
-    let client = match args.client || needs_client(args, &rules) {
-        true => Layer::Attached,
-        false => Layer::Absent,
+    let client = if args.client || needs_client(args, &rules) {
+        Layer::Attached
+    } else {
+        Layer::Absent
     };
     let config = zab::Config {
         servers,
@@ -167,17 +169,20 @@ fn ensemble(args: &Spec, servers: u8, faults: Faults) -> Result<(zab::Config, Ch
 /// Returns the reductions that `--reduce` names.
 fn reductions(args: &Spec) -> (Reduced, Flushing) {
     let has = |how| args.reduce.contains(&how);
-    let grain = match has(ReduceQuorum::Coarse) {
-        true => Granularity::RoundTrips,
-        false => Granularity::Fine,
+    let grain = if has(ReduceQuorum::Coarse) {
+        Granularity::RoundTrips
+    } else {
+        Granularity::Fine
     };
-    let voters = match has(ReduceQuorum::Alike) {
-        true => Voters::Alike,
-        false => Voters::Apart,
+    let voters = if has(ReduceQuorum::Alike) {
+        Voters::Alike
+    } else {
+        Voters::Apart
     };
-    let flushing = match has(ReduceQuorum::Flush) {
-        true => Flushing::AtOnce,
-        false => Flushing::Later,
+    let flushing = if has(ReduceQuorum::Flush) {
+        Flushing::AtOnce
+    } else {
+        Flushing::Later
     };
     (Reduced { grain, voters }, flushing)
 }

@@ -82,8 +82,9 @@ fn lines_of(file: &str) -> Result<Vec<String>, CallError> {
     let text = input::text(file, Kind::Io, INPUT_BYTES_MAX)?;
     let lines = text.lines().filter(|line| !line.trim().is_empty());
     let lines: Vec<String> = lines.map(str::to_owned).collect();
-    match lines.is_empty() {
-        true => Err(CallError::io(format!("{file} has no values"))),
-        false => Ok(lines),
+    if lines.is_empty() {
+        Err(CallError::io(format!("{file} has no values")))
+    } else {
+        Ok(lines)
     }
 }

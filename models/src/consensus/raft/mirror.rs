@@ -34,9 +34,10 @@ impl Mirror {
         let alike = ordered.iter().all(|kind| config.faults.left(*kind) == Budget::Left(0));
         let plain = (config.voters, config.observers, config.controllers) == (3, 0, Layer::Absent);
         // A pre-vote reads it, and so does the ledger if a leader must stay.
-        let contact = match config.rules.pre_vote == PreVote::Off && !config.leader_must_stay() {
-            true => Layer::Absent,
-            false => Layer::Attached,
+        let contact = if config.rules.pre_vote == PreVote::Off && !config.leader_must_stay() {
+            Layer::Absent
+        } else {
+            Layer::Attached
         };
         (alike && plain).then_some(Self {
             first: NodeId(2),

@@ -49,9 +49,12 @@ impl Side<'_> {
         let Role::Leader(leading) = &self.member.role else {
             return;
         };
-        let end_of = |id: NodeId| match id == self.me {
-            true => own,
-            false => leading.ends.get(&id).copied().unwrap_or(Offset::ZERO),
+        let end_of = |id: NodeId| {
+            if id == self.me {
+                own
+            } else {
+                leading.ends.get(&id).copied().unwrap_or(Offset::ZERO)
+            }
         };
         let mut ends: Vec<Offset> = voters.iter().map(|voter| end_of(voter.id)).collect();
         ends.sort_unstable_by(|a, b| b.cmp(a));

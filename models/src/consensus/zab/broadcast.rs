@@ -10,9 +10,10 @@ use crate::terms::members::{Epoch, NodeId, NodeSet};
 impl Side<'_> {
     /// Returns the end of the log that this server acknowledges.
     fn acknowledged(&self, cx: &Context<'_>) -> u32 {
-        match cx.config().rules.log_before_ack.is_on() {
-            true => self.log.flushed(),
-            false => self.log.end(),
+        if cx.config().rules.log_before_ack.is_on() {
+            self.log.flushed()
+        } else {
+            self.log.end()
         }
     }
 
@@ -41,9 +42,10 @@ impl Side<'_> {
         let mut ends: Vec<u32> = leading.acks.values().copied().chain([own]).collect();
         ends.resize(cx.config().nodes().len(), 0);
         ends.sort_unstable_by(|a, b| b.cmp(a));
-        let reached = match cx.config().rules.quorum_of_acks.is_on() {
-            true => ends[ends.len() / 2],
-            false => own,
+        let reached = if cx.config().rules.quorum_of_acks.is_on() {
+            ends[ends.len() / 2]
+        } else {
+            own
         };
         if reached > self.log.committed() {
             let told: Vec<NodeId> = leading.acks.keys().copied().collect();

@@ -113,9 +113,10 @@ impl Side<'_> {
 
     /// Sends the history to followers that have accepted the epoch and were not sent it yet.
     fn synchronize(&mut self, cx: &mut Context<'_>) {
-        let history = match cx.config().rules.sync_before_broadcast.is_on() {
-            true => self.log.txns().to_vec(),
-            false => Vec::new(),
+        let history = if cx.config().rules.sync_before_broadcast.is_on() {
+            self.log.txns().to_vec()
+        } else {
+            Vec::new()
         };
         let Role::Leading(leading) = &mut self.member.role else {
             return;

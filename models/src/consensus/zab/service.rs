@@ -73,9 +73,10 @@ pub fn on_request(at: Side<'_>, cx: &mut Context<'_>, client: NodeId, content: &
         None => cx.send(client, Msg::Closed),
         Some(leader) => {
             at.member.service.waiting.push((client, content.clone()));
-            match leader == at.me {
-                true => broadcast::on_write(at, cx, content.clone()),
-                false => cx.send(leader, Msg::Request(client, content.clone())),
+            if leader == at.me {
+                broadcast::on_write(at, cx, content.clone());
+            } else {
+                cx.send(leader, Msg::Request(client, content.clone()));
             }
         }
     }

@@ -413,9 +413,10 @@ impl ControllerSide<'_> {
             *other != id && session && controller.silent.concern(*other) && controller.cluster.is_active(*other)
         };
         let others: Brokers = cx.config().broker_ids().filter(due).collect();
-        match others.is_empty() || cx.choose("other sessions that are over end in the same event", 2) == 0 {
-            true => Brokers::new(),
-            false => others,
+        if others.is_empty() || cx.choose("other sessions that are over end in the same event", 2) == 0 {
+            Brokers::new()
+        } else {
+            others
         }
     }
 

@@ -284,9 +284,10 @@ impl ActiveSide<'_> {
                 .map_or(Offset::ZERO, |fetch| fetch.high_watermark),
             _ => Offset::ZERO,
         };
-        match roster.idle_records.is_on() {
-            true => Read { up_to, end },
-            false => Read::default(),
+        if roster.idle_records.is_on() {
+            Read { up_to, end }
+        } else {
+            Read::default()
         }
     }
 
@@ -324,12 +325,11 @@ impl ActiveSide<'_> {
             }
         }
         let writes = !decision.records.is_empty() || decision.facts.iter().any(|fact| matches!(fact, Fact::Wrote(_)));
-        let end = match writes {
-            true => self.append(cx, decision),
-            false => {
-                decision.facts.into_iter().for_each(|fact| cx.announce(fact));
-                self.manager.log.decided()
-            }
+        let end = if writes {
+            self.append(cx, decision)
+        } else {
+            decision.facts.into_iter().for_each(|fact| cx.announce(fact));
+            self.manager.log.decided()
         };
         self.await_commit(cx, end, asked, answers);
     }

@@ -107,9 +107,10 @@ impl KafkaControllerSide<'_> {
                 continue;
             }
             let unclean = cluster.unclean(cx.config(), partition);
-            let outcome = match zk_election::is_new(&state) {
-                true => zk_election::first(&state.replicas, self.online(partition)).map(Self::plain),
-                false => zk_election::offline(&state, self.online(partition), unclean),
+            let outcome = if zk_election::is_new(&state) {
+                zk_election::first(&state.replicas, self.online(partition)).map(Self::plain)
+            } else {
+                zk_election::offline(&state, self.online(partition), unclean)
             };
             if let Some(outcome) = outcome {
                 let to = alive_replicas(cluster, &state);

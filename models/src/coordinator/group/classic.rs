@@ -173,9 +173,10 @@ impl ClassicGroup {
 
     pub(super) fn validate_generation(&self, sender: &Sender) -> Handled {
         self.validate(&sender.member, sender.instance.as_ref())?;
-        match sender.generation == self.generation {
-            true => Ok(()),
-            false => Err(CoordinatorError::IllegalGeneration),
+        if sender.generation == self.generation {
+            Ok(())
+        } else {
+            Err(CoordinatorError::IllegalGeneration)
         }
     }
 

@@ -27,9 +27,10 @@ impl ConsumerHeartbeat {
         if !is_valid || self.member.is_empty() {
             return Err(CoordinatorError::InvalidRequest);
         }
-        match self.assignor.is_some() && self.remote_assignor().is_none() {
-            true => Err(CoordinatorError::UnsupportedAssignor),
-            false => Ok(()),
+        if self.assignor.is_some() && self.remote_assignor().is_none() {
+            Err(CoordinatorError::UnsupportedAssignor)
+        } else {
+            Ok(())
         }
     }
 
@@ -115,9 +116,10 @@ impl ConsumerGroup {
                 .owned
                 .as_ref()
                 .is_some_and(|owned| owned.is_subset(&member.assigned));
-        match beat.epoch == member.epoch || is_repeated {
-            true => Ok(Some(member)),
-            false => Err(CoordinatorError::FencedMemberEpoch),
+        if beat.epoch == member.epoch || is_repeated {
+            Ok(Some(member))
+        } else {
+            Err(CoordinatorError::FencedMemberEpoch)
         }
     }
 

@@ -82,9 +82,10 @@ impl Group {
         } else {
             &join.member
         };
-        match instance.is_some() && !join.member.is_empty() {
-            true => drop(group.member(id, instance)?),
-            false => group.admit(id, instance, out),
+        if instance.is_some() && !join.member.is_empty() {
+            group.member(id, instance)?;
+        } else {
+            group.admit(id, instance, out);
         }
         let member = group.members.entry(id.clone()).or_default();
         let has_new_topics = member.topics != subscription.topics;
@@ -218,9 +219,10 @@ impl ConsumerGroup {
     }
 
     fn is_behind(&self, member: &ConsumerMember, out: &Outbox<'_>) -> bool {
-        match out.context.config.release.follows_target_epoch {
-            true => member.epoch < self.target_epoch,
-            false => member.epoch < self.epoch,
+        if out.context.config.release.follows_target_epoch {
+            member.epoch < self.target_epoch
+        } else {
+            member.epoch < self.epoch
         }
     }
 

@@ -72,9 +72,10 @@ impl Offsets {
     pub(super) fn fetch(&self, partitions: Option<Partitions>, require_stable: bool) -> Response {
         let partitions = partitions.unwrap_or_else(|| self.committed.keys().cloned().collect());
         let offset = |partition: TopicPartition| {
-            let offset = match require_stable && self.is_pending(&partition) {
-                true => Err(CoordinatorError::UnstableOffsetCommit),
-                false => Ok(self.committed.get(&partition).cloned()),
+            let offset = if require_stable && self.is_pending(&partition) {
+                Err(CoordinatorError::UnstableOffsetCommit)
+            } else {
+                Ok(self.committed.get(&partition).cloned())
             };
             (partition, offset)
         };
@@ -124,9 +125,10 @@ impl Group {
             Membership::Absent => Err(CoordinatorError::IllegalGeneration),
             Membership::Classic(group) => {
                 group.validate_generation(sender)?;
-                match group.phase == Phase::CompletingRebalance && !is_transactional {
-                    true => Err(CoordinatorError::RebalanceInProgress),
-                    false => Ok(()),
+                if group.phase == Phase::CompletingRebalance && !is_transactional {
+                    Err(CoordinatorError::RebalanceInProgress)
+                } else {
+                    Ok(())
                 }
             }
             Membership::Consumer(group) => match group.member(&sender.member, None)? {
@@ -157,9 +159,10 @@ impl Group {
             }
         };
         out.append(commit.offsets.into_iter().map(entry).collect(), None);
-        match config.safeguards.replicated_commits {
-            true => out.respond_when_replicated(request, Response::Done),
-            false => out.respond(request, Response::Done),
+        if config.safeguards.replicated_commits {
+            out.respond_when_replicated(request, Response::Done);
+        } else {
+            out.respond(request, Response::Done);
         }
         Ok(())
     }

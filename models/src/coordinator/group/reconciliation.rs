@@ -50,9 +50,12 @@ impl ConsumerGroup {
             (member.progress, member.revoking) = (Progress::Unrevoked, revoking);
             return;
         }
-        let is_free = |partition: &&TopicPartition| match member.revoking.contains(*partition) {
-            true => release.returns_revoked,
-            false => !safeguards.revocation || !self.is_held(partition, id),
+        let is_free = |partition: &&TopicPartition| {
+            if member.revoking.contains(*partition) {
+                release.returns_revoked
+            } else {
+                !safeguards.revocation || !self.is_held(partition, id)
+            }
         };
         let new: Partitions = target.difference(&member.assigned).filter(is_free).cloned().collect();
         member.epoch = self.target_epoch;
@@ -61,9 +64,10 @@ impl ConsumerGroup {
             .extend(new.iter().map(|partition| (partition.clone(), self.target_epoch)));
         member.assigned.extend(new);
         member.revoking.clear();
-        member.progress = match member.assigned == target {
-            true => Progress::Stable,
-            false => Progress::Unreleased,
+        member.progress = if member.assigned == target {
+            Progress::Stable
+        } else {
+            Progress::Unreleased
         };
     }
 

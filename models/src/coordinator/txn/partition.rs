@@ -22,9 +22,10 @@ impl ProducerEntry {
     /// # Errors
     /// If the partition has a record or a marker of a later epoch.
     pub fn check_record(&self, epoch: i16) -> Result<(), CoordinatorError> {
-        match epoch < self.epoch {
-            true => Err(CoordinatorError::InvalidProducerEpoch),
-            false => Ok(()),
+        if epoch < self.epoch {
+            Err(CoordinatorError::InvalidProducerEpoch)
+        } else {
+            Ok(())
         }
     }
 
@@ -34,9 +35,10 @@ impl ProducerEntry {
     /// If the partition has a later producer epoch, or a marker of a later coordinator.
     pub fn check_marker(&self, epoch: i16, coordinator_epoch: Option<i32>) -> Result<(), CoordinatorError> {
         self.check_record(epoch)?;
-        match coordinator_epoch.is_some() && coordinator_epoch < self.coordinator_epoch {
-            true => Err(CoordinatorError::TransactionCoordinatorFenced),
-            false => Ok(()),
+        if coordinator_epoch.is_some() && coordinator_epoch < self.coordinator_epoch {
+            Err(CoordinatorError::TransactionCoordinatorFenced)
+        } else {
+            Ok(())
         }
     }
 

@@ -94,9 +94,10 @@ pub(super) fn add(own: &Metadata, producer: Producer, partitions: Partitions, co
 
 pub(super) fn verify(own: &Metadata, producer: Producer, partition: &TopicPartition) -> Decided {
     may_write(own, producer)?;
-    match own.partitions.contains(partition) {
-        true => Ok(Decision::Unchanged(producer)),
-        false => Err(CoordinatorError::InvalidTxnState),
+    if own.partitions.contains(partition) {
+        Ok(Decision::Unchanged(producer))
+    } else {
+        Err(CoordinatorError::InvalidTxnState)
     }
 }
 

@@ -89,9 +89,10 @@ impl LogFiles {
             end,
             now,
             tombstones_ms: settings.tombstones_ms,
-            expired_below: match settings.delays_tombstones {
-                true => (!settings.has_horizons).then(|| self.expired_below(dirty, settings)),
-                false => Some(end),
+            expired_below: if settings.delays_tombstones {
+                (!settings.has_horizons).then(|| self.expired_below(dirty, settings))
+            } else {
+                Some(end)
             },
         };
         let count = self.segments.partition_point(|segment| segment.base < end);

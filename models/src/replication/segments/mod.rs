@@ -119,9 +119,12 @@ impl LogFiles {
             }
             while present.next_if(|segment| segment.base < base).is_some() {}
             let known = present.next_if(|segment| segment.base == base);
-            let mut segment = known.unwrap_or_else(|| match base > origin {
-                true => Segment::next(base, settings, Indexes::TimeOnly),
-                false => Segment::first(base, settings),
+            let mut segment = known.unwrap_or_else(|| {
+                if base > origin {
+                    Segment::next(base, settings, Indexes::TimeOnly)
+                } else {
+                    Segment::first(base, settings)
+                }
             });
             if segment.batches.last().is_some_and(|batch| batch.last >= kept_below) {
                 segment.truncate(kept_below);

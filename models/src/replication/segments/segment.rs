@@ -170,12 +170,13 @@ impl Segment {
     /// Returns the names of the files without their end, and their sizes.
     pub(super) fn files(&self, is_active: bool, settings: &LogSettings) -> Vec<(String, u64)> {
         let full = |entry: u64| settings.index_bytes / entry * entry;
-        let (offsets, times) = match is_active {
-            true => (full(OFFSET_ENTRY), full(TIME_ENTRY)),
-            false => (
+        let (offsets, times) = if is_active {
+            (full(OFFSET_ENTRY), full(TIME_ENTRY))
+        } else {
+            (
                 self.offsets.len() as u64 * OFFSET_ENTRY,
                 self.times.len() as u64 * TIME_ENTRY,
-            ),
+            )
         };
         let files = [
             ("index", offsets, self.indexes == Indexes::Open),

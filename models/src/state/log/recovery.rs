@@ -112,9 +112,10 @@ impl Log {
                 Checked::Unordered => return Err(LoadFailure::Process),
             }
         }
-        let of_end = match startup.has_marker {
-            true => read_log_end(files.last_mut().expect("a log has an active segment"))?,
-            false => self.recover_unflushed(files, startup)?,
+        let of_end = if startup.has_marker {
+            read_log_end(files.last_mut().expect("a log has an active segment"))?
+        } else {
+            self.recover_unflushed(files, startup)?
         };
         Ok(of_end.or(effect))
     }

@@ -110,9 +110,10 @@ impl SegmentFile {
         // The index leads to the batch itself, unless the file has batches of which it knows nothing.
         let is_indexed = entries[..first].iter().all(|entry| entry.is_counted);
         let walked = &entries[if is_indexed { first } else { 0 }..=first];
-        match walked.iter().any(FileEntry::ends_a_walk) {
-            true => Err(CorruptFile),
-            false => Ok(&entries[first..]),
+        if walked.iter().any(FileEntry::ends_a_walk) {
+            Err(CorruptFile)
+        } else {
+            Ok(&entries[first..])
         }
     }
 }

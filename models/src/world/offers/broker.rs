@@ -179,9 +179,10 @@ fn start(config: &Config, id: BrokerId, life: &Life) -> Offer<Kafka> {
     let offer = disks::with_start_steps(config, zookeeper::without_client(config, offer, id), id, life);
     let offer = offer.step(me, Input::Local(Local::Start));
     let is_restart = life.epoch != BrokerEpoch::default();
-    let offer = match is_restart && !config.has_zookeeper() {
-        true => with_restart_steps(config, offer, id),
-        false => offer,
+    let offer = if is_restart && !config.has_zookeeper() {
+        with_restart_steps(config, offer, id)
+    } else {
+        offer
     };
     match &config.quorum {
         None => offer,

@@ -40,17 +40,18 @@ pub(super) fn of_status(config: &Config, status: &MigrationStatus, out: &mut Off
 /// With a clock, the quorum starts and ends like the process of any controller. However it ends, it keeps what it has committed.
 fn of_process(config: &Config, status: &MigrationStatus, out: &mut Offers<'_>) {
     let id = ControllerId(config.migration().controller.0);
-    let events: &[(Event, Step)] = match status.has_quorum {
-        true => &[
+    let events: &[(Event, Step)] = if status.has_quorum {
+        &[
             Event::StopController(id),
             Event::KillController(id),
             Event::PowerController(id),
         ]
-        .map(|event| (event, Step::StopQuorum)),
-        false => &[
+        .map(|event| (event, Step::StopQuorum))
+    } else {
+        &[
             (Event::StartController(id), Step::StartQuorum),
             (Event::WipeController(id), Step::FormatQuorum),
-        ],
+        ]
     };
     for &(event, step) in events {
         out.add(Action::Environment(event), None, |offer| Offer {

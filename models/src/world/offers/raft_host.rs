@@ -65,9 +65,10 @@ fn of_elections(config: &Config, id: NodeId, manager: &RaftManager, out: &mut Of
         Role::Prospective { .. } if manager.leader().is_some() => out.push(fired(Timer::Election(0))),
         Role::Unattached | Role::Prospective { .. } | Role::Candidate { .. } | Role::Follower(_) | Role::Resigned => {
             let offer = fired(Timer::Election(0));
-            out.push(match manager.is_patient() {
-                true => offer,
-                false => offer.spending(Fault::Expiry),
+            out.push(if manager.is_patient() {
+                offer
+            } else {
+                offer.spending(Fault::Expiry)
             });
         }
     }
@@ -107,18 +108,22 @@ fn of_process(config: &Config, id: ControllerId, manager: &RaftManager, out: &mu
     let resigns =
         config.pace == TimeModel::Clock && manager.member.leads() && config.roster().voters(&manager.log).len() > 1;
     let stop = Action::Environment(Event::StopController(id));
-    out.add(stop, Some(Fault::Stop), |offer| match resigns {
-        true => offer.step(Node::Voter(id), Input::Local(Local::Stop)),
-        false => end_member(config, offer, member, End::Clean),
+    out.add(stop, Some(Fault::Stop), |offer| {
+        if resigns {
+            offer.step(Node::Voter(id), Input::Local(Local::Stop))
+        } else {
+            end_member(config, offer, member, End::Clean)
+        }
     });
-    let (event, fault, timers, traffic) = match manager.timers.is_frozen() {
-        true => (Event::ResumeController(id), None, Mark::Thaw, Op::Release(Hold::Pause)),
-        false => (
+    let (event, fault, timers, traffic) = if manager.timers.is_frozen() {
+        (Event::ResumeController(id), None, Mark::Thaw, Op::Release(Hold::Pause))
+    } else {
+        (
             Event::PauseController(id),
             Some(Fault::Pause),
             Mark::Freeze,
             Op::Hold(Hold::Pause),
-        ),
+        )
     };
     out.add(Action::Environment(event), fault, |offer| {
         suspend_member(config, offer, member, timers, &traffic)

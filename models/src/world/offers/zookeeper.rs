@@ -101,9 +101,10 @@ fn election(config: &Config, id: ServerId, server: &ZkServer) -> Option<Offer<Ka
     let has_peers = config.ensemble().servers > 1;
     let waits = server.timers.is_armed(timer) && server.is_patient();
     let offer = firing(Node::Server(id), timer);
-    match waits {
-        true => Some(offer),
-        false => has_peers.then(|| offer.spending(Fault::Expiry)),
+    if waits {
+        Some(offer)
+    } else {
+        has_peers.then(|| offer.spending(Fault::Expiry))
     }
 }
 

@@ -64,9 +64,12 @@ pub(super) fn asked(from: Node, msg: &Msg, stage: &mut Stage<'_>) {
     let Node::Broker(id) = from else {
         return unexpected(from, msg);
     };
-    stage.run::<ClientInProcess>((id,), |at, cx| match at.life.is_up() {
-        true => session::on_request(at.client(), cx, msg),
-        false => session::on_last_request(at.client(), cx, msg),
+    stage.run::<ClientInProcess>((id,), |at, cx| {
+        if at.life.is_up() {
+            session::on_request(at.client(), cx, msg);
+        } else {
+            session::on_last_request(at.client(), cx, msg);
+        }
     });
 }
 
@@ -97,8 +100,11 @@ pub(super) fn loss_noticed(me: BrokerId, lane: Lane, stage: &mut Stage<'_>) {
 
 /// Connects to the next server.
 pub(super) fn retry(me: BrokerId, stage: &mut Stage<'_>) {
-    stage.run::<ClientInProcess>((me,), |at, cx| match at.life.is_up() {
-        true => session::on_retry(at.client(), cx),
-        false => session::on_retry_after_exit(at.client()),
+    stage.run::<ClientInProcess>((me,), |at, cx| {
+        if at.life.is_up() {
+            session::on_retry(at.client(), cx);
+        } else {
+            session::on_retry_after_exit(at.client());
+        }
     });
 }

@@ -116,11 +116,12 @@ impl Nodes {
         if is_complete && (self.has_containers() || address.is_local()) {
             return Reached::Brokers(Vec::from_iter(self.at_default_address(address, local)));
         }
-        let guessed = match address.is_local() {
-            true => address
+        let guessed = if address.is_local() {
+            address
                 .port
-                .and_then(|port| local.or_else(|| self.at_default_port(port).filter(|id| !is_known(id)))),
-            false => self.guessed(address.short_host(), self.brokers()),
+                .and_then(|port| local.or_else(|| self.at_default_port(port).filter(|id| !is_known(id))))
+        } else {
+            self.guessed(address.short_host(), self.brokers())
         };
         guessed.map_or(Reached::Any, |id| Reached::Brokers(vec![id]))
     }
@@ -188,9 +189,10 @@ impl Nodes {
         // Any other name may be the host. In a container, that needs an IP address or a domain, such as `host.docker.internal`.
         let may_be_host = local.is_none() || address.host.contains('.');
         let is_broker = self.guessed(name, self.brokers()).is_some();
-        match advertising.is_empty() && self.has_containers() && may_be_host && !is_broker {
-            true => those(&publishes),
-            false => advertising,
+        if advertising.is_empty() && self.has_containers() && may_be_host && !is_broker {
+            those(&publishes)
+        } else {
+            advertising
         }
     }
 

@@ -227,9 +227,10 @@ fn replica_change(word: &str, details: &[&str]) -> Option<ReplicaChange> {
             } else {
                 Cut::Before
             };
-            let entry = match how.contains(&"indexed") {
-                true => IndexEntry::Beyond,
-                false => IndexEntry::Within,
+            let entry = if how.contains(&"indexed") {
+                IndexEntry::Beyond
+            } else {
+                IndexEntry::Within
             };
             FileFault::Shorten(position(at)?, cut, entry)
         }

@@ -154,12 +154,13 @@ fn fallocate<'a>(args: &[&'a str]) -> Result<Parsed<'a>, String> {
 }
 
 fn filling(bytes: u64) -> Result<Operation, String> {
-    match bytes >= DISK_BYTES {
-        true => Ok(Operation::Fill),
-        false => Err(format!(
+    if bytes >= DISK_BYTES {
+        Ok(Operation::Fill)
+    } else {
+        Err(format!(
             "a disk that is partly full is not modelled: a file of {}G fills it",
             DISK_BYTES >> 30
-        )),
+        ))
     }
 }
 

@@ -132,9 +132,10 @@ impl LogQuery {
                 },
             }
         }
-        match is_compose || query.nodes.len() + query.server.iter().len() == 1 {
-            true => Ok(query),
-            false => Err("docker logs needs one container: `docker compose logs` prints the lines of all".to_owned()),
+        if is_compose || query.nodes.len() + query.server.iter().len() == 1 {
+            Ok(query)
+        } else {
+            Err("docker logs needs one container: `docker compose logs` prints the lines of all".to_owned())
         }
     }
 }

@@ -370,12 +370,12 @@ impl Nodes {
         if let Some(row) = self.called(name) {
             return row.process.ok_or_else(|| format!("{name} runs no node of the cluster"));
         }
-        match !self.is_kraft && self.is_server(name) {
-            true => self.server(name),
-            false => self
-                .guessed(name, &self.all)
+        if !self.is_kraft && self.is_server(name) {
+            self.server(name)
+        } else {
+            self.guessed(name, &self.all)
                 .map(Process::Node)
-                .ok_or_else(|| self.unknown(name)),
+                .ok_or_else(|| self.unknown(name))
         }
     }
 

@@ -48,9 +48,12 @@ pub fn list(mut files: Vec<File>, form: ListFormat, now: i64) -> ToolOutput {
     if !form.long {
         return ToolOutput::success(files.into_iter().map(|file| file.name).collect());
     }
-    let size = |file: &File| match form.human {
-        true => human_size(file.size),
-        false => file.size.to_string(),
+    let size = |file: &File| {
+        if form.human {
+            human_size(file.size)
+        } else {
+            file.size.to_string()
+        }
     };
     let width = files.iter().map(|file| size(file).len()).max().unwrap_or(0);
     let date = date(TIME + now);

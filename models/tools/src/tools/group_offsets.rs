@@ -62,9 +62,10 @@ pub fn reset(edition: KafkaRelease, new: &GroupOffsets) -> Vec<String> {
     }
     let head = cells(["GROUP", "TOPIC", "PARTITION", "NEW-OFFSET"]);
     let rows: Vec<Vec<String>> = [head].into_iter().chain(rows(edition, new)).collect();
-    match edition.release() >= Release::V4_2 {
-        true => [String::new()].into_iter().chain(table(&[15, 15, 10], &rows)).collect(),
-        false => padded_table(edition, &[30, 30, 10], rows),
+    if edition.release() >= Release::V4_2 {
+        [String::new()].into_iter().chain(table(&[15, 15, 10], &rows)).collect()
+    } else {
+        padded_table(edition, &[30, 30, 10], rows)
     }
 }
 
@@ -309,9 +310,10 @@ pub fn groups_deleted(edition: KafkaRelease, results: Vec<(String, Option<Delete
 
 /// Returns the warning for an offset outside the log, which the tool replaces.
 pub fn adjusted(edition: KafkaRelease, partition: &TopicPartition, asked: i64, set: i64) -> String {
-    let (relation, end) = match asked > set {
-        true => ("higher", "latest"),
-        false => ("lower", "earliest"),
+    let (relation, end) = if asked > set {
+        ("higher", "latest")
+    } else {
+        ("lower", "earliest")
     };
     let stop = if edition.release() >= Release::V4_4 { "." } else { "" };
     let class = match edition.release() {
@@ -328,12 +330,11 @@ pub fn adjusted(edition: KafkaRelease, partition: &TopicPartition, asked: i64, s
 
 /// Returns the warning for `--reset-offsets` without `--execute` and `--dry-run`.
 pub fn reset_unsaid(edition: KafkaRelease) -> String {
-    let future = match edition.release() >= Release::V4_0 {
-        true => " In version 5.0, this command will require either --dry-run or --execute to be specified.",
-        false => {
-            "In a future major release, the default behavior of this command will be to prompt the user before executing \
+    let future = if edition.release() >= Release::V4_0 {
+        " In version 5.0, this command will require either --dry-run or --execute to be specified."
+    } else {
+        "In a future major release, the default behavior of this command will be to prompt the user before executing \
                   the reset rather than doing a dry run."
-        }
     };
     format!(
         "WARN: No action will be performed as the --execute option is missing.{future} You should add the --dry-run option \

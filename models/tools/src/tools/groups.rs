@@ -104,18 +104,20 @@ fn is_new(edition: KafkaRelease) -> bool {
 
 /// Returns the partitions in the order of their rows.
 fn in_rows(edition: KafkaRelease, partitions: Vec<TopicPartition>) -> Vec<TopicPartition> {
-    match edition.release() >= Release::V4_2 {
-        true => partitions,
-        false => hashed(edition, partitions),
+    if edition.release() >= Release::V4_2 {
+        partitions
+    } else {
+        hashed(edition, partitions)
     }
 }
 
 /// Returns the partitions in the order of a hash map, of Scala up to 3.7, and of Java from 3.8 on.
 pub(super) fn hashed(edition: KafkaRelease, partitions: Vec<TopicPartition>) -> Vec<TopicPartition> {
     let hash = |partition: &TopicPartition| topic_partition_hash(&partition.topic, partition.partition.0);
-    match edition.release() < Release::V3_8 {
-        true => scala_map_order(partitions, hash),
-        false => hash_map_order(partitions, InitialTable::Default, hash),
+    if edition.release() < Release::V3_8 {
+        scala_map_order(partitions, hash)
+    } else {
+        hash_map_order(partitions, InitialTable::Default, hash)
     }
 }
 
@@ -369,9 +371,10 @@ fn assignment(edition: KafkaRelease, partitions: &BTreeSet<TopicPartition>) -> S
     });
     let mut topics: Vec<String> = topics.collect();
     topics.sort_unstable();
-    match topics.is_empty() {
-        true => "-".to_owned(),
-        false => topics.join(if is_new(edition) { ";" } else { ", " }),
+    if topics.is_empty() {
+        "-".to_owned()
+    } else {
+        topics.join(if is_new(edition) { ";" } else { ", " })
     }
 }
 
@@ -390,17 +393,19 @@ impl GroupState {
 }
 
 fn state(edition: KafkaRelease, group: &GroupView, wanted: GroupTable) -> Vec<String> {
-    let (width, missing) = match is_new(edition) {
-        true => ((15, 20), "-"),
-        false => ((25, 15), ""),
+    let (width, missing) = if is_new(edition) {
+        ((15, 20), "-")
+    } else {
+        ((25, 15), "")
     };
     let mut rows = [
         cells(["GROUP", "COORDINATOR (ID)", "ASSIGNMENT-STRATEGY", "STATE", "#MEMBERS"]),
         vec![
             group.name.clone(),
-            match edition.release() < Release::V3_8 {
-                true => group.coordinator.replace("  (", " ("),
-                false => group.coordinator.clone(),
+            if edition.release() < Release::V3_8 {
+                group.coordinator.replace("  (", " (")
+            } else {
+                group.coordinator.clone()
             },
             group.strategy.unwrap_or(missing).to_owned(),
             group.state.name().to_owned(),
@@ -410,9 +415,12 @@ fn state(edition: KafkaRelease, group: &GroupView, wanted: GroupTable) -> Vec<St
     if wanted == GroupTable::State || !is_new(edition) {
         return table(&[width.0, 25, 20, width.1], &rows);
     }
-    let epoch = |epoch: u32| match group.is_classic {
-        true => "-".to_owned(),
-        false => epoch.to_string(),
+    let epoch = |epoch: u32| {
+        if group.is_classic {
+            "-".to_owned()
+        } else {
+            epoch.to_string()
+        }
     };
     rows[0].splice(4..4, cells(["GROUP-EPOCH", "TARGET-ASSIGNMENT-EPOCH"]));
     rows[1].splice(4..4, [epoch(group.epoch), epoch(group.target_epoch)]);

@@ -145,9 +145,10 @@ fn trie<T>(items: Vec<T>, shift: u32, hash: &dyn Fn(&T) -> i32) -> Vec<T> {
 
 /// Returns the elements in the iteration order of an immutable Scala map. Up to four elements keep their order.
 pub fn scala_map_order<T>(items: Vec<T>, hash: impl Fn(&T) -> i32) -> Vec<T> {
-    match items.len() > SMALL_SET_LEN {
-        true => trie(items, 0, &hash),
-        false => items,
+    if items.len() > SMALL_SET_LEN {
+        trie(items, 0, &hash)
+    } else {
+        items
     }
 }
 

@@ -33,9 +33,10 @@ impl Metadata {
     /// `kcat -L`, for all topics or for one.
     pub fn list(&self, wanted: Option<&str>, is_json: bool) -> ToolOutput {
         let unknown = wanted.filter(|_| self.topics.is_empty());
-        ToolOutput::success(match is_json {
-            true => vec![self.json(wanted, unknown).to_string()],
-            false => self.text(wanted, unknown),
+        ToolOutput::success(if is_json {
+            vec![self.json(wanted, unknown).to_string()]
+        } else {
+            self.text(wanted, unknown)
         })
     }
 
@@ -164,9 +165,10 @@ pub fn delivery_report(results: &[ProduceResult]) -> ToolOutput {
     let errors: Vec<String> = failed
         .map(|why| format!("% Delivery failed for message: {why}"))
         .collect();
-    match errors.is_empty() {
-        true => ToolOutput::default(),
-        false => ToolOutput::failure(Vec::new(), errors),
+    if errors.is_empty() {
+        ToolOutput::default()
+    } else {
+        ToolOutput::failure(Vec::new(), errors)
     }
 }
 

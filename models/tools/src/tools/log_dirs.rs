@@ -73,11 +73,10 @@ pub fn unknown_brokers(unknown: &[BrokerId], known: &[BrokerId]) -> ToolOutput {
 
 /// Returns the line of `kafka-reassign-partitions --execute` about a replica that moves to another directory.
 pub fn moved(edition: KafkaRelease, partition: &TopicPartition, broker: BrokerId, path: &str) -> String {
-    match edition.release() >= Release::V4_0 {
-        true => {
-            format!("Successfully started moving log directory to {path} for replica {partition} with broker {broker} ")
-        }
-        false => format!("Successfully started log directory move for: {partition}-{broker}"),
+    if edition.release() >= Release::V4_0 {
+        format!("Successfully started moving log directory to {path} for replica {partition} with broker {broker} ")
+    } else {
+        format!("Successfully started log directory move for: {partition}-{broker}")
     }
 }
 

@@ -61,9 +61,10 @@ pub fn protocol_notice(edition: KafkaRelease) -> Option<String> {
 
 /// Returns the lines with which `kafka-console-consumer` ends after its `--timeout-ms`.
 pub fn consumer_timeout(edition: KafkaRelease) -> [String; 2] {
-    let class = match edition.release() >= Release::V3_8 {
-        true => "org.apache.kafka.tools.consumer.ConsoleConsumer",
-        false => "kafka.tools.ConsoleConsumer$",
+    let class = if edition.release() >= Release::V3_8 {
+        "org.apache.kafka.tools.consumer.ConsoleConsumer"
+    } else {
+        "kafka.tools.ConsoleConsumer$"
     };
     let message = if edition.release() >= Release::V4_0 {
         ": null"
@@ -249,9 +250,10 @@ pub fn unknown_topic(edition: KafkaRelease, client: &str, topic: &str) -> String
         ControlPlane::ZooKeeper => "LEADER_NOT_AVAILABLE",
         ControlPlane::Kraft => "UNKNOWN_TOPIC_OR_PARTITION",
     };
-    let sentence = match edition.release() < Release::V4_0 {
-        true => "Error while fetching metadata",
-        false => "The metadata response from the cluster reported a recoverable issue",
+    let sentence = if edition.release() < Release::V4_0 {
+        "Error while fetching metadata"
+    } else {
+        "The metadata response from the cluster reported a recoverable issue"
     };
     // A consumer has sent another request before.
     let request = if client.starts_with("Consumer") { 2 } else { 1 };

@@ -116,9 +116,10 @@ pub fn format_at(
     }
     let version = metadata_version_name(version);
     lines.extend(empty.iter().map(|directory| {
-        let kind = match edition.release() < Release::V3_9 {
-            true => String::new(),
-            false => format!("{} ", directory.kind),
+        let kind = if edition.release() < Release::V3_9 {
+            String::new()
+        } else {
+            format!("{} ", directory.kind)
         };
         format!("Formatting {kind}{} with {METADATA_VERSION} {version}.", directory.path)
     }));

@@ -191,9 +191,9 @@ pub fn nothing_to_abort(partition: &TopicPartition, start: i64) -> ToolOutput {
 
 /// Returns the output of `find-hanging` without a topic: it has no scope, or only a broker and a partition.
 pub fn unscoped(has_broker: bool) -> ToolOutput {
-    refuse(match has_broker {
-        true => "The --partition argument requires --topic to be provided".to_owned(),
-        false => "The `find-hanging` command requires either --topic or --broker-id to limit the scope of the search"
-            .to_owned(),
+    refuse(if has_broker {
+        "The --partition argument requires --topic to be provided".to_owned()
+    } else {
+        "The `find-hanging` command requires either --topic or --broker-id to limit the scope of the search".to_owned()
     })
 }

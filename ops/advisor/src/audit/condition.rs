@@ -44,9 +44,10 @@ impl ElectableReplicas {
     /// Returns the replicas with all committed records, according to the controller's metadata.
     pub fn complete(&self) -> Vec<u32> {
         let electable = [&self.isr[..], &self.elr].concat();
-        match electable.is_empty() {
-            true => self.last_known_elr.clone(),
-            false => electable,
+        if electable.is_empty() {
+            self.last_known_elr.clone()
+        } else {
+            electable
         }
     }
 }

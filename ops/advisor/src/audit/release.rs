@@ -37,9 +37,10 @@ impl Release {
 
     /// Returns the number of in-sync replicas that a write with `acks=all` needs.
     pub fn required(self, min_isr: usize, replicas: usize) -> usize {
-        match self.is_min_isr_capped {
-            true => min_isr.min(replicas).max(1),
-            false => min_isr.max(1),
+        if self.is_min_isr_capped {
+            min_isr.min(replicas).max(1)
+        } else {
+            min_isr.max(1)
         }
     }
 }

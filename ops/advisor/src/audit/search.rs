@@ -83,9 +83,10 @@ impl<'t> Search<'t> {
 
     /// Returns the answer if no fault has the effect.
     fn no_effect(&self) -> Answer {
-        match self.faults_max() == self.trial.condition.targets().len() {
-            true => Answer::Never,
-            false => Answer::Survives(self.faults_max()),
+        if self.faults_max() == self.trial.condition.targets().len() {
+            Answer::Never
+        } else {
+            Answer::Survives(self.faults_max())
         }
     }
 

@@ -340,9 +340,10 @@ impl FailureSimulator<'_> {
 fn plan(brokers: &[u32], kind: FaultKind, returning: Vec<u32>) -> Plan {
     Plan {
         faults: brokers.iter().map(|broker| Fault { kind, broker: *broker }).collect(),
-        pace: match kind.is_planned() {
-            true => FaultSpacing::Settled,
-            false => FaultSpacing::Together,
+        pace: if kind.is_planned() {
+            FaultSpacing::Settled
+        } else {
+            FaultSpacing::Together
         },
         returning,
     }

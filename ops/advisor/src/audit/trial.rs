@@ -267,9 +267,10 @@ impl Trial<'_> {
         }
         for broker in &plan.returning {
             let is_wiped = |fault: &Fault| fault.broker == *broker && fault.kind == FaultKind::Wipe;
-            let disk = match plan.faults.iter().any(is_wiped) {
-                true => Disk::Wiped,
-                false => Disk::Kept,
+            let disk = if plan.faults.iter().any(is_wiped) {
+                Disk::Wiped
+            } else {
+                Disk::Kept
             };
             script.extend([start(*broker, disk), settle(None)]);
         }

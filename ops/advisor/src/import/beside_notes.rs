@@ -178,12 +178,13 @@ pub fn cluster_files(folder: &Path, notes: &str, read: ReadRelativeFile<'_>) -> 
             paths = paths.iter().flat_map(|path| entries(path)).take(ENTRIES_MAX).collect();
         }
     }
-    match files.is_empty() {
-        true => Err(format!(
+    if files.is_empty() {
+        Err(format!(
             "{} has no compose file, manifest or properties file of a node",
             folder.display()
-        )),
-        false => Ok(files),
+        ))
+    } else {
+        Ok(files)
     }
 }
 

@@ -329,9 +329,10 @@ fn confluent(resource: &Yaml, role: &str, found: &mut Inventory) -> Result<(), B
         if let Some(row) = &mut node.row {
             row.storage = Storage::Volume(String::new());
         }
-        match has_zookeeper {
-            true => node.add_default("zookeeper.connect", "zookeeper:2181"),
-            false => node.add_default("process.roles", role),
+        if has_zookeeper {
+            node.add_default("zookeeper.connect", "zookeeper:2181");
+        } else {
+            node.add_default("process.roles", role);
         }
         found.add_node(node)?;
     }

@@ -355,9 +355,10 @@ impl Files {
         let controllers: BTreeSet<u32> = own.chain(named).chain(self.voters.iter().copied()).collect();
         if controllers.is_empty() {
             let behind = brokers.last().map_or(0, |id| id.saturating_add(100));
-            let first = match behind < i32::MAX as u32 - 100 {
-                true => behind,
-                false => (0..).find(|id| !brokers.contains(id)).unwrap_or(0),
+            let first = if behind < i32::MAX as u32 - 100 {
+                behind
+            } else {
+                (0..).find(|id| !brokers.contains(id)).unwrap_or(0)
             };
             let servers = nodes
                 .iter()

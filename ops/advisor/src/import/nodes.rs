@@ -409,14 +409,15 @@ pub(crate) fn voters(text: &str) -> Vec<u32> {
             continue;
         };
         // Since 3.9: `[{"id": 1, "directoryId": ...}, ...]`.
-        return match voters.contains("\"id\":") {
-            true => voters.split("\"id\":").skip(1).filter_map(digits).collect(),
-            false => voters
+        return if voters.contains("\"id\":") {
+            voters.split("\"id\":").skip(1).filter_map(digits).collect()
+        } else {
+            voters
                 .trim()
                 .trim_matches(['[', ']'])
                 .split(',')
                 .filter_map(digits)
-                .collect(),
+                .collect()
         };
     }
     // `describe --replication`: a row for each node.

@@ -126,12 +126,11 @@ impl Form {
 /// Empties the fences of a text that was copied from Markdown. All lines keep their numbers.
 pub(super) fn without_fences(text: &str) -> Cow<'_, str> {
     let is_fence = |line: &str| line.trim_start().starts_with("```");
-    match text.lines().find(|line| !line.trim().is_empty()).is_some_and(is_fence) {
-        false => Cow::Borrowed(text),
-        true => {
-            let lines = text.lines().map(|line| if is_fence(line) { "" } else { line });
-            Cow::Owned(lines.collect::<Vec<_>>().join("\n"))
-        }
+    if text.lines().find(|line| !line.trim().is_empty()).is_some_and(is_fence) {
+        let lines = text.lines().map(|line| if is_fence(line) { "" } else { line });
+        Cow::Owned(lines.collect::<Vec<_>>().join("\n"))
+    } else {
+        Cow::Borrowed(text)
     }
 }
 
@@ -170,9 +169,10 @@ fn properties_form(name: &str, text: &str) -> Option<Form> {
             "node.id" | "broker.id" | "process.roles" | "zookeeper.connect" | "listeners" | "log.dirs"
         )
     };
-    match clients::has_client(&names) && !names.iter().any(of_node) {
-        true => Some(Form::Client),
-        false => Some(Form::Properties),
+    if clients::has_client(&names) && !names.iter().any(of_node) {
+        Some(Form::Client)
+    } else {
+        Some(Form::Properties)
     }
 }
 
@@ -226,9 +226,10 @@ impl Inventory {
         let sections = sections(settings, str::to_owned);
         let is_single = sections.len() == 1;
         for (section, number) in sections.into_iter().zip(1..) {
-            let name = match is_single {
-                true => document.name.clone(),
-                false => format!("{} ({number})", document.name),
+            let name = if is_single {
+                document.name.clone()
+            } else {
+                format!("{} ({number})", document.name)
             };
             self.note_repeated(&name, &section);
             let mut node = Node::new(&name, section, &mut self.assumed)?;
@@ -259,9 +260,10 @@ impl Inventory {
             return kubernetes::read(&documents, self);
         }
         for one in &documents {
-            match inspect::is_inspected(one) {
-                true => inspect::read(one, self)?,
-                false => compose::read(one, &document.name, readers, self)?,
+            if inspect::is_inspected(one) {
+                inspect::read(one, self)?;
+            } else {
+                compose::read(one, &document.name, readers, self)?;
             }
         }
         Ok(())

@@ -147,9 +147,10 @@ impl OfflineBrokers {
             let name = format!("{}-{}", topic.name, row.partition);
             let is_unclean = elects_uncleanly && allows_unclean(topic);
             for id in electable(row, is_unclean) {
-                match alive.contains(&id) {
-                    true => offline.refused.push(name.clone()),
-                    false => drop(offline.electable.entry(id).or_insert_with(|| name.clone())),
+                if alive.contains(&id) {
+                    offline.refused.push(name.clone());
+                } else {
+                    offline.electable.entry(id).or_insert_with(|| name.clone());
                 }
             }
         }

@@ -114,9 +114,10 @@ impl Pool {
 fn storage(storage: Option<&Yaml>) -> Storage {
     let is_ephemeral = |volume: &Yaml| volume.has("type", "ephemeral");
     let volumes = storage.map_or(&[][..], |storage| storage.list_at(&["volumes"]));
-    match storage.is_some_and(is_ephemeral) || volumes.iter().any(|volume| is_ephemeral(volume)) {
-        true => Storage::Container,
-        false => Storage::Volume(String::new()),
+    if storage.is_some_and(is_ephemeral) || volumes.iter().any(|volume| is_ephemeral(volume)) {
+        Storage::Container
+    } else {
+        Storage::Volume(String::new())
     }
 }
 
@@ -178,9 +179,10 @@ fn ranges(text: &str) -> Vec<u32> {
         let (Ok(from), Ok(to)) = (from.trim().parse::<u32>(), to.trim().parse::<u32>()) else {
             continue;
         };
-        match from <= to {
-            true => ids.extend((from..=to).take(REPLICAS_MAX as usize)),
-            false => ids.extend((to..=from).rev().take(REPLICAS_MAX as usize)),
+        if from <= to {
+            ids.extend((from..=to).take(REPLICAS_MAX as usize));
+        } else {
+            ids.extend((to..=from).rev().take(REPLICAS_MAX as usize));
         }
     }
     ids

@@ -22,9 +22,10 @@ pub fn assumption_of_renumbering(topic: &str) -> String {
 ///
 /// Only `kafka-configs` shows what a topic sets itself. Without that output, the value that is safer is doubted.
 fn is_of_a_broker(found: &Inventory, topic: &str, name: &str, value: &str) -> bool {
-    let is_doubted = match found.topic_configs.contains_key(topic) {
-        true => [UNCLEAN, MIN_INSYNC_REPLICAS].contains(&name),
-        false => (name, value) == (UNCLEAN, "false"),
+    let is_doubted = if found.topic_configs.contains_key(topic) {
+        [UNCLEAN, MIN_INSYNC_REPLICAS].contains(&name)
+    } else {
+        (name, value) == (UNCLEAN, "false")
     };
     is_doubted
         && found

@@ -164,11 +164,10 @@ pub(super) fn parse(document: &Rc<Document>) -> Result<Vec<Rc<Yaml>>, Box<Diagno
     while let Some(event) = parser.next_event() {
         let (event, span) = event.map_err(|problem| {
             let refused = document.refuse(place(problem.marker()), 1, format!("YAML: {}", problem.info()));
-            match document.text.contains("{{") {
-                true => Box::new(
-                    refused.help("a template of Helm needs its values first: `helm template` writes the result"),
-                ),
-                false => refused,
+            if document.text.contains("{{") {
+                Box::new(refused.help("a template of Helm needs its values first: `helm template` writes the result"))
+            } else {
+                refused
             }
         })?;
         tree.add(event, place(&span.start))?;
@@ -219,9 +218,10 @@ impl Tree {
             Event::MappingStart(anchor, _) => self.begin(true, anchor, place)?,
             Event::SequenceEnd | Event::MappingEnd => {
                 let open = self.open.pop().expect("the parser reports an end only after its start");
-                let value = match open.is_map {
-                    true => Value::Map(self.map(open.items)?),
-                    false => Value::List(open.items),
+                let value = if open.is_map {
+                    Value::Map(self.map(open.items)?)
+                } else {
+                    Value::List(open.items)
                 };
                 self.put(value, open.anchor, open.place)?;
             }
@@ -328,9 +328,10 @@ impl Tree {
 
 fn scalar(text: Cow<'_, str>, style: ScalarStyle) -> Value {
     let is_null = style == ScalarStyle::Plain && matches!(&*text, "" | "~" | "null" | "Null" | "NULL");
-    match is_null {
-        true => Value::Null,
-        false => Value::Text(text.into_owned()),
+    if is_null {
+        Value::Null
+    } else {
+        Value::Text(text.into_owned())
     }
 }
 

@@ -138,9 +138,10 @@ impl<'t> Search<'t> {
             if !sequence.is_empty() && brokers.len() > FEW && !self.changed.contains(broker) {
                 continue;
             }
-            match state.down.contains(broker) {
-                true => causes.push(Cause::Start(vec![*broker])),
-                false => causes.extend(stops.map(|how| Cause::Stop(vec![*broker], how))),
+            if state.down.contains(broker) {
+                causes.push(Cause::Start(vec![*broker]));
+            } else {
+                causes.extend(stops.map(|how| Cause::Stop(vec![*broker], how)));
             }
         }
         let all = self.sample.topics();

@@ -287,9 +287,12 @@ impl<'h> PartitionHealth<'h> {
     /// Returns the fewest brokers that have to stop, or to lose their disks, before committed records can be lost.
     pub fn faults_to_loss(&self) -> usize {
         let (state, complete) = (self.state, self.complete());
-        let is_unsafe_candidate = |id: &BrokerId| match self.eligible().contains(id) {
-            true => !complete.contains(id),
-            false => self.entry.unclean() == UncleanElection::Allowed,
+        let is_unsafe_candidate = |id: &BrokerId| {
+            if self.eligible().contains(id) {
+                !complete.contains(id)
+            } else {
+                self.entry.unclean() == UncleanElection::Allowed
+            }
         };
         if state.replicas.iter().any(is_unsafe_candidate) {
             return self.running_complete_count();

@@ -303,9 +303,10 @@ impl Overview {
             "Restart no broker until ZooKeeper answers: it could neither hand over its partitions nor start again."
                 .to_owned()
         }));
-        match self.has_quorum {
-            true => all.extend(of_nodes.chain(of_partitions).chain(of_quorum)),
-            false => all.extend(of_quorum.chain(of_nodes).chain(of_partitions)),
+        if self.has_quorum {
+            all.extend(of_nodes.chain(of_partitions).chain(of_quorum));
+        } else {
+            all.extend(of_quorum.chain(of_nodes).chain(of_partitions));
         }
         all
     }

@@ -186,13 +186,13 @@ pub(super) fn is_taken_for_leader(history: &History, id: BrokerId) -> bool {
 pub(super) fn quotes(history: &History, quotes_errors: bool) -> Vec<String> {
     let named = history.processes.iter().filter(|(id, _)| !history.has_failed(**id));
     let named = named.map(|(id, process)| (format!("node {id}"), process, false));
-    let unnamed = history
-        .unnamed_processes
-        .iter()
-        .map(|(path, process)| match history.is_anonymous {
-            true => ("a process".to_owned(), process, true),
-            false => (format!("the process of {}", path.display()), process, true),
-        });
+    let unnamed = history.unnamed_processes.iter().map(|(path, process)| {
+        if history.is_anonymous {
+            ("a process".to_owned(), process, true)
+        } else {
+            (format!("the process of {}", path.display()), process, true)
+        }
+    });
     let sentence = |(name, process, is_unnamed): (String, &Process, bool)| match process.phase.get() {
         Some((time, Phase::Failed(failure))) if is_unnamed => Some(failure_sentence(history, &name, time, failure)),
         Some(_) | None => {
@@ -220,8 +220,9 @@ fn failure_sentence(history: &History, name: &str, time: Time, failure: &Failure
 /// Returns Kafka's words. They can have names of hosts, files and topics, so an anonymous answer has only the class.
 fn quote(history: &History, words: &str) -> String {
     let class = words.split(':').next().filter(|class| !class.contains(' '));
-    match history.is_anonymous {
-        true => class.unwrap_or("a fatal error").to_owned(),
-        false => words.to_owned(),
+    if history.is_anonymous {
+        class.unwrap_or("a fatal error").to_owned()
+    } else {
+        words.to_owned()
     }
 }

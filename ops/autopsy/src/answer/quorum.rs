@@ -267,9 +267,12 @@ fn has_left_quorum(history: &History, id: BrokerId) -> bool {
 
 /// Compares logs as Raft does: by the last epoch, and then by the end offset.
 fn longest_log(history: &History, voters: &[BrokerId]) -> Brokers {
-    let end = |id: &BrokerId| match history.has_lost_metadata(*id) {
-        true => Some(MetadataEnd::default()),
-        false => history.processes.get(id)?.metadata_end,
+    let end = |id: &BrokerId| {
+        if history.has_lost_metadata(*id) {
+            Some(MetadataEnd::default())
+        } else {
+            history.processes.get(id)?.metadata_end
+        }
     };
     let ends: Option<Vec<MetadataEnd>> = voters.iter().map(end).collect();
     let longest = ends.and_then(|ends| ends.into_iter().max());

@@ -80,12 +80,13 @@ impl Removed {
         };
         self.on_request.push(format!("records of {label}"));
         let is_all = Logs::of(entry).longest().offset <= *start;
-        let records = match is_all {
-            true => format!(
+        let records = if is_all {
+            format!(
                 "all records that these files show, up to offset {},",
                 start.saturating_sub(1)
-            ),
-            false => format!("all records below offset {start}"),
+            )
+        } else {
+            format!("all records below offset {start}")
         };
         self.sentences.push(format!(
             "{label}: {records} were deleted at {} {why}.",
@@ -146,9 +147,10 @@ impl Removed {
 
     fn add_older_log(&mut self, history: &History, older: &OlderLog, since: &str) {
         let (holders, (end, time)) = (brokers(&older.holders), older.end);
-        let topics = match older.topics.is_empty() {
-            true => String::new(),
-            false => format!(", with {}", some(&older.topics)),
+        let topics = if older.topics.is_empty() {
+            String::new()
+        } else {
+            format!(", with {}", some(&older.topics))
         };
         let sentence = format!(
             "The metadata log began anew{since}, as on a controller with an empty disk. Only {holders} still {} the old one{topics}.",

@@ -100,9 +100,10 @@ impl Story {
         for pair in steps.windows(2) {
             let (before, step) = (&pair[0].state, &pair[1]);
             let is_seen = step.seen.change && step.seen.isr && pair[0].seen.isr;
-            let found = match is_seen {
-                true => event(entry.history, &pair[0], step),
-                false => unseen_event(entry.history, before, step),
+            let found = if is_seen {
+                event(entry.history, &pair[0], step)
+            } else {
+                unseen_event(entry.history, before, step)
             };
             let Some((time, event)) = found else {
                 continue;

@@ -17,9 +17,10 @@ pub(crate) fn brokers(ids: &[BrokerId]) -> String {
 /// Returns the first names, and the number of the others.
 pub(crate) fn some(names: &[String]) -> String {
     const SHOWN: usize = 3;
-    match names.len() > SHOWN + 1 {
-        true => format!("{} and {} more", names[..SHOWN].join(", "), names.len() - SHOWN),
-        false => prose_list(names, "and"),
+    if names.len() > SHOWN + 1 {
+        format!("{} and {} more", names[..SHOWN].join(", "), names.len() - SHOWN)
+    } else {
+        prose_list(names, "and")
     }
 }
 

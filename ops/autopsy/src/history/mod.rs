@@ -261,9 +261,10 @@ impl History {
 
     /// Returns a partition that a file without a time names. A whole metadata log has all that exist.
     pub(crate) fn partition_named_in_file(&mut self, topic: &str, index: u32) -> Option<&mut Partition> {
-        match self.log.is_whole {
-            true => self.topics.get_mut(topic)?.partitions.get_mut(&index),
-            false => Some(self.partition_in_line(topic, index)),
+        if self.log.is_whole {
+            self.topics.get_mut(topic)?.partitions.get_mut(&index)
+        } else {
+            Some(self.partition_in_line(topic, index))
         }
     }
 

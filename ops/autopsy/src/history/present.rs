@@ -62,9 +62,10 @@ impl History {
         if !has_current_log && (is_listed || self.has_all_running && is_broker()) {
             return Some(is_listed);
         }
-        match self.is_log_behind() {
-            true => self.own_end(id).map(|_| false),
-            false => self.brokers.get(&id).map(super::Broker::is_active),
+        if self.is_log_behind() {
+            self.own_end(id).map(|_| false)
+        } else {
+            self.brokers.get(&id).map(super::Broker::is_active)
         }
     }
 

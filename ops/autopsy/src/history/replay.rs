@@ -365,9 +365,10 @@ impl History {
         }
         finding.into_iter().for_each(|finding| partition.find(finding));
         let is_same = step.state == before && record.change.leader.is_none();
-        match is_same && !partition.steps.is_empty() {
-            true => partition.epochs = epochs,
-            false => partition.push(step),
+        if is_same && !partition.steps.is_empty() {
+            partition.epochs = epochs;
+        } else {
+            partition.push(step);
         }
     }
 
@@ -425,9 +426,10 @@ impl PartitionEntry<'_> {
         };
         let Some(DecisionCheck { input, choice, defect }) = check else {
             let is_outsider = |id: BrokerId| !before.isr.contains(&id) && !before.elr.contains(&id);
-            let is_unclean = match self.history.log.is_whole {
-                true => after.leader.is_some_and(is_outsider),
-                false => (before.recovery, after.recovery) == (Recovery::Recovered, Recovery::Recovering),
+            let is_unclean = if self.history.log.is_whole {
+                after.leader.is_some_and(is_outsider)
+            } else {
+                (before.recovery, after.recovery) == (Recovery::Recovered, Recovery::Recovering)
             };
             let found = finding(
                 self.with_decision_context(before, |context| context.fitting_defect(&inputs, after)),

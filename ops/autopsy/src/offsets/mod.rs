@@ -203,9 +203,10 @@ impl<'h> Logs<'h> {
         let read: BTreeMap<_, _> = read
             .filter_map(|id| Some((*id, comparison::candidate(self.entry, *id, validation)?)))
             .collect();
-        match read.len() == replicas.len() {
-            true => Ok(Comparison::of(&read)),
-            false => Err(replicas.iter().copied().filter(|id| !read.contains_key(id)).collect()),
+        if read.len() == replicas.len() {
+            Ok(Comparison::of(&read))
+        } else {
+            Err(replicas.iter().copied().filter(|id| !read.contains_key(id)).collect())
         }
     }
 
@@ -239,13 +240,13 @@ impl<'h> Logs<'h> {
     /// Returns the end of all records of the partition, which is that of the log of the last leader before any damage.
     pub fn longest(&self) -> LogEnd {
         let before_damage = |id: &BrokerId| self.walks.get(id)?.end_before_deficit().or(self.last_end(*id));
-        let ends = self
-            .walks
-            .iter()
-            .filter_map(|(id, walk)| match self.may_be_replaced(*id) {
-                true => before_damage(id).map(|end| end.offset.min(walk.open.committed)),
-                false => before_damage(id).map(|end| end.offset),
-            });
+        let ends = self.walks.iter().filter_map(|(id, walk)| {
+            if self.may_be_replaced(*id) {
+                before_damage(id).map(|end| end.offset.min(walk.open.committed))
+            } else {
+                before_damage(id).map(|end| end.offset)
+            }
+        });
         let offset = ends.chain(self.starts.values().next_back().copied()).max().unwrap_or(0);
         let of_leader = self.last_leader().as_ref().and_then(before_damage);
         let is_exact = of_leader.is_some_and(|end| end.is_exact && end.offset == offset);

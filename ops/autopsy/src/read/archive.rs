@@ -40,9 +40,10 @@ impl Format {
     pub(super) fn of(path: &Path) -> Option<Self> {
         let head = files::head(path).ok()?;
         let is_tar = head.get(TAR_MARK.0..).is_some_and(|rest| rest.starts_with(TAR_MARK.1));
-        match head.starts_with(b"PK\x03\x04") {
-            true => Some(Self::Zip),
-            false => is_tar.then_some(Self::Tar),
+        if head.starts_with(b"PK\x03\x04") {
+            Some(Self::Zip)
+        } else {
+            is_tar.then_some(Self::Tar)
         }
     }
 

@@ -273,8 +273,9 @@ fn entries(text: &str) -> io::Result<Vec<Vec<&str>>> {
     let count: Option<usize> = lines.next().and_then(|count| count.trim().parse().ok());
     let rows = lines.map(|line| line.split_whitespace().collect::<Vec<_>>());
     let rows: Vec<Vec<&str>> = rows.filter(|row| !row.is_empty()).collect();
-    match count == Some(rows.len()) {
-        true => Ok(rows),
-        false => Err(io::ErrorKind::UnexpectedEof.into()),
+    if count == Some(rows.len()) {
+        Ok(rows)
+    } else {
+        Err(io::ErrorKind::UnexpectedEof.into())
     }
 }

@@ -544,9 +544,10 @@ fn is_unclean(logged_state: &LoggedState) -> bool {
 fn is_sooner(line: LogTime, other: LogTime) -> bool {
     const QUARTER: i64 = 15 * crate::time::MINUTE;
     let later = line.time.since(other.time);
-    match line.file == other.file {
-        true => later < 0,
-        false => later.rem_euclid(QUARTER) > QUARTER / 2,
+    if line.file == other.file {
+        later < 0
+    } else {
+        later.rem_euclid(QUARTER) > QUARTER / 2
     }
 }
 

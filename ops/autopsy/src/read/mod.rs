@@ -299,9 +299,10 @@ impl History {
                 Err(why) => self.note_unread(path, &why),
             }
         }
-        match inputs.is_empty() {
-            true => Err(Error::NoKnownFile(all.len(), all.iter().find(is_packed).cloned())),
-            false => Ok(inputs),
+        if inputs.is_empty() {
+            Err(Error::NoKnownFile(all.len(), all.iter().find(is_packed).cloned()))
+        } else {
+            Ok(inputs)
         }
     }
 }

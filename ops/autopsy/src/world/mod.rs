@@ -72,9 +72,10 @@ pub fn table(history: &History, moment: Moment) -> Result<String, Error> {
     }
     let edition = KafkaRelease::of_preset(history.release.preset().name).ok_or(Error::NoPartition);
     let topics: Vec<TopicView> = topics.into_values().collect();
-    match topics.is_empty() {
-        true => Err(Error::NoPartition),
-        false => Ok(describe(&topics, Filter::None, &BTreeSet::new(), edition?.dialect()).stdout_text()),
+    if topics.is_empty() {
+        Err(Error::NoPartition)
+    } else {
+        Ok(describe(&topics, Filter::None, &BTreeSet::new(), edition?.dialect()).stdout_text())
     }
 }
 
@@ -259,12 +260,13 @@ fn cluster(entry: PartitionEntry<'_>, steps: &[Step]) -> Scenario {
 
 fn control(history: &History, brokers: &BTreeSet<u32>) -> Control {
     let controller = (101..).find(|id| !brokers.contains(id)).expect("there are few brokers");
-    match history.control.has_zookeeper {
-        true => Control::ZooKeeper {
+    if history.control.has_zookeeper {
+        Control::ZooKeeper {
             ensemble: 1,
             protocol: None,
             session: None,
-        },
-        false => Control::kraft([controller]),
+        }
+    } else {
+        Control::kraft([controller])
     }
 }

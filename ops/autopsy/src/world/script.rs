@@ -276,19 +276,20 @@ impl<'s> Script<'s> {
     fn set_min_isr(&mut self, step: &Step) {
         let (topic, at) = (self.topic.clone(), None);
         let value = (step.min_isr.unwrap_or(self.entry.min_isr()) as i64).into();
-        self.events.push(match step.min_isr == self.steps[0].min_isr {
-            true => Event::AlterBrokerConfig {
+        self.events.push(if step.min_isr == self.steps[0].min_isr {
+            Event::AlterBrokerConfig {
                 broker: None,
                 key: MIN_ISR.to_owned(),
                 value: Some(value),
                 at,
-            },
-            false => Event::AlterConfig {
+            }
+        } else {
+            Event::AlterConfig {
                 topic,
                 key: MIN_ISR.to_owned(),
                 value,
                 at,
-            },
+            }
         });
     }
 

@@ -68,9 +68,10 @@ fn card(frame: &Frame<'_>, id: BrokerId, broker: &Broker, row: Row, items: &mut 
     let rect = layout.card(row);
     let epoch = broker.replica.leader_epoch;
     let leads = broker.leading().is_some();
-    match broker.is_up() {
-        true => shapes.framed(rect, 10, Tone::Card, Tone::Line, ""),
-        false => shapes.framed(rect, 10, Tone::None, Tone::Edge, "stroke-dasharray='3 4'"),
+    if broker.is_up() {
+        shapes.framed(rect, 10, Tone::Card, Tone::Line, "")
+    } else {
+        shapes.framed(rect, 10, Tone::None, Tone::Edge, "stroke-dasharray='3 4'")
     };
     if leads {
         let (right, straight) = (layout.log_x - layout.pick(14, 5), row.height - 20);

@@ -31,9 +31,10 @@ impl Columns {
         let (start, end) = remote.fold((start, end), |(start, end), range| {
             (start.min(range.base.0), end.max(range.end.0))
         });
-        let start = match end <= count as u32 {
-            true => 0,
-            false => lost().fold(start, u32::min),
+        let start = if end <= count as u32 {
+            0
+        } else {
+            lost().fold(start, u32::min)
         };
         if end.saturating_sub(start) <= count as u32 {
             return Self((start..).take(count).map(|offset| offset..offset + 1).collect());

@@ -38,9 +38,10 @@ pub fn draw(frame: &Frame<'_>, items: &mut Items) {
             0 => control.has_majority || !is_of_zookeeper,
             servers => 2 * u32::from(frame.scene.servers_down) < servers,
         };
-        let state = match has_majority {
-            true => (say!("sessions", "세션"), Tone::Soft),
-            false => (say!("no majority", "과반수 없음"), Tone::Bad),
+        let state = if has_majority {
+            (say!("sessions", "세션"), Tone::Soft)
+        } else {
+            (say!("no majority", "과반수 없음"), Tone::Bad)
         };
         card(frame, "zookeeper", row, &verbatim("ZooKeeper"), &state, items);
     }

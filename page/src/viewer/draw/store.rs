@@ -10,9 +10,10 @@ pub fn draw(frame: &Frame<'_>, items: &mut Items) {
     let Some((row, store)) = frame.layout.store.zip(frame.scene.store.as_ref()) else {
         return;
     };
-    let (note, opacity) = match store.is_up {
-        true => ((say!("remote", "원격"), Tone::Soft), "1"),
-        false => ((say!("down", "장애"), Tone::Bad), ".45"),
+    let (note, opacity) = if store.is_up {
+        ((say!("remote", "원격"), Tone::Soft), "1")
+    } else {
+        ((say!("down", "장애"), Tone::Bad), ".45")
     };
     card(frame, "store", row, &say!("Store", "저장소"), &note, items);
     for (column, offsets) in frame.columns.0.iter().enumerate() {

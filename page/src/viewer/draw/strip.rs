@@ -175,9 +175,10 @@ fn marks(frame: &Frame<'_>, now_x: i32, shapes: &mut Svg) {
     for position in (first..=to).step_by(usize::try_from(distance).unwrap_or(usize::MAX)) {
         let x = x_of(frame, position);
         if (x - now_x).abs() > 48 && x < frame.layout.width - 20 {
-            let text = match frame.footage.has_clock() {
-                true => tick(position - frame.axis.origin, distance),
-                false => position.to_string(),
+            let text = if frame.footage.has_clock() {
+                tick(position - frame.axis.origin, distance)
+            } else {
+                position.to_string()
             };
             shapes.text(x, 54, text, Font::new(11, Tone::Soft).centred());
         }

@@ -13,9 +13,10 @@ pub fn draw(frame: &Frame<'_>, items: &mut Items) {
     let Some(row) = layout.versions.filter(|_| !values.is_empty()) else {
         return;
     };
-    let note = match frame.scene.control.has_zookeeper {
-        true => say!("migration", "마이그레이션"),
-        false => say!("levels", "기능 레벨"),
+    let note = if frame.scene.control.has_zookeeper {
+        say!("migration", "마이그레이션")
+    } else {
+        say!("levels", "기능 레벨")
     };
     let name = say!("Cluster", "클러스터");
     card(frame, "cluster", row, &name, &(note, Tone::Soft), items);

@@ -90,9 +90,12 @@ fn tracks(pairs: &[[Row; 2]]) -> Vec<i32> {
 /// Returns the height at which one side of a pair meets its row. The order keeps the ways of a row from crossing there.
 fn end_y(pairs: &[[Row; 2]], tracks: &[i32], at: usize, side: usize) -> i32 {
     let row = pairs[at][side];
-    let rank = |at: usize, side: usize| match pairs[at][1 - side].top < row.top {
-        true => (0, tracks[at]),
-        false => (1, -tracks[at]),
+    let rank = |at: usize, side: usize| {
+        if pairs[at][1 - side].top < row.top {
+            (0, tracks[at])
+        } else {
+            (1, -tracks[at])
+        }
     };
     let all = (0..pairs.len()).flat_map(|other| [(other, 0), (other, 1)]);
     let ends: Vec<(usize, usize)> = all.filter(|(other, side)| pairs[*other][*side] == row).collect();

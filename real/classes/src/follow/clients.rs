@@ -37,9 +37,10 @@ impl Mapping<'_, '_> {
                             .messages(Node::Client(client), Node::Broker(id), Lane::Client),
                         records[0],
                     );
-                let stages = match is_last {
-                    true => [CallStage::Request, CallStage::Late],
-                    false => [CallStage::Late, CallStage::Request],
+                let stages = if is_last {
+                    [CallStage::Request, CallStage::Late]
+                } else {
+                    [CallStage::Late, CallStage::Request]
                 };
                 let call = stages
                     .into_iter()

@@ -162,9 +162,12 @@ fn replica(model: Model<'_>, kafka: &Cluster, id: BrokerId, partition: Partition
     let of_kafka = kafka
         .replica(id, partition)
         .map(|own| View::of_kafka(own, kafka, id, partition));
-    let [of_model, of_kafka] = [of_model, of_kafka].map(|view| match kafka.broker(id).disks.has_had_fault {
-        true => view.map(View::without_epochs_below_start),
-        false => view,
+    let [of_model, of_kafka] = [of_model, of_kafka].map(|view| {
+        if kafka.broker(id).disks.has_had_fault {
+            view.map(View::without_epochs_below_start)
+        } else {
+            view
+        }
     });
     if of_model == of_kafka {
         return Vec::new();

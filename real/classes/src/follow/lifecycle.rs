@@ -122,9 +122,10 @@ impl Mapping<'_, '_> {
         let broker = self.kafka.cluster().broker(id);
         // All batches from before the start of the process count as one.
         let first = broker.backlog.max(broker.applied + 1);
-        let batches = match end == self.kafka.cluster().batches {
-            true => Batches::All,
-            false => Batches::Next((end + 1).saturating_sub(first)),
+        let batches = if end == self.kafka.cluster().batches {
+            Batches::All
+        } else {
+            Batches::Next((end + 1).saturating_sub(first))
         };
         if end >= first {
             self.kafka.take(&Action::Metadata(id, batches));

@@ -297,9 +297,10 @@ fn lag_cost(cluster: &Cluster, leader: BrokerId, partition: Partition, id: Broke
     let is_kept_away = !own.is_up() || own.is_paused || is_cut(cluster, Node::Broker(id), Node::Broker(leader));
     // The time of this follower is up already, and only the periodic check is missing.
     let is_overdue = !follower.was_caught_up && follower.end.is_some();
-    Some(match is_kept_away || is_overdue {
-        true => Cost::Free,
-        false => Cost::Fault(Fault::Expiry),
+    Some(if is_kept_away || is_overdue {
+        Cost::Free
+    } else {
+        Cost::Fault(Fault::Expiry)
     })
 }
 

@@ -97,9 +97,10 @@ pub(super) fn run(
             break;
         }
     }
-    match random.below(100) < SETTLE_PERCENT {
-        true => end(run, notes, Ending::Settled),
-        false => end(run, notes, Ending::AsItIs),
+    if random.below(100) < SETTLE_PERCENT {
+        end(run, notes, Ending::Settled)
+    } else {
+        end(run, notes, Ending::AsItIs)
     }
 }
 
@@ -135,9 +136,10 @@ fn repeat<'r>(setup: &'r Setup, harness: &'r mut Harness, prefix: &Prefix) -> Re
     for action in &earlier.actions[..mark.actions] {
         run.take(action)?;
     }
-    match mark.actions == 0 || run.history().digest == mark.digest {
-        true => Ok(run),
-        false => Err(Error::NotDeterministic),
+    if mark.actions == 0 || run.history().digest == mark.digest {
+        Ok(run)
+    } else {
+        Err(Error::NotDeterministic)
     }
 }
 

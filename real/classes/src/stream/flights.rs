@@ -153,9 +153,10 @@ impl<'r> Flights<'r> {
     /// Returns `None` for a message that is only about other partitions.
     fn of_call(&self, step: ObservedStep<'_>, call: &Call) -> Option<Message> {
         let (link, is_response) = (call.link, call.stage == CallStage::Response);
-        let (content, from, to) = match is_response {
-            true => (&call.response, link.to, link.from),
-            false => (&call.request, link.from, link.to),
+        let (content, from, to) = if is_response {
+            (&call.response, link.to, link.from)
+        } else {
+            (&call.request, link.from, link.to)
         };
         let part = content.partitions.iter().find(|part| part.partition == self.partition);
         let is_of_other_client = matches!(link.from, Node::Client(id) if self.config.target(id) != self.partition);

@@ -35,9 +35,10 @@ impl<'a> Run<'a, '_, '_> {
             return Ok(());
         }
         if let Some(node) = self.formatted_again(command) {
-            let already = match command.words.has("--ignore-formatted") {
-                true => AlreadyFormatted::Ignore,
-                false => AlreadyFormatted::Refuse,
+            let already = if command.words.has("--ignore-formatted") {
+                AlreadyFormatted::Ignore
+            } else {
+                AlreadyFormatted::Refuse
             };
             let mut output = self.cluster.format_again(node, already)?;
             // The recorder keeps only the lines about directories.
@@ -46,9 +47,10 @@ impl<'a> Run<'a, '_, '_> {
             self.compare_command(block.line, command, Some(Reply::Tool(output)));
             return Ok(());
         }
-        let call = match self.is_about_disks {
-            true => request::call(&self.completed(command), &self.recording.head),
-            false => request::call(command, &self.recording.head),
+        let call = if self.is_about_disks {
+            request::call(&self.completed(command), &self.recording.head)
+        } else {
+            request::call(command, &self.recording.head)
         };
         let call = call.map_err(NotModelled)?;
         if call.tool.is_admin() {

@@ -286,9 +286,10 @@ impl Blueprint {
             }
         }
         let timeouts = Timeouts {
-            timeout: match self.config().has_quorum() {
-                true => COMMIT_TIMEOUT,
-                false => Span::ZERO,
+            timeout: if self.config().has_quorum() {
+                COMMIT_TIMEOUT
+            } else {
+                Span::ZERO
             },
             retry: None,
             settings: SettingsWait::Committed,

@@ -30,9 +30,10 @@ impl RecordedCluster<'_, '_> {
         };
         let blueprint = &self.guide().blueprint;
         if let Some(partition) = produce.named_partition().and_then(|name| blueprint.partition(&name)) {
-            let leader = match leaders_differ(self.world(), blueprint, partition) {
-                true => self.guide_mut().delays.hints.leader_in_metadata(line),
-                false => None,
+            let leader = if leaders_differ(self.world(), blueprint, partition) {
+                self.guide_mut().delays.hints.leader_in_metadata(line)
+            } else {
+                None
             };
             self.guide_mut().asking = Some(Asking { partition, leader });
         }
@@ -46,9 +47,10 @@ impl RecordedCluster<'_, '_> {
         let world = self.world();
         let is_frozen = |id: BrokerId| life(world, id).timers.is_frozen();
         let has_suspended_broker = self.guide().blueprint.config().broker_ids().any(is_frozen);
-        let outcome = match has_suspended_broker {
-            true => self.guide_mut().delays.hints.tool_outcome(line),
-            false => None,
+        let outcome = if has_suspended_broker {
+            self.guide_mut().delays.hints.tool_outcome(line)
+        } else {
+            None
         };
         match outcome {
             None | Some(ToolOutcome::Completed) => self.start_tool(ToolRequest {

@@ -15,11 +15,12 @@ impl RecordedCluster<'_, '_> {
     fn events(&self, change: ProcessChange, processes: &[Process]) -> Result<Vec<Event>, NotModelled> {
         let command = ProcessCommand::Change(change, processes.to_vec(), Vec::new());
         let events = events_of(self.world(), &command);
-        match events.len() == processes.len() {
-            true => Ok(events),
-            false => Err(NotModelled(format!(
+        if events.len() == processes.len() {
+            Ok(events)
+        } else {
+            Err(NotModelled(format!(
                 "`{command}` is not modelled for a process that is no broker"
-            ))),
+            )))
         }
     }
 

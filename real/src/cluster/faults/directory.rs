@@ -134,9 +134,10 @@ fn copy(from: &Path, to: &Path) -> io::Result<()> {
     for entry in entries {
         let entry = entry?;
         let (source, target) = (entry.path(), to.join(entry.file_name()));
-        let copied = match source.is_dir() {
-            true => copy(&source, &target),
-            false => fs::copy(&source, &target).map(drop),
+        let copied = if source.is_dir() {
+            copy(&source, &target)
+        } else {
+            fs::copy(&source, &target).map(drop)
         };
         // A running broker renames its temporary files.
         if source.exists() {

@@ -75,9 +75,10 @@ impl Shared {
                 Some(_) | None => return true,
             };
             orders.push(json!({"op": "forward", "id": id, "is_request": is_request, "bytes": text_of(frame)}));
-            match is_request {
-                true => state.note_passed(id),
-                false => state.set(id, Stage::Idle),
+            if is_request {
+                state.note_passed(id);
+            } else {
+                state.set(id, Stage::Idle);
             }
             *held = None;
             true

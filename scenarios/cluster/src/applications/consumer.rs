@@ -120,9 +120,10 @@ impl Host for ConsumerHost<'_, '_> {
             .context
             .choices_mut()
             .member_rank(&settings.group, &settings.client);
-        match settings.protocol == Protocol::Classic && !is_upgraded {
-            true => uuid(number, rank),
-            false => base64(number, rank.unwrap_or(number)),
+        if settings.protocol == Protocol::Classic && !is_upgraded {
+            uuid(number, rank)
+        } else {
+            base64(number, rank.unwrap_or(number))
         }
     }
 

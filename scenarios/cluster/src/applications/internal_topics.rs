@@ -32,11 +32,12 @@ pub(crate) fn create_offsets_topic(context: &mut dyn ApplicationContext<'_>) -> 
     if context.choices().setup().is_some() {
         growth::find_or_add_producer(context, COORDINATOR, false)?;
     }
-    match lacks_brokers(context, GROUP_OFFSETS, "offsets.topic.replication.factor")
+    if lacks_brokers(context, GROUP_OFFSETS, "offsets.topic.replication.factor")
         || create_internal(context, GROUP_OFFSETS, &OFFSETS_SETTINGS)
     {
-        true => Ok(()),
-        false => Err(NotModelled("this cluster has no consumer groups".to_owned())),
+        Ok(())
+    } else {
+        Err(NotModelled("this cluster has no consumer groups".to_owned()))
     }
 }
 

@@ -240,9 +240,10 @@ pub(crate) fn sleep(context: &mut dyn JobContext<'_>, span: Span) -> ToolOutput 
 /// Lets all jobs print their new records, and ends those that are done.
 fn advance_jobs(context: &mut dyn JobContext<'_>) {
     for (number, mut job) in std::mem::take(&mut context.jobs_mut().running) {
-        match advance_job(context, &number.to_string(), &mut job) {
-            true => context.jobs_mut().ended.push((number, job.output)),
-            false => drop(context.jobs_mut().running.insert(number, job)),
+        if advance_job(context, &number.to_string(), &mut job) {
+            context.jobs_mut().ended.push((number, job.output));
+        } else {
+            context.jobs_mut().running.insert(number, job);
         }
     }
 }
@@ -265,12 +266,13 @@ fn advance_job(context: &mut dyn ApplicationContext<'_>, name: &str, job: &mut J
     let is_member = matches!(job.source, Source::Group(_));
     let failure = context.applications().failure_of(name).filter(|_| is_member);
     let corruption = corruption.filter(|_| job.left() > 0);
-    let error = failure
-        .or(corruption.as_deref())
-        .map(|error| match is_kcat && !is_member {
-            true => format!("% ERROR: {error}"),
-            false => format!("ERROR Error processing message, terminating consumer process: {error}"),
-        });
+    let error = failure.or(corruption.as_deref()).map(|error| {
+        if is_kcat && !is_member {
+            format!("% ERROR: {error}")
+        } else {
+            format!("ERROR Error processing message, terminating consumer process: {error}")
+        }
+    });
     let is_late = job
         .timeout
         .is_some_and(|timeout| context.now() >= job.last_record + timeout);
@@ -427,9 +429,10 @@ pub(crate) fn signal(context: &mut dyn JobContext<'_>, name: &str, change: Consu
             }
         }
     }
-    match context.client_runtime().change_consumer(name, change) || number.is_some() {
-        true => ToolOutput::default(),
-        false => ToolOutput::failure(Vec::new(), vec![format!("kill: %{name}: no such job")]),
+    if context.client_runtime().change_consumer(name, change) || number.is_some() {
+        ToolOutput::default()
+    } else {
+        ToolOutput::failure(Vec::new(), vec![format!("kill: %{name}: no such job")])
     }
 }
 

@@ -381,8 +381,9 @@ pub(crate) fn produce_batches(
     let client = produce.client.as_deref().unwrap_or(FRESH);
     let failed = results.iter().filter(|result| !matches!(result, ProduceResult::At(..)));
     let errors: Vec<String> = failed.map(|result| format!("{client}: {result}")).collect();
-    Ok(match errors.is_empty() {
-        true => ToolOutput::default(),
-        false => ToolOutput::failure(Vec::new(), errors),
+    Ok(if errors.is_empty() {
+        ToolOutput::default()
+    } else {
+        ToolOutput::failure(Vec::new(), errors)
     })
 }

@@ -98,10 +98,13 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
             }) => clients::join_group(self, name, topics, properties)?,
             Command::Client(ClientCommand::Change(change, name)) => clients::signal(self, name, *change),
             Command::Client(ClientCommand::Jobs) => clients::list_jobs(self),
-            Command::Client(ClientCommand::Poll(name, count)) => match self.limit_consumer(name, *count) {
-                true => ToolOutput::default(),
-                false => return Err(NotModelled(format!("no consumer is called {name}")).into()),
-            },
+            Command::Client(ClientCommand::Poll(name, count)) => {
+                if self.limit_consumer(name, *count) {
+                    ToolOutput::default()
+                } else {
+                    return Err(NotModelled(format!("no consumer is called {name}")).into());
+                }
+            }
             Command::Client(ClientCommand::Begin(client)) => {
                 let answer = self.begin_transaction(client);
                 transaction_output(self, client, answer)

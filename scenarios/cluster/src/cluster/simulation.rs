@@ -70,14 +70,13 @@ impl<'c, G: Choices<'c> + Observer<'c>> Simulation<'c, G> {
         let timed = &mut self.core.timed;
         let batch_bytes = |batch: &Batch| self.core.records.batch_bytes(batch);
         let (fetchers, sizes) = (&mut self.fetchers, self.core.settings.sizes(&batch_bytes));
-        let action = match has_sizes {
-            true => {
-                (self.guide).advance_admitted(timed, limit, &mut |timed, action| match self.hanging.delay(action) {
-                    Some(span) => Admission::After(span),
-                    None => fetchers.admit(timed, sizes, action),
-                })
-            }
-            false => self.guide.advance(timed, limit),
+        let action = if has_sizes {
+            (self.guide).advance_admitted(timed, limit, &mut |timed, action| match self.hanging.delay(action) {
+                Some(span) => Admission::After(span),
+                None => fetchers.admit(timed, sizes, action),
+            })
+        } else {
+            self.guide.advance(timed, limit)
         }?;
         self.after_step(coordinators, &action);
         Some(action)

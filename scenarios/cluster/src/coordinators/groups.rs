@@ -176,9 +176,10 @@ fn has_batch(world: &World<'_>, (id, home): Place, batch: &Unconfirmed) -> bool 
 fn summary(name: &str, membership: &Membership) -> Option<String> {
     let members = membership.members().into_iter().map(|(_, client, partitions)| {
         let partitions: Vec<String> = partitions.iter().map(ToString::to_string).collect();
-        match partitions.is_empty() {
-            true => format!("{} nothing", client.id),
-            false => format!("{} {}", client.id, partitions.join(",")),
+        if partitions.is_empty() {
+            format!("{} nothing", client.id)
+        } else {
+            format!("{} {}", client.id, partitions.join(","))
         }
     });
     let members = match membership.phase()? {

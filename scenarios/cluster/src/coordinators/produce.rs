@@ -138,9 +138,12 @@ impl Coordinators {
             return Some(self.append_external(context, place, batch.record));
         }
         let known = core.producers(place).entry(batch.producer.id);
-        let admitted = check_leader(core.world(), place).and_then(|()| match has_record(core, place, batch.record) {
-            true => Ok(()),
-            false => known.check_record(batch.producer.epoch).map_err(producers::code),
+        let admitted = check_leader(core.world(), place).and_then(|()| {
+            if has_record(core, place, batch.record) {
+                Ok(())
+            } else {
+                known.check_record(batch.producer.epoch).map_err(producers::code)
+            }
         });
         if admitted.is_ok() {
             let offset = self.append_once(context, place, batch.record);

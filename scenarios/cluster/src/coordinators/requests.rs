@@ -438,9 +438,10 @@ impl Requests {
         } else {
             now + latency(context, link(request))
         };
-        request.stage = match has_ended(context.world(), broker) {
-            true => Stage::Responded(arrival, Reply::Missing),
-            false => Stage::Sent(arrival),
+        request.stage = if has_ended(context.world(), broker) {
+            Stage::Responded(arrival, Reply::Missing)
+        } else {
+            Stage::Sent(arrival)
         };
     }
 

@@ -84,9 +84,10 @@ impl LogManager<'_, '_> {
         let source = self.files.replicas.get(&(leader, follower.1));
         let left = |batch: &Batch| Some((Written::of(batch), source?.compacted(batch)?.cloned()));
         let sent: Compacted = batches.iter().filter_map(left).collect();
-        match sent.is_empty() {
-            true => self.files.sent.remove(&follower),
-            false => self.files.sent.insert(follower, sent),
+        if sent.is_empty() {
+            self.files.sent.remove(&follower)
+        } else {
+            self.files.sent.insert(follower, sent)
         };
     }
 

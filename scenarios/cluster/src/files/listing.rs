@@ -154,9 +154,10 @@ impl LogManager<'_, '_> {
             Some(own) => own.marker,
             None => life.clean_marker.filter(|_| !life.is_up()),
         }?;
-        Some(match self.core.settings.version() >= (3, 7) {
-            true => format!(r#"{{"version":0,"brokerEpoch":{}}}"#, epoch.0),
-            false => String::new(),
+        Some(if self.core.settings.version() >= (3, 7) {
+            format!(r#"{{"version":0,"brokerEpoch":{}}}"#, epoch.0)
+        } else {
+            String::new()
         })
     }
 

@@ -65,9 +65,10 @@ impl Replica {
             .is_some_and(|last| last.end > start);
         let is_same = |at: usize| batches.get(at).map(Written::of) == Some(self.written[at]);
         let count = self.written.len();
-        let same = match count > 0 && is_same(count - 1) {
-            true => count,
-            false => (0..count).take_while(|at| is_same(*at)).count(),
+        let same = if count > 0 && is_same(count - 1) {
+            count
+        } else {
+            (0..count).take_while(|at| is_same(*at)).count()
         };
         let same_end = batches[..same].last().map_or(start, Batch::end);
         self.written.truncate(same);

@@ -205,9 +205,10 @@ fn about(node: Node, fact: &Fact) -> About {
 fn names(values: &Values, list: &[RecordId]) -> String {
     let name = |record: &RecordId| values.get(record).cloned().unwrap_or_else(|| record.to_string());
     let names: Vec<String> = list.iter().take(NAMES_MAX).map(name).collect();
-    match list.len() > NAMES_MAX {
-        true => format!("{}, ... ({} records)", names.join(", "), list.len()),
-        false => names.join(", "),
+    if list.len() > NAMES_MAX {
+        format!("{}, ... ({} records)", names.join(", "), list.len())
+    } else {
+        names.join(", ")
     }
 }
 
@@ -315,9 +316,10 @@ fn of_disk(values: &Values, who: &str, fact: &DiskFact) -> String {
         DiskEffect::Overlapped => "appends offsets that it already has".to_owned(),
     };
     let records: Vec<RecordId> = fact.records.iter().map(|stored| stored.record).collect();
-    match records.is_empty() {
-        true => format!("{who} {what}"),
-        false => format!("{who} {what}: this affects {}", names(values, &records)),
+    if records.is_empty() {
+        format!("{who} {what}")
+    } else {
+        format!("{who} {what}: this affects {}", names(values, &records))
     }
 }
 

@@ -33,9 +33,10 @@ impl<'c> Journal<'c, '_> {
             now.retain(|property| applied.iter().all(|known| known.name != property.name));
             built.properties.extend(now);
         }
-        match applied.is_some() || has_other_instances {
-            true => (self.watch, self.checked) = (built.watch(&timed.world), Checked::default()),
-            false => self.watch.grow(&timed.world),
+        if applied.is_some() || has_other_instances {
+            (self.watch, self.checked) = (built.watch(&timed.world), Checked::default());
+        } else {
+            self.watch.grow(&timed.world);
         }
         Ok(())
     }

@@ -45,9 +45,10 @@ impl Journal<'_, '_> {
 
     /// Inserts the line of the current event. It belongs to the first step after the bookmark, if the event was possible.
     pub(crate) fn insert_event_line(&mut self, at: Bookmark, sentence: String, was_possible: bool) {
-        let (step, text) = match was_possible {
-            true => (at.step + 1, sentence),
-            false => (at.step, format!("{sentence}{NOT_POSSIBLE}")),
+        let (step, text) = if was_possible {
+            (at.step + 1, sentence)
+        } else {
+            (at.step, format!("{sentence}{NOT_POSSIBLE}"))
         };
         let line = Entry::Line {
             step,

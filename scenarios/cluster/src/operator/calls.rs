@@ -140,9 +140,10 @@ pub(crate) fn timeout_output(
     }
     let (call, waited) = if flags.describe && has_lost_zookeeper(context.world(), asked) {
         // The tool also asks the controller for reassignments, and prints that error first.
-        match context.choices_mut().finds_no_controller(request.line) {
-            true => (AdminCall::ListPartitionReassignments, TimeoutPhase::ForNode),
-            false => (AdminCall::DescribeConfigs, sent),
+        if context.choices_mut().finds_no_controller(request.line) {
+            (AdminCall::ListPartitionReassignments, TimeoutPhase::ForNode)
+        } else {
+            (AdminCall::DescribeConfigs, sent)
         }
     } else if has_controller(context.world()) {
         return None;

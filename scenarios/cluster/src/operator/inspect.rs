@@ -160,9 +160,12 @@ pub(crate) fn znode_data(core: &Core<'_>, tree: &ZooKeeper, path: &[&str]) -> Re
         .map_or(-1, |epoch| i64::from(epoch.0));
     // Differs from Kafka: the timestamp in ZooKeeper's node `/controller` is the start of the cluster. In Kafka it is
     // the time of the election.
-    let controller = |id: BrokerId| match core.settings.version() >= (3, 4) {
-        true => format!(r#"{{"version":2,"brokerid":{id},"timestamp":"{TIME}","kraftControllerEpoch":{claim}}}"#),
-        false => format!(r#"{{"version":1,"brokerid":{id},"timestamp":"{TIME}"}}"#),
+    let controller = |id: BrokerId| {
+        if core.settings.version() >= (3, 4) {
+            format!(r#"{{"version":2,"brokerid":{id},"timestamp":"{TIME}","kraftControllerEpoch":{claim}}}"#)
+        } else {
+            format!(r#"{{"version":1,"brokerid":{id},"timestamp":"{TIME}"}}"#)
+        }
     };
     Ok(match path {
         ["controller"] => tree.controller.map(controller),

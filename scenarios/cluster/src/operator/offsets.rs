@@ -126,9 +126,10 @@ pub(super) fn reset_offsets(
             return Err(NoOutput::Unanswered);
         }
     }
-    output.stdout.extend(match flags.export {
-        true => text::export(context.settings().release(), &new, flags.group.len() == 1),
-        false => text::reset(context.settings().release(), &new),
+    output.stdout.extend(if flags.export {
+        text::export(context.settings().release(), &new, flags.group.len() == 1)
+    } else {
+        text::reset(context.settings().release(), &new)
     });
     Ok(output)
 }
@@ -210,9 +211,10 @@ fn check_partitions(core: &Core<'_>, partitions: &[TopicPartition]) -> Result<()
         state.is_some_and(|state| state.leader.is_none())
     };
     let leaderless: Vec<_> = known.into_iter().filter(is_leaderless).collect();
-    match leaderless.is_empty() || core.settings.version() < (4, 2) {
-        true => Ok(()),
-        false => Err(ResetOffsetsError::Leaderless(leaderless)),
+    if leaderless.is_empty() || core.settings.version() < (4, 2) {
+        Ok(())
+    } else {
+        Err(ResetOffsetsError::Leaderless(leaderless))
     }
 }
 

@@ -49,9 +49,10 @@ pub(crate) fn run_storage(
     {
         return Ok(ToolOutput::failure(Vec::new(), vec![refusal.to_owned()]));
     }
-    let already = match flags.ignore_formatted {
-        true => AlreadyFormatted::Ignore,
-        false => AlreadyFormatted::Refuse,
+    let already = if flags.ignore_formatted {
+        AlreadyFormatted::Ignore
+    } else {
+        AlreadyFormatted::Refuse
     };
     let directories = format_emptied(context, flags.node, already).unwrap_or_else(|| vec![format_only(context, flags)]);
     let is_newer = super::upgrade::is_newer_than_tools(context);
@@ -105,11 +106,12 @@ fn format_only(context: &mut dyn OperatorContext<'_>, flags: &Format) -> LogDire
     if flags.standalone || flags.initial_controllers.is_some() {
         directory.kind = DirectoryKind::DynamicVoter;
     }
-    match context.format_disk(flags.node) {
-        true => context
+    if context.format_disk(flags.node) {
+        context
             .observer_mut()
-            .on_disk_formatted(flags.node, flags.cluster_id.as_deref().unwrap_or(CLUSTER_ID)),
-        false => directory.state = DirectoryState::Formatted,
+            .on_disk_formatted(flags.node, flags.cluster_id.as_deref().unwrap_or(CLUSTER_ID));
+    } else {
+        directory.state = DirectoryState::Formatted;
     }
     directory
 }

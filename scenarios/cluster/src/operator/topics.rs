@@ -269,9 +269,10 @@ fn describe_topics(context: &mut dyn Context<'_>, flags: &Topics, line: usize, a
 /// `--list` and `--describe` with `--zookeeper`.
 pub(crate) fn read_topics_from_zookeeper(core: &Core<'_>, flags: &Topics, asked: BrokerId) -> ToolOutput {
     let view = broker_view(core, asked, asked).with_committed_metadata();
-    match flags.list {
-        true => list_view(core, flags, view),
-        false => describe_view(core, flags, view),
+    if flags.list {
+        list_view(core, flags, view)
+    } else {
+        describe_view(core, flags, view)
     }
 }
 

@@ -157,11 +157,11 @@ fn producers_of(core: &Core<'_>, partition: &TopicPartition) -> Vec<ProducerStat
 
 /// Returns the producers with an open transaction or a recent record (KIP-854). Kafka: `ProducerStateManager.removeExpiredProducers`.
 fn unexpired_producers(core: &Core<'_>, partition: &TopicPartition) -> Vec<ProducerState> {
-    let expiration = match core.settings.version() >= (3, 4) {
-        true => core
-            .settings
-            .millis("producer.id.expiration.ms", Span::from_s(24 * 3_600)),
-        false => core.settings.transaction_config().expiration,
+    let expiration = if core.settings.version() >= (3, 4) {
+        core.settings
+            .millis("producer.id.expiration.ms", Span::from_s(24 * 3_600))
+    } else {
+        core.settings.transaction_config().expiration
     };
     let oldest = millis(core.now()) - millis(Instant::ZERO + expiration);
     let mut producers = producers_of(core, partition);

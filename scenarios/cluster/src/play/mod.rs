@@ -413,9 +413,12 @@ fn bounds(built: &ClusterSetup, scenario: &Scenario, options: &Options, after_vi
     let of_scenario = scenario.bounds.steps.and_then(|steps| usize::try_from(steps).ok());
     let steps = steps.or(of_scenario);
     Bounds {
-        steps: steps.unwrap_or_else(|| match scenario.meanwhile.is_empty() {
-            true => steps_max(built),
-            false => 3 * steps_max(built),
+        steps: steps.unwrap_or_else(|| {
+            if scenario.meanwhile.is_empty() {
+                steps_max(built)
+            } else {
+                3 * steps_max(built)
+            }
         }),
         ends_as: match steps {
             Some(_) => Ended::Bound,

@@ -71,11 +71,12 @@ pub(super) fn perform_steps(context: &mut dyn Driver<'_>, steps: &[DiskStep]) ->
 }
 
 fn check_broker(world: &World<'_>, id: BrokerId) -> Result<(), NotModelled> {
-    match world.config().broker_ids().any(|own| own == id) {
-        true => Ok(()),
-        false => refuse(format!(
+    if world.config().broker_ids().any(|own| own == id) {
+        Ok(())
+    } else {
+        refuse(format!(
             "node {id} is no broker, and the files of a controller are not modelled"
-        )),
+        ))
     }
 }
 

@@ -245,9 +245,10 @@ fn server_event(world: &World<'_>, change: ProcessChange, number: u32) -> Option
     }
     if world.config().ensemble.is_none() {
         let down = tree(world)?.servers_down;
-        return Some(match starts {
-            true => Event::StartServer(down.saturating_sub(1)),
-            false => Event::KillServer(down + 1),
+        return Some(if starts {
+            Event::StartServer(down.saturating_sub(1))
+        } else {
+            Event::KillServer(down + 1)
         });
     }
     let servers = world

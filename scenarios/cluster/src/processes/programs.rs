@@ -63,9 +63,10 @@ pub(super) fn run_program(
     if let (Operation::Restore(_), Some(id)) = (command.operation, command.paths.first().and_then(|path| path.broker)) {
         context.processes_mut().format(id);
     }
-    Ok(match errors.is_empty() {
-        true => ToolOutput::default(),
-        false => ToolOutput::failure(Vec::new(), errors),
+    Ok(if errors.is_empty() {
+        ToolOutput::default()
+    } else {
+        ToolOutput::failure(Vec::new(), errors)
     })
 }
 

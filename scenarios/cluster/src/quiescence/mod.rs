@@ -55,9 +55,10 @@ impl Quiescence {
         let Some(detector) = &mut self.detector else {
             return;
         };
-        match is_background {
-            true => detector.note_background(timed),
-            false => detector.note(timed),
+        if is_background {
+            detector.note_background(timed);
+        } else {
+            detector.note(timed);
         }
         // The session of a broker that has shut down expires without an effect. If it has one, other actions follow.
         let is_idle = is_background || matches!(action, Action::Fire(_, Timer::Session(_)));

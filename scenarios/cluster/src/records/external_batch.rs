@@ -90,9 +90,10 @@ impl ExternalBatch {
                 // Sequence numbers begin at 0 again after the greatest one.
                 last: producer.sequence.wrapping_add(self.count.cast_signed() - 1) & i32::MAX,
             },
-            kind: match producer.is_transactional {
-                true => BatchKind::Transactional,
-                false => BatchKind::Idempotent,
+            kind: if producer.is_transactional {
+                BatchKind::Transactional
+            } else {
+                BatchKind::Idempotent
             },
             timestamp: producer.timestamp,
         })

@@ -232,9 +232,10 @@ impl Records {
 
     /// Returns the size of a batch in a file, where a marker has a fixed one.
     pub(crate) fn stored_bytes(&self, batch: &Batch) -> u64 {
-        match batch.records.first().is_some_and(|first| self.is_marker(*first)) {
-            true => self.stored(batch, 0).bytes(),
-            false => self.batch_bytes(batch),
+        if batch.records.first().is_some_and(|first| self.is_marker(*first)) {
+            self.stored(batch, 0).bytes()
+        } else {
+            self.batch_bytes(batch)
         }
     }
 

@@ -186,11 +186,12 @@ impl ProducerStateManager {
             }
             return state.entry.add_marker(numbered.epoch, coordinator_epoch);
         }
-        match header.kind == BatchKind::Transactional {
-            true => state
+        if header.kind == BatchKind::Transactional {
+            state
                 .entry
-                .add_record(numbered.epoch, numbered.last, batch.base.0.into()),
-            false => (state.entry.epoch, state.entry.last_sequence) = (numbered.epoch, Some(numbered.last)),
+                .add_record(numbered.epoch, numbered.last, batch.base.0.into());
+        } else {
+            (state.entry.epoch, state.entry.last_sequence) = (numbered.epoch, Some(numbered.last));
         }
         self.open.extend(state.entry.begins);
         self.verifying.remove(&producer);

@@ -19,9 +19,10 @@ pub fn print(recorder: &Recorder, cluster: &Deployment<'_>, query: &LogQuery, no
     let recent = recorder.entries.iter().rev().take_while(|entry| entry.time >= since);
     for entry in recent.filter(|entry| entry.time <= until) {
         let is_of_server = matches!(entry.event, Event::Server(_));
-        let typed = match is_of_server {
-            true => query.server.as_ref(),
-            false => query.nodes.get(&entry.node),
+        let typed = if is_of_server {
+            query.server.as_ref()
+        } else {
+            query.nodes.get(&entry.node)
         };
         let takes_all = query.nodes.is_empty() && query.server.is_none() && !is_of_server;
         let count = counts.entry((!is_of_server).then_some(entry.node)).or_default();

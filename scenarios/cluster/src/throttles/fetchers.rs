@@ -254,9 +254,10 @@ impl Fetchers {
         for (side, _) in quotas.into_iter().flatten() {
             self.charge(transfer, side, portion.bytes);
         }
-        match portion.batches == usual {
-            true => Admission::Now,
-            false => Admission::With(supplied::FETCH_BATCHES, portion.batches as u32),
+        if portion.batches == usual {
+            Admission::Now
+        } else {
+            Admission::With(supplied::FETCH_BATCHES, portion.batches as u32)
         }
     }
 
@@ -411,9 +412,10 @@ impl Fetchers {
                 rate.record(sizes.quota_windows(), 0, timed.now());
             }
             let has_records = matches!(&fetched.result, FetchResult::Records { batches, .. } if !batches.is_empty());
-            match has_records && exceeds_segment(Transfer { timed, sizes, route }, read, fetched.from) {
-                true => self.oversized.insert(route.place(Side::Follower)),
-                false => self.oversized.remove(&route.place(Side::Follower)),
+            if has_records && exceeds_segment(Transfer { timed, sizes, route }, read, fetched.from) {
+                self.oversized.insert(route.place(Side::Follower))
+            } else {
+                self.oversized.remove(&route.place(Side::Follower))
             };
         }
         if let Action::Deliver(Slot::Queue(Node::Broker(follower), Node::Broker(leader), Lane::Fetch(partition))) =
@@ -446,9 +448,10 @@ fn backlog<'w>(world: &'w World<'_>, route: Route, fetch: &Fetch) -> &'w [Batch]
     let log = log(world, route.leader, route.partition);
     let is_replica = matches!(&leader.role, Role::Leader(leading) if leading.peer(route.follower).is_some());
     let is_current = fetch.epoch.is_none_or(|epoch| epoch == leader.leader_epoch);
-    match is_replica && is_current && fetch.from >= log.start() {
-        true => in_one_segment(log, log.read_from(fetch.from)),
-        false => &[],
+    if is_replica && is_current && fetch.from >= log.start() {
+        in_one_segment(log, log.read_from(fetch.from))
+    } else {
+        &[]
     }
 }
 

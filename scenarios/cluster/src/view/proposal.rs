@@ -92,9 +92,10 @@ fn place(
     copies: usize,
     choose: Choose<'_>,
 ) -> Vec<Brokers> {
-    let algorithm = match edition.release() >= Release::V4_1 {
-        true => Algorithm::Striped,
-        false => Algorithm::Alternating,
+    let algorithm = if edition.release() >= Release::V4_1 {
+        Algorithm::Striped
+    } else {
+        Algorithm::Alternating
     };
     let rows = Placer {
         algorithm,

@@ -220,8 +220,9 @@ fn check_size(config: &Config, further: u64) -> Result<(), Refusal> {
 
 /// Returns `flush.messages` of all topics. The first topic determines it.
 fn common_flush(config: &Config, of_new: Flush) -> Result<Flush, Refusal> {
-    match config.topics.is_empty() || config.flush == of_new {
-        true => Ok(of_new),
-        false => Err(refuse(FIELD, topics::MIXED_FLUSHES)),
+    if config.topics.is_empty() || config.flush == of_new {
+        Ok(of_new)
+    } else {
+        Err(refuse(FIELD, topics::MIXED_FLUSHES))
     }
 }

@@ -302,16 +302,15 @@ impl ClusterSetup {
     /// If the cluster has several partitions, the reason of a lost record names the one of the record.
     pub fn reason(&self, violation: &Violation, world: &World<'_>, values: &BTreeMap<RecordId, String>) -> String {
         let reason = &violation.failure.reason;
-        match self.client_properties.iter().any(|own| own.name == violation.property) {
-            true => reason.clone(),
-            false => {
-                let place = self.place_of(&violation.failure.about, world);
-                let place = place.filter(|_| self.config.partitions.len() > 1);
-                let reason = with_names(&self.config, values, reason);
-                match place.map(|place| self.config.partition_name(place)) {
-                    Some(name) if !reason.contains(&name) => format!("{reason} ({name})"),
-                    Some(_) | None => reason,
-                }
+        if self.client_properties.iter().any(|own| own.name == violation.property) {
+            reason.clone()
+        } else {
+            let place = self.place_of(&violation.failure.about, world);
+            let place = place.filter(|_| self.config.partitions.len() > 1);
+            let reason = with_names(&self.config, values, reason);
+            match place.map(|place| self.config.partition_name(place)) {
+                Some(name) if !reason.contains(&name) => format!("{reason} ({name})"),
+                Some(_) | None => reason,
             }
         }
     }

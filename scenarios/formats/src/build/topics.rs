@@ -396,9 +396,10 @@ fn named(scenario: &Scenario, topic: &Topic) -> BTreeMap<String, String> {
 pub(super) fn settings(scenario: &Scenario, topic: &Topic) -> TopicSettings {
     let mut settings = TopicSettings {
         min_isr: 1,
-        unclean: match scenario.is_unclean_by_default() {
-            true => UncleanElection::Allowed,
-            false => UncleanElection::Refused,
+        unclean: if scenario.is_unclean_by_default() {
+            UncleanElection::Allowed
+        } else {
+            UncleanElection::Refused
         },
     };
     for name in [MIN_ISR, UNCLEAN] {

@@ -22,9 +22,12 @@ use crate::scenario::schema::{Control, NodeId, Scenario};
 pub(super) fn releases(scenario: &Scenario) -> Result<Releases, Refusal> {
     let first = release_of(&scenario.preset);
     let own = switched(scenario, &scenario.preset, "preset")?;
-    let mut releases = Releases::new(first, |release| match release == first {
-        true => own,
-        false => switched(scenario, &release.preset(), "preset").expect("each preset has the same switches"),
+    let mut releases = Releases::new(first, |release| {
+        if release == first {
+            own
+        } else {
+            switched(scenario, &release.preset(), "preset").expect("each preset has the same switches")
+        }
     });
     let brokers = scenario.broker_presets.iter();
     releases.brokers = brokers

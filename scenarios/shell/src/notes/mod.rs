@@ -42,9 +42,10 @@ pub use typed::Lines;
 
 /// Returns the commands of a file: all lines of a script, or the code blocks of a Markdown file.
 pub fn commands(text: &str, is_markdown: bool) -> Vec<EnteredCommand> {
-    let format = match is_markdown {
-        true => NotesFormat::Markdown,
-        false => NotesFormat::Script,
+    let format = if is_markdown {
+        NotesFormat::Markdown
+    } else {
+        NotesFormat::Script
     };
     Notes::read(text, format).commands
 }

@@ -55,15 +55,14 @@ fn after_sign(line: &str) -> Option<&str> {
         _ => true,
     };
     let command = without_branch(rest);
-    let is_command = match rest.starts_with(' ') {
-        true => is_command(command) || (head.is_empty() && has_form_of_command(command)),
+    let is_command = if rest.starts_with(' ') {
+        is_command(command) || (head.is_empty() && has_form_of_command(command))
+    } else {
         // `$HOME/bin/kafka-topics.sh` begins with a variable, and `>echo` is a record.
-        false => {
-            let is_variable =
-                sign == '$' && rest.starts_with(|letter: char| letter.is_uppercase() || "{(".contains(letter));
-            let is_variable = is_variable || (sign == '$' && begins_with_variable(rest));
-            !is_variable && sign != '%' && acts_on_cluster(rest)
-        }
+        let is_variable =
+            sign == '$' && rest.starts_with(|letter: char| letter.is_uppercase() || "{(".contains(letter));
+        let is_variable = is_variable || (sign == '$' && begins_with_variable(rest));
+        !is_variable && sign != '%' && acts_on_cluster(rest)
     };
     (is_prompt && is_command).then_some(command)
 }

@@ -177,9 +177,10 @@ impl Reader {
             let unfinished = self.open.take();
             self.add(unfinished);
             // The comments of a block without commands belong to a file or an output.
-            match self.last.is_some_and(|last| last >= before) {
-                true => self.block += 1,
-                false => self.notes.commands.truncate(before),
+            if self.last.is_some_and(|last| last >= before) {
+                self.block += 1;
+            } else {
+                self.notes.commands.truncate(before);
             }
         }
         for command in self.notes.commands.iter_mut().filter(|command| command.reads_terminal) {
@@ -193,9 +194,10 @@ impl Reader {
         self.style = Style::of(block);
         self.open.is_batch = block.content == Content::Batch;
         (self.is_in_passage, self.is_below_command) = (false, false);
-        self.position = match block.is_behind_heading || self.position == Position::LaterSection {
-            true => Position::LaterSection,
-            false => Position::LaterBlock,
+        self.position = if block.is_behind_heading || self.position == Position::LaterSection {
+            Position::LaterSection
+        } else {
+            Position::LaterBlock
         };
         self.takes_plain_records = self.awaits_first_record()
             && !self.style.has_commands
@@ -210,9 +212,10 @@ impl Reader {
         if self.open.is_open() {
             // A prompt cannot stand inside a command: the one before it has a quote too many.
             let is_next = !self.open.is_in_document() && prompts::after_prompt(text).is_some();
-            let done = match is_next {
-                true => self.open.take(),
-                false => self.open.continue_with(text),
+            let done = if is_next {
+                self.open.take()
+            } else {
+                self.open.continue_with(text)
             };
             self.add(done);
             if !is_next {

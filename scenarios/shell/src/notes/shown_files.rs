@@ -57,9 +57,10 @@ fn shown_file<'t>(lines: &[&'t str], at: usize, searched: &mut usize) -> Option<
         return None;
     }
     let rest = &lines[at..lines.len().min(at + LINES_MAX)];
-    let count = match name.ends_with(".json") {
-        true => json_lines(rest)?,
-        false => properties_lines(rest)?,
+    let count = if name.ends_with(".json") {
+        json_lines(rest)?
+    } else {
+        properties_lines(rest)?
     };
     let path = lines[at + count..]
         .iter()

@@ -33,9 +33,12 @@ pub(crate) fn syntax(step: &Step<'_>) -> Result<Syntax, &'static str> {
     let words = script.split(" #").next().unwrap_or_default().split_whitespace();
     let (words, calls): (Vec<&str>, _) = (words.map(program_name).collect(), &step.effects.calls);
     // The other words of a tool are names of topics and groups.
-    let is_program = |name: &str| match calls.is_empty() || name.starts_with("--") {
-        true => words.contains(&name),
-        false => calls.iter().any(|call| call.words.program == name),
+    let is_program = |name: &str| {
+        if calls.is_empty() || name.starts_with("--") {
+            words.contains(&name)
+        } else {
+            calls.iter().any(|call| call.words.program == name)
+        }
     };
     if let Some((_, reason)) = NOT_REPEATABLE
         .iter()

@@ -106,9 +106,10 @@ impl Verification {
         let (counts, mut commands) = (self.counts(), self.commands());
         let needs_preset =
             commands.any(|(_, ending)| matches!(ending, Ending::Refused(why) if why.contains("--release")));
-        match counts.agree < counts.compared || needs_preset {
-            true => releases::others(scenario, self.actions),
-            false => Vec::new(),
+        if counts.agree < counts.compared || needs_preset {
+            releases::others(scenario, self.actions)
+        } else {
+            Vec::new()
         }
     }
 

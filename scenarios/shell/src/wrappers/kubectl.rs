@@ -53,9 +53,10 @@ pub(super) fn unwrap(args: &[String]) -> Option<Result<Wrapped, String>> {
 impl Script<'_> {
     /// Executes a command of `kubectl` that runs no other program.
     pub(super) fn kubectl(&mut self, args: &[String]) -> Flow<()> {
-        let switches = match args.iter().any(|word| word == "logs") {
-            true => format!("{SWITCHES} -f -p"),
-            false => SWITCHES.to_owned(),
+        let switches = if args.iter().any(|word| word == "logs") {
+            format!("{SWITCHES} -f -p")
+        } else {
+            SWITCHES.to_owned()
         };
         let mut options = Options::default();
         let (words, _) = options.read_all(args, &switches);
@@ -163,11 +164,12 @@ impl Script<'_> {
         let exists =
             |pod: &String| nodes.node(pod).is_some() && (!nodes.has_containers() || nodes.called(pod).is_some());
         let pods: Vec<String> = pods.take_while(exists).collect();
-        match pods.is_empty() {
-            true => Err(refused(format!(
+        if pods.is_empty() {
+            Err(refused(format!(
                 "no node of the cluster is called {set}-0: give the manifests with `--from`, or `--brokers 0,1,2`"
-            ))),
-            false => Ok(pods),
+            )))
+        } else {
+            Ok(pods)
         }
     }
 

@@ -54,9 +54,10 @@ impl Script<'_> {
         let words: Vec<&str> = unit.split(|letter: char| !letter.is_alphabetic()).collect();
         if words.iter().any(|word| ["zookeeper", "zk"].contains(word)) {
             let number = unit.trim_start_matches(|letter: char| !letter.is_ascii_digit());
-            return Some(Ok(match self.shell.nodes.has_containers() {
-                true => self.shell.nodes.name(Process::ZooKeeper(number.parse().unwrap_or(1))),
-                false => format!("zookeeper{number}"),
+            return Some(Ok(if self.shell.nodes.has_containers() {
+                self.shell.nodes.name(Process::ZooKeeper(number.parse().unwrap_or(1)))
+            } else {
+                format!("zookeeper{number}")
             }));
         }
         let is_node_word = |word: &&str| word.is_empty() || NODE_WORDS.split(' ').any(|known| known == *word);

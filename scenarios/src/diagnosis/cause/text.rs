@@ -120,18 +120,20 @@ impl Causes {
     /// Returns each cause with its label. Only a confirmed one is called a cause.
     fn labelled(&self) -> impl Iterator<Item = (&Cause, &'static str)> {
         let mut next = "cause";
-        self.found
-            .iter()
-            .map(move |cause| match self.unconfirmed.contains(&cause.rule) {
-                true => (cause, "maybe"),
-                false => (cause, std::mem::replace(&mut next, "also")),
-            })
+        self.found.iter().map(move |cause| {
+            if self.unconfirmed.contains(&cause.rule) {
+                (cause, "maybe")
+            } else {
+                (cause, std::mem::replace(&mut next, "also"))
+            }
+        })
     }
 
     fn without_single_rule(&self, words: &str) -> String {
-        match self.unconfirmed.is_empty() {
-            true => paragraph("cause", None, words),
-            false => paragraph("maybe", None, &format!("{words} {UNCONFIRMED}")),
+        if self.unconfirmed.is_empty() {
+            paragraph("cause", None, words)
+        } else {
+            paragraph("maybe", None, &format!("{words} {UNCONFIRMED}"))
         }
     }
 

@@ -81,9 +81,12 @@ impl Survey<'_> {
         if !(1..=PROPERTIES_MAX - others.len()).contains(&question.property_count()) {
             return None;
         }
-        let mut watch = |_| match (self.judge.is_stopped)() {
-            true => ControlFlow::Break(()),
-            false => ControlFlow::Continue(()),
+        let mut watch = |_| {
+            if (self.judge.is_stopped)() {
+                ControlFlow::Break(())
+            } else {
+                ControlFlow::Continue(())
+            }
         };
         let mut nothing = |_| {};
         let with_cycles = (!built.liveness.is_empty()).then_some(&mut nothing as &mut dyn FnMut(u128));

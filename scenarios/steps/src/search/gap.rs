@@ -125,9 +125,10 @@ impl Gap {
 
     /// Whether an action that may be inserted also must happen in the end.
     pub(super) fn is_duty(&self, candidate: &Candidate<Kafka>) -> bool {
-        match self.is_about_liveness() {
-            true => candidate.spends.is_none() && needs_nobody(&candidate.action),
-            false => !matches!(candidate.action, Action::Environment(_)),
+        if self.is_about_liveness() {
+            candidate.spends.is_none() && needs_nobody(&candidate.action)
+        } else {
+            !matches!(candidate.action, Action::Environment(_))
         }
     }
 
@@ -257,13 +258,14 @@ fn withheld(question: &Question<'_>, at: usize, writes_early: bool) -> Vec<Strin
         .take_while(|_| !clauses[at].needs.is_of_all_orders())
         .filter_map(|(at, it)| Some((at, it.writes.as_ref()?)))
         .collect();
-    let released = match clauses[at..end].iter().any(needs_a_record) {
-        true => clauses[..end]
+    let released = if clauses[at..end].iter().any(needs_a_record) {
+        clauses[..end]
             .iter()
             .filter(|it| needs_a_record(it))
             .count()
-            .min(SPARE_RECORDS_MAX),
-        false => 0,
+            .min(SPARE_RECORDS_MAX)
+    } else {
+        0
     };
     // A follower lags behind the next record of the lines. A spare one is needed if that record could not wait for its line.
     let can_wait = |(index, _): &&(usize, &String)| {

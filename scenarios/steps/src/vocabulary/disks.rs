@@ -31,9 +31,10 @@ pub(super) const SENTENCES: &[Sentence] = &[
                  when its process has ended.",
         meaning: |words| {
             let cut = if words.has("inside") { Cut::Inside } else { Cut::Before };
-            let entry = match words.has("indexed") {
-                true => IndexEntry::Beyond,
-                false => IndexEntry::Within,
+            let entry = if words.has("indexed") {
+                IndexEntry::Beyond
+            } else {
+                IndexEntry::Within
             };
             file(words, FileFault::Shorten(position(words), cut, entry))
         },
@@ -42,27 +43,36 @@ pub(super) const SENTENCES: &[Sentence] = &[
         template: "{broker} loses [index of] [its] ((first|middle|last) segment|segment at offset {offset})",
         example: "broker 1 loses its first segment",
         remark: "A log has one segment until a line rolls it.",
-        meaning: |words| match words.has("index") {
-            true => file(words, FileFault::RemoveIndex(position(words))),
-            false => file(words, FileFault::RemoveSegment(position(words))),
+        meaning: |words| {
+            if words.has("index") {
+                file(words, FileFault::RemoveIndex(position(words)))
+            } else {
+                file(words, FileFault::RemoveSegment(position(words)))
+            }
         },
     },
     Sentence {
         template: "{broker} loses [its] (folder [of [its] replica]|leader-epoch-checkpoint|partition.metadata)",
         example: "broker 1 loses its partition.metadata",
         remark: "",
-        meaning: |words| match words.has("folder") {
-            true => file(words, FileFault::RemoveFolder),
-            false => text_file(words, TextFault::Removed),
+        meaning: |words| {
+            if words.has("folder") {
+                file(words, FileFault::RemoveFolder)
+            } else {
+                text_file(words, TextFault::Removed)
+            }
         },
     },
     Sentence {
         template: "{broker} (gets|has) a (malformed (leader-epoch-checkpoint|partition.metadata)|wrong id in partition.metadata)",
         example: "broker 1 gets a malformed leader-epoch-checkpoint",
         remark: "",
-        meaning: |words| match words.has("malformed") {
-            true => text_file(words, TextFault::Malformed),
-            false => text_file(words, TextFault::WrongNumber(Position::First)),
+        meaning: |words| {
+            if words.has("malformed") {
+                text_file(words, TextFault::Malformed)
+            } else {
+                text_file(words, TextFault::WrongNumber(Position::First))
+            }
         },
     },
     Sentence {
@@ -120,9 +130,10 @@ fn file(words: &Captures<'_>, fault: FileFault) -> Vec<Clause> {
 }
 
 fn text_file(words: &Captures<'_>, fault: TextFault) -> Vec<Clause> {
-    match words.has("partition.metadata") {
-        true => file(words, FileFault::TopicIdFile(fault)),
-        false => file(words, FileFault::EpochFile(fault)),
+    if words.has("partition.metadata") {
+        file(words, FileFault::TopicIdFile(fault))
+    } else {
+        file(words, FileFault::EpochFile(fault))
     }
 }
 

@@ -121,13 +121,16 @@ pub(super) const SENTENCES: &[Sentence] = &[
         template: "[an] operator (adds {node} to|removes {node} from) (voters|quorum)",
         example: "the operator removes controller 103 from the voters",
         remark: "",
-        meaning: |words| match words.has("adds") {
-            true => command(AdminCommand::AddController {
-                controller: node(words),
-            }),
-            false => command(AdminCommand::RemoveController {
-                controller: node(words),
-            }),
+        meaning: |words| {
+            if words.has("adds") {
+                command(AdminCommand::AddController {
+                    controller: node(words),
+                })
+            } else {
+                command(AdminCommand::RemoveController {
+                    controller: node(words),
+                })
+            }
         },
     },
     Sentence {
@@ -148,9 +151,12 @@ pub(super) const SENTENCES: &[Sentence] = &[
         template: "[an] operator (upgrades|downgrades) to {settings}",
         example: "the operator upgrades to metadata.version=3.9",
         remark: "",
-        meaning: |words| match words.has("upgrades") {
-            true => command(AdminCommand::UpgradeFeatures { to: settings(words) }),
-            false => command(AdminCommand::DowngradeFeatures { to: settings(words) }),
+        meaning: |words| {
+            if words.has("upgrades") {
+                command(AdminCommand::UpgradeFeatures { to: settings(words) })
+            } else {
+                command(AdminCommand::DowngradeFeatures { to: settings(words) })
+            }
         },
     },
     Sentence {

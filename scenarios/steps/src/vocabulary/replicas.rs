@@ -306,9 +306,12 @@ pub(super) const TIERS: &[Sentence] = &[
         template: "{broker} deletes [a|its] (local|remote) segment",
         example: "broker 1 deletes a local segment",
         remark: "",
-        meaning: |words| match words.has("local") {
-            true => tier(words, TierStep::DeletesLocal),
-            false => tier(words, TierStep::DeletesRemote),
+        meaning: |words| {
+            if words.has("local") {
+                tier(words, TierStep::DeletesLocal)
+            } else {
+                tier(words, TierStep::DeletesRemote)
+            }
         },
     },
 ];

@@ -192,9 +192,12 @@ pub(super) const SENTENCES: &[Sentence] = &[
         template: "(a|any|some) [acknowledged|committed] (record|message) is (lost|duplicated)",
         example: "a record is lost",
         remark: "Any of them.",
-        meaning: |words| match words.has("lost") {
-            true => one(Condition::IsLost(ANY_RECORD.to_owned())),
-            false => one(Condition::IsDuplicated(ANY_RECORD.to_owned())),
+        meaning: |words| {
+            if words.has("lost") {
+                one(Condition::IsLost(ANY_RECORD.to_owned()))
+            } else {
+                one(Condition::IsDuplicated(ANY_RECORD.to_owned()))
+            }
         },
     },
     Sentence {
@@ -222,9 +225,12 @@ pub(super) const SENTENCES: &[Sentence] = &[
         template: "[partition] is (under-replicated|fully replicated)",
         example: "the partition is under-replicated",
         remark: "A replica that a reassignment adds does not count.",
-        meaning: |words| match words.has("fully") {
-            true => one(Condition::Not(Box::new(Condition::IsrBelow(IsrSize::Replicas)))),
-            false => one(Condition::IsrBelow(IsrSize::Replicas)),
+        meaning: |words| {
+            if words.has("fully") {
+                one(Condition::Not(Box::new(Condition::IsrBelow(IsrSize::Replicas))))
+            } else {
+                one(Condition::IsrBelow(IsrSize::Replicas))
+            }
         },
     },
     Sentence {

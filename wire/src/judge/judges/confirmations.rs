@@ -26,9 +26,10 @@ pub(super) fn confirmed(context: &Context<'_>, confirmed: &[(String, u64)], verd
         .iter()
         .any(|(_, record)| exact.contains_key(record.value.trim()));
     for (_, record) in &records {
-        let place = match has_whole_values {
-            true => exact.get(record.value.trim()).copied(),
-            false => index.find(&record.key, &record.value),
+        let place = if has_whole_values {
+            exact.get(record.value.trim()).copied()
+        } else {
+            index.find(&record.key, &record.value)
         };
         place
             .into_iter()
@@ -50,9 +51,10 @@ pub(super) fn confirmed(context: &Context<'_>, confirmed: &[(String, u64)], verd
     let mut cause = None;
     let mut lost: BTreeMap<&str, usize> = BTreeMap::new();
     for (_, start) in &explained.lost {
-        match has_whole_values {
-            true => *lost.entry(start).or_default() += 1,
-            false => stored.extend(index.find("", start).map(|place| (place, usize::MAX))),
+        if has_whole_values {
+            *lost.entry(start).or_default() += 1;
+        } else {
+            stored.extend(index.find("", start).map(|place| (place, usize::MAX)));
         }
     }
     for (value, time_ms) in confirmed {

@@ -50,9 +50,12 @@ impl<'e> Outputs<'e> {
         let by_name: BTreeMap<String, usize> = names.zip(0..).collect();
         // A name such as `orders-0@17` also tells equal values and binary ones apart.
         let are_named = outputs.iter().any(|output| by_name.contains_key(output.value));
-        let first_equal = inputs.iter().enumerate().map(|(place, (_, record))| match are_named {
-            true => place,
-            false => index.find(&record.key, &record.value).unwrap_or(place),
+        let first_equal = inputs.iter().enumerate().map(|(place, (_, record))| {
+            if are_named {
+                place
+            } else {
+                index.find(&record.key, &record.value).unwrap_or(place)
+            }
         });
         let first_equal: Vec<usize> = first_equal.collect();
         let placed = outputs.iter().filter_map(|output| {

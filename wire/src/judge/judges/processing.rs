@@ -152,9 +152,10 @@ fn readers<'r>(
             Some(Reader {
                 subject: group.subject(name),
                 progress: group.partitions.get(partition)?,
-                position: match has_commits {
-                    true => state.and_then(|state| state.committed.get(partition).copied()),
-                    false => last_processed,
+                position: if has_commits {
+                    state.and_then(|state| state.committed.get(partition).copied())
+                } else {
+                    last_processed
                 },
             })
         });

@@ -155,13 +155,10 @@ fn stored_twice(all: &[Copies<'_>], explained: &mut Explained<'_>, verdict: &mut
         if let [one, other, ..] = copies.offsets[..]
             && (copies.acknowledgements <= 1 || are_values_unique && !first.is_acknowledged())
         {
-            let cause = match first.write.is_idempotent {
-                false => {
-                    "enable.idempotence=false: a retry after a lost response has stored them again. Set enable.idempotence=true"
-                }
-                true => {
-                    "the program has sent them again after a timeout or an error. Idempotence covers only the client's own retries"
-                }
+            let cause = if first.write.is_idempotent {
+                "the program has sent them again after a timeout or an error. Idempotence covers only the client's own retries"
+            } else {
+                "enable.idempotence=false: a retry after a lost response has stored them again. Set enable.idempotence=true"
             };
             verdict.add(
                 Kind::StoredTwice,
@@ -187,11 +184,10 @@ fn reordered(all: &[Copies<'_>], verdict: &mut Verdict) {
             && earlier_offset > offset
             && !earlier.first.is_acknowledged()
         {
-            let cause = match write.is_idempotent {
-                false => {
-                    "a retry was stored behind a later record of the same key. Set enable.idempotence=true, and leave retries to the client"
-                }
-                true => "the program has sent them again after an error, behind later records of the same key",
+            let cause = if write.is_idempotent {
+                "the program has sent them again after an error, behind later records of the same key"
+            } else {
+                "a retry was stored behind a later record of the same key. Set enable.idempotence=true, and leave retries to the client"
             };
             let place = format!("@{earlier_offset}, behind {}", copies.content.label);
             verdict.add(Kind::Reordered, &copies.first.subject(), cause, earlier.damage(&place));

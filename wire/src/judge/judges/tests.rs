@@ -72,9 +72,10 @@ fn log(records: &[(u32, &str)]) -> FinalLog {
         digest: content(value).digest,
         key: "key".to_owned(),
         value: (*value).to_owned(),
-        state: match value.starts_with("aborted") {
-            true => RecordState::Aborted,
-            false => RecordState::Plain,
+        state: if value.starts_with("aborted") {
+            RecordState::Aborted
+        } else {
+            RecordState::Plain
         },
         time_ms: 0,
     };

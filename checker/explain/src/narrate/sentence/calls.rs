@@ -24,9 +24,10 @@ impl StepFormatter<'_, '_> {
                 format!("{me} holds {record} of {sender} back, and asks the transaction coordinator")
             }
             Call::Produce(partition, record, stamp) => {
-                match self.appended_at().is_some() || self.produce_error().is_some() {
-                    true => format!("{} ({stamp})", self.produce(to, &[*record], *partition)),
-                    false => format!("{me} does not append {record} again ({stamp})"),
+                if self.appended_at().is_some() || self.produce_error().is_some() {
+                    format!("{} ({stamp})", self.produce(to, &[*record], *partition))
+                } else {
+                    format!("{me} does not append {record} again ({stamp})")
                 }
             }
             Call::Verified(batch, _) if batch.record.label().is_some() => {
@@ -146,9 +147,10 @@ impl StepFormatter<'_, '_> {
             return None;
         };
         let (config, partition) = (self.replayed.config(), own.network.lookup?);
-        Some(match config.coordination().is_home(partition) {
-            true => "its coordinator".into(),
-            false => format!("the leader of {}", config.partition_name(partition)),
+        Some(if config.coordination().is_home(partition) {
+            "its coordinator".into()
+        } else {
+            format!("the leader of {}", config.partition_name(partition))
         })
     }
 }

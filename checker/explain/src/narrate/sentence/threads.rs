@@ -20,9 +20,10 @@ impl StepFormatter<'_, '_> {
             _ => None,
         };
         let work = next.unwrap_or_else(|| format!("continues its {thread}"));
-        match peer == id {
-            true => self.tier_step(node, partition, &work),
-            false => self.tier_step(node, partition, &format!("{work}, for broker {peer}")),
+        if peer == id {
+            self.tier_step(node, partition, &work)
+        } else {
+            self.tier_step(node, partition, &format!("{work}, for broker {peer}"))
         }
     }
 

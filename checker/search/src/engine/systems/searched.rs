@@ -122,9 +122,12 @@ fn run<S: System>(system: &S, property: &str, (initial, path): &(usize, Vec<u32>
         let step = steps.of(system, &stored).swap_remove(*number as usize);
         let is_violation = taken == path.len() && step.found.violates(property);
         stored = system.representative(step.state);
-        let is_same = |step: &Step<S>| match is_violation {
-            true => step.found.violates(property),
-            false => system.representative(step.state.clone()) == stored,
+        let is_same = |step: &Step<S>| {
+            if is_violation {
+                step.found.violates(property)
+            } else {
+                system.representative(step.state.clone()) == stored
+            }
         };
         let same = steps.of(system, trace.last()).drain(..).find(is_same);
         let Step { action, state, .. } = same.expect("a state has the steps of its representative");

@@ -133,9 +133,10 @@ impl ClassesReport<'_> {
             let Some(control) = self.control(&saved.finding) else {
                 continue;
             };
-            match head.is_some_and(|head| std::ptr::eq(head, saved)) {
-                true => lines.insert(0, Line::Prose("control", control)),
-                false => lines.push(Line::Prose("control", format!("{}: {control}", saved.finding.name()))),
+            if head.is_some_and(|head| std::ptr::eq(head, saved)) {
+                lines.insert(0, Line::Prose("control", control));
+            } else {
+                lines.push(Line::Prose("control", format!("{}: {control}", saved.finding.name())));
             }
         }
         if head.is_some() && !(self.has_endless_step() && self.exit() == Exit::Unexpected) {

@@ -255,9 +255,10 @@ impl ServerSide<'_> {
                 panic!("a cluster writes orders, not {txn}")
             };
             // Only the server that received the request from the client responds to it.
-            let arrival = match waiting.contains(&txn.content) {
-                true => Arrival::InOrder,
-                false => Arrival::Overdue,
+            let arrival = if waiting.contains(&txn.content) {
+                Arrival::InOrder
+            } else {
+                Arrival::Overdue
             };
             self.carry_out_at(cx, order, arrival, txn.zxid);
             if at >= known {

@@ -21,9 +21,10 @@ impl Division<'_> {
         let mut must_revoke = false;
         for (member, owned) in self.claims().into_iter().enumerate() {
             for place in owned {
-                match self.reads(member, place.0) {
-                    true => self.give(place, member),
-                    false => must_revoke = true,
+                if self.reads(member, place.0) {
+                    self.give(place, member);
+                } else {
+                    must_revoke = true;
                 }
             }
         }

@@ -159,11 +159,12 @@ impl ConsoleConsumer {
 }
 
 fn formatter(class: &str) -> Result<String, String> {
-    match class.ends_with(".DefaultMessageFormatter") {
-        true => Ok(class.to_owned()),
-        false => Err(format!(
+    if class.ends_with(".DefaultMessageFormatter") {
+        Ok(class.to_owned())
+    } else {
+        Err(format!(
             "{class} is not modelled: `kafka-consumer-groups --describe` prints the offsets of groups"
-        )),
+        ))
     }
 }
 

@@ -89,9 +89,10 @@ impl Features {
                 return Err(format!("Feature {name} was specified more than once."));
             }
         }
-        match updates.is_empty() {
-            true => Err(format!("You must specify at least one feature to {}", self.verb.name())),
-            false => Ok(updates.into_iter().collect()),
+        if updates.is_empty() {
+            Err(format!("You must specify at least one feature to {}", self.verb.name()))
+        } else {
+            Ok(updates.into_iter().collect())
         }
     }
 

@@ -17,9 +17,10 @@ pub(super) const FILE: &str = "FILE";
 pub(super) fn flag(name: &'static str) -> Arg {
     let long = name.trim_end_matches('=');
     let arg = Arg::new(long).long(long).global(true);
-    match name.ends_with('=') {
-        true => arg.action(ArgAction::Append).value_name("VALUE"),
-        false => arg.action(ArgAction::SetTrue),
+    if name.ends_with('=') {
+        arg.action(ArgAction::Append).value_name("VALUE")
+    } else {
+        arg.action(ArgAction::SetTrue)
     }
 }
 

@@ -162,9 +162,10 @@ impl Kcat {
 
     /// Returns the last `-t`, or the topics of a group.
     pub fn topics(&self) -> Vec<String> {
-        match self.group.is_some() && !self.names.is_empty() {
-            true => self.names.clone(),
-            false => self.topic.last().cloned().into_iter().collect(),
+        if self.group.is_some() && !self.names.is_empty() {
+            self.names.clone()
+        } else {
+            self.topic.last().cloned().into_iter().collect()
         }
     }
 

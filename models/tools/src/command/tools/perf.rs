@@ -62,9 +62,10 @@ impl Rate {
 
 fn payloads(text: &str) -> Result<values::List<String>, String> {
     let lines: Vec<String> = text.lines().map(str::to_owned).collect();
-    match lines.is_empty() {
-        true => Err("the file is empty".to_owned()),
-        false => Ok(lines),
+    if lines.is_empty() {
+        Err("the file is empty".to_owned())
+    } else {
+        Ok(lines)
     }
 }
 

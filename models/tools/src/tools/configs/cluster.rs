@@ -133,9 +133,12 @@ impl ClusterConfigs {
                 .iter()
                 .rfind(|(other, _)| other == name)
                 .map(|(_, value)| value.as_str());
-            let kept = || match removed.iter().any(|other| other == name) {
-                true => self.topic_default(name),
-                false => self.effective(topic, name),
+            let kept = || {
+                if removed.iter().any(|other| other == name) {
+                    self.topic_default(name)
+                } else {
+                    self.effective(topic, name)
+                }
             };
             added.or_else(kept).map(str::to_owned)
         })

@@ -56,9 +56,10 @@ impl<'a> Cell<'a> {
     }
 
     pub(super) fn without_brackets(self) -> Cell<'a> {
-        match self.text.starts_with('[') && self.text.ends_with(']') {
-            true => self.without(|letter| letter.is_whitespace() || "[]".contains(letter)),
-            false => self,
+        if self.text.starts_with('[') && self.text.ends_with(']') {
+            self.without(|letter| letter.is_whitespace() || "[]".contains(letter))
+        } else {
+            self
         }
     }
 

@@ -64,9 +64,10 @@ impl Listing {
             partitions: Vec::new(),
             configs: Vec::new(),
         });
-        match !name.is_empty() && name.chars().all(is_legal) {
-            true => Ok(()),
-            false => Err("expected a topic's name".to_owned()),
+        if !name.is_empty() && name.chars().all(is_legal) {
+            Ok(())
+        } else {
+            Err("expected a topic's name".to_owned())
         }
     }
 

@@ -103,9 +103,10 @@ impl<'t> Row<'t> {
 
     /// Returns the place of the first problem. A text with a second column of the same name is no single row.
     pub(super) fn problem_start(&self) -> usize {
-        match cells(&self.text).is_empty() {
-            true => 0,
-            false => read_line(&self.text).map_or_else(|problem| problem.start, |_| self.text.len()),
+        if cells(&self.text).is_empty() {
+            0
+        } else {
+            read_line(&self.text).map_or_else(|problem| problem.start, |_| self.text.len())
         }
     }
 

@@ -55,9 +55,10 @@ impl Controller {
 
     /// Returns the election of a change that no operator has ordered. Up to 3.8, KRaft ignores the setting of the topic.
     fn default(&self, partition: &LeaderlessPartition) -> Election {
-        match self.rules.features.unclean_setting.is_on() {
-            true => default_election(partition.unclean),
-            false => Election::Online,
+        if self.rules.features.unclean_setting.is_on() {
+            default_election(partition.unclean)
+        } else {
+            Election::Online
         }
     }
 

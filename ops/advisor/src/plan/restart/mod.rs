@@ -76,10 +76,11 @@ pub fn plan(layout: &Layout, request: &Request) -> Plan {
     let start: BTreeSet<u32> = layout.down.intersection(&request.brokers).copied().collect();
     let out_of_sync = lagging(layout);
     let lagging: BTreeSet<u32> = out_of_sync.intersection(&request.brokers).copied().collect();
-    let now = match start.is_empty() {
-        true => limits::restartable_now(layout, &lagging, required),
+    let now = if start.is_empty() {
+        limits::restartable_now(layout, &lagging, required)
+    } else {
         // They probably lag because of the brokers that are down.
-        false => BTreeSet::new(),
+        BTreeSet::new()
     };
     let returned: BTreeSet<u32> = start.union(&lagging).copied().collect();
     let limits = Limits::of(layout, &request.brokers, &returned, required);
@@ -113,9 +114,10 @@ pub fn plan(layout: &Layout, request: &Request) -> Plan {
     }
     let missing = &layout.down | &out_of_sync;
     Plan {
-        lagging: match start.is_empty() {
-            true => lagging.difference(&now).copied().collect(),
-            false => Vec::new(),
+        lagging: if start.is_empty() {
+            lagging.difference(&now).copied().collect()
+        } else {
+            Vec::new()
         },
         left_out: missing.difference(&request.brokers).copied().collect(),
         rounds,

@@ -236,10 +236,13 @@ impl Operator<'_> {
             .iter()
             .filter(|id| brokers.contains(id) && !self.down.contains(id));
         let restart: Vec<u32> = restart.copied().collect();
-        let starts = |id: &&u32| match round.start.is_empty() {
-            true => round.restart.contains(id),
-            // Other replicas catch up as soon as these brokers are back.
-            false => !self.left_out.contains(id),
+        let starts = |id: &&u32| {
+            if round.start.is_empty() {
+                round.restart.contains(id)
+            } else {
+                // Other replicas catch up as soon as these brokers are back.
+                !self.left_out.contains(id)
+            }
         };
         let start: Vec<u32> = self.down.iter().filter(starts).copied().collect();
         if restart.is_empty() && start.is_empty() {

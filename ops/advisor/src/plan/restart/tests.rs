@@ -37,11 +37,14 @@ fn all(layout: &Layout) -> Request {
 /// Returns the rounds as text, such as `start 3 | 1 | 2`, and then the changes to make first.
 fn text(layout: &Layout, plan: &Plan) -> String {
     let ids = |ids: &[u32]| ids.iter().map(ToString::to_string).collect::<Vec<_>>().join(",");
-    let round = |round: &Round| match round.start.is_empty() {
-        true => ids(&round.restart),
-        false => format!("start {} {}", ids(&round.start), ids(&round.restart))
-            .trim_end()
-            .to_owned(),
+    let round = |round: &Round| {
+        if round.start.is_empty() {
+            ids(&round.restart)
+        } else {
+            format!("start {} {}", ids(&round.start), ids(&round.restart))
+                .trim_end()
+                .to_owned()
+        }
     };
     let mut text = plan.rounds.iter().map(round).collect::<Vec<_>>().join(" | ");
     for advice in &plan.blocked {

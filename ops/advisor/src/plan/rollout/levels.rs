@@ -123,9 +123,12 @@ fn changes(updates: &[(Feature, u16)]) -> String {
 }
 
 fn command(verb: &str, updates: &[(Feature, u16)]) -> String {
-    let flag = |(feature, level): &(Feature, u16)| match *feature == Feature::Metadata {
-        true => format!("--metadata {}", feature.level_name(*level)),
-        false => format!("--feature {feature}={level}"),
+    let flag = |(feature, level): &(Feature, u16)| {
+        if *feature == Feature::Metadata {
+            format!("--metadata {}", feature.level_name(*level))
+        } else {
+            format!("--feature {feature}={level}")
+        }
     };
     format!(
         "kafka-features.sh --bootstrap-server HOST:PORT {verb} {}",

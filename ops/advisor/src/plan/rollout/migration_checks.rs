@@ -69,11 +69,10 @@ fn check_order(evidence: &Evidence, stage: Stage, plan: &mut Procedure) {
         plan.problems.push(format!(
             "{controllers}: without the migration setting, although brokers still use ZooKeeper"
         ));
-        let detail = match stage <= Stage::Waiting {
-            true => {
-                "If the quorum has first started without it, it is a cluster of its own, and must be formatted anew."
-            }
-            false => "If such a controller becomes active after the copy, it ends the migration for good.",
+        let detail = if stage <= Stage::Waiting {
+            "If the quorum has first started without it, it is a cluster of its own, and must be formatted anew."
+        } else {
+            "If such a controller becomes active after the copy, it ends the migration for good."
         };
         plan.steps.push(
             OperatorStep::new(

@@ -16,9 +16,10 @@ pub fn upgrade(evidence: &Evidence, target: Option<Release>) -> Procedure {
     };
     plan.set_way_back(WayBack::Unknown, "the input does not decide it");
     let releases = evidence.releases();
-    plan.state = match releases.is_empty() {
-        true => "nodes run an unknown release".to_owned(),
-        false => format!("nodes run {}", prose_list(&releases, "and")),
+    plan.state = if releases.is_empty() {
+        "nodes run an unknown release".to_owned()
+    } else {
+        format!("nodes run {}", prose_list(&releases, "and"))
     };
     let has_mode = |mode| evidence.nodes.values().any(|node| node.mode == Some(mode));
     let is_migrating = match evidence.migration_state {

@@ -158,9 +158,10 @@ some(partitions)
         let dumped = &subjects[..subjects.len().min(DUMPED_MAX)];
         let partitions = by_broker(dumped, unread);
         let ids: Brokers = by_broker(&subjects, unread).into_keys().collect();
-        let share = match dumped.len() < subjects.len() {
-            true => format!(", which has the first {DUMPED_MAX} of {} partitions", subjects.len()),
-            false => String::new(),
+        let share = if dumped.len() < subjects.len() {
+            format!(", which has the first {DUMPED_MAX} of {} partitions", subjects.len())
+        } else {
+            String::new()
         };
         let ask = format!(
             "Ask again with the folders of these partitions on {}, or with this output{share}. Add any of their folders that end in -stray, -delete or -future. For a log that is gone, give an empty file as its segment: broker-ID/TOPIC-PARTITION/00000000000000000000.log.",
@@ -444,11 +445,10 @@ impl<'w> Wording<'w> {
             return format!("give {partitions} the earlier replicas again.");
         }
         let is_shorter = |(at, replicas): (&usize, &Brokers)| replicas.len() < self.subject(*at).state.replicas.len();
-        let left_out = match orders.iter().any(is_shorter) {
-            true => {
-                " The tool refuses brokers that are down, so these lose their replicas until you assign them again."
-            }
-            false => "",
+        let left_out = if orders.iter().any(is_shorter) {
+            " The tool refuses brokers that are down, so these lose their replicas until you assign them again."
+        } else {
+            ""
         };
         format!(
             "put the best replica of {partitions} first, because an unclean election takes the first one that runs.{left_out}"

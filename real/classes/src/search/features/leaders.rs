@@ -98,9 +98,10 @@ impl<'v> View<'v> {
             has_enough && (is_behind || !is_counted),
             holds_commit_back,
         ];
-        let ending = match is_informed == (true, true) {
-            true => records_for(id, leader.id),
-            false => metadata_of(leader.id),
+        let ending = if is_informed == (true, true) {
+            records_for(id, leader.id)
+        } else {
+            metadata_of(leader.id)
         };
         let relation = (view, self.standing(id), is_proposed, holds_commit_back);
         self.add_risk(Subject::Member, relation, &dangers, Some(ending));

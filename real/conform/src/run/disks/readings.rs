@@ -128,9 +128,10 @@ impl Run<'_, '_, '_> {
                 && other.at <= block.at
         });
         let was_so = is_changing && earlier.last().is_some_and(|(_, state)| fits(state));
-        Ok(match was_so || recurs.count() > 1 {
-            true => expected.clone(),
-            false => as_line(current),
+        Ok(if was_so || recurs.count() > 1 {
+            expected.clone()
+        } else {
+            as_line(current)
         })
     }
 

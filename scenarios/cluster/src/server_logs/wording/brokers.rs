@@ -9,9 +9,10 @@ const KAFKA_SERVER: &str = "kafka.server.KafkaServer";
 impl Writer<'_> {
     pub(super) fn broker(&mut self, event: &BrokerEvent) {
         let (manager, directory) = (self.log_manager(), self.directory());
-        match self.cluster.config.has_zookeeper() {
-            true => self.lifecycle_with_zookeeper(event),
-            false => self.lifecycle(event),
+        if self.cluster.config.has_zookeeper() {
+            self.lifecycle_with_zookeeper(event);
+        } else {
+            self.lifecycle(event);
         }
         match *event {
             BrokerEvent::Started { logs: 0, .. } => {

@@ -102,9 +102,10 @@ impl Writer<'_> {
     }
 
     fn registered(&self, broker: BrokerId, epoch: BrokerEpoch, is_first: bool) -> String {
-        let what = match is_first {
-            true => "initial RegisterBrokerRecord for",
-            false => "RegisterBrokerRecord establishing a new incarnation of",
+        let what = if is_first {
+            "initial RegisterBrokerRecord for"
+        } else {
+            "RegisterBrokerRecord establishing a new incarnation of"
         };
         let (host, port) = self.host_and_port(broker);
         format!(

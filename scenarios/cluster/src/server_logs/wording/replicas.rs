@@ -33,9 +33,10 @@ impl Writer<'_> {
             } => {
                 let (isr, version) = (comma_list(isr), version.0);
                 let warning = if *is_under_min_isr { "(under-min-isr)" } else { "" };
-                let change = match self.is_from(2, 7) {
-                    true => format!("{isr} {warning} and version updated to {version}"),
-                    false => format!("[{isr}] and zkVersion updated to [{version}]"),
+                let change = if self.is_from(2, 7) {
+                    format!("{isr} {warning} and version updated to {version}")
+                } else {
+                    format!("[{isr}] and zkVersion updated to [{version}]")
                 };
                 let message = format!("[Partition {name} broker={id}] ISR updated to {change}");
                 self.info(PARTITION, &message);
@@ -133,9 +134,10 @@ impl Writer<'_> {
             );
             self.state_change(&message);
         }
-        let role = match self.is_from(3, 3) {
-            true => self.role(partition, change),
-            false => self.role_of_old_release(&name, change),
+        let role = if self.is_from(3, 3) {
+            self.role(partition, change)
+        } else {
+            self.role_of_old_release(&name, change)
         };
         self.state_change(&role);
         if let Some(leader) = change.state.leader.filter(|leader| *leader != id) {
@@ -156,9 +158,10 @@ impl Writer<'_> {
         let (state, name, committed) = (&change.state, self.name(partition), change.high_watermark);
         let leads = state.leader == Some(self.node);
         // Up to 3.9 a follower prints the new leader and epoch as the previous ones.
-        let previous = match leads || self.is_from(4, 0) {
-            true => change.previous,
-            false => Some((state.leader, state.leader_epoch)),
+        let previous = if leads || self.is_from(4, 0) {
+            change.previous
+        } else {
+            Some((state.leader, state.leader_epoch))
         };
         let previous = match previous {
             Some((leader, epoch)) => format!("Some({}) and previous leader epoch was {}", leader_id(leader), epoch.0),
@@ -168,17 +171,18 @@ impl Writer<'_> {
             "starts at leader epoch {} from offset {} with partition epoch {}",
             state.leader_epoch.0, change.end, state.partition_epoch.0
         );
-        match leads {
-            true => format!(
+        if leads {
+            format!(
                 "Leader {name} with topic id Some({}) {start}, high watermark {committed}, {} . \
                  Previous leader {previous}.",
                 self.topic_id(partition),
                 members(state)
-            ),
-            false => format!(
+            )
+        } else {
+            format!(
                 "Follower {name} {start} and high watermark {committed}. Current leader is {}. Previous leader {previous}.",
                 leader_id(state.leader)
-            ),
+            )
         }
     }
 
@@ -190,21 +194,23 @@ impl Writer<'_> {
         );
         let previous = change.previous.map_or(-1, |(_, epoch)| epoch.signed());
         let [isr, adding, removing] = [&state.isr, &state.adding, &state.removing].map(|ids| comma_list(ids));
-        match state.leader == Some(self.node) {
-            true => format!(
+        if state.leader == Some(self.node) {
+            format!(
                 "Leader {name} {start} ISR [{isr}] addingReplicas [{adding}] removingReplicas [{removing}]. \
                  Previous leader epoch was {previous}."
-            ),
-            false => format!("Follower {name} {start}. Previous leader epoch was {previous}."),
+            )
+        } else {
+            format!("Follower {name} {start}. Previous leader epoch was {previous}.")
         }
     }
 
     fn role_kept(&mut self, partition: Partition, state: &PartitionState, high_watermark: Option<Offset>) {
         let name = self.name(partition);
         let epoch = state.leader_epoch.0;
-        let described = match self.is_from(4, 0) {
-            true => format!(", partition registration {} and isNew=false", registration(state)),
-            false => format!(" and partition state {}", self.leader_and_isr_state(partition, state)),
+        let described = if self.is_from(4, 0) {
+            format!(", partition registration {} and isNew=false", registration(state))
+        } else {
+            format!(" and partition state {}", self.leader_and_isr_state(partition, state))
         };
         let (role, reason) = match high_watermark {
             Some(offset) => (

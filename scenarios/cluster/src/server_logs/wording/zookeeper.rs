@@ -79,13 +79,15 @@ impl Writer<'_> {
     fn online(&mut self, epoch: u32, partition: Partition, from: &str, state: &PartitionState) {
         let with_epoch = |id: &BrokerId| format!("BrokerState(brokerId={id}, brokerEpoch=-1)");
         let with_epochs: Vec<String> = state.isr.iter().map(with_epoch).collect();
-        let isr = match self.is_from(3, 5) {
-            true => format!("isrWithBrokerEpoch=List({})", with_epochs.join(", ")),
-            false => format!("isr=List({})", joined(&state.isr, ", ")),
+        let isr = if self.is_from(3, 5) {
+            format!("isrWithBrokerEpoch=List({})", with_epochs.join(", "))
+        } else {
+            format!("isr=List({})", joined(&state.isr, ", "))
         };
-        let version = match self.is_from(3, 2) {
-            true => format!("leaderRecoveryState={}, partitionEpoch", recovery(state)),
-            false => "zkVersion".to_owned(),
+        let version = if self.is_from(3, 2) {
+            format!("leaderRecoveryState={}, partitionEpoch", recovery(state))
+        } else {
+            "zkVersion".to_owned()
         };
         let message = format!(
             "[Controller id={} epoch={epoch}] Changed partition {} from {from} to OnlinePartition with state \

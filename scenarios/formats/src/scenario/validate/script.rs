@@ -36,9 +36,12 @@ pub(super) fn check(judge: &Judge<'_>, findings: &mut Vec<Finding>) {
 /// Checks the nodes, topics and clients that an event names.
 pub(super) fn references(judge: &Judge<'_>, event: &Event, path: &Path, findings: &mut Vec<Finding>) {
     let broker = |verb: &str, broker: NodeId| judge.broker(&format!("{path} {verb}"), broker, path.child("broker"));
-    let process = |verb: &str, node: NodeId| match judge.processes().any(|known| known == node) {
-        true => None,
-        false => broker(verb, node),
+    let process = |verb: &str, node: NodeId| {
+        if judge.processes().any(|known| known == node) {
+            None
+        } else {
+            broker(verb, node)
+        }
     };
     match event {
         Event::Stop { broker: id, .. } => findings.extend(process("stops", *id)),
@@ -165,9 +168,10 @@ fn snapshot(judge: &Judge<'_>, node: NodeId, path: &Path) -> Option<Finding> {
     if !has_quorum(judge.scenario) {
         return Some(error(path.clone(), say::NO_METADATA_LOG.with(&[("event", path)])));
     }
-    match judge.processes().any(|known| known == node) {
-        true => None,
-        false => judge.broker(&format!("{path} makes a snapshot at"), node, path.child("node")),
+    if judge.processes().any(|known| known == node) {
+        None
+    } else {
+        judge.broker(&format!("{path} makes a snapshot at"), node, path.child("node"))
     }
 }
 

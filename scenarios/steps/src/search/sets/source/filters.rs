@@ -24,19 +24,18 @@ impl<'g> Lines<'g, '_> {
         }
         let (goal, (progress, level)) = (self.goal, self.phases[phase as usize].clone());
         let mut tests = Vec::new();
-        let further = match progress.untested.is_empty() {
-            true => {
-                goal.still_ahead(&progress)
-                    .for_each(|at| tests.extend(self.tests_ahead(phase, at)));
-                goal.pass(
-                    &progress,
-                    Moment {
-                        step: None,
-                        state: None,
-                    },
-                )
-            }
-            false => Some(progress),
+        let further = if progress.untested.is_empty() {
+            goal.still_ahead(&progress)
+                .for_each(|at| tests.extend(self.tests_ahead(phase, at)));
+            goal.pass(
+                &progress,
+                Moment {
+                    step: None,
+                    state: None,
+                },
+            )
+        } else {
+            Some(progress)
         };
         tests.extend(
             further
