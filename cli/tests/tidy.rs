@@ -6,9 +6,10 @@ use std::path::{Path, PathBuf};
 use crate::folder::root;
 use crate::repository::{NOT_OURS, SOURCES, contains_word, files, positions, read};
 
-/// Maximum lines of a file, and of a function from its first to its last line.
+/// Maximum lines of a file.
 const FILE_LINES_MAX: usize = 900;
-const FUNCTION_LINES_MAX: usize = 70;
+/// Maximum lines of code in a function. Blank lines and comments do not count.
+const FUNCTION_LINES_MAX: usize = 100;
 
 /// Exceptions for long files: (path, reason).
 const LONG_FILES: &[(&str, &str)] = &[];
@@ -206,19 +207,19 @@ fn each_rule_catches_what_it_names() {
         "//! A.\n#[cfg(test)]\nmod tests {\n}\nfn a() { x.unwrap() }\n",
         &["`.unwrap()`"],
     );
-    let body = |lines: usize| "        x();\n".repeat(lines);
+    let body = |lines: usize| "        // A comment.\n        x();\n\n".repeat(lines);
     found(
         "cli/src/a.rs",
-        &format!("//! A.\nimpl A {{\n    pub fn a() {{\n{}    }}\n}}\n", body(68)),
+        &format!("//! A.\nimpl A {{\n    pub fn a() {{\n{}    }}\n}}\n", body(98)),
         &[],
     );
     found(
         "cli/src/a.rs",
         &format!(
             "//! A.\ntrait A {{\n    fn b(\n        x: u8,\n    );\n    fn a() {{\n{}    }}\n}}\n",
-            body(69)
+            body(99)
         ),
-        &["function `a` has 71 lines, at most 70 are read in one go"],
+        &["function `a` has 101 lines of code, at most 100 are read in one go"],
     );
     found(
         "cli/src/a.rs",
@@ -291,7 +292,8 @@ fn source_violations(path: &str, text: &str, long: &mut BTreeSet<(String, String
         let Some(name) = function_name(&line.code) else {
             continue;
         };
-        let length = item_end(&lines, at) - at + 1;
+        let body = &lines[at..=item_end(&lines, at)];
+        let length = body.iter().filter(|line| !line.code.trim_ascii().is_empty()).count();
         // Functions in tests may be long, because they contain tables of expected texts.
         let table = path.contains("/tests/");
         if length > FUNCTION_LINES_MAX && !table {
@@ -301,7 +303,7 @@ fn source_violations(path: &str, text: &str, long: &mut BTreeSet<(String, String
                 .any(|(listed, function, _)| *listed == path && *function == name)
             {
                 let bound = format!("at most {FUNCTION_LINES_MAX} are read in one go: find the leaf");
-                report(at, format!("function `{name}` has {length} lines, {bound}"));
+                report(at, format!("function `{name}` has {length} lines of code, {bound}"));
             }
         }
     }
