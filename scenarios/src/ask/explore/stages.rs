@@ -182,8 +182,10 @@ impl<'s> Stages<'s> {
     /// Shrinks the violations of the seeds, and adds the outcomes that the turns have not looked for.
     fn collect_outcomes(mut self) -> (Survey<'s>, Explored) {
         let search = self.search;
-        // With `--no-shrink`, the user wants the violation as soon as possible, and not its simplest form.
-        let is_thorough = search.question.sampling.shrinks || !self.has_final_violation();
+        // A scenario that expects a violation asks about nothing else. With `--no-shrink`, the user wants the violation as soon as
+        // possible, and not its simplest form.
+        let wants_only_violation = search.question.expected.expects_violation() || !search.question.sampling.shrinks;
+        let is_thorough = !wants_only_violation || !self.has_final_violation();
         if is_thorough {
             self.search_few_delays();
             self.survey
